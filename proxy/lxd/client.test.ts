@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type CertifiedKey, selfSigned } from '../self-signed.ts';
 import type { LxdClient } from './client.ts';
@@ -30,14 +29,10 @@ const startSaying = (bytes: string, then: 'ends' | 'stays' = 'stays'): Promise<R
   startTlsServer(server, (socket) => void (then === 'ends' ? socket.end(bytes) : socket.write(bytes)));
 
 describe('connections', () => {
-  it('are kept for the next request', async () => {
+  it('are kept for the next request, also where that follows at once', async () => {
     const recording = await startSaying(httpAnswer('{}'));
     const client = connect();
-    for (let round = 0; round < 5; round++) {
-      await client.get(recording.origin, '/1.0', DEADLINE);
-      // A connection is free again once its answer has been dealt with.
-      await setImmediate();
-    }
+    for (let round = 0; round < 5; round++) await client.get(recording.origin, '/1.0', DEADLINE);
     expect(recording.received).toHaveLength(5);
     expect(recording.connections()).toBe(1);
   });

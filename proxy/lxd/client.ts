@@ -6,7 +6,13 @@ import type { Result } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Authority, vouchedFor } from './authority.ts';
 import { type EventSocket, openEventSocket } from './event-socket.ts';
-import { type Answer, type ChangingMethod, type ExchangeOptions, exchange } from './exchange.ts';
+import {
+  type Answer,
+  type ChangingMethod,
+  type ExchangeOptions,
+  type Question,
+  exchange,
+} from './exchange.ts';
 import { toFailure } from './failure.ts';
 import {
   type PinnedConnector,
@@ -19,8 +25,8 @@ import {
 /** Below every deadline of a call, so that a handshake that hangs is told from an answer that does not come. */
 const CONNECT_TIMEOUT_MS = 1500;
 const SEND_DEADLINE_MS = 30_000;
-/** A blocked list must not keep a probe from its own connection. */
-const CONNECTIONS_PER_SERVER = 8;
+/** To one server, beside the first: a blocked list must not keep a probe from its own connection. */
+const MORE_CONNECTIONS = 8;
 
 export type GetOptions = ExchangeOptions & {
   /** Asks without our certificate. The server is held against the pin all the same. */
@@ -82,12 +88,6 @@ export function createLxdClient(
   const strangers = new Map<string, Presented>();
   const eventSockets = new Set<EventSocket>();
   const requests = new Map<RequestResult, number>();
-  const counted: typeof exchange = async (...asked) => {
-    const answer = await exchange(...asked);
-    const result = answer.ok ? 'answered' : answer.error.kind;
-    requests.set(result, (requests.get(result) ?? 0) + 1);
-    return answer;
-  };
   const connections: PinnedConnectorOptions = {
     identity: () => identity,
     timeoutMs: connectTimeoutMs,
@@ -100,9 +100,27 @@ export function createLxdClient(
     },
   };
   const connector = pinnedConnector(connections);
-  const agent = agentOf(connector);
+  // Nearly all servers are asked one thing at a time. A pool for each would take 20 kB, and open a second connection for a request that
+  // follows an answer at once.
+  const agent = agentOf(connector, 1);
+  const pools = agentOf(connector, MORE_CONNECTIONS);
+  /** Origins whose first connection is in use. */
+  const busy = new Set<string>();
   const strangerConnector = pinnedConnector({ ...connections, asStranger: true });
-  const strangerAgent = agentOf(strangerConnector);
+  const strangerAgent = agentOf(strangerConnector, MORE_CONNECTIONS);
+  const ask = async (
+    origin: string,
+    question: Question,
+    options: GetOptions,
+  ): Promise<Result<Answer, Failure>> => {
+    const through = options.asStranger === true ? strangerAgent : busy.has(origin) ? pools : agent;
+    if (through === agent) busy.add(origin);
+    const answer = await exchange(through, origin, question, options);
+    if (through === agent) busy.delete(origin);
+    const result = answer.ok ? 'answered' : answer.error.kind;
+    requests.set(result, (requests.get(result) ?? 0) + 1);
+    return answer;
+  };
   return {
     openEvents(origin, path) {
       const opened = openEventSocket(connections, origin, path);
@@ -138,28 +156,27 @@ export function createLxdClient(
     },
     async get(origin, path, options) {
       const startedMs = performance.now();
-      const through = options.asStranger === true ? strangerAgent : agent;
-      const first = await counted(through, origin, { method: 'GET', path }, options);
+      const first = await ask(origin, { method: 'GET', path }, options);
       const leftMs = options.deadlineMs - (performance.now() - startedMs);
       if (first.ok || first.error.kind !== 'reset' || leftMs <= 0 || options.signal?.aborted === true)
         return first;
-      return counted(through, origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
+      return ask(origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
     },
     send: (origin, method, path, json = null, etag = null) =>
-      counted(agent, origin, { method, path, json, etag }, { deadlineMs: SEND_DEADLINE_MS }),
+      ask(origin, { method, path, json, etag }, { deadlineMs: SEND_DEADLINE_MS }),
     requests: () => requests,
     async close() {
       connector.destroy();
       strangerConnector.destroy();
-      await Promise.all([agent.destroy(), strangerAgent.destroy()]);
+      await Promise.all([agent.destroy(), pools.destroy(), strangerAgent.destroy()]);
     },
   };
 }
 
-const agentOf = ({ connect }: PinnedConnector): Agent =>
+const agentOf = ({ connect }: PinnedConnector, connections: number): Agent =>
   new Agent({
     connect,
-    connections: CONNECTIONS_PER_SERVER,
+    connections,
     pipelining: 1,
     // LXD takes HTTP/2, but then the websocket on the same agent fails.
     allowH2: false,

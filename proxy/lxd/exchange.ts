@@ -46,7 +46,7 @@ export type Answer = {
 export function exchange(
   agent: Agent,
   origin: string,
-  { method, path, json = null, etag = null }: Question,
+  { method, path, json = null, etag: ifMatch = null }: Question,
   { deadlineMs, signal, maxBytes = MAX_BODY_BYTES, shortener }: ExchangeOptions,
 ): Promise<Result<Answer, Failure>> {
   const startedMs = performance.now();
@@ -87,7 +87,7 @@ export function exchange(
       method,
       headers: {
         ...(json !== null && { 'content-type': 'application/json' }),
-        ...(etag !== null && { 'if-match': etag }),
+        ...(ifMatch !== null && { 'if-match': ifMatch }),
       },
       ...(json !== null && { body: JSON.stringify(json) }),
     },
@@ -97,7 +97,10 @@ export function exchange(
         if (isOver) throw new ConnectionError('timeout', what);
         controller = started;
       },
-      onResponseStart(_controller, status, headers) {
+      onResponseStart({ rawHeaders }, status, headers) {
+        // Undici made this list after the last answer, so V8 takes it for long-lived, and with it the bytes that it points into: every
+        // answer would stay in memory until the whole heap is collected.
+        if (Array.isArray(rawHeaders)) rawHeaders.length = 0;
         head = {
           status,
           contentType: headerOf(headers['content-type']) ?? '',
@@ -113,9 +116,10 @@ export function exchange(
       },
       onResponseEnd() {
         if (isOver || head === undefined) return;
+        const { status, contentType, etag, dateMs } = head;
         const [first] = pieces;
         const body = first !== undefined && pieces.length === 1 ? first : Buffer.concat(pieces);
-        end(ok({ ...head, body, ms: performance.now() - startedMs }));
+        end(ok({ status, contentType, etag, dateMs, body, ms: performance.now() - startedMs }));
       },
       onResponseError(_controller, error) {
         if (!isOver) end(err(toFailure(error)));

@@ -90,14 +90,14 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     const { host, port } = address;
     const identity = options.identity();
     const { origin } = new URL(`https://${formatAddress(address)}`);
-    // Never `session`: a resumed one has no peer certificate to compare.
+    // Never `session`: a resumed one has no peer certificate to compare. No `ALPNProtocols`: without them it is HTTP/1.1,
+    // and Node's copy of them keeps a whole block of its buffer pool for as long as the connection lasts.
     const socket = connect({
       host,
       port,
       ...(isIP(host) === 0 ? { servername: host } : {}),
       secureContext: contextOf(identity),
       rejectUnauthorized: false,
-      ALPNProtocols: ['http/1.1'],
     });
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));

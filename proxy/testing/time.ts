@@ -7,7 +7,7 @@ import { err, ok } from '../result.ts';
 import { fakeClock } from '../sim/testing/fake-clock.ts';
 import type { Sim } from '../sim/sim.ts';
 
-/** The client has no more connections to a server than this; what is asked besides waits for one of them. */
+/** So many requests to a server are under way for certain; what is asked besides may wait for a connection. */
 const CONNECTIONS_PER_SERVER = 8;
 /** In so many turns of the event loop an event of a simulated cluster has come over its socket. */
 const QUIET_TURNS = 4;
