@@ -196,13 +196,21 @@ describe('a reader that comes back', () => {
   });
 
   it('hears every step that is kept, and the whole view from further back', () => {
+    join(['prod']);
     steps(70);
     const names = (seq: number): string[] => join(['prod'], `${RUN}/prod/${seq}`).news().slice(2);
     expect(names(10)).toEqual(Array(60).fill('delta'));
     expect(names(9)).toEqual(['view']);
   });
 
+  it('hears the whole view of a cluster that nobody read, whatever else was read', () => {
+    join([]);
+    steps(3);
+    expect(join(['prod'], `${RUN}/prod/2`).news()).toEqual(['hello', 'clusters', 'view']);
+  });
+
   it('hears the whole view after a time in which nobody read, and every step again from then on', () => {
+    hub.framesNow({ keys: ['prod'], sight: 'all', lastEventId: undefined });
     vi.advanceTimersByTime(BEAT_MS * 61);
     steps(3);
     expect(join(['prod'], `${RUN}/prod/2`).news()).toEqual(['hello', 'clusters', 'view']);

@@ -81,8 +81,8 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   const steps = new Map<string, Step[]>();
   const wholes = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
   let listTimer: NodeJS.Timeout | undefined;
-  /** When somebody was last known to read. */
-  let readAtMs = now();
+  /** By cluster, when somebody was last known to read it. */
+  const readAtMs = new Map<string, number>();
 
   const idOf = (key: string, seq: number): string => formatPosition({ run, key, seq });
 
@@ -151,9 +151,9 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       for (const reader of readers) if (whole !== null && reader.keys.has(key)) tell(reader, key, whole);
       return;
     }
-    if (readers.size > 0) readAtMs = now();
+    if ([...readers].some(({ keys }) => keys.has(key))) readAtMs.set(key, now());
     // Whoever left before the first of the steps that are kept is sent the whole: there is nobody to make them for.
-    if (now() - readAtMs > KEPT_DELTAS * beatMs) {
+    if (now() - (readAtMs.get(key) ?? -Infinity) > KEPT_DELTAS * beatMs) {
       steps.delete(key);
       return;
     }
@@ -168,6 +168,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   const onRemoved = (key: string): void => {
     steps.delete(key);
     wholes.delete(key);
+    readAtMs.delete(key);
     for (const reader of readers) {
       if (reader.keys.has(key)) end(reader);
     }
@@ -219,7 +220,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       });
       sink.on('close', () => readers.delete(reader));
       readers.add(reader);
-      readAtMs = now();
+      for (const key of keys) readAtMs.set(key, now());
       send(reader, helloFrame(viewer));
       const missed = missedSince(reader.keys, lastEventId);
       reader.missedWhileFull = new Set(missed === null ? [LIST, ...reader.keys] : [LIST]);
@@ -228,7 +229,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       return () => end(reader);
     },
     framesNow({ keys, sight, viewer, lastEventId }) {
-      readAtMs = now();
+      for (const key of keys) readAtMs.set(key, now());
       const missed = missedSince(new Set(keys), lastEventId);
       const news =
         missed === null ? keys.flatMap((key) => wholeOf(key) ?? []) : missed.steps.map(({ frame }) => frame);

@@ -69,6 +69,7 @@ describe('GET /api/stream', () => {
   });
 
   it('resumes where Last-Event-ID left off', async () => {
+    await app.inject('/api/stream?cluster=prod&once=1');
     clusters.publish(snapshotOf({ members: [offline('node-1')] }));
     const client = openStream(port, '?cluster=prod', [`Last-Event-ID: ${RUN}/prod/0`]);
     await until(() => names(client).includes('delta'));
