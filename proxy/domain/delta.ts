@@ -23,8 +23,8 @@ export function deltaOf(before: ClusterView, after: ClusterView): Delta {
     vitals: {},
     operations: same(before.snapshot.operations, operations) ? null : operations,
     warnings: same(before.snapshot.warnings, warnings) ? null : warnings,
-    changes: newerThan(before.changes[0]?.id, after.changes),
-    events: newerThan(before.events[0]?.id, after.events),
+    changes: addedTo(before.changes, after.changes),
+    events: addedTo(before.events, after.events),
     flapping: same(before.flapping, after.flapping) ? null : after.flapping,
   };
   for (const [place, member] of members.entries()) {
@@ -33,8 +33,10 @@ export function deltaOf(before: ClusterView, after: ClusterView): Delta {
       delta.members.push(member);
       continue;
     }
-    if (!same(was.probe, member.probe)) addProbe(delta, member, was.probe);
-    if (!same(was.vitals, member.vitals)) delta.vitals[member.server_name] = member.vitals;
+    if (was.probe.observedAtMs !== member.probe.observedAtMs || !same(was.probe, member.probe))
+      addProbe(delta, member, was.probe);
+    if (was.vitals.stateAtMs !== member.vitals.stateAtMs || !same(was.vitals, member.vitals))
+      delta.vitals[member.server_name] = member.vitals;
   }
   return delta;
 }
@@ -56,8 +58,10 @@ function addProbe(delta: Delta, { server_name, probe }: Member, was: Probe): voi
   else delta.probes[server_name] = probe;
 }
 
-const newerThan = <T extends { id: number }>(id: number | undefined, recorded: readonly T[]): T[] =>
-  id === undefined ? [...recorded] : recorded.filter((item) => item.id > id);
+function addedTo<T extends { id: number }>(before: readonly T[], after: readonly T[]): T[] {
+  const newest = before[0]?.id ?? -Infinity;
+  return after === before ? [] : after.filter(({ id }) => id > newest);
+}
 
 /** The view after `delta`; null when the delta does not follow this view, so that the whole is needed. */
 export function applyDelta(view: ClusterView, delta: Delta): ClusterView | null {

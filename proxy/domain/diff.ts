@@ -9,7 +9,7 @@ import type { Found } from './reasons/rules.ts';
 import type { ClusterSnapshot, Member, PartState } from '../wire/snapshot.ts';
 import { steadyWords } from './steady-words.ts';
 import { changedCertificate } from './trust.ts';
-import type { Level } from '../wire/verdict.ts';
+import type { Level, Verdict } from '../wire/verdict.ts';
 
 /** What a fact is told in: a word, or a set of words whose order means nothing. */
 type Fact = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
@@ -40,16 +40,17 @@ const FACTS: readonly Fact[] = [
 export type Judged = { atMs: number; level: Level; sentence: string };
 
 /** Of snapshots that were judged. */
-const levels = new WeakMap<ClusterSnapshot, Level>();
+const verdicts = new WeakMap<ClusterSnapshot, Verdict>();
 
-/** The level of a snapshot as it stood when it was put together. */
-export const levelOf = (snapshot: ClusterSnapshot): Level =>
-  levels.get(snapshot) ?? assess(snapshot, snapshot.observedAtMs).level;
+/** The verdict on a snapshot as it stood when it was put together. */
+export const verdictOf = (snapshot: ClusterSnapshot): Verdict =>
+  verdicts.get(snapshot) ?? assess(snapshot, snapshot.observedAtMs);
 
 /** Null: nothing has been heard of the cluster yet that could be judged. `found`: what the rules say of it, where that is known already. */
 export function judge(snapshot: ClusterSnapshot, found?: Found): Judged | null {
-  const { level, sentence, reasons } = assess(snapshot, snapshot.observedAtMs, found);
-  levels.set(snapshot, level);
+  const verdict = assess(snapshot, snapshot.observedAtMs, found);
+  verdicts.set(snapshot, verdict);
+  const { level, sentence, reasons } = verdict;
   if (reasons.some(({ code }) => code === 'waiting')) return null;
   return { atMs: snapshot.observedAtMs, level, sentence };
 }

@@ -11,6 +11,13 @@ const byOwnUrl = <T extends Listed>(members: readonly T[]): Map<string, T> =>
     ),
   );
 
+/** Whether nobody came, left, moved or was renamed, as nearly always. */
+export const isSameList = (before: readonly Listed[], after: readonly Listed[]): boolean =>
+  before.length === after.length &&
+  after.every(
+    ({ server_name, url }, place) => server_name === before[place]?.server_name && url === before[place].url,
+  );
+
 /**
  * The same daemon before. Its address tells, for names can be exchanged; where that is new, its name does. Undefined: it was not
  * there.
@@ -20,10 +27,7 @@ export function predecessorsOf<T extends Listed>(
   after: readonly Listed[],
 ): (member: Listed) => T | undefined {
   const names = new Map(before.map((member) => [member.server_name, member]));
-  const isSame = ({ server_name, url }: Listed, place: number): boolean =>
-    server_name === before[place]?.server_name && url === before[place].url;
-  // Nearly always nobody came, left, moved or was renamed.
-  if (names.size === after.length && before.length === after.length && after.every(isSame))
+  if (names.size === after.length && isSameList(before, after))
     return (member) => names.get(member.server_name);
   const [was, is] = [byOwnUrl(before), byOwnUrl(after)];
   const stayed = ({ url }: Listed): boolean => was.has(url) && is.has(url);

@@ -215,8 +215,17 @@ export function hardwareFact(
 ): HardwareFact {
   return {
     part: steadyPart(was?.part, part, read(part, rings.resources, nowMs)),
-    value: value === null ? null : atRest(value),
+    value: value === null ? null : restingOf(value),
   };
+}
+
+/** Hardware is looked at many times for each time that it is read, and has hundreds of parts. */
+const resting = new WeakMap<Hardware, Hardware>();
+
+function restingOf(hardware: Hardware): Hardware {
+  const known = resting.get(hardware) ?? atRest(hardware);
+  resting.set(hardware, known);
+  return known;
 }
 
 /** Without what moves while the machine runs. */

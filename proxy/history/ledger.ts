@@ -1,5 +1,5 @@
 /** The facts of one kind that hold, as they were written last: says which are new. */
-import { hash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import type * as z from 'zod/mini';
 import type { Fact, Json } from './store.ts';
 import { readRow } from './stored/read.ts';
@@ -22,19 +22,17 @@ export function createLedger<T extends Json>(
   schema: z.ZodMiniType<T>,
   emit: (fact: Fact) => void,
 ): Ledger<T> {
-  /** `value` undefined: it could not be read, and is only known to be there. `mark`: of its text, which may be long. */
-  const held = new Map<string, { value: T | undefined; mark: string }>();
+  /** Undefined: it could not be read, and is only known to be there. */
+  const held = new Map<string, T | undefined>();
   return {
     kind,
-    get: (name) => held.get(name)?.value,
+    get: (name) => held.get(name),
     names: () => [...held.keys()],
     put(name, fromMs, value) {
       const known = held.get(name);
-      if (known?.value === value) return false;
-      const mark = markOf(value);
       // The newer of two that say the same is in use elsewhere, too.
-      held.set(name, { value, mark });
-      if (known?.mark === mark) return false;
+      held.set(name, value);
+      if (isDeepStrictEqual(known, value)) return false;
       emit({ kind, name, fromMs, value });
       return true;
     },
@@ -43,10 +41,8 @@ export function createLedger<T extends Json>(
     },
     restore(fact) {
       // That it can't be read was told when it was recalled.
-      held.set(fact.name, { value: readRow(schema, fact, []), mark: markOf(fact.value) });
+      held.set(fact.name, readRow(schema, fact, []));
     },
     clear: () => held.clear(),
   };
 }
-
-const markOf = (value: Json): string => hash('sha256', JSON.stringify(value), 'base64');

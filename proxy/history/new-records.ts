@@ -1,10 +1,10 @@
 /** Turns what the board shows into facts and occurrences: only what has become different, and looks at no more than it must. */
 import * as z from 'zod/mini';
-import { levelOf } from '../domain/diff.ts';
+import { verdictOf } from '../domain/diff.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { HardwareAnswer, MemberDetail } from '../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
-import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../wire/warning.ts';
 import {
   frameFact,
@@ -89,36 +89,32 @@ export function createRecordWriter(depth: Depth): Chronicle {
   let isFirst = true;
   let knowsWarnings = false;
   let ringsAtMs = Number.NEGATIVE_INFINITY;
-  /** By name, what the lane says, in short: it is looked at with every view. */
-  let laneWords = new Map<string, string>();
-  let freshProbes = new Set<string>();
+  /** By name, what was last recorded of that which changes by time alone: it is looked at with every view. */
+  const lastSeen = new Map<string, MemberLane & { isFresh: boolean }>();
 
   const hearMembers = (snapshot: ClusterSnapshot, delta: Delta): void => {
     const { observedAtMs: nowMs } = snapshot;
     const told = new Set([
       ...delta.members.map(({ server_name }) => server_name),
       ...Object.keys(delta.probes),
-      ...Object.keys(delta.vitals),
     ]);
-    const fresh = new Set<string>();
-    const words = new Map<string, string>();
     for (const member of snapshot.members) {
-      const name = member.server_name;
-      if (isProbeFresh(member.probe, snapshot, nowMs)) fresh.add(name);
-      const turned = fresh.has(name) !== freshProbes.has(name);
-      if (isFirst || turned || told.has(name)) hearMember(member, snapshot);
+      const { server_name: name, probe, vitals } = member;
+      const was = isFirst ? undefined : lastSeen.get(name);
       const lane = memberLaneOf(member, snapshot, nowMs);
-      const word = `${lane.ours} ${lane.slow} ${lane.status}`;
-      words.set(name, word);
-      if (isFirst || laneWords.get(name) !== word) lanes.put(memberLane(name), nowMs, lane);
+      const fresh = isProbeFresh(probe, snapshot, nowMs);
+      const turned =
+        was?.isFresh !== fresh ||
+        was.status !== lane.status ||
+        was.ours !== lane.ours ||
+        was.slow !== lane.slow;
+      if (turned || told.has(name))
+        members.put(name, nowMs, memberFact(member, members.get(name), snapshot, nowMs));
+      if (vitals.instances !== null) counts.put(name, nowMs, vitals.instances);
+      if (!turned) continue;
+      lanes.put(memberLane(name), nowMs, lane);
+      lastSeen.set(name, { ...lane, isFresh: fresh });
     }
-    [freshProbes, laneWords] = [fresh, words];
-  };
-  const hearMember = (member: Member, snapshot: ClusterSnapshot): void => {
-    const { server_name: name, vitals } = member;
-    const { observedAtMs: nowMs } = snapshot;
-    members.put(name, nowMs, memberFact(member, members.get(name), snapshot, nowMs));
-    if (vitals.instances !== null) counts.put(name, nowMs, vitals.instances);
   };
   const dropGone = (snapshot: ClusterSnapshot): void => {
     const { observedAtMs: nowMs } = snapshot;
@@ -126,6 +122,7 @@ export function createRecordWriter(depth: Depth): Chronicle {
     for (const name of members.names()) {
       if (present.has(name)) continue;
       for (const ledger of ofMembers) ledger.drop(name, nowMs);
+      lastSeen.delete(name);
       lanes.drop(memberLane(name), nowMs);
       instances.dropMember(name, nowMs);
     }
@@ -171,7 +168,7 @@ export function createRecordWriter(depth: Depth): Chronicle {
     }
     const leader = isFresh(parts.members, snapshot, nowMs) ? (leadership?.member ?? null) : null;
     lanes.put(LEADER_LANE, nowMs, { member: leader });
-    lanes.put(VERDICT_LANE, nowMs, { level: levelOf(snapshot) });
+    lanes.put(VERDICT_LANE, nowMs, { level: verdictOf(snapshot).level });
   };
 
   return {
@@ -182,6 +179,7 @@ export function createRecordWriter(depth: Depth): Chronicle {
       for (const fact of holding) byKind.get(fact.kind)?.restore(fact);
       instances.restore(holding);
       knowsWarnings = (rings.get('')?.warnings.observed ?? null) !== null;
+      lastSeen.clear();
       isFirst = true;
     },
     hear({ snapshot }, delta) {

@@ -2,6 +2,7 @@
  * What is known of each member of one cluster beyond the snapshot that everybody is sent: asked for by the pages of single
  * members. Kept by the member's URL, which stays when it is renamed.
  */
+import type { Listed } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import { err } from '../../result.ts';
 import type {
@@ -17,6 +18,7 @@ import type { Hardware } from '../../wire/hardware.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { compareInstances } from '../../domain/instance.ts';
 import { poolTotals } from '../../domain/pools.ts';
+import { isSameList } from '../../domain/predecessors.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, Vitals } from '../../wire/vitals.ts';
@@ -67,7 +69,9 @@ export function createMemberDetails(): MemberDetails {
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
   let pools: StoragePool[] | null = null;
-  let members = new Map<string, Member>();
+  /** The list as it was when somebody last came, left, moved or was renamed. */
+  let listed: readonly Listed[] = [];
+  let members = new Map<string, Listed>();
   let instancesPart: PartState | null = null;
 
   const views = new Map<string, MemberView>();
@@ -95,7 +99,7 @@ export function createMemberDetails(): MemberDetails {
     return slow === undefined ? rest : { ...rest, slow };
   };
   /** Made anew only when something of it is new: a thousand members are looked at with every step of the stream. */
-  const viewOf = ({ url, server_name }: Member): MemberView => {
+  const viewOf = ({ url, server_name }: Listed): MemberView => {
     const record = recordOf(url);
     const { state, hardware, poolUsage, server } = record;
     const counts = instances.counts(server_name);
@@ -116,9 +120,17 @@ export function createMemberDetails(): MemberDetails {
     return view;
   };
   /** What `make` makes of the member of this name. */
-  const of = <T>(name: string, make: (member: Member) => T): T | undefined => {
+  const of = <T>(name: string, make: (member: Listed) => T): T | undefined => {
     const member = members.get(name);
     return member === undefined ? undefined : make(member);
+  };
+  const takeList = (list: readonly Listed[]): void => {
+    listed = list.map(({ server_name, url }) => ({ server_name, url }));
+    members = new Map(listed.map((member) => [member.server_name, member]));
+    const present = new Set(listed.map(({ url }) => url));
+    for (const kind of [records, samples, paces, probedAtMs, views, sampled]) {
+      for (const url of kind.keys()) if (!present.has(url)) kind.delete(url);
+    }
   };
 
   return {
@@ -159,12 +171,9 @@ export function createMemberDetails(): MemberDetails {
       };
     },
     record(snapshot) {
-      members = new Map(snapshot.members.map((member) => [member.server_name, member]));
       instancesPart = snapshot.rings.instances;
-      const present = new Set(snapshot.members.map(({ url }) => url));
-      for (const kind of [records, samples, paces, probedAtMs, views, sampled]) {
-        for (const url of kind.keys()) if (!present.has(url)) kind.delete(url);
-      }
+      // What came late from one that has left is a record too many.
+      if (!isSameList(listed, snapshot.members) || records.size > listed.length) takeList(snapshot.members);
       for (const member of snapshot.members) {
         const { url, probe, vitals } = member;
         if (probe.observedAtMs !== null && probe.observedAtMs !== probedAtMs.get(url)) {

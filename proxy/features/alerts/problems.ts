@@ -1,5 +1,7 @@
 /** What of a cluster is worth an alert: the reasons of its verdict, taken apart by whom they are about. Pure. */
 import { LEVEL_RANK, assess } from '../../domain/assess.ts';
+import { verdictOf } from '../../domain/diff.ts';
+import type { Verdict } from '../../wire/verdict.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { shapeOf } from '../../domain/witness.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
@@ -43,7 +45,7 @@ export const isOfOutage = (key: string): boolean => key.startsWith(OUTAGE);
 /** The worst first. */
 export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] {
   const onPurpose = new Set(snapshot.members.filter(isAwayOnPurpose).map((member) => member.server_name));
-  const problems = assess(snapshot, nowMs).reasons.flatMap(({ code, level, members, text }): Problem[] => {
+  const problems = reasonsAt(snapshot, nowMs).flatMap(({ code, level, members, text }): Problem[] => {
     if (level === 'notice' && code !== 'slow') return [];
     // That the first answer has not come yet is told when it is known why.
     const afterMs = code === 'waiting' ? Number.POSITIVE_INFINITY : (APART[code] ?? 0);
@@ -60,6 +62,16 @@ export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] 
       .map((member) => ({ key: `${kind}member/${member}`, member, blind: false, ...told }));
   });
   return [...problems, ...unrecorded(snapshot)].toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
+}
+
+/** So long after a snapshot the next one is there, at the usual pace. */
+const NEXT_WITHIN_MS = 2200;
+
+/** All clusters are looked at each second: one that was just found to be well is not judged again. */
+function reasonsAt(snapshot: ClusterSnapshot, nowMs: number): Verdict['reasons'] {
+  const isJustJudged = Math.abs(nowMs - snapshot.observedAtMs) < NEXT_WITHIN_MS;
+  const then = isJustJudged ? verdictOf(snapshot) : null;
+  return (then?.level === 'ok' ? then : assess(snapshot, nowMs)).reasons;
 }
 
 /** That an outage left no voter that could be lost, too; null: it is not so. */
