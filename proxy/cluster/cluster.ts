@@ -17,6 +17,7 @@ import type { EndpointMemory } from './endpoint-memory.ts';
 import { type EventFrames, type RecentFrames, createEventFrames } from './event-frames.ts';
 import type { PinMemory } from './pin-memory.ts';
 import { type ClusterPolling, pollCluster } from './polling/poll-cluster.ts';
+import type { Spacing } from './polling/spacing.ts';
 import type { Successor } from './polling/succession.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
@@ -46,6 +47,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
 
 export type ClusterDeps = {
   views: ClusterViews;
+  spacing: Spacing;
   store: HistoryStore;
   /** Names this run of the proxy. */
   run: string;
@@ -190,6 +192,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       onMismatch: logMismatch(key, log),
       authority: () => config.authority ?? null,
       onSuccessor: (next) => void succeed(next),
+      spacing: deps.spacing,
+      countMembers: views.countMembers,
       clock: { ...systemClock, nowMs: now },
       random: deps.random,
     });

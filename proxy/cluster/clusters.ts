@@ -1,9 +1,11 @@
 /** All clusters that Rollcall serves: those of the settings, also when these change while it runs. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { systemClock } from '../clock.ts';
 import { toDay } from '../config/certificates.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { type Cluster, type ClusterDeps, type ServedCluster, openCluster } from './cluster.ts';
+import { createSpacing } from './polling/spacing.ts';
 import { type ClusterViews, createClusterViews } from './state/cluster-views.ts';
 
 /** The clusters as everybody sees them who reads them, in the order of the settings. */
@@ -39,10 +41,10 @@ const STOP_WITHIN_MS = 1500;
 /** `lastChangeId`: with which numbers of changes go on. */
 export async function openClusters(
   first: readonly ClusterConfig[],
-  { lastChangeId, ...shared }: Omit<ClusterDeps, 'views'> & { lastChangeId: number },
+  { lastChangeId, ...shared }: Omit<ClusterDeps, 'views' | 'spacing'> & { lastChangeId: number },
 ): Promise<ServedClusters> {
   const views = createClusterViews(lastChangeId);
-  const deps = { ...shared, views };
+  const deps = { ...shared, views, spacing: createSpacing(systemClock) };
   const { log } = deps;
   const open = new Map<string, ServedCluster>();
   let begin: ((cluster: ServedCluster) => unknown) | undefined;

@@ -34,6 +34,7 @@ it('goes on with a certificate that the cluster announced, and keeps it for the 
   const store = openMemory();
   context.onTestFinished(() => store.close());
   const cluster = await openCluster(settings, {
+    spacing: async () => {},
     views: createClusterViews(),
     store,
     run: 'run-1',

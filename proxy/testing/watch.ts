@@ -9,7 +9,7 @@ import { ok } from '../result.ts';
 import { type MemberDetails, createMemberDetails } from '../cluster/state/member-details.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { Successor } from '../cluster/polling/succession.ts';
-import { pollCluster } from '../cluster/polling/poll-cluster.ts';
+import { type ClusterPollingDeps, pollCluster } from '../cluster/polling/poll-cluster.ts';
 import { seededRandom } from '../sim/random.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
@@ -50,6 +50,8 @@ export type WatchOptions = {
   authority?: Authority;
   /** Of roll calls and probes; as by default in the settings unless told. */
   intervalMs?: number;
+  /** What it shares with other clusters. */
+  fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers'>;
   /** What comes of an answer before it is read. */
   alter?: (path: string, body: string) => string;
 };
@@ -63,6 +65,7 @@ function watch(
     follows = false,
     authority,
     intervalMs = 2000,
+    fleet,
     alter = (_path, body) => body,
   }: WatchOptions,
 ): Watching {
@@ -115,6 +118,7 @@ function watch(
       learned = origins;
     },
     ...(follows ? { onSuccessor: succeed } : {}),
+    ...fleet,
     authority: () => authority ?? null,
     clock,
     random: seededRandom(1),

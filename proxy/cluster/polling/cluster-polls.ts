@@ -16,6 +16,7 @@ import type { Operations } from '../state/operations.ts';
 import { failedAt, heardAt, lacking } from '../state/part.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
+import type { Spacing } from './spacing.ts';
 import { withRing } from '../state/snapshot.ts';
 
 /** Thousands of instances take seconds to be put together. */
@@ -44,6 +45,7 @@ export type ClusterPollsDeps = {
   candidates(): string[];
   /** What the cluster's servers offer, by the one that answered last; null: none has. */
   extensions(): ReadonlySet<string> | null;
+  spacing: Spacing;
   clock: Clock;
   random(): number;
   signal: AbortSignal;
@@ -70,7 +72,8 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   /** At one server; at the next only where that one can't answer: a slow answer is no reason to have it made twice. */
   const ask = <T>(fetch: (origin: string) => ReadResult<T>): Promise<Result<Heard<T>, Failure>> =>
     hedge(candidates().slice(0, 3), fetch, {
-      hedgeAfterMs: DEADLINE_MS,
+      // Never: at the deadline itself it would ask once more, for nobody.
+      hedgeAfterMs: 2 * DEADLINE_MS,
       deadlineMs: DEADLINE_MS,
       maxInFlight: 1,
       clock,
@@ -87,6 +90,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       everyMs: () => PACES[name].everyMs,
       costShare: PACES[name].costShare,
       ready: () => extensions() !== null,
+      spacing: deps.spacing,
       async ask() {
         const askedAtMs = now();
         const answer = offers(extension) ? await ask(fetch) : err(lacking(extension));

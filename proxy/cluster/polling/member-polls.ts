@@ -1,12 +1,12 @@
 /** What each member is asked for itself, at its own address, on rings slower than the roll call. */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints } from '../../lxd/endpoints.ts';
+import type { Endpoints, Listed } from '../../lxd/endpoints.ts';
 import { type PoolUsage, fetchPoolUsage } from '../../lxd/read/pools.ts';
 import { fetchResources } from '../../lxd/read/resources.ts';
 import { fetchMemberState } from '../../lxd/read/state.ts';
 import { type Result, err } from '../../result.ts';
-import type { ClusterSnapshot, Failure, Member, PartState, RingState } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Failure, RingState } from '../../wire/snapshot.ts';
 import {
   PENDING,
   type PartAnswer,
@@ -17,13 +17,12 @@ import {
   partAnswer,
 } from '../state/part.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { type PollEach, startPollEach } from './poll-each.ts';
-import { withRing } from '../state/snapshot.ts';
+import { type MemberQuestion, type PollEach, createPollEach } from './poll-each.ts';
 
 /** A member that is well takes 5 to 20 ms. */
 const DEADLINE_MS = 4000;
 
-/** How often each member is asked, and how many at most in a second, so that a thousand do not keep this process busy. */
+/** How often each member is asked, and how many of all clusters at most in a second, so that a thousand do not keep this process busy. */
 const PACES = {
   state: { everyMs: 10_000, mostPerS: 50 },
   resources: { everyMs: 60_000, mostPerS: 5 },
@@ -36,7 +35,11 @@ export type MemberPollsDeps = {
   endpoints: Pick<Endpoints, 'wayTo'>;
   details: MemberDetails;
   snapshot(): ClusterSnapshot;
-  update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
+  probeIntervalMs: number;
+  /** Of all clusters that are polled from here. */
+  countMembers(): number;
+  /** Takes how a ring stands after an answer. */
+  onRing(ring: RingName, step: (was: RingState) => RingState): void;
   /** What the member at this URL last said it offers; undefined: it has not answered yet. */
   extensionsOf(url: string): ReadonlySet<string> | undefined;
   /** Names of the cluster's pools, for members that do not tell of them with their state. */
@@ -46,53 +49,40 @@ export type MemberPollsDeps = {
   signal: AbortSignal;
 };
 
-export type MemberPolls = {
-  /** Something happened that may have changed the numbers of any of them. */
-  refreshSoon(): void;
-};
-
-export function startMemberPolls(deps: MemberPollsDeps): MemberPolls {
-  const { client, endpoints, details, snapshot, update, extensionsOf, poolNames, clock, random, signal } =
-    deps;
+export function createMemberPolls(deps: MemberPollsDeps): PollEach<Listed> {
+  const { client, endpoints, details, onRing, extensionsOf, poolNames, clock, signal } = deps;
   const now = clock.nowMs;
   const options = { deadlineMs: DEADLINE_MS, signal };
 
   const everyMs = (ring: RingName): number =>
-    Math.max(PACES[ring].everyMs, (1000 * snapshot().members.length) / PACES[ring].mostPerS);
+    Math.max(PACES[ring].everyMs, (1000 * deps.countMembers()) / PACES[ring].mostPerS);
   /** The ring as a whole stands as the last member that was asked. */
   const note = (ring: RingName, result: Result<unknown, Failure>): void =>
-    update((before) => {
-      const was: PartState = before.rings[ring];
+    onRing(ring, (was) => {
       const part = result.ok ? heardAt(now()) : failedAt(was, result.error, now());
-      return withRing(before, ring, { ...part, everyMs: everyMs(ring) });
+      return { ...part, everyMs: everyMs(ring) };
     });
-  const offers = (extension: string) => (member: Member) => extensionsOf(member.url)?.has(extension) === true;
-  const answering = (): Member[] => snapshot().members.filter(({ probe }) => probe.state === 'answering');
+  const offers = (extension: string) => (member: Listed) => extensionsOf(member.url)?.has(extension) === true;
 
-  const start = (
+  const question = (
     ring: RingName,
-    isOffered: (member: Member) => boolean,
-    ask: (member: Member, origin: string) => Promise<Result<unknown, Failure>>,
-  ): PollEach =>
-    startPollEach<Member>({
-      targets: () => answering().filter(isOffered),
-      keyOf: ({ url }) => url,
-      async ask(member) {
-        const origin = endpoints.wayTo(member);
-        if (origin === null) return false;
-        const result = await ask(member, origin);
-        if (!signal.aborted) note(ring, result);
-        return result.ok;
-      },
-      everyMs: () => everyMs(ring),
-      clock,
-      random,
-      signal,
-    });
+    isOffered: (member: Listed) => boolean,
+    ask: (member: Listed, origin: string) => Promise<Result<unknown, Failure>>,
+  ): MemberQuestion<Listed> => ({
+    isOffered,
+    async ask(member) {
+      const origin = endpoints.wayTo(member);
+      if (origin === null) return false;
+      const result = await ask(member, origin);
+      if (!signal.aborted) note(ring, result);
+      return result.ok;
+    },
+    everyMs: () => everyMs(ring),
+  });
 
   const hasState = offers(STATE_EXTENSION);
-  const rounds = [
-    start('state', hasState, async ({ server_name, url }, origin) => {
+  const questions = [
+    question('state', hasState, async ({ server_name, url }, origin) => {
       const answer = await fetchMemberState(client, origin, server_name, options);
       details.updateState(url, partAnswer(answer), now());
       // One pool that hangs costs the whole state: the others tell of themselves.
@@ -101,12 +91,12 @@ export function startMemberPolls(deps: MemberPollsDeps): MemberPolls {
       }
       return answer;
     }),
-    start('resources', offers('resources'), async ({ url }, origin) => {
+    question('resources', offers('resources'), async ({ url }, origin) => {
       const answer = await fetchResources(client, origin, options);
       details.updateHardware(url, partAnswer(answer), now());
       return answer;
     }),
-    start(
+    question(
       'pools',
       (member) => extensionsOf(member.url) !== undefined && !hasState(member) && poolNames().length > 0,
       async ({ url }, origin) => {
@@ -131,11 +121,9 @@ export function startMemberPolls(deps: MemberPollsDeps): MemberPolls {
     return usages.size === 0 && leftOut !== null ? err(leftOut) : { ok: true, value: usages, leftOut };
   };
 
-  return {
-    refreshSoon() {
-      for (const each of rounds) each.refreshSoon();
-    },
-  };
+  const answering = (): Listed[] =>
+    deps.snapshot().members.filter(({ probe }) => probe.state === 'answering');
+  return createPollEach({ ...deps, questions, answering });
 }
 
 const ANOTHER_POOL: ReadonlySet<Failure['kind']> = new Set(['not-found', 'lxd-error', 'garbage', 'timeout']);
@@ -149,14 +137,14 @@ export function withOffers(
   extensionsOf: (url: string) => ReadonlySet<string> | undefined,
   nowMs: number,
 ): ClusterSnapshot {
-  const known = snapshot.members.flatMap(({ url }) => extensionsOf(url) ?? []);
-  if (known.length === 0) return snapshot;
-  const missing = (extension: string): boolean => !known.some((extensions) => extensions.has(extension));
+  const { members, rings } = snapshot;
+  if (members.every(({ url }) => extensionsOf(url) === undefined)) return snapshot;
+  const missing = (extension: string): boolean =>
+    !members.some(({ url }) => extensionsOf(url)?.has(extension) === true);
   const unsupported = (ring: RingState, extension: string): RingState =>
     ring.status === 'unsupported'
       ? ring
       : { ...failedAt(PENDING, lacking(extension), nowMs), everyMs: ring.everyMs };
-  const { rings } = snapshot;
   return {
     ...snapshot,
     rings: {

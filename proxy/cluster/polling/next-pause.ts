@@ -8,7 +8,7 @@ export const PROBE_CEILING_MS = 3000;
 const JITTER = 0.05;
 
 /**
- * The pause (ms) before the next beat, after `silentCalls` roll calls in a row that nobody answered. `random` in [0, 1).
+ * The pause (ms) before the next beat, after `silentCalls` roll calls in a row that nobody answered. `random` in [0, 1].
  */
 export function nextPauseMs(
   intervalMs: number,
@@ -18,4 +18,13 @@ export function nextPauseMs(
 ): number {
   const pauseMs = Math.min(Math.max(ceilingMs, intervalMs), intervalMs * 2 ** Math.min(silentCalls, 16));
   return pauseMs * (1 + JITTER * (2 * random - 1));
+}
+
+/**
+ * A pause, made as much longer or shorter as it takes to end together with those of other clusters. To wake up for each of a hundred
+ * costs more than to poll a few in a row.
+ */
+export function onGrid(pauseMs: number, intervalMs: number, nowMs: number): number {
+  const stepMs = JITTER * intervalMs;
+  return Math.round((nowMs + pauseMs) / stepMs) * stepMs - nowMs;
 }

@@ -28,7 +28,7 @@ describe('a cluster that is well', () => {
     expect(watching.learned().toSorted()).toEqual([urlOf(1), urlOf(3)].toSorted());
   });
 
-  it('is asked for its list once a beat, and published for that and for the round of probes', async () => {
+  it('is asked for its list once a beat, and published once for that and the round of probes', async () => {
     const { sim, watch, pass } = await startCluster();
     const watching = watch();
     await watching.settled();
@@ -44,8 +44,8 @@ describe('a cluster that is well', () => {
       watching.snapshots.slice(seen - 1).map(({ parts }) => parts.members.observedAtMs),
     );
     expect(listedAtMs.size).toBe(1 + lists.length);
-    // Probes have a jitter of their own: now and then a round is cut in two by a list.
-    expect(published.length).toBeLessThanOrEqual(2 * lists.length + 3);
+    // Operations and warnings come in between.
+    expect(published.length).toBeLessThanOrEqual(lists.length + 3);
     const times = published.map(({ observedAtMs }) => observedAtMs);
     expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b));
   });

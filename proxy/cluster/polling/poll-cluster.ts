@@ -1,5 +1,5 @@
 /** Polls one cluster for ever, whatever hangs, and publishes what it sees. */
-import type { Clock } from '../../clock.ts';
+import { type Clock, isWithin } from '../../clock.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, Listed } from '../../lxd/endpoints.ts';
@@ -7,20 +7,22 @@ import { toEvent } from '../../lxd/read/events.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
 import type { Recording } from '../../wire/moment.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../wire/snapshot.ts';
+import { staleAfterMs } from '../../domain/freshness.ts';
 import { isFinal } from '../../domain/operation.ts';
 import { somebodyAnswers } from '../../domain/reachability.ts';
 import { shapeOf } from '../../domain/witness.ts';
 import { startClusterPolls, withRefusals } from './cluster-polls.ts';
 import { listenToEvents } from './event-socket.ts';
-import { startMemberPolls, withOffers } from './member-polls.ts';
+import { createMemberPolls, withOffers } from './member-polls.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createOperations } from '../state/operations.ts';
-import { PROBE_CEILING_MS, nextPauseMs } from './next-pause.ts';
+import { PROBE_CEILING_MS, nextPauseMs, onGrid } from './next-pause.ts';
 import { failedAt, heardAt } from '../state/part.ts';
 import { type Answering, createProber } from './prober.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMemberPoll } from './poll-members.ts';
 import { type ProbeFinding, type Watched, stateOf, withHealed, withRing } from '../state/snapshot.ts';
+import { type Spacing, createSpacing } from './spacing.ts';
 import type { Successor } from './succession.ts';
 import { watchTrust } from './trust-watch.ts';
 import { createUnexplained } from './unexplained.ts';
@@ -34,6 +36,8 @@ const PUBLISH_PROBES_AFTER_MS = 700;
 const PUBLISH_EVENTS_AFTER_MS = 400;
 /** A burst of events, as an evacuation makes, must not become a burst of roll calls. */
 const REFRESH_GAP_MS = 500;
+/** After this part of their pause probes go with a poll, so that what both find makes one snapshot. */
+const NEARLY_DUE = 0.9;
 
 export type ClusterPollingDeps = {
   cluster: Watched;
@@ -59,6 +63,10 @@ export type ClusterPollingDeps = {
   authority?: () => Authority | null;
   /** The cluster has another certificate, by which it is to be known: the place to keep that, and to go on with it. */
   onSuccessor?: (next: Successor) => void;
+  /** Shared with the other clusters; none: there are no others. */
+  spacing?: Spacing;
+  /** Of this cluster and the others. */
+  countMembers?: () => number;
   clock: Clock;
   random(): number;
 };
@@ -72,7 +80,7 @@ export type ClusterPolling = {
 const NOT_LISTENING: Failure = { kind: 'reset', message: 'the event socket of the cluster is closed' };
 
 export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
-  const { cluster, client, endpoints, details, clock, random } = deps;
+  const { cluster, client, endpoints, details, clock, random, spacing = createSpacing(clock) } = deps;
   const now = clock.nowMs;
   const stopping = new AbortController();
   const { signal } = stopping;
@@ -119,6 +127,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     const shown = unexplained.shown(snapshot());
     deps.publish(shown, events);
     details.record(shown);
+    // Pages see by themselves when the list gets too old: the record has to turn at the same moment.
+    const freshForMs = (shown.parts.members.observedAtMs ?? 0) + staleAfterMs(shown) - now();
+    if (freshForMs >= 0) publishWithin(freshForMs + 1);
   };
   const publishWithin = (ms: number): void => {
     if (now() + ms >= publishAtMs) return;
@@ -140,7 +151,6 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     if (silentCalls === 0 || signal.aborted) return;
     silentCalls = 0;
     refreshSoon();
-    cancelProbes();
     probeAll();
   };
 
@@ -168,7 +178,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       details.updateServer(member.url, server.info.facts, now());
     }
     if (server?.info.clustered === true) trustWatch.told(server.info.facts.certificate_fingerprint);
-    if ('latencyMs' in finding) endSilence();
+    if ('latencyMs' in finding) {
+      endSilence();
+      memberPolls.answered(member);
+    } else memberPolls.forget(member.url);
     const before = current.member(member)?.probe;
     current.probed(member.url, finding, now());
     publishWithin(PUBLISH_PROBES_AFTER_MS);
@@ -196,6 +209,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const prober = createProber({
     client,
     endpoints,
+    spacing,
     clock,
     signal,
     isListed: (name) => snapshot().members.some(({ server_name }) => server_name === name),
@@ -211,6 +225,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     if (calling) return;
     calling = true;
     const known = new Map(snapshot().members.map(({ url, status }) => [url, status]));
+    const isFirstList = known.size === 0;
     const outcome = await memberPoll.call();
     calling = false;
     if (signal.aborted) return;
@@ -218,8 +233,10 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     if (outcome === 'doubtful' || calledForMeanwhile) refreshSoon();
     // New members, and those of which LXD has something new to say, are probed at once, not a beat later.
     const turned = snapshot().members.filter(({ url, status }) => known.get(url) !== status);
+    for (const { url } of snapshot().members) known.delete(url);
+    for (const gone of known.keys()) memberPolls.forget(gone);
     if (turned.length === 0) return;
-    if (known.size > 0) clusterPolls.membersTurned();
+    if (!isFirstList) clusterPolls.membersTurned();
     void prober.probe(turned.filter((member) => !ways.isSought(member)));
   };
 
@@ -232,7 +249,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     if (!publishedThisBeat) publish();
     publishedThisBeat = false;
     void pollMembers();
-    cancelPoll = clock.setTimeout(poll, nextPauseMs(cluster.rollCallIntervalMs, silentCalls, random()));
+    if (!isWithin(clock, probedAtMs, NEARLY_DUE * cluster.probeIntervalMs)) probeAll();
+    const pauseMs = nextPauseMs(cluster.rollCallIntervalMs, silentCalls, random());
+    cancelPoll = clock.setTimeout(poll, onGrid(pauseMs, cluster.rollCallIntervalMs, now()));
   };
 
   /** Brings the next beat forward; where a roll call is under way, the next comes right after it. */
@@ -247,9 +266,13 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
 
   const membersToProbe = (): Member[] => snapshot().members.filter((member) => !ways.isSought(member));
   let cancelProbes = (): void => {};
+  let probedAtMs = 0;
   const probeAll = (): void => {
+    cancelProbes();
+    probedAtMs = now();
     void prober.probe(membersToProbe());
-    const pauseMs = nextPauseMs(cluster.probeIntervalMs, silentCalls, random(), PROBE_CEILING_MS);
+    // The longest that a poll of the same pace waits: that one comes first, and takes them along.
+    const pauseMs = nextPauseMs(cluster.probeIntervalMs, silentCalls, 1, PROBE_CEILING_MS);
     cancelProbes = clock.setTimeout(probeAll, pauseMs);
   };
 
@@ -258,19 +281,29 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     endpoints,
     details,
     snapshot,
-    // Answers come one by one for as long as there are members.
-    update: (step: (before: ClusterSnapshot) => ClusterSnapshot) => update(step, PUBLISH_PROBES_AFTER_MS),
     clock,
     random,
     signal,
   };
   const clusterPolls = startClusterPolls({
     ...shared,
+    update: (step) => update(step, PUBLISH_PROBES_AFTER_MS),
+    spacing,
     operations,
     candidates: () => memberPoll.candidates(),
     extensions: () => memberPoll.extensions(),
   });
-  const memberPolls = startMemberPolls({ ...shared, extensionsOf, poolNames: clusterPolls.poolNames });
+  const memberPolls = createMemberPolls({
+    ...shared,
+    onRing(ring, step) {
+      current.setRing(ring, step);
+      publishWithin(PUBLISH_PROBES_AFTER_MS);
+    },
+    probeIntervalMs: cluster.probeIntervalMs,
+    countMembers: deps.countMembers ?? (() => snapshot().members.length),
+    extensionsOf,
+    poolNames: clusterPolls.poolNames,
+  });
 
   const trustWatch = watchTrust({
     client,
@@ -329,14 +362,16 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     signal,
   });
 
-  poll();
+  publish();
+  void spacing().then(() => {
+    if (!signal.aborted) poll();
+  });
   probeAll();
   return {
     reconnect() {
       trustWatch.forget();
       silentCalls = 0;
       refreshSoon();
-      cancelProbes();
       probeAll();
     },
     stop() {

@@ -1,46 +1,76 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { systemClock } from '../../clock.ts';
-import { startPollEach } from './poll-each.ts';
+import { sleep, systemClock } from '../../clock.ts';
+import { createPollEach } from './poll-each.ts';
 
 const EVERY_MS = 10_000;
+const PROBE_MS = 2000;
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-function begin(names: string[], ask: (name: string) => Promise<boolean> = async () => true) {
+/** Members that answer a probe now, and then each 2 s. */
+function begin(
+  names: string[],
+  ask: (name: string) => Promise<boolean> = async () => true,
+  { questions = 1, probeIntervalMs = PROBE_MS } = {},
+) {
   const stop = new AbortController();
   const asked: { name: string; atMs: number }[] = [];
   const startedMs = Date.now();
-  const rounds = startPollEach<string>({
-    targets: () => names,
-    keyOf: (name) => name,
-    ask(name) {
-      asked.push({ name, atMs: Date.now() - startedMs });
-      return ask(name);
-    },
-    everyMs: () => EVERY_MS,
+  const rounds = createPollEach({
+    questions: Array.from({ length: questions }, () => ({
+      isOffered: ({ url }) => url !== 'too old',
+      ask({ url: name }) {
+        asked.push({ name, atMs: Date.now() - startedMs });
+        return ask(name);
+      },
+      everyMs: () => EVERY_MS,
+    })),
+    answering: () => names.map((url) => ({ url })),
+    probeIntervalMs,
     clock: systemClock,
     random: () => 0.5,
     signal: stop.signal,
   });
+  const probe = () => {
+    for (const url of names) rounds.answered({ url });
+  };
+  probe();
+  setInterval(probe, probeIntervalMs);
   return { asked, rounds, stop, of: (name: string) => asked.filter((each) => each.name === name).length };
 }
 
+const slowly = () => sleep(systemClock, 100).then(() => true);
+
 describe('rounds', () => {
-  it('ask everybody within moments, and then each at the pace', async () => {
-    const { of, asked } = begin(['a', 'b', 'c']);
-    await vi.advanceTimersByTimeAsync(2500);
-    expect(asked.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
-    await vi.advanceTimersByTimeAsync(20_500);
-    expect([of('a'), of('b'), of('c')]).toEqual([3, 3, 3]);
+  it('ask everybody who offers it at once, and then each at the pace, however long an answer takes', async () => {
+    const { of, asked } = begin(['a', 'b', 'too old'], slowly);
+    await vi.advanceTimersByTimeAsync(23_000);
+    expect(asked.map(({ atMs }) => atMs)).toEqual([0, 0, 10_000, 10_000, 20_000, 20_000]);
+    expect([of('a'), of('b'), of('too old')]).toEqual([3, 3, 0]);
   });
 
   it('never ask a thousand at the same time', async () => {
-    const { asked } = begin(Array.from({ length: 1000 }, (_, index) => `node-${index}`));
+    const { asked } = begin(
+      Array.from({ length: 1000 }, (_, index) => `node-${index}`),
+      slowly,
+    );
     await vi.advanceTimersByTimeAsync(2500);
     expect(asked).toHaveLength(1000);
     const together = Map.groupBy(asked, ({ atMs }) => atMs);
-    expect(Math.max(...[...together.values()].map(({ length }) => length))).toBeLessThanOrEqual(125);
+    expect(Math.max(...[...together.values()].map(({ length }) => length))).toBe(64);
+  });
+
+  it('ask a member one thing after the other', async () => {
+    const { asked } = begin(['a'], slowly, { questions: 3 });
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(asked.map(({ atMs }) => atMs)).toEqual([0, 100, 200]);
+  });
+
+  it('keep their pace where probes are minutes apart', async () => {
+    const { asked } = begin(['a'], slowly, { probeIntervalMs: 300_000 });
+    await vi.advanceTimersByTimeAsync(23_000);
+    expect(asked.map(({ atMs }) => atMs)).toEqual([0, 10_000, 20_000]);
   });
 
   it('do not ask one again that has not answered yet', async () => {
@@ -55,20 +85,18 @@ describe('rounds', () => {
   it('ask one soon again that did not tell', async () => {
     const { of } = begin(['silent', 'well'], async (name) => name === 'well');
     await vi.advanceTimersByTimeAsync(22_000);
-    expect([of('silent'), of('well')]).toEqual([5, 3]);
+    expect([of('silent'), of('well')]).toEqual([6, 3]);
   });
 
   it('ask one that comes, or comes back, at once', async () => {
-    const names = ['a'];
-    const { of } = begin(names);
+    const { of, rounds } = begin(['a']);
     await vi.advanceTimersByTimeAsync(3000);
-    names.push('b');
-    await vi.advanceTimersByTimeAsync(500);
+    rounds.answered({ url: 'b' });
+    await vi.advanceTimersByTimeAsync(0);
     expect(of('b')).toBe(1);
-    names.pop();
-    await vi.advanceTimersByTimeAsync(500);
-    names.push('b');
-    await vi.advanceTimersByTimeAsync(500);
+    rounds.forget('b');
+    rounds.answered({ url: 'b' });
+    await vi.advanceTimersByTimeAsync(0);
     expect(of('b')).toBe(2);
   });
 
@@ -84,7 +112,7 @@ describe('rounds', () => {
     const { of, rounds, stop } = begin(['a']);
     await vi.advanceTimersByTimeAsync(500);
     rounds.refreshSoon();
-    await vi.advanceTimersByTimeAsync(500);
+    await vi.advanceTimersByTimeAsync(PROBE_MS);
     expect(of('a')).toBe(2);
     stop.abort();
     await vi.advanceTimersByTimeAsync(60_000);

@@ -7,6 +7,7 @@ import { selfSigned } from '../../self-signed.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
 import { type TestTime, startTime } from '../../testing/time.ts';
 import { type Prober, createProber } from './prober.ts';
+import { createSpacing } from './spacing.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 
 type Target = { server_name: string; url: string };
@@ -25,6 +26,7 @@ function probing(through: LxdClient): Prober {
   const prober = createProber({
     client: through,
     endpoints: createEndpoints([], []),
+    spacing: createSpacing(time.clock),
     clock: time.clock,
     signal: stop.signal,
     isListed: (name) => listed.includes(name),

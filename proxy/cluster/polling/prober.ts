@@ -7,6 +7,7 @@ import { fetchServerOrSign } from '../../lxd/read/sign-of-life.ts';
 import { createTurns } from '../../lxd/turns.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
+import type { Spacing } from './spacing.ts';
 
 /** Longer than any member that is well takes; short enough for "not answering us" within 5 s of the fault. */
 const PROBE_DEADLINE_MS = 2000;
@@ -18,9 +19,10 @@ const MAX_PROBES = 400;
 
 /**
  * Answers that come all at once wait for each other in this process, and the wait would pass for the members' latency:
- * with 60 members it came to 90 ms. So probes start one after the other, this far apart, and closer where there are
- * many: all of those that have a connection within half a second.
+ * with 60 members it came to 90 ms. But to wake up for each one costs more than the probe. So they start a few together,
+ * this far apart, and more together where there are many: all of those that have a connection within half a second.
  */
+const TOGETHER = 5;
 const GAP_MS = 4;
 const SPREAD_MS = 500;
 
@@ -41,12 +43,13 @@ export type ProberDeps = {
   onFinding(member: Target, finding: ProbeFinding, server: Answering | null): void;
   /** Whether a member of this name is in the list now. */
   isListed(name: string): boolean;
+  spacing: Spacing;
   clock: Clock;
   signal: AbortSignal;
 };
 
 export function createProber(deps: ProberDeps): Prober {
-  const { client, endpoints, onFinding, isListed, clock, signal } = deps;
+  const { client, endpoints, onFinding, isListed, spacing, clock, signal } = deps;
   const turns = createTurns(MAX_PROBES);
   const underWay = new Set<string>();
   /** URLs of members that answered, and to which there is a connection, then. */
@@ -68,6 +71,8 @@ export function createProber(deps: ProberDeps): Prober {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
       turns,
+      // After a stall of a second all would be asked as strangers at once. Those without a connection are apart already.
+      spacing: connected.has(member.url) ? spacing : undefined,
       signal,
       onSign(ms) {
         signMs = ms;
@@ -88,35 +93,41 @@ export function createProber(deps: ProberDeps): Prober {
     onFinding(member, judge(member, info, ms, isListed), { origin, info });
   };
 
-  const inTurn = async (run: () => Promise<void>): Promise<void> => {
-    await turns.enter();
-    await run();
+  const probeInTurn = async (member: Target): Promise<void> => {
+    if (!turns.enterNow()) await turns.enter();
+    await probeOne(member);
     turns.leave();
+    underWay.delete(member.url);
+  };
+
+  const probeConnected = async (members: readonly Target[]): Promise<void> => {
+    const together = Math.max(TOGETHER, Math.ceil((members.length * GAP_MS) / SPREAD_MS));
+    const started: Promise<void>[] = [];
+    for (const [place, member] of members.entries()) {
+      // Ended early when everything ends, and then there is nothing left to ask.
+      if (place > 0 && place % together === 0) await sleep(clock, GAP_MS, signal);
+      started.push(probeInTurn(member));
+    }
+    await Promise.all(started);
+  };
+
+  const probeUnconnected = async (members: readonly Target[]): Promise<void> => {
+    const started: Promise<void>[] = [];
+    for (const member of members) {
+      if (!signal.aborted) await spacing();
+      started.push(probeInTurn(member));
+    }
+    await Promise.all(started);
   };
 
   return {
     async probe(members) {
       const due = members.filter(({ url }) => !underWay.has(url));
       for (const { url } of due) underWay.add(url);
-      const shortGapMs = Math.min(GAP_MS, SPREAD_MS / due.length);
-      const started: Promise<void>[] = [];
-      let owedMs = 0;
-      for (const member of due) {
-        // A handshake costs milliseconds of computing, here and there: a thousand at once would all come too late, and
-        // be begun anew for ever. One at a time, each after a pause, they can't get ahead of a process that lags.
-        owedMs += connected.has(member.url) ? shortGapMs : GAP_MS;
-        if (owedMs >= GAP_MS) {
-          // Ended early when everything ends, and then there is nothing left to ask.
-          await sleep(clock, owedMs, signal);
-          owedMs = 0;
-        }
-        started.push(
-          inTurn(() => probeOne(member)).then(() => {
-            underWay.delete(member.url);
-          }),
-        );
-      }
-      await Promise.all(started);
+      const { warm = [], cold = [] } = Object.groupBy(due, ({ url }) =>
+        connected.has(url) ? 'warm' : 'cold',
+      );
+      await Promise.all([probeConnected(warm), probeUnconnected(cold)]);
     },
   };
 }

@@ -1,5 +1,6 @@
 /** Asks the cluster one thing again and again, as often as it may cost. */
 import type { Clock } from '../../clock.ts';
+import type { Spacing } from './spacing.ts';
 
 /** Nothing is asked more often, however much hastened. */
 const SHORTEST_PAUSE_MS = 1000;
@@ -27,6 +28,8 @@ export type SlowPollDeps = {
   ask(): Promise<number | null>;
   /** After each answer: how long the pause is now, ms. */
   onPause(pauseMs: number): void;
+  /** Of polls that are due together at one server, where each would make a connection of its own. */
+  spacing?: Spacing;
   clock: Clock;
   random(): number;
   signal: AbortSignal;
@@ -72,6 +75,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
       return;
     }
     asking = true;
+    await deps.spacing?.();
     isDueSoon = false;
     const tookMs = await ask();
     asking = false;

@@ -23,6 +23,8 @@ export type ClusterViews = {
   remove(key: string): void;
   /** The latest; of a cluster that is gone, the last. */
   view(key: string): ClusterView;
+  /** Of all clusters that there are now. */
+  countMembers(): number;
   /** Takes the newest snapshot of its cluster, and the events that were heard since the one before, oldest first. */
   publish(snapshot: ClusterSnapshot, events?: readonly LifecycleEvent[]): { view: ClusterView; delta: Delta };
   /** Changes that others have recorded have numbers up to this one: ours go on from there. */
@@ -51,6 +53,8 @@ type Known = {
 export function createClusterViews(lastChangeId = 0): ClusterViews {
   const clusters = new Map<string, Known>();
   const listeners = new Map<Listener, (key: string) => void>();
+  /** By cluster, how many members were last published. */
+  const sizes = new Map<string, number>();
   let changeId = lastChangeId;
   let eventId = 0;
 
@@ -95,12 +99,15 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       const goesOn = follows(before.changes, view.changes) && follows(before.events, view.events);
       tell(key, view, deltaOf(before, view), goesOn && known.shown === undefined);
     },
+    countMembers: () => [...sizes.values()].reduce((sum, size) => sum + size, 0),
     remove(key) {
+      sizes.delete(key);
       for (const onRemoved of listeners.values()) onRemoved(key);
     },
     publish(seen, events = []) {
       const { key } = seen.cluster;
       const { view: before, shown, flaps, judged: was, began: known } = knownOf(key);
+      sizes.set(key, seen.members.length);
       const reasons = findReasons(seen, seen.observedAtMs);
       const began = beganAfter(before.snapshot, known, seen, reasons);
       const snapshot = { ...seen, began };
@@ -111,8 +118,8 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       const view: ClusterView = {
         seq: before.seq + 1,
         snapshot,
-        changes: [...found.toReversed(), ...before.changes].slice(0, MAX_CHANGES),
-        events: [...heard.toReversed(), ...before.events].slice(0, MAX_EVENTS),
+        changes: newestFirst(found, before.changes, MAX_CHANGES),
+        events: newestFirst(heard, before.events, MAX_EVENTS),
         flapping: flaps.flapping(snapshot.observedAtMs),
       };
       const isWaiting = shown !== undefined && snapshot.parts.members.status === 'pending';
@@ -131,6 +138,10 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
     },
   };
 }
+
+/** `added`: oldest first. The very same list where there is nothing to add. */
+const newestFirst = <T>(added: readonly T[], list: T[], most: number): T[] =>
+  added.length === 0 ? list : [...added.toReversed(), ...list].slice(0, most);
 
 /** Whether a list, newest first, is the one before with more in front. */
 function follows<T extends { id: number; atMs: number }>(before: readonly T[], list: readonly T[]): boolean {

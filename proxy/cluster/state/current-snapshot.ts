@@ -3,14 +3,16 @@
  * of a thousand, made anew with each of five hundred probes a second, would take longer than the probes.
  */
 import type { Listed } from '../../lxd/endpoints.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { type Found, type ProbeFinding, withProbes } from './snapshot.ts';
+import type { ClusterSnapshot, Member, RingState, Rings } from '../../wire/snapshot.ts';
+import { type Found, type ProbeFinding, withProbes, withRing } from './snapshot.ts';
 
 export type CurrentSnapshot = {
   /** With all that was found so far. */
   get(): ClusterSnapshot;
   /** Takes what was made of the last that `get` gave. */
   set(snapshot: ClusterSnapshot): void;
+  /** Takes how a ring stands, and leaves the list of members alone. */
+  setRing(ring: keyof Rings, step: (was: RingState) => RingState): void;
   /** The member of this name at this URL; undefined: it has left, moved or was renamed. */
   member(listed: Listed): Member | undefined;
   /** Takes what a probe of the member at `url` found at `atMs`. Where nobody is there any more, that is passed over. */
@@ -19,8 +21,8 @@ export type CurrentSnapshot = {
 
 export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
   let snapshot = first;
-  /** By URL, which place in the list a member has. */
-  let places: ReadonlyMap<string, number> | null = null;
+  /** By URL, which place in the list a member had when that was last looked up. */
+  let places: ReadonlyMap<string, number> = new Map();
   /** By URL, what is not in the snapshot yet. */
   const found = new Map<string, Found>();
 
@@ -32,12 +34,17 @@ export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
   return {
     get,
     set(next) {
-      if (next.members !== snapshot.members) places = null;
       snapshot = next;
+    },
+    setRing(ring, step) {
+      // First, as it may call `get`, which makes another snapshot.
+      const state = step(snapshot.rings[ring]);
+      snapshot = withRing(snapshot, ring, state);
     },
     member({ server_name, url }) {
       const { members } = found.has(url) ? get() : snapshot;
-      places ??= new Map(members.map((member, place) => [member.url, place]));
+      if (members[places.get(url) ?? -1]?.url !== url)
+        places = new Map(members.map((member, place) => [member.url, place]));
       const member = members[places.get(url) ?? -1];
       // Several may have one address.
       return member?.server_name === server_name

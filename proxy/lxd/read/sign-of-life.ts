@@ -1,4 +1,5 @@
 /** Whether a server is there that keeps us waiting. */
+import { once } from 'node:events';
 import { z } from 'zod';
 import type { Clock } from '../../clock.ts';
 import type { Failure } from '../../wire/snapshot.ts';
@@ -19,6 +20,8 @@ export type SignOptions = GetOptions & {
   clock: Clock;
   /** Without a turn of its own the second question takes the place of the first, when that has ended. */
   turns?: Turns;
+  /** Resolves when the second question may begin, which takes a connection of its own. */
+  spacing?: (() => Promise<void>) | undefined;
   /** The server is there, and does not answer those whom it may know. `ms`: how fast it answered a stranger. */
   onSign(ms: number): void;
 };
@@ -30,8 +33,9 @@ export type SignOptions = GetOptions & {
 export async function fetchServerOrSign(
   client: LxdClient,
   origin: string,
-  { clock, turns, onSign, ...options }: SignOptions,
+  options: SignOptions,
 ): ReadResult<ServerInfo> {
+  const { clock, turns, spacing, onSign } = options;
   const asked = fetchServer(client, origin, options);
   const whenSettled = (run: () => void): void =>
     void asked.then((answer) => {
@@ -58,6 +62,7 @@ export async function fetchServerOrSign(
 
   const isOwnTurn = turns?.enterNow() ?? false;
   if (turns !== undefined && !isOwnTurn) await asked;
+  if (!signal.aborted) await Promise.race([spacing?.(), once(signal, 'abort')]);
   if (!signal.aborted) await askAsStranger();
   if (isOwnTurn) turns?.leave();
   return asked;

@@ -1,0 +1,44 @@
+// What clusters have to share where one Rollcall polls many of them.
+import { expect, it } from 'vitest';
+import { type Watching, startCluster } from '../../testing/watch.ts';
+import { createSpacing } from './spacing.ts';
+
+/** When each server was first asked for anything. */
+const firstContacts = ({ asked }: Watching) =>
+  [...Map.groupBy(asked, ({ origin }) => origin).values()].map(([first]) => first?.atMs);
+
+it('clusters that start together connect to one server at a time', async () => {
+  const { watch, clock } = await startCluster();
+  const fleet = { spacing: createSpacing(clock) };
+  const all = Array.from({ length: 4 }, () => watch({ fleet }));
+  for (const each of all) await each.settled();
+  expect(new Set(all.flatMap(firstContacts)).size).toBe(4 * 3);
+});
+
+it('members that fall silent together are asked as strangers one at a time', async () => {
+  const { sim, watch, pass, urlOf } = await startCluster({ members: 5 });
+  const watching = watch();
+  await watching.settled();
+  await pass(5000);
+  for (const name of ['node-4', 'node-5']) await sim.control.freeze(name);
+  const before = watching.asked.length;
+  await pass(3500);
+  const [fourth, fifth] = [4, 5].map((number) =>
+    watching.asked.slice(before).flatMap(({ origin, atMs }) => (origin === urlOf(number) ? atMs : [])),
+  );
+  const [probedAtMs = 0] = fourth ?? [];
+  expect(fourth?.slice(0, 2)).toEqual([probedAtMs, probedAtMs + 1000]);
+  expect(fifth?.slice(0, 2)).toEqual([probedAtMs, probedAtMs + 1004]);
+});
+
+it('members are asked for their numbers as seldom as all clusters together call for, and that is told', async () => {
+  const { watch, pass, urlOf } = await startCluster();
+  const watching = watch({ fleet: { countMembers: () => 1500 } });
+  await pass(45_000);
+  const states = watching.asked.filter(({ origin, path }) => origin === urlOf(2) && path.endsWith('/state'));
+  expect(states).toHaveLength(2);
+  expect(watching.latest().rings).toMatchObject({
+    state: { everyMs: 30_000 },
+    resources: { everyMs: 300_000 },
+  });
+});
