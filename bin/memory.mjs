@@ -3,8 +3,16 @@
 /**
  * What comes and goes with every answer of a cluster fills whatever space V8 gives it. So it is to collect garbage once there is half as much
  * as what is in use, and 2 MiB of what is new. With less room it does little else where there are many members.
+ *
+ * During a busy start everything lives long. V8 is not to conclude from that where to put such things for good, and one thread beside ours
+ * does its work with less time lost than four.
  */
-export const FLAGS = ['--max-semi-space-size=2', '--heap-growing-percent=50'];
+export const FLAGS = [
+  '--max-semi-space-size=2',
+  '--heap-growing-percent=50',
+  '--no-allocation-site-pretenuring',
+  '--v8-pool-size=1',
+];
 
 /** What threads have given back is there for all of them, and large pieces go back to the system at once. Others than glibc know nothing of it. */
 export const VARIABLES = {
