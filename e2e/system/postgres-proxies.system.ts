@@ -19,6 +19,8 @@ const FAULTS = Number(process.env['ROLLCALL_FAULTS'] ?? 10);
 const WHAT = ['kill', 'stop', 'freeze', 'cut', 'restart the database', 'take the database away'] as const;
 /** Longest pause between two faults. */
 const CALM_MS = 1500;
+/** Ends a run that hangs, however many faults it has. */
+const HANGS_MS = (5 + FAULTS) * 60_000;
 
 /** One of the fleet, what it went through, and what was recorded of that, oldest first. */
 type World = { key: string; sim: Sim; unrest: Unrest; changes: RecordedChange[] };
@@ -88,7 +90,7 @@ describe.skipIf(whyNot !== undefined)(
             }
           });
       }
-    });
+    }, HANGS_MS);
     afterAll(async () => {
       await Promise.all(worlds.map(({ unrest }) => unrest.stop()));
       await all?.close();
