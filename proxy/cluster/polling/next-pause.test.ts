@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextPauseMs } from './next-pause.ts';
+import { nextPauseMs, onGrid } from './next-pause.ts';
 
 const MIDDLE = 0.5;
 const intervalMs = fc.integer({ min: 100, max: 120_000 });
@@ -39,4 +39,9 @@ describe('the pause', () => {
   it('is never the same for two that started together', () => {
     expect(nextPauseMs(2000, 0, 0.1)).not.toBe(nextPauseMs(2000, 0, 0.9));
   });
+});
+
+it('pauses that would end at nearly the same time end together', () => {
+  const ends = [10_003, 10_040, 10_070].map((nowMs) => nowMs + onGrid(2000, 2000, nowMs));
+  expect(ends).toEqual([12_000, 12_000, 12_100]);
 });

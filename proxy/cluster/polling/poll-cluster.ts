@@ -128,8 +128,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     deps.publish(shown, events);
     details.record(shown);
     // Pages see by themselves when the list gets too old: the record has to turn at the same moment.
-    const freshForMs = (shown.parts.members.observedAtMs ?? 0) + staleAfterMs(shown) - now();
-    if (freshForMs >= 0) publishWithin(freshForMs + 1);
+    const [listedAtMs, tooOldMs] = [shown.parts.members.observedAtMs ?? 0, staleAfterMs(shown) + 1];
+    if (isWithin(clock, listedAtMs, tooOldMs)) publishWithin(listedAtMs + tooOldMs - now());
   };
   const publishWithin = (ms: number): void => {
     if (now() + ms >= publishAtMs) return;
