@@ -15,7 +15,8 @@ import {
 
 cryptoProvider.set(webcrypto);
 
-const P384 = { name: 'ECDSA', namedCurve: 'P-384', hash: 'SHA-384' };
+export const P384 = { name: 'ECDSA', namedCurve: 'P-384', hash: 'SHA-384' };
+export const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const DAY_MS = 86_400_000;
 
 export type CertifiedKey = {
@@ -68,7 +69,7 @@ export async function makeCertificate({
   };
 }
 
-type Wanted = Pick<Contents, 'commonName' | 'organization'> & {
+type Wanted = Pick<Contents, 'commonName' | 'organization' | 'algorithm'> & {
   usage: 'server' | 'client';
   fromMs: number;
   years: number;

@@ -7,7 +7,7 @@ const [dir = '', clusters = '', members = ''] = process.argv.slice(2);
 const plans = Object.fromEntries(
   Array.from({ length: Number(clusters) }, (_, index) => [
     `cluster-${index + 1}`,
-    { members: Number(members), seed: index + 1 },
+    { members: Number(members), seed: index + 1, realKeys: true },
   ]),
 );
 const own = join(dir, 'own');

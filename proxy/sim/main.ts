@@ -36,6 +36,7 @@ async function run(options: Arguments): Promise<void> {
     guise,
     speed,
     seed,
+    realKeys: true,
     failureDomains: options['failure-domains'],
     clusterNetwork: options['cluster-network'],
     ...(basePort === undefined ? {} : { basePort }),

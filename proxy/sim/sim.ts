@@ -1,4 +1,4 @@
-import { selfSigned } from '../self-signed.ts';
+import { P256, P384, selfSigned } from '../self-signed.ts';
 import type { CertifiedKey } from '../self-signed.ts';
 import { closableClock, systemClock } from '../clock.ts';
 import type { Clock } from '../clock.ts';
@@ -52,6 +52,8 @@ export type SimOptions = {
   instances?: number;
   /** Links to other clusters and what else LXD 6.9 has; nothing unless told. */
   services?: Services;
+  /** Keys are P-384 like those of real servers. Otherwise they are P-256, whose handshakes take a fraction of the time. */
+  realKeys?: boolean;
   /** The time of the cluster; the system's unless told. */
   clock?: Clock;
 };
@@ -85,10 +87,11 @@ export async function startSim(options: SimOptions = {}) {
 
   const fromMs = clock.nowMs();
   const organization = guise.product === 'incus' ? 'Linux Containers' : 'LXD';
+  const algorithm = options.realKeys === true ? P384 : P256;
   const serverCertificate = (commonName: string) =>
-    selfSigned({ commonName, organization, usage: 'server', fromMs, years: 10 });
+    selfSigned({ commonName, organization, algorithm, usage: 'server', fromMs, years: 10 });
   const clientCertificate = (commonName: string) =>
-    selfSigned({ commonName, usage: 'client', fromMs, years: 1 });
+    selfSigned({ commonName, algorithm, usage: 'client', fromMs, years: 1 });
   const [server, admin, restricted, restrictedWithProjects, viewer] = await Promise.all([
     serverCertificate('root@sim'),
     clientCertificate('admin'),

@@ -6,13 +6,12 @@ import {
   type Extension,
   SubjectAlternativeNameExtension,
 } from '@peculiar/x509';
-import { makeCertificate } from '../../self-signed.ts';
+import { P256, makeCertificate } from '../../self-signed.ts';
 
-const EC = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const KEYS = {
-  'P-256': EC,
-  'P-521': { ...EC, namedCurve: 'P-521' },
-  Ed25519: { ...EC, name: 'Ed25519' },
+  'P-256': P256,
+  'P-521': { ...P256, namedCurve: 'P-521' },
+  Ed25519: { ...P256, name: 'Ed25519' },
 };
 type Kind = {
   key?: keyof typeof KEYS;
