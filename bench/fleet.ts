@@ -6,21 +6,20 @@ import { type Actor, startActor } from './actors/actor.ts';
 import { PROGRAM } from './actors/rollcall.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
-import { figure, withRange } from './harness/format.ts';
+import { figure } from './harness/format.ts';
 import type { Findings } from './harness/report.ts';
-import { inTurns } from './harness/rounds.ts';
 import type { Scope } from './harness/scope.ts';
-import { spreadOf } from './harness/statistics.ts';
 
 const CLUSTERS = 100;
 const MEMBERS = 10;
-const VIEWERS = [0, 20];
-const WINDOW_MS = 20_000;
+/** Samples are written, instances read and certificates looked at once a minute: a shorter window has all of that or none. */
+const WINDOW_MS = 60_000;
 /** What is asked seldom is asked for the first time. */
 const SETTLE_MS = 20_000;
 const SETTLED_DEADLINE_MS = 60_000;
 
-type Rollcall = Actor & { url: string };
+/** `startMs`: until all clusters were OK, or that was given up. */
+type Rollcall = Actor & { url: string; startMs: number };
 /** `cpu`: percent of a core. */
 type Sample = { cpu: number; residentMiB: number; clustersOk: number; failures: number };
 
@@ -44,15 +43,15 @@ async function startFleet(scope: Scope): Promise<Rollcall> {
       ready: /\bis at (http:\/\/127\.0\.0\.1:\d+)\s/,
     }),
   );
-  const rollcall = { ...actor, url: actor.greeting[1] ?? '' };
-  const deadlineAtMs = Date.now() + SETTLED_DEADLINE_MS;
+  const [url, fromMs] = [actor.greeting[1] ?? '', Date.now()];
   // On a machine that can't keep up some never are: the figure says how many.
-  while ((await countOk(rollcall)) < CLUSTERS && Date.now() < deadlineAtMs) await sleep(500);
+  while ((await countOk(url)) < CLUSTERS && Date.now() - fromMs < SETTLED_DEADLINE_MS) await sleep(500);
+  const startMs = Date.now() - fromMs;
   await sleep(SETTLE_MS);
-  return rollcall;
+  return { ...actor, url, startMs };
 }
 
-async function countOk({ url }: Rollcall): Promise<number> {
+async function countOk(url: string): Promise<number> {
   const { clusters } = ClustersAnswer.parse(await (await fetch(`${url}/api/clusters`)).json());
   return clusters.filter(({ level }) => level === 'ok').length;
 }
@@ -65,7 +64,7 @@ async function measure(rollcall: Rollcall, count: number): Promise<Sample> {
   const { failures } = await viewers.totals();
   await viewers.close();
   const residentMiB = rollcall.residentBytes() / 2 ** 20;
-  return { cpu, residentMiB, clustersOk: await countOk(rollcall), failures };
+  return { cpu, residentMiB, clustersOk: await countOk(rollcall.url), failures };
 }
 
 const FIGURES: { name: string; unit: string; of(sample: Sample): number }[] = [
@@ -81,18 +80,16 @@ const MOST_CPU = 30;
 await runBenchmark({
   name: 'fleet',
   summary: `Memory and processor time of Rollcall for ${CLUSTERS} clusters of ${MEMBERS} members each, with and without viewers.`,
-  option: ['rounds', 1],
-  async measure(rounds, scope, progress): Promise<Findings> {
+  option: ['viewers', 50],
+  async measure(viewers, scope, progress): Promise<Findings> {
     progress('starting the fleet');
     const rollcall = await startFleet(scope);
-    const contenders = VIEWERS.map((count) => ({
-      name: `${count} viewers`,
-      measure: () => measure(rollcall, count),
-    }));
-    const samples = [...(await inTurns(contenders, rounds, progress))];
-    const unwatched = samples[0]?.[1] ?? [];
-    const alone = spreadOf(unwatched.map(({ cpu }) => cpu)).median;
-    const ok = Math.min(...unwatched.map(({ clustersOk }) => clustersOk));
+    const samples: [name: string, Sample][] = [];
+    for (const count of [0, viewers]) {
+      progress(`measuring with ${count} viewers`);
+      samples.push([`${count} viewers`, await measure(rollcall, count)]);
+    }
+    const { cpu: alone = Number.NaN, clustersOk: ok = 0 } = samples[0]?.[1] ?? {};
     return {
       goals: [
         {
@@ -106,21 +103,19 @@ await runBenchmark({
         {
           title: `${CLUSTERS} clusters of ${MEMBERS} members`,
           columns: ['', ...FIGURES.map(({ name }) => name)],
-          rows: samples.map(([name, of]) => [
-            name,
-            ...FIGURES.map((each) => withRange(spreadOf(of.map(each.of)))),
-          ]),
+          rows: samples.map(([name, sample]) => [name, ...FIGURES.map((each) => figure(each.of(sample)))]),
         },
       ],
-      series: samples.flatMap(([viewers, of]) =>
+      series: samples.flatMap(([name, sample]) =>
         FIGURES.map((each) => ({
-          name: `${viewers}, ${each.name}`,
+          name: `${name}, ${each.name}`,
           unit: each.unit,
-          samples: of.map(each.of),
+          samples: [each.of(sample)],
         })),
       ),
       notes: [
-        `Windows of ${WINDOW_MS / 1000} s in turns. Each viewer holds a stream with the list of all clusters and one of them.`,
+        `From the start until all clusters were OK, or that was given up: ${figure(rollcall.startMs / 1000)} s.`,
+        `Windows of ${WINDOW_MS / 1000} s. Each viewer holds a stream with the list of all clusters and one of them.`,
       ],
     };
   },

@@ -10,21 +10,16 @@ export function reportFirstRow(label: string): void {
     : pathname.includes('/members/')
       ? 'main section h1'
       : 'tbody tr a[href*="/members/"]';
-  // Only within a frame: asked before its style sheet is there, a page would be laid out once more, for nobody.
+  new PerformanceObserver((list, observer) => {
+    console.debug(`${label} ${list.getEntries()[0]?.startTime}`);
+    observer.disconnect();
+  }).observe({ type: 'element' });
+  // Before each frame is painted. Element Timing tells of the block that a text is in, whichever of these that is.
   const look = (): void => {
-    const first = document.querySelector(wanted);
-    if (first === null || first.getBoundingClientRect().height === 0) {
-      requestAnimationFrame(look);
-      return;
-    }
-    // This frame shows it; what is posted now comes after that.
-    const { port1, port2 } = new MessageChannel();
-    port1.addEventListener('message', () => {
-      console.debug(`${label} ${performance.now()}`);
-      port1.close();
-    });
-    port1.start();
-    port2.postMessage(null);
+    const first = document.querySelector(wanted)?.closest('tr, li, h1');
+    if (first === null || first === undefined || first.textContent === '') requestAnimationFrame(look);
+    else
+      for (const each of [first, ...first.querySelectorAll('*')]) each.setAttribute('elementtiming', 'row');
   };
   requestAnimationFrame(look);
 }
