@@ -111,6 +111,23 @@ test.describe('a past that is known', () => {
     await expect(reading).toContainText(/node-3/);
   });
 
+  test('keeps a choice when the next one is made before it is drawn', async ({ page }) => {
+    const { members } = await openTimeline(page, '?range=7d');
+    await expect(members.getByRole('button', { name: 'With trouble' })).toBeVisible();
+    await members.evaluate(async (panel) => {
+      for (const name of ['Table', 'With trouble']) {
+        [...panel.querySelectorAll('button')].find(({ textContent }) => textContent === name)?.click();
+        // The router gets its turns, and the browser none to draw.
+        for (let turn = 0; turn < 1000; turn += 1) await Promise.resolve();
+      }
+    });
+    for (const name of ['With trouble', 'Table'])
+      await expect(members.getByRole('button', { name, exact: true })).toHaveAttribute(
+        'aria-pressed',
+        'true',
+      );
+  });
+
   test('shows of it what is wanted, in both forms, and keeps that in the address', async ({
     page,
     newVisitor,

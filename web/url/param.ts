@@ -12,7 +12,7 @@ export type Param<T> = {
 };
 
 /** `params` with this value instead of theirs. */
-export function withParam<T>(params: URLSearchParams, param: Param<T>, value: T): URLSearchParams {
+export function withParam<T>(params: URLSearchParams | string, param: Param<T>, value: T): URLSearchParams {
   const next = new URLSearchParams(params);
   for (const [name, text] of Object.entries(param.write(value))) {
     if (text === '') next.delete(name);
@@ -31,7 +31,8 @@ export function useParam<T>(
 ): [value: T, set: (value: T) => void] {
   const [params, setParams] = useSearchParams();
   const value = useMemo(() => param.read(params), [param, params]);
-  return [value, (next) => setParams(withParam(params, param, next), options)];
+  // From the address as it is then: a choice that is not drawn yet is not in `params`, and would be undone.
+  return [value, (next) => setParams(withParam(location.search, param, next), options)];
 }
 
 /** One of a few, of which the first is the usual one. `words`: what they are called in the address, if not the same. */
