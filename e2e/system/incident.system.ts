@@ -357,11 +357,14 @@ describe('an incident on a real LXD cluster', () => {
     try {
       const page = await chromium.browser.newPage({ viewport: { width: 1440, height: TALL_PX } });
       await page.goto(`${watch.url}/clusters/${KEY}/timeline?as=table&${range()}`);
-      const found = page
-        .getByRole('table', { name: 'Timeline' })
-        .getByRole('row')
-        .filter({ has: page.getByRole('rowheader') });
-      await eventually(async () => expect(await found.count()).toBeGreaterThan(happenings.length));
+      const timeline = page.getByRole('table', { name: 'Timeline' });
+      const found = timeline.getByRole('row').filter({ has: page.getByRole('rowheader') });
+      // A long table shows its first rows before the others. Its head is a row, too.
+      await eventually(async () => {
+        const all = Number(await timeline.getAttribute('aria-rowcount')) - 1;
+        expect(all).toBeGreaterThan(happenings.length);
+        expect(await found.count()).toBe(all);
+      });
       const rows = await Promise.all(
         (await found.all()).map(async (row) => ({
           who: await row.getByRole('rowheader').innerText(),

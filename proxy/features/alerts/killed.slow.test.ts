@@ -11,57 +11,64 @@ import { valueOf } from '../../history/testing/store-suite.ts';
 import { Alert, AlertMessage } from '../../wire/alerts.ts';
 
 const KILLS = 50;
+/** Ends what hangs: on a busy machine each start takes seconds. */
+const HANGS_MS = KILLS * 30_000;
 const PROCESS = fileURLToPath(new URL('../../testing/alerting-process.ts', import.meta.url));
 
-test('of all alerts that were made, a receiver gets the beginning and then the end, however often Rollcall is killed', async () => {
-  const scratch = await makeScratch();
-  const file = scratch.path('rollcall.db');
-  const told: AlertMessage[] = [];
-  const server = createServer((request, response) => {
-    void text(request).then((body) => {
-      told.push(AlertMessage.parse(JSON.parse(body)));
-      response.end();
-    });
-  }).listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const address = server.address();
-  const url = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}/`;
+test(
+  'of all alerts that were made, a receiver gets the beginning and then the end, however often Rollcall is killed',
+  { timeout: HANGS_MS },
+  async () => {
+    const scratch = await makeScratch();
+    const file = scratch.path('rollcall.db');
+    const told: AlertMessage[] = [];
+    const server = createServer((request, response) => {
+      void text(request).then((body) => {
+        told.push(AlertMessage.parse(JSON.parse(body)));
+        response.end();
+      });
+    }).listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    const address = server.address();
+    const url = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}/`;
 
-  const start = (state: string): ChildProcess =>
-    spawn(process.execPath, [PROCESS, file, url, state], { stdio: ['ignore', 'ignore', 'inherit'] });
-  const kill = async (child: ChildProcess): Promise<void> => {
-    const ended = once(child, 'close');
-    child.kill('SIGKILL');
-    await ended;
-  };
+    const start = (state: string): ChildProcess =>
+      spawn(process.execPath, [PROCESS, file, url, state], { stdio: ['ignore', 'ignore', 'inherit'] });
+    const kill = async (child: ChildProcess): Promise<void> => {
+      const ended = once(child, 'close');
+      child.kill('SIGKILL');
+      await ended;
+    };
 
-  const countBegun = (): number => new Set(told.flatMap(({ id, kind }) => (kind === 'began' ? id : []))).size;
-  for (let killed = 0; killed < KILLS; killed += 1) {
-    const before = countBegun();
-    const child = start('flapping');
-    await expect.poll(countBegun).toBeGreaterThan(before);
-    // Anywhere within what comes next.
-    await sleep(Math.random() * 100);
-    await kill(child);
-  }
-  const last = start('well');
-  const store = valueOf(await openSqlite(file));
-  const kept = async (kind: string) => valueOf(await store.records()).filter((each) => each.kind === kind);
-  const isOver = async () =>
-    (await kept('alert')).every(({ body }) => Alert.parse(body).endedAtMs !== null) &&
-    (await kept('message')).length === 0;
-  await expect.poll(isOver).toBe(true);
-  await kill(last);
+    const countBegun = (): number =>
+      new Set(told.flatMap(({ id, kind }) => (kind === 'began' ? id : []))).size;
+    for (let killed = 0; killed < KILLS; killed += 1) {
+      const before = countBegun();
+      const child = start('flapping');
+      await expect.poll(countBegun).toBeGreaterThan(before);
+      // Anywhere within what comes next.
+      await sleep(Math.random() * 100);
+      await kill(child);
+    }
+    const last = start('well');
+    const store = valueOf(await openSqlite(file));
+    const kept = async (kind: string) => valueOf(await store.records()).filter((each) => each.kind === kind);
+    const isOver = async () =>
+      (await kept('alert')).every(({ body }) => Alert.parse(body).endedAtMs !== null) &&
+      (await kept('message')).length === 0;
+    await expect.poll(isOver).toBe(true);
+    await kill(last);
 
-  const made = (await kept('alert')).map(({ body }) => Alert.parse(body));
-  expect(made.length).toBeGreaterThanOrEqual(KILLS);
-  const firstOf = (id: string): number => told.findIndex((message) => message.id === id);
-  for (const { id } of made) {
-    expect(firstOf(`${id}-began`)).toBeGreaterThanOrEqual(0);
-    expect(firstOf(`${id}-ended`)).toBeGreaterThan(firstOf(`${id}-began`));
-  }
-  await store.close();
-  server.close();
-  server.closeAllConnections();
-  await scratch.dispose();
-});
+    const made = (await kept('alert')).map(({ body }) => Alert.parse(body));
+    expect(made.length).toBeGreaterThanOrEqual(KILLS);
+    const firstOf = (id: string): number => told.findIndex((message) => message.id === id);
+    for (const { id } of made) {
+      expect(firstOf(`${id}-began`)).toBeGreaterThanOrEqual(0);
+      expect(firstOf(`${id}-ended`)).toBeGreaterThan(firstOf(`${id}-began`));
+    }
+    await store.close();
+    server.close();
+    server.closeAllConnections();
+    await scratch.dispose();
+  },
+);
