@@ -40,6 +40,7 @@ test.describe('with a certificate that is told of operations', () => {
     const evacuated = sim.control.evacuate('node-2');
     await expect(page.getByRole('region', { name: 'Operations' })).toContainText('1 running');
     await page.reload();
+    await board.started();
     await expect(board.names).toHaveCount(3);
     const header = [
       'Skip to the content',

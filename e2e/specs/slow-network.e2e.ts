@@ -135,6 +135,7 @@ test('what is typed right after Ctrl+K is searched for, and is no shortcut', asy
 test('a press in the menu is answered while the page is on its way', async ({ board, page }) => {
   const loadTimeline = await holdBack(page, 'review');
   await board.open();
+  await board.started();
   await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
   await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
   await page.keyboard.press('Escape');
