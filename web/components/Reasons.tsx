@@ -17,9 +17,10 @@ export function Reasons({ reasons, nowMs, ofMember = false, className }: Reasons
   if (reasons.length === 0) return null;
   return (
     <ul aria-label="Reasons" className={`flex min-w-0 flex-col ${className}`}>
-      {reasons.map((reason) => (
+      {reasons.map((reason, index) => (
         <li
-          key={`${reason.code} ${reason.text}`}
+          // Not its text: that has a duration in it, and a link in it would lose the focus each second.
+          key={index}
           className={`flex gap-2.5 ${reason.level === 'notice' ? 'text-soft' : ''}`}
         >
           {reason.level === 'notice' ? (
