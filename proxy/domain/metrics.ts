@@ -32,10 +32,8 @@ export const poolOfMetric = (metric: string): string | null =>
 export const isMetric = (name: string): name is Metric =>
   Object.hasOwn(METRICS, name) || name.startsWith(POOL);
 
-const scaleOf = (metric: Metric): number => {
-  const fixed = Object.entries(METRICS).find(([name]) => name === metric)?.[1];
-  return fixed?.scale ?? POOL_SCALE;
-};
+const SCALES: Readonly<Partial<Record<Metric, { scale: number }>>> = METRICS;
+const scaleOf = (metric: Metric): number => SCALES[metric]?.scale ?? POOL_SCALE;
 
 /** A value as it is kept, and back. */
 export const toKept = (metric: Metric, value: number): number => Math.round(value * scaleOf(metric));

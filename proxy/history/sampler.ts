@@ -21,19 +21,25 @@ export type Sampler = {
 /** When each number of a member was taken last. */
 type Taken = { probe: number; state: number; resources: number; pools: number; counts: number };
 
+/** `open`: the steps that have not ended. */
+type Sampled = { member: string; taken: Taken; open: Map<Metric, Sample> };
+
 const ONCE: Taken = { probe: 0, state: 0, resources: 0, pools: 0, counts: 0 };
 
 export function createSampler(): Sampler {
-  const open = new Map<string, Sample>();
-  const taken = new Map<string, Taken>();
+  const members = new Map<string, Sampled>();
   let done: Sample[] = [];
 
-  const put = (member: string, metric: Metric, atMs: number, value: number | null | undefined): void => {
+  const put = (
+    { member, open }: Sampled,
+    metric: Metric,
+    atMs: number,
+    value: number | null | undefined,
+  ): void => {
     if (value === null || value === undefined || !Number.isFinite(value)) return;
     const kept = toKept(metric, value);
     const stepMs = atMs - (atMs % SAMPLE_STEP_MS);
-    const key = `${member} ${metric}`;
-    const step = open.get(key);
+    const step = open.get(metric);
     if (step?.atMs === stepMs) {
       step.count += 1;
       step.sum += kept;
@@ -42,57 +48,56 @@ export function createSampler(): Sampler {
       return;
     }
     if (step !== undefined) done.push(step);
-    open.set(key, { member, metric, atMs: stepMs, count: 1, min: kept, sum: kept, max: kept });
+    open.set(metric, { member, metric, atMs: stepMs, count: 1, min: kept, sum: kept, max: kept });
+  };
+
+  const ended = (nowMs: number): Sample[] => {
+    for (const { open } of members.values())
+      for (const [metric, step] of open) {
+        if (step.atMs + SAMPLE_STEP_MS > nowMs) continue;
+        done.push(step);
+        open.delete(metric);
+      }
+    const ready = done;
+    done = [];
+    return ready;
   };
 
   return {
     take({ server_name: name, probe, vitals }, nowMs, detail) {
-      const was = taken.get(name) ?? { ...ONCE };
-      taken.set(name, was);
+      const own = members.get(name) ?? { member: name, taken: { ...ONCE }, open: new Map() };
+      members.set(name, own);
+      const was = own.taken;
       const isNew = (what: keyof Taken, atMs: number | null): atMs is number => {
         if (atMs === null || atMs <= was[what]) return false;
         was[what] = atMs;
         return true;
       };
       if (isNew('probe', probe.observedAtMs)) {
-        put(name, 'answered', probe.observedAtMs, probe.state === 'answering' ? 1 : 0);
-        put(name, 'latency', probe.observedAtMs, probe.latencyMs);
+        put(own, 'answered', probe.observedAtMs, probe.state === 'answering' ? 1 : 0);
+        put(own, 'latency', probe.observedAtMs, probe.latencyMs);
       }
       if (isNew('state', vitals.stateAtMs)) {
         const [one, five, fifteen] = vitals.load ?? [];
-        put(name, 'load1', vitals.stateAtMs, one);
-        put(name, 'load5', vitals.stateAtMs, five);
-        put(name, 'load15', vitals.stateAtMs, fifteen);
-        put(name, 'memoryFree', vitals.stateAtMs, vitals.memory?.freeBytes);
-        put(name, 'processes', vitals.stateAtMs, detail()?.state.value?.sysinfo.processes);
+        put(own, 'load1', vitals.stateAtMs, one);
+        put(own, 'load5', vitals.stateAtMs, five);
+        put(own, 'load15', vitals.stateAtMs, fifteen);
+        put(own, 'memoryFree', vitals.stateAtMs, vitals.memory?.freeBytes);
+        put(own, 'processes', vitals.stateAtMs, detail()?.state.value?.sysinfo.processes);
       }
       if (isNew('resources', vitals.resourcesAtMs)) {
-        put(name, 'memoryUsed', vitals.resourcesAtMs, vitals.memory?.usedBytes);
+        put(own, 'memoryUsed', vitals.resourcesAtMs, vitals.memory?.usedBytes);
       }
       if (isNew('pools', vitals.poolsAtMs)) {
         for (const { name: pool, space } of detail()?.pools.value ?? [])
-          put(name, poolMetric(pool), vitals.poolsAtMs, space?.used);
+          put(own, poolMetric(pool), vitals.poolsAtMs, space?.used);
       }
       if (vitals.instances !== null && nowMs - was.counts >= COUNT_EVERY_MS) {
         was.counts = nowMs;
-        put(name, 'instances', nowMs, totalInstances(vitals.instances));
+        put(own, 'instances', nowMs, totalInstances(vitals.instances));
       }
     },
-    ended(nowMs) {
-      for (const [key, step] of open) {
-        if (step.atMs + SAMPLE_STEP_MS > nowMs) continue;
-        done.push(step);
-        open.delete(key);
-      }
-      const ready = done;
-      done = [];
-      return ready;
-    },
-    rest() {
-      const all = [...done, ...open.values()];
-      done = [];
-      open.clear();
-      return all;
-    },
+    ended,
+    rest: () => ended(Number.POSITIVE_INFINITY),
   };
 }
