@@ -91,6 +91,7 @@ export function createEndpoints(
     wayTo({ server_name, url }) {
       const set = members.get(server_name);
       if (set !== undefined) return set;
+      if (found.size === 0) return originOf(url);
       const own = found.get(server_name);
       const there = own?.url === url ? own : [...found.values()].find((each) => each.url === url);
       return there?.origin ?? originOf(url);
@@ -112,10 +113,14 @@ export function createEndpoints(
 export const silentOrigins = (
   members: readonly Pick<Member, 'server_name' | 'url' | 'probe'>[],
   endpoints: Pick<Endpoints, 'wayTo'>,
-): string[] =>
-  members.flatMap((member) => {
+): string[] => {
+  const silent: string[] = [];
+  for (const member of members) {
     const { state, failure } = member.probe;
-    const [way, listed] = [endpoints.wayTo(member), originOf(member.url)];
-    const silent = state === 'answering' || failure === null ? [] : [way];
-    return [...silent, ...(listed === way ? [] : [listed])].filter((origin) => origin !== null);
-  });
+    const way = endpoints.wayTo(member);
+    const listed = originOf(member.url);
+    if (way !== null && state !== 'answering' && failure !== null) silent.push(way);
+    if (listed !== null && listed !== way) silent.push(listed);
+  }
+  return silent;
+};

@@ -3,9 +3,7 @@
 /** In the order in which the pieces come; gives what is left of each. */
 export type Shortener = (piece: Buffer) => Buffer;
 
-const [QUOTE, ESCAPE] = Buffer.from('"\\');
-const OPENING: ReadonlySet<number | undefined> = new Set(Buffer.from('{['));
-const CLOSING: ReadonlySet<number | undefined> = new Set(Buffer.from('}]'));
+const [QUOTE, ESCAPE, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buffer.from('"\\{}[]');
 /** Of the entries of `metadata` in the envelope of LXD: the answer, the list, the entry. */
 const ENTRY_DEPTH = 3;
 
@@ -36,12 +34,12 @@ export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
         else if (byte === ESCAPE) escaped = true;
         else if (byte === QUOTE) inText = false;
       } else if (byte === QUOTE) inText = true;
-      else if (OPENING.has(byte)) {
+      else if (byte === OPEN_OBJECT || byte === OPEN_LIST) {
         depth += 1;
         if (depth !== ENTRY_DEPTH) continue;
         left.push(piece.subarray(from, at));
         from = at;
-      } else if (CLOSING.has(byte)) {
+      } else if (byte === CLOSE_OBJECT || byte === CLOSE_LIST) {
         depth -= 1;
         if (depth !== ENTRY_DEPTH - 1) continue;
         left.push(shortened(Buffer.concat([...begun, piece.subarray(from, at + 1)])));

@@ -22,11 +22,14 @@ const MAX_PROBES = 400;
  * with 60 members it came to 90 ms. But to wake up for each one costs more than the probe. So they start a few together,
  * this far apart, and more together where there are many: all of those that have a connection within half a second.
  */
-const TOGETHER = 5;
+const TOGETHER = 10;
 const GAP_MS = 4;
 const SPREAD_MS = 500;
 
 type Target = Pick<Member, 'server_name' | 'url'>;
+
+/** How it stands with one member. `isConnected`: it answered last time. */
+type Line = { isAsked: boolean; isConnected: boolean };
 
 /** A server that answered, and where. */
 export type Answering = { origin: string; info: ServerInfo };
@@ -51,11 +54,14 @@ export type ProberDeps = {
 export function createProber(deps: ProberDeps): Prober {
   const { client, endpoints, onFinding, isListed, spacing, clock, signal } = deps;
   const turns = createTurns(MAX_PROBES);
-  const underWay = new Set<string>();
-  /** URLs of members that answered, and to which there is a connection, then. */
-  const connected = new Set<string>();
+  const lines = new Map<string, Line>();
+  const lineTo = ({ url }: Target): Line => {
+    const line = lines.get(url) ?? { isAsked: false, isConnected: false };
+    lines.set(url, line);
+    return line;
+  };
 
-  const probeOne = async (member: Target): Promise<void> => {
+  const probeOne = async (member: Target, line: Line): Promise<void> => {
     if (signal.aborted) return;
     const origin = endpoints.wayTo(member);
     if (origin === null) {
@@ -72,15 +78,14 @@ export function createProber(deps: ProberDeps): Prober {
       clock,
       turns,
       // After a stall of a second all would be asked as strangers at once. Those without a connection are apart already.
-      spacing: connected.has(member.url) ? spacing : undefined,
+      spacing: line.isConnected ? spacing : undefined,
       signal,
       onSign(ms) {
         signMs = ms;
       },
     });
     if (signal.aborted) return;
-    if (answer.ok) connected.add(member.url);
-    else connected.delete(member.url);
+    line.isConnected = answer.ok;
     if (!answer.ok) {
       onFinding(
         member,
@@ -95,9 +100,10 @@ export function createProber(deps: ProberDeps): Prober {
 
   const probeInTurn = async (member: Target): Promise<void> => {
     if (!turns.enterNow()) await turns.enter();
-    await probeOne(member);
+    const line = lineTo(member);
+    await probeOne(member, line);
     turns.leave();
-    underWay.delete(member.url);
+    line.isAsked = false;
   };
 
   const probeConnected = async (members: readonly Target[]): Promise<void> => {
@@ -122,11 +128,14 @@ export function createProber(deps: ProberDeps): Prober {
 
   return {
     async probe(members) {
-      const due = members.filter(({ url }) => !underWay.has(url));
-      for (const { url } of due) underWay.add(url);
-      const { warm = [], cold = [] } = Object.groupBy(due, ({ url }) =>
-        connected.has(url) ? 'warm' : 'cold',
-      );
+      const due = members.filter((member) => !lineTo(member).isAsked);
+      const warm: Target[] = [];
+      const cold: Target[] = [];
+      for (const member of due) {
+        const line = lineTo(member);
+        line.isAsked = true;
+        (line.isConnected ? warm : cold).push(member);
+      }
       await Promise.all([probeConnected(warm), probeUnconnected(cold)]);
     },
   };

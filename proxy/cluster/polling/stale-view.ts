@@ -32,6 +32,7 @@ export type Circumstances = {
 export function staleView(listed: readonly LxdMember[], circumstances: Circumstances): Failure | null {
   const { answeringMember, before, listedAtMs, unsettled } = circumstances;
   const offline = listed.filter((member) => member.status === 'Offline');
+  if (offline.length === 0) return null;
   const known = new Map(before.map((member) => [member.server_name, member]));
   const answersUs = ({ server_name }: LxdMember): boolean =>
     known.get(server_name)?.probe.state === 'answering';

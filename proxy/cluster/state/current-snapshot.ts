@@ -24,11 +24,12 @@ export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
   /** By URL, which place in the list a member had when that was last looked up. */
   let places: ReadonlyMap<string, number> = new Map();
   /** By URL, what is not in the snapshot yet. */
-  const found = new Map<string, Found>();
+  let found = new Map<string, Found>();
 
   const get = (): ClusterSnapshot => {
-    if (found.size > 0) snapshot = withProbes(snapshot, found);
-    found.clear();
+    if (found.size === 0) return snapshot;
+    snapshot = withProbes(snapshot, found);
+    found = new Map();
     return snapshot;
   };
   return {

@@ -30,30 +30,40 @@ export type SignOptions = GetOptions & {
  * `GET /1.0`, and while that is not answered, the same without our certificate. LXD 6 looks clients up in the cluster
  * database and keeps them waiting for as long as it has no leader, but answers strangers at once.
  */
-export async function fetchServerOrSign(
+export function fetchServerOrSign(
   client: LxdClient,
   origin: string,
   options: SignOptions,
 ): ReadResult<ServerInfo> {
-  const { clock, turns, spacing, onSign } = options;
   const asked = fetchServer(client, origin, options);
-  const whenSettled = (run: () => void): void =>
+  return new Promise((resolve) => {
+    const cancel = options.clock.setTimeout(
+      () => resolve(askForSign(client, origin, options, asked)),
+      KEPT_WAITING_MS,
+    );
     void asked.then((answer) => {
-      if (answer.ok || !mayLive(answer.error) || options.signal?.aborted === true) run();
-    });
-  const isSettledSoon = await new Promise<boolean>((resolve) => {
-    const cancel = clock.setTimeout(() => resolve(false), KEPT_WAITING_MS);
-    whenSettled(() => {
+      if (!isSettled(answer, options)) return;
       cancel();
-      resolve(true);
+      resolve(answer);
     });
   });
-  if (isSettledSoon) return asked;
+}
 
-  // Only now: a thousand members are asked each 2 s, and hardly any of them keeps us waiting.
+/** Whether a sign of life would add nothing to an answer. */
+const isSettled = (answer: Awaited<ReadResult<ServerInfo>>, { signal }: GetOptions): boolean =>
+  answer.ok || !mayLive(answer.error) || signal?.aborted === true;
+
+/** Apart, since a thousand members are asked each 2 s, and hardly any of them keeps us waiting. */
+async function askForSign(
+  client: LxdClient,
+  origin: string,
+  options: SignOptions,
+  asked: ReadResult<ServerInfo>,
+): ReadResult<ServerInfo> {
+  const { turns, spacing, onSign } = options;
   const settled = new AbortController();
   const { signal } = settled;
-  whenSettled(() => settled.abort('settled'));
+  void asked.then((answer) => isSettled(answer, options) && settled.abort('settled'));
   const askAsStranger = async (): Promise<void> => {
     const deadlineMs = options.deadlineMs - KEPT_WAITING_MS;
     const sign = await read(client, origin, '/1.0', Open, { deadlineMs, signal, asStranger: true });
