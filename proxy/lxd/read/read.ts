@@ -56,7 +56,10 @@ export function keepLastAnswers<T>(): LastAnswers<T> {
     const last = ofClient.get(url);
     if (last?.body.equals(body) === true) return last.parsed;
     const parsed = parse();
-    ofClient.set(url, { body, parsed });
+    // A short body is part of a block that many buffers share, and would keep all of that.
+    const own = Buffer.allocUnsafeSlow(body.length);
+    body.copy(own);
+    ofClient.set(url, { body: own, parsed });
     return parsed;
   };
 }
