@@ -7,7 +7,7 @@ export type Address = { host: string; port: number };
 export const formatAddress = ({ host, port }: Address): string =>
   `${isIPv6(host) ? `[${host}]` : host}:${port}`;
 
-/** Where to connect to for a URL: undici gives its host without the brackets, `URL` with them, and no port for 443. */
+/** Where to connect to for a URL: that has brackets around an IPv6 address, and no port for 443. */
 export const addressOf = ({ hostname, port }: { hostname: string; port: string }): Address => ({
   host: hostname.replace(/^\[(.*)\]$/, '$1'),
   port: port === '' ? 443 : Number(port),

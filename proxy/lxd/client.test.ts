@@ -1,4 +1,5 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import type { TLSSocket } from 'node:tls';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type CertifiedKey, selfSigned } from '../self-signed.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';
@@ -67,6 +68,66 @@ describe('connections', () => {
     expect(recording.received).toHaveLength(2);
   });
 
+  it('are nine at most, and who has to wait is served by the first that is free', async () => {
+    const held: TLSSocket[] = [];
+    const recording = await startTlsServer(server, (socket, request) => {
+      if (request <= 9) held.push(socket);
+      else socket.write(httpAnswer('{}'));
+    });
+    const client = connect();
+    const givingUp = new AbortController();
+    const ask = (path: string, signal?: AbortSignal) =>
+      client.get(recording.origin, path, { deadlineMs: 60_000, ...(signal && { signal }) });
+    const first = Array.from({ length: 9 }, () => ask('/first'));
+    const [givenUp, ...later] = [ask('/given-up', givingUp.signal), ask('/later'), ask('/last')];
+    await vi.waitUntil(() => held.length === 9, 60_000);
+    givingUp.abort();
+    expect((await givenUp).ok).toBe(false);
+    held.pop()?.write(httpAnswer('{}'));
+    expect(await Promise.all(later)).toMatchObject([{ ok: true }, { ok: true }]);
+    expect(recording.received.slice(9).map((request) => request.split(' ')[1])).toEqual(['/later', '/last']);
+    expect(recording.connections()).toBe(9);
+    await client.close();
+    expect((await Promise.all(first)).filter(({ ok }) => ok)).toHaveLength(1);
+  });
+
+  it.each([
+    ['says that it closes', httpAnswer('1', 'Connection: close\r\n')],
+    ['answers twice', httpAnswer('1') + httpAnswer('"for nobody"')],
+  ])('are not used again where the server %s', async (_what, bytes) => {
+    const recording = await startSaying(bytes);
+    const client = connect();
+    for (const connections of [1, 2]) {
+      const answer = await client.get(recording.origin, '/1.0', DEADLINE);
+      expect(answer.ok && answer.value.body.toString()).toBe('1');
+      expect(recording.connections()).toBe(connections);
+    }
+  });
+
+  it.each(['speaks unasked', 'is not asked for half a minute'])(
+    'are closed where the server %s',
+    async (what) => {
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+      onTestFinished(() => void vi.useRealTimers());
+      const { promise: connected, resolve } = Promise.withResolvers<TLSSocket>();
+      const { origin } = await startTlsServer(server, (socket) => {
+        socket.write(httpAnswer('{}'));
+        resolve(socket);
+      });
+      await connect().get(origin, '/1.0', DEADLINE);
+      const socket = await connected;
+      const closed = new Promise((done) => socket.once('close', done));
+      if (what === 'speaks unasked') socket.write(httpAnswer('"for nobody"'));
+      else {
+        const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 30_001);
+        vi.advanceTimersByTime(30_000);
+        now.mockRestore();
+      }
+      await closed;
+      expect(socket.destroyed).toBe(true);
+    },
+  );
+
   it('are gone when the client is closed, and it answers nothing any more', async () => {
     const recording = await startSaying(httpAnswer('{}'));
     const client = connect();
@@ -82,6 +143,28 @@ describe('what is asked', () => {
     const recording = await startSaying(httpAnswer('{}'));
     await connect().get(recording.origin, '/1.0/cluster/members?recursion=1', DEADLINE);
     expect(recording.received[0]).toMatch(/^GET \/1\.0\/cluster\/members\?recursion=1 HTTP\/1\.1\r\n/);
+  });
+
+  it('has its body in UTF-8, with the number of its bytes and the etag', async () => {
+    const recording = await startSaying(httpAnswer('{}'));
+    await connect().send(recording.origin, 'PUT', '/1.0/a', { name: 'ž€' }, '"e"');
+    expect(Buffer.from(recording.received.join(''), 'latin1').toString()).toBe(
+      `PUT /1.0/a HTTP/1.1\r\nhost: ${new URL(recording.origin).host}\r\ncontent-type: application/json\r\n` +
+        'if-match: "e"\r\ncontent-length: 16\r\n\r\n{"name":"ž€"}',
+    );
+  });
+
+  it.each([
+    ['/1.0 HTTP/1.1\r\nx: y', null],
+    ['/1.0\n', null],
+    // As one byte this is a line feed.
+    ['/1.0\u010a', null],
+    ['https://elsewhere/1.0', null],
+    ['/1.0', 'a\r\nx: y'],
+  ])('is not sent with the path %j and the etag %j', async (path, etag) => {
+    const recording = await startSaying(httpAnswer('{}'));
+    expect((await connect().send(recording.origin, 'PUT', path, null, etag)).ok).toBe(false);
+    expect(recording.connections()).toBe(0);
   });
 });
 
@@ -104,6 +187,20 @@ describe('answers', () => {
       ok: true,
       value: { status: 200, contentType: '', etag: null },
     });
+  });
+
+  it('may end with their connection', async () => {
+    const { origin } = await startSaying('HTTP/1.1 200 OK\r\n\r\n{}', 'ends');
+    const answer = await connect().get(origin, '/1.0', DEADLINE);
+    expect(answer.ok && answer.value.body.toString()).toBe('{}');
+  });
+
+  it('that arrive side by side stay whole', async () => {
+    const bodies = ['a', 'b', 'c'].map((letter) => letter.repeat(300_000));
+    const servers = await Promise.all(bodies.map((body) => startSaying(httpAnswer(body))));
+    const client = connect();
+    const answers = await Promise.all(servers.map(({ origin }) => client.get(origin, '/1.0', DEADLINE)));
+    expect(answers.map((answer) => answer.ok && answer.value.body.toString())).toEqual(bodies);
   });
 
   it('may come in chunks', async () => {

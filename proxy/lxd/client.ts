@@ -1,10 +1,10 @@
-/** The connection to one cluster: an undici agent with our certificate and the cluster's pin. */
+/** The connection to one cluster: requests with our certificate, to servers that match the cluster's pin. */
 import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
-import { Agent } from 'undici';
 import type { Result } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Authority, vouchedFor } from './authority.ts';
+import { createConnections } from './connections.ts';
 import { type EventSocket, openEventSocket } from './event-socket.ts';
 import {
   type Answer,
@@ -14,19 +14,11 @@ import {
   exchange,
 } from './exchange.ts';
 import { toFailure } from './failure.ts';
-import {
-  type PinnedConnector,
-  type PinnedConnectorOptions,
-  type PinnedIdentity,
-  type Presented,
-  pinnedConnector,
-} from './pinned-connector.ts';
+import type { PinnedConnectorOptions, PinnedIdentity, Presented } from './pinned-connector.ts';
 
 /** Below every deadline of a call, so that a handshake that hangs is told from an answer that does not come. */
 const CONNECT_TIMEOUT_MS = 1500;
 const SEND_DEADLINE_MS = 30_000;
-/** To one server, beside the first: a blocked list must not keep a probe from its own connection. */
-const MORE_CONNECTIONS = 8;
 
 export type GetOptions = ExchangeOptions & {
   /** Asks without our certificate. The server is held against the pin all the same. */
@@ -88,7 +80,7 @@ export function createLxdClient(
   const strangers = new Map<string, Presented>();
   const eventSockets = new Set<EventSocket>();
   const requests = new Map<RequestResult, number>();
-  const connections: PinnedConnectorOptions = {
+  const connecting: PinnedConnectorOptions = {
     identity: () => identity,
     timeoutMs: connectTimeoutMs,
     onServerCertificate(presented) {
@@ -99,31 +91,21 @@ export function createLxdClient(
       } else strangers.set(presented.origin, presented);
     },
   };
-  const connector = pinnedConnector(connections);
-  // Nearly all servers are asked one thing at a time. A pool for each would take 20 kB, and open a second connection for a request that
-  // follows an answer at once.
-  const agent = agentOf(connector, 1);
-  const pools = agentOf(connector, MORE_CONNECTIONS);
-  /** Origins whose first connection is in use. */
-  const busy = new Set<string>();
-  const strangerConnector = pinnedConnector({ ...connections, asStranger: true });
-  const strangerAgent = agentOf(strangerConnector, MORE_CONNECTIONS);
+  const ours = createConnections(connecting);
+  const asStranger = createConnections({ ...connecting, asStranger: true });
   const ask = async (
     origin: string,
     question: Question,
     options: GetOptions,
   ): Promise<Result<Answer, Failure>> => {
-    const through = options.asStranger === true ? strangerAgent : busy.has(origin) ? pools : agent;
-    if (through === agent) busy.add(origin);
-    const answer = await exchange(through, origin, question, options);
-    if (through === agent) busy.delete(origin);
+    const answer = await exchange(options.asStranger === true ? asStranger : ours, origin, question, options);
     const result = answer.ok ? 'answered' : answer.error.kind;
     requests.set(result, (requests.get(result) ?? 0) + 1);
     return answer;
   };
   return {
     openEvents(origin, path) {
-      const opened = openEventSocket(connections, origin, path);
+      const opened = openEventSocket(connecting, origin, path);
       eventSockets.add(opened);
       opened.socket.addEventListener('close', () => eventSockets.delete(opened));
       return opened;
@@ -136,9 +118,8 @@ export function createLxdClient(
     strangers: () => strangers,
     look: (origin) =>
       new Promise((resolve) => {
-        const { hostname, port, protocol } = new URL(origin);
         const { serverFingerprint } = identity;
-        connector.connect({ hostname, port, protocol }, (error, socket) => {
+        ours.connector.connect(new URL(origin), (error, socket) => {
           socket?.destroy();
           if (error === null) resolve(serverFingerprint);
           else if (toFailure(error).kind !== 'pin-mismatch') resolve(null);
@@ -150,8 +131,8 @@ export function createLxdClient(
       if (next.serverFingerprint !== identity.serverFingerprint) pinned = null;
       identity = next;
       strangers.clear();
-      connector.destroy();
-      strangerConnector.destroy();
+      ours.connector.destroy();
+      asStranger.connector.destroy();
       for (const opened of eventSockets) opened.end();
     },
     async get(origin, path, options) {
@@ -166,22 +147,8 @@ export function createLxdClient(
       ask(origin, { method, path, json, etag }, { deadlineMs: SEND_DEADLINE_MS }),
     requests: () => requests,
     async close() {
-      connector.destroy();
-      strangerConnector.destroy();
-      await Promise.all([agent.destroy(), pools.destroy(), strangerAgent.destroy()]);
+      ours.close();
+      asStranger.close();
     },
   };
 }
-
-const agentOf = ({ connect }: PinnedConnector, connections: number): Agent =>
-  new Agent({
-    connect,
-    connections,
-    pipelining: 1,
-    // LXD takes HTTP/2, but then the websocket on the same agent fails.
-    allowH2: false,
-    keepAliveTimeout: 30_000,
-    // Deadlines are ours: undici's timers are a second coarse.
-    headersTimeout: 0,
-    bodyTimeout: 0,
-  });

@@ -1,5 +1,7 @@
 /** A websocket to a server of the cluster, pinned like every other connection, that can be ended at any moment. */
-import { Agent, WebSocket } from 'undici';
+import { Agent } from 'node:https';
+import { Socket } from 'node:net';
+import { WebSocket } from 'ws';
 import { type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
 /** Far more than an event of ours; what an instance's event carries is of no use to us. */
@@ -16,21 +18,19 @@ export type EventSocket = {
   bytesRead(): number;
 };
 
-/** Opens `wss://...` at `origin` (https). An agent of its own, since undici gives no way to the socket of a websocket. */
+/** Opens `wss://...` at `origin` (https). */
 export function openEventSocket(options: PinnedConnectorOptions, origin: string, path: string): EventSocket {
   const connector = pinnedConnector(options);
-  const agent = new Agent({
-    connect: connector.connect,
-    allowH2: false,
-    webSocket: { maxPayloadSize: MAX_MESSAGE_BYTES },
-  });
-  const socket = new WebSocket(`${origin.replace(/^https:/, 'wss:')}${path}`, { dispatcher: agent });
-  return {
-    socket,
-    bytesRead: connector.bytesRead,
-    end() {
-      connector.destroy();
-      void agent.destroy();
-    },
+  const agent = new Agent();
+  agent.createConnection = (_request, callback) => {
+    // The types ask for a socket beside an error, too.
+    connector.connect(new URL(origin), (error, socket) => callback?.(error, socket ?? new Socket()));
+    return null;
   };
+  const socket = new WebSocket(`${origin.replace(/^https:/, 'wss:')}${path}`, {
+    agent,
+    maxPayload: MAX_MESSAGE_BYTES,
+    perMessageDeflate: false,
+  });
+  return { socket, bytesRead: connector.bytesRead, end: connector.destroy };
 }

@@ -1,10 +1,11 @@
 /** One request to a server of the cluster, and its answer, within a deadline. */
 import { performance } from 'node:perf_hooks';
-import type { Agent, Dispatcher } from 'undici';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
+import { type Head, createAnswerReader, isHeaderValue, readBytes } from './answer-reader.ts';
+import type { Borrower, Connections } from './connections.ts';
 import { atDeadline } from './deadline.ts';
-import { ConnectionError, toFailure } from './failure.ts';
+import { toFailure } from './failure.ts';
 import type { Shortener } from './shorten-list.ts';
 
 const MEBIBYTE = 1024 * 1024;
@@ -32,107 +33,79 @@ export type ExchangeOptions = {
   shortener?: () => Shortener;
 };
 
-export type Answer = {
-  status: number;
-  contentType: string;
-  etag: string | null;
-  /** The server's own time, in whole seconds, when it began to answer, ms UTC; null: it does not tell. */
-  dateMs: number | null;
-  body: Buffer;
-  ms: number;
-};
+export type Answer = Head & { body: Buffer; ms: number };
+
+/** With anything else in it a path could end its line, and say more than it should. */
+const PATH = /^\/[!-~\u0080-\u00ff]*$/;
 
 /** Every status is an answer. Ends at the deadline, whatever the server does. */
 export function exchange(
-  agent: Agent,
+  connections: Connections,
   origin: string,
-  { method, path, json = null, etag: ifMatch = null }: Question,
+  question: Question,
   { deadlineMs, signal, maxBytes = MAX_BODY_BYTES, shortener }: ExchangeOptions,
 ): Promise<Result<Answer, Failure>> {
   const startedMs = performance.now();
-  const what = `${method} ${path}`;
   const { promise, resolve } = Promise.withResolvers<Result<Answer, Failure>>();
-  let controller: Dispatcher.DispatchController | undefined;
-  let isOver = false;
+  const reader = createAnswerReader();
+  const shorten = shortener?.();
+  const pieces: Buffer[] = [];
+  let bodyBytes = 0;
+
   const end = (result: Result<Answer, Failure>): void => {
-    isOver = true;
     cancelDeadline();
     signal?.removeEventListener('abort', onAbort);
+    connections.takeBack(origin, borrower, result.ok && reader.staysOpen);
     resolve(result);
   };
-  const giveUp = (kind: FailureKind, why: string): void => {
-    const error = new ConnectionError(kind, `${what}: ${why}`);
-    end(err(toFailure(error)));
-    controller?.abort(error);
+  const giveUp = (kind: FailureKind, why: string): void =>
+    end(err({ kind, message: `${question.method} ${question.path}: ${why}` }));
+  const succeed = (): void => {
+    const { status, contentType, etag, date } = reader;
+    const [first] = pieces;
+    const body = first !== undefined && pieces.length === 1 ? first : Buffer.concat(pieces);
+    end(ok({ status, contentType, etag, date, body, ms: performance.now() - startedMs }));
   };
   const onAbort = (): void => giveUp('timeout', 'given up');
+  const onBody = (piece: Buffer): void => {
+    bodyBytes += piece.length;
+    const copy = Buffer.from(piece);
+    pieces.push(shorten === undefined ? copy : shorten(copy));
+  };
+  const borrower: Borrower = {
+    onConnected: (socket, host) => void socket.write(requestOf(question, host), 'latin1'),
+    onBytes(bytes) {
+      const fault = readBytes(reader, bytes, onBody);
+      if (fault !== null) giveUp('garbage', `the answer is not HTTP: ${fault}`);
+      else if (bodyBytes > maxBytes) giveUp('garbage', `more than ${Math.round(maxBytes / MEBIBYTE)} MiB`);
+      else if (reader.next === 'nothing') succeed();
+    },
+    onEnded(error) {
+      if (error !== null) end(err(toFailure(error)));
+      else if (reader.next === 'until-closed') succeed();
+      else end(err({ kind: 'reset', message: 'other side closed' }));
+    },
+  };
   const cancelDeadline = atDeadline(deadlineMs, () =>
     giveUp('timeout', `no answer within ${Math.round(deadlineMs)} ms`),
   );
-  if (signal?.aborted === true) {
-    onAbort();
-    return promise;
-  }
-  signal?.addEventListener('abort', onAbort, { once: true });
 
-  const shorten = shortener?.();
-  const pieces: Buffer[] = [];
-  let head: Pick<Answer, 'status' | 'contentType' | 'etag' | 'dateMs'> | undefined;
-  let bytes = 0;
-  // A thousand members are asked each 2 s: the ways of undici that make a stream of each answer take twice as long.
-  agent.dispatch(
-    {
-      origin,
-      path,
-      method,
-      headers: {
-        ...(json !== null && { 'content-type': 'application/json' }),
-        ...(ifMatch !== null && { 'if-match': ifMatch }),
-      },
-      ...(json !== null && { body: JSON.stringify(json) }),
-    },
-    {
-      onRequestStart(started) {
-        // It was given up while there was no connection yet: that one is for the next, and would end by `abort`.
-        if (isOver) throw new ConnectionError('timeout', what);
-        controller = started;
-      },
-      onResponseStart({ rawHeaders }, status, headers) {
-        // Undici made this list after the last answer, so V8 takes it for long-lived, and with it the bytes that it points into: every
-        // answer would stay in memory until the whole heap is collected.
-        if (Array.isArray(rawHeaders)) rawHeaders.length = 0;
-        head = {
-          status,
-          contentType: headerOf(headers['content-type']) ?? '',
-          etag: headerOf(headers.etag),
-          dateMs: instantOf(headerOf(headers.date)),
-        };
-      },
-      onResponseData(_controller, piece) {
-        if (isOver) return;
-        bytes += piece.length;
-        if (bytes > maxBytes) giveUp('garbage', `more than ${Math.round(maxBytes / MEBIBYTE)} MiB`);
-        else pieces.push(shorten === undefined ? piece : shorten(piece));
-      },
-      onResponseEnd() {
-        if (isOver || head === undefined) return;
-        const { status, contentType, etag, dateMs } = head;
-        const [first] = pieces;
-        const body = first !== undefined && pieces.length === 1 ? first : Buffer.concat(pieces);
-        end(ok({ status, contentType, etag, dateMs, body, ms: performance.now() - startedMs }));
-      },
-      onResponseError(_controller, error) {
-        if (!isOver) end(err(toFailure(error)));
-      },
-    },
-  );
+  if (signal?.aborted === true) onAbort();
+  else if (!PATH.test(question.path) || !isHeaderValue(question.etag ?? ''))
+    giveUp('garbage', 'its path or etag has a character that HTTP does not allow');
+  else {
+    signal?.addEventListener('abort', onAbort);
+    connections.lend(origin, borrower);
+  }
   return promise;
 }
 
-const headerOf = (value: string | string[] | undefined): string | null =>
-  (Array.isArray(value) ? value[0] : value) ?? null;
-
-function instantOf(date: string | null): number | null {
-  const atMs = Date.parse(date ?? '');
-  return Number.isNaN(atMs) ? null : atMs;
+/** One letter for each byte. */
+function requestOf({ method, path, json = null, etag = null }: Question, host: string): string {
+  const first = `${method} ${path} HTTP/1.1\r\nhost: ${host}\r\n`;
+  if (method === 'GET') return `${first}\r\n`;
+  const body = json === null ? '' : Buffer.from(JSON.stringify(json)).toString('latin1');
+  const type = json === null ? '' : 'content-type: application/json\r\n';
+  const condition = etag === null ? '' : `if-match: ${etag}\r\n`;
+  return `${first}${type}${condition}content-length: ${body.length}\r\n\r\n${body}`;
 }

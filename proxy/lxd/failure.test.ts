@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { errors } from 'undici';
 import fc from 'fast-check';
 import { type Failure, FailureKind } from '../wire/snapshot.ts';
 import { ConnectionError, mostTelling, toFailure } from './failure.ts';
@@ -24,8 +23,6 @@ describe('toFailure', () => {
     ['EAI_AGAIN', 'dns'],
     ['ECONNRESET', 'reset'],
     ['EPIPE', 'reset'],
-    ['UND_ERR_SOCKET', 'reset'],
-    ['UND_ERR_DESTROYED', 'reset'],
     ['ERR_SSL_WRONG_VERSION_NUMBER', 'garbage'],
     ['EPROTO', 'garbage'],
     ['SOMETHING_NEW', 'reset'],
@@ -47,10 +44,6 @@ describe('toFailure', () => {
       kind: 'pin-mismatch',
       message: 'another one',
     });
-  });
-
-  it('calls it garbage when no HTTP was spoken', () => {
-    expect(toFailure(new errors.HTTPParserError('Expected HTTP/')).kind).toBe('garbage');
   });
 
   it.each([undefined, null, 'a string', { code: 'ECONNREFUSED' }])(

@@ -1,8 +1,7 @@
 /** Turns what goes wrong between us and a server into a `Failure`: a kind to branch on and words to show. */
-import { errors } from 'undici';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 
-/** An error that already knows its kind; thrown by the connector, where undici hands it through to the request. */
+/** An error that already knows its kind. */
 export class ConnectionError extends Error {
   readonly kind: FailureKind;
 
@@ -28,25 +27,20 @@ const KIND_OF_CODE: ReadonlyMap<string, FailureKind> = new Map([
   ['EAI_AGAIN', 'dns'],
   ['ECONNRESET', 'reset'],
   ['EPIPE', 'reset'],
-  ['UND_ERR_SOCKET', 'reset'],
-  ['UND_ERR_CLOSED', 'reset'],
-  ['UND_ERR_DESTROYED', 'reset'],
-  ['UND_ERR_RES_CONTENT_LENGTH_MISMATCH', 'garbage'],
 ]);
 
 function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
 
-/** The failure behind an error of undici, node:net or node:tls. */
+/** The failure behind an error of node:net or node:tls. */
 export function toFailure(error: unknown): Failure {
   if (error instanceof ConnectionError) return { kind: error.kind, message: error.message };
   const code = codeOf(error);
   const message = error instanceof Error && error.message !== '' ? error.message : code;
-  // Something else listens there, or a response is not HTTP at all.
+  // Something else listens there.
   if (code.startsWith('ERR_SSL_') || code === 'EPROTO')
     return { kind: 'garbage', message: `not TLS as expected (${code})` };
-  if (error instanceof errors.HTTPParserError) return { kind: 'garbage', message: `not HTTP: ${message}` };
   return { kind: KIND_OF_CODE.get(code) ?? 'reset', message };
 }
 

@@ -7,7 +7,6 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { isIP } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { type SecureContext, type TLSSocket, connect, createSecureContext } from 'node:tls';
-import type { buildConnector } from 'undici';
 import { type Address, addressOf, formatAddress } from './address.ts';
 import { atDeadline } from './deadline.ts';
 import { ConnectionError } from './failure.ts';
@@ -39,12 +38,17 @@ export type PinnedConnectorOptions = {
   timeoutMs: number;
   /** Called with each certificate that is presented, also one that does not match the pin. */
   onServerCertificate?: (presented: Presented) => void;
+  /** Takes what arrives, in place of the stream of each socket, which costs more than a request. The bytes are overwritten afterwards. */
+  onBytes?: (socket: TLSSocket, bytes: Buffer) => void;
 };
 
+export type Connected = (...outcome: [error: null, socket: TLSSocket] | [error: Error, socket: null]) => void;
+
 export type PinnedConnector = {
-  connect: buildConnector.connector;
-  /** Ends every connection it made at once, those still being made too: undici waits for these, and forgets websockets. A connector that is
-   *  of no use any more needs it, as what took too long is kept for a while. */
+  /** Calls back once, and never before it has returned. */
+  connect(url: Pick<URL, 'hostname' | 'port'>, callback: Connected): void;
+  /** Ends every connection it made at once, those still being made too. A connector that is of no use any more needs it, as what took too
+   *  long is kept for a while. */
   destroy(): void;
   /** How much has come over the connections that are open now. */
   bytesRead(): number;
@@ -62,13 +66,15 @@ type Attempt = {
 
 /** How old a connection may be that is not made yet. */
 const LONGEST_ATTEMPT_MS = 15_000;
+/** For all connections: as much as one record of TLS holds. */
+const ARRIVED = Buffer.allocUnsafeSlow(16 * 1024);
 
 /**
- * A connector for undici that hands out a socket only once the pin matched, so nothing is sent to anybody else.
- * Its own timer is exact and ends the wait for a TLS handshake that a frozen member never finishes; undici's own are a second coarse.
+ * Hands out a socket only once the pin matched, so nothing is sent to anybody else. Its timer ends the wait for a TLS handshake that a
+ * frozen member never finishes.
  */
 export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnector {
-  const { timeoutMs, onServerCertificate = () => {} } = options;
+  const { timeoutMs, onBytes, onServerCertificate = () => {} } = options;
   const connections = new Set<TLSSocket>();
   /**
    * By address, those whose TLS took too long for whoever asked. The next one goes on with it: a handshake is work for both sides, and
@@ -92,12 +98,21 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     const { origin } = new URL(`https://${formatAddress(address)}`);
     // Never `session`: a resumed one has no peer certificate to compare. No `ALPNProtocols`: without them it is HTTP/1.1,
     // and Node's copy of them keeps a whole block of its buffer pool for as long as the connection lasts.
-    const socket = connect({
+    const socket: TLSSocket = connect({
       host,
       port,
       ...(isIP(host) === 0 ? { servername: host } : {}),
       secureContext: contextOf(identity),
       rejectUnauthorized: false,
+      ...(onBytes && {
+        onread: {
+          buffer: ARRIVED,
+          callback(length: number) {
+            onBytes(socket, ARRIVED.subarray(0, length));
+            return true;
+          },
+        },
+      }),
     });
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
@@ -126,10 +141,17 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     attempt.end = setTimeout(() => takeUnfinished(written)?.socket.destroy(), leftMs);
     unfinished.set(written, attempt);
   };
-  const open: buildConnector.connector = (url, callback) => {
+  const open: PinnedConnector['connect'] = (url, callback) => {
     const address = addressOf(url);
     const written = formatAddress(address);
-    const attempt = takeUnfinished(written) ?? begin(address);
+    let attempt: Attempt;
+    try {
+      attempt = takeUnfinished(written) ?? begin(address);
+    } catch (error) {
+      // As where our key can't be read.
+      queueMicrotask(() => callback(error instanceof Error ? error : new Error(String(error)), null));
+      return;
+    }
     const { socket, outcome } = attempt;
     let isGivenUp = false;
     const giveUp = (error: ConnectionError): void => {

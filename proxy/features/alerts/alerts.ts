@@ -1,7 +1,6 @@
 /** Tells whom the settings name what is wrong with the clusters, and when it is over. What has to outlast a crash is in the store first. */
 import { randomUUID } from 'node:crypto';
 import type { FastifyBaseLogger } from 'fastify';
-import { request } from 'undici';
 import * as z from 'zod/mini';
 import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryStore, KeptRecord } from '../../history/store.ts';
@@ -19,7 +18,7 @@ import { createOutbox } from './outbox.ts';
 import { type KeptAlert, type Outages, createOutages } from './outages.ts';
 import { problemsOf, quorumAtRisk } from './problems.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { Send } from './send.ts';
+import { type Send, call } from './send.ts';
 
 export type AlertSettings = {
   channels: readonly Channel[];
@@ -170,9 +169,7 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
     // After the clock was set back it is not waited for the time that was wrong.
     if (aliveUrl === null || !isWell || Math.abs(now() - lastAliveMs) < MINUTE_MS) return;
     lastAliveMs = now();
-    request(aliveUrl, { reset: true, signal: AbortSignal.timeout(10_000) })
-      .then(({ body }) => body.dump())
-      .catch(() => log.warn('the address of alerts.alive can not be reached'));
+    call(aliveUrl).catch(() => log.warn('the address of alerts.alive can not be reached'));
   };
 
   const look = (): void => {

@@ -1,5 +1,5 @@
 /** Hands one message to one receiver, and says why it was not taken. Nothing is asked but the address in the settings. */
-import { request } from 'undici';
+import type * as undici from 'undici';
 import { type Result, err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import { type Channel, plainText, requestOf } from './channels.ts';
@@ -15,6 +15,16 @@ export type Send = (
 
 const PATIENCE_MS = 10_000;
 
+/** It takes 16 MB, and only who has alerts sent needs it. */
+const loadUndici = (): Promise<typeof undici> => import('undici');
+
+/** Asks an address, for nothing but that it was asked. Rejects where it can't be reached. */
+export async function call(url: string): Promise<void> {
+  const { request } = await loadUndici();
+  const { body } = await request(url, { reset: true, signal: AbortSignal.timeout(PATIENCE_MS) });
+  await body.dump();
+}
+
 /** `patienceMs`: how long it may take. */
 export const send = async (
   channel: Channel,
@@ -25,6 +35,7 @@ export const send = async (
   try {
     if (channel.type === 'email') await sendMail(channel, message, patienceMs);
     else {
+      const { request } = await loadUndici();
       const { url, ...asked } = requestOf(channel, message);
       const signal = AbortSignal.any([stopping, AbortSignal.timeout(patienceMs)]);
       // Where an answer leads elsewhere, that is not followed.

@@ -54,8 +54,8 @@ export async function measure(
     if (!answer.ok) break;
     const hadAtMs = now();
     measured.roundTripsMs.push(answer.value.ms);
-    if (answer.value.dateMs !== null)
-      measured.samples.push({ askedAtMs, hadAtMs, dateMs: answer.value.dateMs });
+    const dateMs = Date.parse(answer.value.date ?? '');
+    if (!Number.isNaN(dateMs)) measured.samples.push({ askedAtMs, hadAtMs, dateMs });
   }
   return measured;
 }

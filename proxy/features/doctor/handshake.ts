@@ -66,7 +66,7 @@ function shakeHands(
       notAfterMs = presented.notAfterMs;
     },
   });
-  connector.connect({ hostname: host, port: String(port), protocol: 'https:' }, (...[error]) => {
+  connector.connect({ hostname: host, port: String(port) }, (...[error]) => {
     resolve(error === null ? ok(notAfterMs) : err(toFailure(error)));
     connector.destroy();
   });

@@ -198,7 +198,7 @@ describe('operations', () => {
     await start();
     const answering = (metadata: unknown): Forwarder => {
       const body = Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata }));
-      const answer = { status: 200, contentType: 'application/json', etag: 'abc', dateMs: null, body, ms: 1 };
+      const answer = { status: 200, contentType: 'application/json', etag: 'abc', date: null, body, ms: 1 };
       return forwarderOf(async () => ok(answer));
     };
     for (const [url, metadata] of [

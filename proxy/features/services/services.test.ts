@@ -57,7 +57,7 @@ async function servicesOf(extensions: string[], kind: Grant['kind'], answers = A
         const body = found
           ? { type: 'sync', metadata }
           : { type: 'error', error_code: 404, error: 'Not found' };
-        const answer = { contentType: 'application/json', etag: null, dateMs: null, ms: 1 };
+        const answer = { contentType: 'application/json', etag: null, date: null, ms: 1 };
         return ok({ ...answer, status: found ? 200 : 404, body: Buffer.from(JSON.stringify(body)) });
       },
     }),

@@ -33,7 +33,7 @@ const CLUSTER_ANSWER = {
   status: 200,
   contentType: 'application/json',
   etag: null,
-  dateMs: null,
+  date: null,
   body: Buffer.from('{}'),
   ms: 1,
 };

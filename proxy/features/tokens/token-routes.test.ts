@@ -54,7 +54,7 @@ beforeEach(async () => {
           status: 200,
           contentType: 'application/json',
           etag: null,
-          dateMs: null,
+          date: null,
           body: Buffer.from(JSON.stringify({ type: 'sync', metadata: { environment: { server_name: of } } })),
           ms: 1,
         }),

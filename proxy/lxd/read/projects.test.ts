@@ -16,7 +16,7 @@ const listing = (projects: string[] | null): LxdClient =>
       status: 200,
       contentType: 'application/json',
       etag: null,
-      dateMs: null,
+      date: null,
       body: Buffer.from(JSON.stringify({ type: 'sync', metadata: projects })),
       ms: 25,
     }),

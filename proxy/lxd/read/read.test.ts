@@ -26,7 +26,7 @@ function answering(metadata: unknown, error?: { code: number; text: string }) {
       status: error?.code ?? 200,
       contentType: 'application/json',
       etag: null,
-      dateMs: null,
+      date: null,
       body: Buffer.from(JSON.stringify(envelope)),
       ms: 3,
     });

@@ -24,7 +24,7 @@ it('an identity may change what its groups grant beyond viewing', async () => {
       status: 200,
       contentType: 'application/json',
       etag: null,
-      dateMs: null,
+      date: null,
       body: Buffer.from(JSON.stringify({ type: 'sync', metadata })),
       ms: 1,
     }),

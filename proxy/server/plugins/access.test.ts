@@ -19,7 +19,7 @@ const answerOf = (key: string) => ({
   status: 200,
   contentType: 'application/json',
   etag: null,
-  dateMs: null,
+  date: null,
   body: Buffer.from(JSON.stringify({ type: 'sync', metadata: { environment: { server_name: key } } })),
   ms: 1,
 });

@@ -1,5 +1,6 @@
 /** Every refusal and failure in a documented shape: LXD's envelope under its paths, `ApiError` elsewhere. Never a stack trace. */
-import { STATUS_CODES } from 'node:http';
+import type * as http from 'node:http';
+import { createRequire } from 'node:module';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
@@ -47,6 +48,9 @@ export function refuse(
   const body = isLxdPath(request.raw.url ?? '') ? errorEnvelope(status, error.message) : error;
   return reply.code(status).headers(SECURITY_HEADERS).header('cache-control', 'no-store').send(body);
 }
+
+/** To import it would have Node load its client of websockets, too, which takes 3 MB. */
+const { STATUS_CODES }: typeof http = createRequire(import.meta.url)('node:http');
 
 const STATUS_OF_CODE: ReadonlyMap<string | undefined, number> = new Map([
   ['HPE_HEADER_OVERFLOW', 431],

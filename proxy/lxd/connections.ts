@@ -1,0 +1,142 @@
+/** The connections to the servers of a cluster: each is kept, and lent to one request at a time. */
+import { performance } from 'node:perf_hooks';
+import type { TLSSocket } from 'node:tls';
+import { ConnectionError } from './failure.ts';
+import { type PinnedConnector, type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
+
+/** To one server: a blocked list must not keep a probe from its own connection. */
+const MOST_CONNECTIONS = 9;
+/** One that nobody has used for this long is closed. */
+const IDLE_MS = 30_000;
+
+/** A request, for as long as it has a connection or waits for one. */
+export type Borrower = {
+  /** `host`: as the header of that name has it. */
+  onConnected(socket: TLSSocket, host: string): void;
+  /** The bytes are overwritten once this has returned. */
+  onBytes(bytes: Buffer): void;
+  /** The connection has ended, or could not be made. Null: the server closed it. */
+  onEnded(error: Error | null): void;
+};
+
+export type Connections = {
+  connector: PinnedConnector;
+  /** May call the borrower before it returns. */
+  lend(origin: string, borrower: Borrower): void;
+  /** The borrower is called no more. `isClean`: its whole answer has come, and the connection can take the next request. */
+  takeBack(origin: string, borrower: Borrower, isClean: boolean): void;
+  /** Ends all of them, and makes none any more. */
+  close(): void;
+};
+
+type Server = { origin: string; url: URL; connections: Connection[]; waiting: Borrower[] };
+type Connection = {
+  server: Server;
+  /** Null: it is being made. */
+  socket: TLSSocket | null;
+  borrower: Borrower | null;
+  usedAtMs: number;
+  idling?: NodeJS.Timeout;
+};
+
+export function createConnections(options: PinnedConnectorOptions): Connections {
+  /** By origin, those to which there are connections. */
+  const servers = new Map<string, Server>();
+  const bySocket = new Map<TLSSocket, Connection>();
+  let isClosed = false;
+  const connector = pinnedConnector({
+    ...options,
+    onBytes(socket, bytes) {
+      const borrower = bySocket.get(socket)?.borrower ?? null;
+      // What nobody asked for would pass for the answer to the next request.
+      if (borrower === null)
+        socket.destroy(new ConnectionError('garbage', 'the server spoke before it was asked'));
+      else borrower.onBytes(bytes);
+    },
+  });
+
+  const end = (connection: Connection, error: Error | null): void => {
+    const { server, socket, borrower } = connection;
+    if (!server.connections.includes(connection)) return;
+    server.connections = server.connections.filter((each) => each !== connection);
+    clearTimeout(connection.idling);
+    if (socket !== null) bySocket.delete(socket);
+    socket?.destroy();
+    borrower?.onEnded(error);
+    serveWaiting(server);
+  };
+  const watchIdling = (connection: Connection): void => {
+    const idleMs = connection.borrower === null ? performance.now() - connection.usedAtMs : 0;
+    if (idleMs >= IDLE_MS) end(connection, null);
+    else connection.idling = setTimeout(watchIdling, IDLE_MS - idleMs, connection).unref();
+  };
+  const open = (server: Server, borrower: Borrower): void => {
+    const connection: Connection = { server, socket: null, borrower, usedAtMs: performance.now() };
+    server.connections.push(connection);
+    connector.connect(server.url, (error, socket) => {
+      if (error !== null) return end(connection, error);
+      connection.socket = socket;
+      bySocket.set(socket, connection);
+      // The deadline of a request keeps the process alive; a connection that is merely kept must not.
+      socket.unref();
+      const onClosed = (): void => end(connection, null);
+      socket.on('error', (cause: Error) => end(connection, cause));
+      socket.on('end', onClosed).on('close', onClosed);
+      watchIdling(connection);
+      if (socket.destroyed) end(connection, socket.errored);
+      else connection.borrower?.onConnected(socket, server.url.host);
+    });
+  };
+  /** Gives false where it has to wait. */
+  const serve = (server: Server, borrower: Borrower): boolean => {
+    const { connections, url } = server;
+    const free = connections.find(isReady) ?? connections.find(isBeingMadeForNobody);
+    if (isClosed) borrower.onEnded(new ConnectionError('reset', 'Rollcall closed the connection'));
+    else if (free !== undefined) {
+      free.borrower = borrower;
+      if (free.socket !== null) borrower.onConnected(free.socket, url.host);
+    } else if (connections.length < MOST_CONNECTIONS) open(server, borrower);
+    else return false;
+    return true;
+  };
+  const serveWaiting = (server: Server): void => {
+    for (let next = server.waiting.shift(); next !== undefined; next = server.waiting.shift()) {
+      if (serve(server, next)) continue;
+      server.waiting.unshift(next);
+      return;
+    }
+    if (server.connections.length === 0) servers.delete(server.origin);
+  };
+
+  return {
+    connector,
+    lend(origin, borrower) {
+      const server = servers.get(origin) ?? { origin, url: new URL(origin), connections: [], waiting: [] };
+      servers.set(origin, server);
+      if (!serve(server, borrower)) server.waiting.push(borrower);
+    },
+    takeBack(origin, borrower, isClean) {
+      const server = servers.get(origin);
+      if (server === undefined) return;
+      const connection = server.connections.find((each) => each.borrower === borrower);
+      if (connection === undefined) {
+        server.waiting = server.waiting.filter((each) => each !== borrower);
+        return;
+      }
+      connection.borrower = null;
+      connection.usedAtMs = performance.now();
+      // One that is still being made is for the next request.
+      if (isClean || connection.socket === null) serveWaiting(server);
+      else end(connection, null);
+    },
+    close() {
+      isClosed = true;
+      connector.destroy();
+    },
+  };
+}
+
+const isReady = ({ borrower, socket }: Connection): boolean =>
+  borrower === null && socket?.destroyed === false;
+const isBeingMadeForNobody = ({ borrower, socket }: Connection): boolean =>
+  borrower === null && socket === null;
