@@ -116,7 +116,7 @@ const NEVER_ASKED =
   /\binit\.instrumentations\b|(?<== )consumeInstrumentationClientResultMetaReceiver\(router\)|\bshouldPrefetch\b(?= &&)|\binfiniteQueryBehavior\(this\.options\.pages\)/g;
 
 /** What the router tells developers, who have it from the build that they work with. */
-const WARNINGS = /^\s*warn(?:ing|Once|ingOnce)\(.*\);$/gm;
+const WARNINGS = /(?<=^\s*|\) )warn(?:ing|Once|ingOnce)\(.*\);$/gm;
 
 /** Lets parts of libraries go that the app has no use for, such as the router's forms, links that fetch ahead and instruments. */
 function unusedComponents(): Plugin {
@@ -129,7 +129,7 @@ function unusedComponents(): Plugin {
         code: code
           .replaceAll(MAKERS, '/* @__PURE__ */ ')
           .replaceAll(NAMES, '')
-          .replaceAll(WARNINGS, '')
+          .replaceAll(WARNINGS, ';')
           .replaceAll(NEVER_ASKED, 'undefined'),
         map: null,
       }),
