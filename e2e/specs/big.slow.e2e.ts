@@ -63,6 +63,7 @@ test('a thousand members', async ({ board, page, sim }) => {
     await expect(board.row(`node-${MEMBERS}`)).toBeInViewport();
     await expect(board.row(`node-${MEMBERS}`)).toHaveAttribute('aria-rowindex', String(MEMBERS + 1));
     expect(await board.rows.count()).toBeLessThan(100);
+    await expect(board.rows.filter({ hasNotText: 'Online' })).toHaveCount(0);
   });
 
   await test.step('can be searched for one', async () => {

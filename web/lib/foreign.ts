@@ -24,7 +24,9 @@ const INSIDE_NAME = /[\p{L}\p{N}_-]/u;
 
 /** Takes a sentence apart at whole occurrences of `names`, so that each can be linked and isolated. Joined, the pieces are the sentence. */
 export function splitAtNames(sentence: string, names: readonly string[]): Piece[] {
-  const longestFirst = names.filter((name) => name !== '').toSorted((a, b) => b.length - a.length);
+  const longestFirst = names
+    .filter((name) => name !== '' && sentence.includes(name))
+    .toSorted((a, b) => b.length - a.length);
   const pieces: Piece[] = [];
   let plain = '';
   for (let at = 0; at < sentence.length;) {

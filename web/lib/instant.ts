@@ -59,13 +59,22 @@ function cached(options: Intl.DateTimeFormatOptions): (zone: Zone) => Intl.DateT
 const inWords = cached(OPTIONS);
 const offsetOnly = cached({ timeZoneName: 'longOffset' });
 
+/** Every row of a table asks for the same few moments each second. */
+const known = new Map<string, Parts>();
+const MOST_KNOWN = 500;
+
 function partsOf(atMs: number, zone: Zone): Parts {
-  const found = new Map(
-    inWords(zone)
-      .formatToParts(atMs)
-      .map(({ type, value }) => [type, value]),
-  );
-  const part = (type: Intl.DateTimeFormatPartTypes): string => found.get(type) ?? '';
+  const key = `${atMs} ${zone} ${localZone}`;
+  const parts = known.get(key) ?? readParts(atMs, zone);
+  if (known.size > MOST_KNOWN) known.clear();
+  known.set(key, parts);
+  return parts;
+}
+
+function readParts(atMs: number, zone: Zone): Parts {
+  const found = inWords(zone).formatToParts(atMs);
+  const part = (wanted: Intl.DateTimeFormatPartTypes): string =>
+    found.find(({ type }) => type === wanted)?.value ?? '';
   return {
     day: `${part('day')} ${part('month')} ${part('year')}`,
     time: `${part('hour')}:${part('minute')}:${part('second')}`,

@@ -34,3 +34,20 @@ export function rowsInSight(tops: Float64Array, { topPx, heightPx }: Window, mor
     end: Math.min(count, Math.max(end, 0) + more),
   };
 }
+
+/**
+ * The rows that are drawn whole after one more step of `most` rows, as far as they are among those in the document. Where none of
+ * them is, it begins with the first one in sight.
+ */
+export function withMoreWhole(
+  whole: RowRange,
+  drawn: RowRange,
+  firstInSight: number,
+  most: number,
+): RowRange {
+  const kept = { first: Math.max(whole.first, drawn.first), end: Math.min(whole.end, drawn.end) };
+  const { first, end } = kept.first < kept.end ? kept : { first: firstInSight, end: firstInSight };
+  const above = Math.min(most, Math.max(0, first - firstInSight));
+  const below = Math.min(most - above, drawn.end - end);
+  return { first: Math.max(drawn.first, first - (most - below)), end: end + below };
+}

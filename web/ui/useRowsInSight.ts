@@ -25,6 +25,8 @@ type RowsInSight = {
   /** Of all rows together. */
   heightPx: number;
   rows: readonly { index: number; topPx: number }[];
+  /** The index of the first of them that can be seen. */
+  firstInSight: number;
   /** The ref of each row, which bears its index as `data-index`. */
   measure(row: HTMLElement | null): (() => void) | undefined;
   /** Has a row seen whole, with as little scrolling as that takes. `headPx`: how much of the list its head hides. */
@@ -119,6 +121,7 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
       index: first + place,
       topPx: tops[first + place] ?? 0,
     })),
+    firstInSight: rowsInSight(tops, view, 0).first,
     measure,
     scrollTo(index, headPx) {
       const list = scroller.current;

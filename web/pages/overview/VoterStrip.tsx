@@ -11,13 +11,13 @@ type VoterStripProps = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: num
 
 /** Who holds the cluster database: the voters one by one, and who could step in. */
 export function VoterStrip({ snapshot, verdict, nowMs }: VoterStripProps) {
-  const members = snapshot.members.toSorted((a, b) => compareNatural(a.server_name, b.server_name));
-  const withRole = (...roles: ReturnType<typeof databaseRole>[]): Member[] =>
-    members.filter((member) => roles.includes(databaseRole(member.roles)));
-  const leaders = withRole('leader');
-  const voters = [...leaders, ...withRole('voter')];
+  const withRole = (role: ReturnType<typeof databaseRole>): Member[] =>
+    snapshot.members
+      .filter((member) => databaseRole(member.roles) === role)
+      .toSorted((a, b) => compareNatural(a.server_name, b.server_name));
+  const voters = [...withRole('leader'), ...withRole('voter')];
   const standbys = withRole('stand-by');
-  const spares = withRole('spare').length;
+  const spares = snapshot.members.length - voters.length - standbys.length;
   const chips = (list: readonly Member[]) => (
     <ul className="flex flex-wrap gap-2">
       {list.map((member) => (
