@@ -86,7 +86,8 @@ function prepare(database: Database.Database): void {
   // What was acknowledged is on the disk, also when the power fails.
   database.pragma('synchronous = FULL');
   database.pragma(`journal_size_limit = ${LOG_BYTES}`);
-  database.pragma('cache_size = -16000');
+  // In kB. It fills up and stays; the system keeps the same pages, and can take them back.
+  database.pragma('cache_size = -2000');
   database.pragma('temp_store = MEMORY');
 }
 

@@ -6,6 +6,9 @@ import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, coarserThan, floorTo } from './tiers.ts';
 
+/** Series that are unpacked at a time. Those of 200 members all at once take 30 MB, which the thread does not give back. */
+const SERIES = 100;
+
 export async function writeSamples(db: Sql, cluster: string, samples: readonly Sample[]): Promise<void> {
   if (samples.length === 0) return;
   const idOf = await upsertSeries(db, cluster, samples);
@@ -24,7 +27,7 @@ export async function writeSamples(db: Sql, cluster: string, samples: readonly S
       chunk.points.push({ atMs, count, min, sum, max });
       chunks.set(key, chunk);
     }
-    await addToChunks(db, tier, [...chunks.values()]);
+    for (const some of slices([...chunks.values()], SERIES)) await addToChunks(db, tier, some);
   }
 }
 
