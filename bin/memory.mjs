@@ -5,13 +5,14 @@
  * as what is in use, and 2 MiB of what is new. With less room it does little else where there are many members.
  *
  * During a busy start everything lives long. V8 is not to conclude from that where to put such things for good, and one thread beside ours
- * does its work with less time lost than four.
+ * does its work with less time lost than four. Baseline code takes 2 MiB, and saves no time that could be measured.
  */
 export const FLAGS = [
   '--max-semi-space-size=2',
   '--heap-growing-percent=50',
   '--no-allocation-site-pretenuring',
   '--v8-pool-size=1',
+  '--no-sparkplug',
 ];
 
 /** What threads have given back is there for all of them, and large pieces go back to the system at once. Others than glibc know nothing of it. */

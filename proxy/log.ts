@@ -1,6 +1,7 @@
 /** The log: JSON lines for machines, plain lines for somebody at a terminal. */
+import { createRequire } from 'node:module';
 import { type Logger, pino } from 'pino';
-import { prettyFactory } from 'pino-pretty';
+import type * as pretty from 'pino-pretty';
 import type { LogLevel } from './config/config.ts';
 import { legible } from './escape-control-characters.ts';
 
@@ -30,6 +31,8 @@ const DEEPEST = 6;
 export function createLog(level: LogLevel, out: LogOutput): Logger {
   const options = { level, base: null, serializers: { err: tellError }, formatters: { log: tellFields } };
   if (out.isTTY !== true) return pino({ ...options, timestamp: pino.stdTimeFunctions.isoTime }, out);
+  // A service has no terminal, and no memory to spare for it.
+  const { prettyFactory }: typeof pretty = createRequire(import.meta.url)('pino-pretty');
   const toLine = prettyFactory({ colorize: true, translateTime: 'SYS:HH:MM:ss', singleLine: true });
   return pino(options, { write: (line) => out.write(toLine(line)) });
 }
