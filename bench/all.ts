@@ -1,4 +1,4 @@
-/** Runs every benchmark, one after the other, and prints what is to be reached, and what is, as one table for docs/performance.md. */
+/** Runs the benchmarks of one cluster, one after the other, and prints what is to be reached, and what is, as one table for docs/performance.md. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { machineLine } from './harness/machine.ts';
 import { type Report, formatGoals } from './harness/report.ts';
 import { inScope } from './harness/scope.ts';
 
-const BENCHMARKS = ['first-rows', 'scroll', 'proxy', 'fleet'];
+const BENCHMARKS = ['first-rows', 'scroll', 'proxy'];
 /** One that hangs must not keep back what the others found. */
 const LONGEST_MS = 5 * 60_000;
 

@@ -14,9 +14,9 @@ const CLUSTERS = 100;
 const MEMBERS = 10;
 /** Samples are written, instances read and certificates looked at once a minute: a shorter window has all of that or none. */
 const WINDOW_MS = 60_000;
-/** What is asked seldom is asked for the first time. */
-const SETTLE_MS = 20_000;
-const SETTLED_DEADLINE_MS = 60_000;
+/** What is asked seldom is asked and recorded for the first time, and V8 compiles: that is no cost of running. */
+const SETTLE_MS = 120_000;
+const SETTLED_DEADLINE_MS = 120_000;
 
 /** `startMs`: until all clusters were OK, or that was given up. */
 type Rollcall = Actor & { url: string; startMs: number };

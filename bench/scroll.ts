@@ -25,9 +25,14 @@ async function usedHeap(page: Page): Promise<number> {
   return usedSize;
 }
 
-async function scroll(browser: Browser, url: string): Promise<Sample> {
+/** The rows in sight have taken the place of those of the first answer. */
+const STARTED = 'tbody[style]';
+
+/** `after`: what has to be on the page before it is scrolled. */
+async function scroll(browser: Browser, url: string, after = 'tbody'): Promise<Sample> {
   const visitor = await newVisitor(browser);
   const { page } = await openUntilRows(visitor, url);
+  await page.waitForSelector(after);
   const heapBefore = await usedHeap(page);
   const findings = await page.evaluate(scrollMembers, SCROLL);
   const heapAfter = await usedHeap(page);
@@ -64,24 +69,26 @@ await runBenchmark({
     const plainUrl = await servePlainPage(scope, MEMBERS);
     const rollcall = await startRollcall(scope, await startSimulated(scope, MEMBERS));
     const browser = await startBrowser(scope);
+    const url = `${rollcall.url}/clusters/${rollcall.key}`;
+    const ours = [
+      { name: 'once the page has started', measure: () => scroll(browser, url, STARTED) },
+      { name: 'from the first rows on', measure: () => scroll(browser, url) },
+    ];
     const samples = await inTurns(
-      [
-        { name: 'Rollcall', measure: () => scroll(browser, `${rollcall.url}/clusters/${rollcall.key}`) },
-        { name: 'plain page', measure: () => scroll(browser, plainUrl) },
-      ],
+      [...ours, { name: 'plain page', measure: () => scroll(browser, plainUrl) }],
       rounds,
       progress,
     );
-    const tasks = (samples.get('Rollcall') ?? []).flatMap(({ longTasks }) => longTasks);
     return {
-      goals: [
-        {
-          what: `longest task while ${MEMBERS} members are scrolled`,
+      goals: ours.map(({ name }) => {
+        const tasks = (samples.get(name) ?? []).flatMap(({ longTasks }) => longTasks);
+        return {
+          what: `longest task while ${figure(MEMBERS)} members are scrolled, ${name}`,
           goal: 'at most 50 ms',
           is: tasks.length === 0 ? 'below 50 ms' : `${figure(Math.max(...tasks))} ms`,
           met: tasks.length === 0,
-        },
-      ],
+        };
+      }),
       tables: [
         {
           title: `${MEMBERS} members`,
