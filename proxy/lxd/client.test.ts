@@ -128,6 +128,15 @@ describe('connections', () => {
     },
   );
 
+  it('are not made to what is no address', async () => {
+    expect(await connect().get('https://[fe80::1%eth0]:8443', '/1.0', DEADLINE)).toMatchObject({
+      error: {
+        kind: 'unreachable',
+        message: '"https://[fe80::1%eth0]:8443" is not an address to connect to',
+      },
+    });
+  });
+
   it('are gone when the client is closed, and it answers nothing any more', async () => {
     const recording = await startSaying(httpAnswer('{}'));
     const client = connect();

@@ -111,6 +111,10 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
   return {
     connector,
     lend(origin, borrower) {
+      if (!servers.has(origin) && !URL.canParse(origin)) {
+        borrower.onEnded(new ConnectionError('unreachable', `"${origin}" is not an address to connect to`));
+        return;
+      }
       const server = servers.get(origin) ?? { origin, url: new URL(origin), connections: [], waiting: [] };
       servers.set(origin, server);
       if (!serve(server, borrower)) server.waiting.push(borrower);
