@@ -68,11 +68,22 @@ it('serves a cluster that the settings name from now on, in their order, and pol
 
 it('shows a cluster no more that the settings do not name, and keeps its past', async () => {
   await expect.poll(membersOf('prod'), patience).toBe(1);
-  const all = { cluster: 'prod', fromMs: 0, toMs: Number.MAX_SAFE_INTEGER, limit: 10 };
-  const before = await store.changes(all);
+  const descriptions = async () => {
+    const found = await store.changes({
+      cluster: 'prod',
+      fromMs: 0,
+      toMs: Number.MAX_SAFE_INTEGER,
+      limit: 500,
+    });
+    return (
+      found.ok && found.value.items.filter(({ kind }) => kind === 'description').map(({ after }) => after)
+    );
+  };
+  await sims[0]?.control.setDescription('node-1', 'to be kept');
+  await expect.poll(descriptions, patience).toEqual(['to be kept']);
   await clusters.take([await simulated('lab')]);
   expect(clusters.keys()).toEqual(['lab']);
-  expect(await store.changes(all)).toEqual(before);
+  expect(await descriptions()).toEqual(['to be kept']);
 });
 
 it('asks a cluster at its new addresses', async () => {
