@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextPauseMs, onGrid } from './next-pause.ts';
+import { nextPauseMs, onGrid, probePauseMs } from './next-pause.ts';
 
 const MIDDLE = 0.5;
 const intervalMs = fc.integer({ min: 100, max: 120_000 });
@@ -44,4 +44,14 @@ describe('the pause', () => {
 it('pauses that would end at nearly the same time end together', () => {
   const ends = [10_003, 10_040, 10_070].map((nowMs) => nowMs + onGrid(2000, 2000, nowMs));
   expect(ends).toEqual([12_000, 12_000, 12_100]);
+});
+
+it('probes never go by themselves before a poll of the same pace', () => {
+  fc.assert(
+    fc.property(intervalMs, random, fc.nat(), (interval, chance, nowMs) => {
+      expect(onGrid(nextPauseMs(interval, 0, chance), interval, nowMs)).toBeLessThan(
+        probePauseMs(interval, 0),
+      );
+    }),
+  );
 });

@@ -3,7 +3,7 @@
 /** While nothing answers at all, beats come ever slower up to this: a cluster that is back is seen within it. */
 const CEILING_MS = 10_000;
 /** Probes cost least, and what the last ones found must not grow too old to stand before the next have ended. */
-export const PROBE_CEILING_MS = 3000;
+const PROBE_CEILING_MS = 3000;
 /** Proxies that were started together must not ask together for ever. */
 const JITTER = 0.05;
 
@@ -28,3 +28,7 @@ export function onGrid(pauseMs: number, intervalMs: number, nowMs: number): numb
   const stepMs = JITTER * intervalMs;
   return Math.round((nowMs + pauseMs) / stepMs) * stepMs - nowMs;
 }
+
+/** The pause (ms) after which probes go by themselves: longer than any of a poll of the same pace, so that this takes them along. */
+export const probePauseMs = (intervalMs: number, silentCalls: number): number =>
+  nextPauseMs(intervalMs, silentCalls, 1, PROBE_CEILING_MS) + JITTER * intervalMs;

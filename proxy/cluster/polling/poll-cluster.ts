@@ -16,7 +16,7 @@ import { listenToEvents } from './event-socket.ts';
 import { createMemberPolls, withOffers } from './member-polls.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createOperations } from '../state/operations.ts';
-import { PROBE_CEILING_MS, nextPauseMs, onGrid } from './next-pause.ts';
+import { nextPauseMs, onGrid, probePauseMs } from './next-pause.ts';
 import { failedAt, heardAt } from '../state/part.ts';
 import { type Answering, createProber } from './prober.ts';
 import type { MemberDetails } from '../state/member-details.ts';
@@ -273,9 +273,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     cancelProbes();
     probedAtMs = now();
     void prober.probe(membersToProbe());
-    // The longest that a poll of the same pace waits: that one comes first, and takes them along.
-    const pauseMs = nextPauseMs(cluster.probeIntervalMs, silentCalls, 1, PROBE_CEILING_MS);
-    cancelProbes = clock.setTimeout(probeAll, pauseMs);
+    cancelProbes = clock.setTimeout(probeAll, probePauseMs(cluster.probeIntervalMs, silentCalls));
   };
 
   const shared = {
