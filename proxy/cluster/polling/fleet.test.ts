@@ -42,3 +42,19 @@ it('members are asked for their numbers as seldom as all clusters together call 
     resources: { everyMs: 300_000 },
   });
 });
+
+it('the member that gives the list is asked for itself no more often than the others', async () => {
+  const { watch, pass, urlOf } = await startCluster();
+  const watching = watch();
+  await watching.settled();
+  await pass(5000);
+  const before = watching.asked.length;
+  await pass(20_000);
+  const asked = watching.asked.slice(before).filter(({ path }) => path === '/1.0');
+  const [first, ...others] = [1, 2, 3].map(
+    (number) => asked.filter(({ origin }) => origin === urlOf(number)).length,
+  );
+  expect(first).toBeGreaterThanOrEqual(9);
+  expect(others).toEqual([first, first]);
+  expect(watching.latest().parts.server.observedAtMs).toBeGreaterThan((asked.at(-1)?.atMs ?? 0) - 2500);
+});

@@ -161,6 +161,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     endpoints,
     snapshot,
     update,
+    probeAnswerAt: (origin) => prober.answerAt(origin),
     onHeard: endSilence,
     onWaiting: () => void prober.probe(membersToProbe()),
     onLeft: (origin) => events.distrust(origin),
@@ -250,8 +251,9 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     // When all hangs, a view that got too old is a change, too, and has to be recorded.
     if (!publishedThisBeat) publish();
     publishedThisBeat = false;
-    void pollMembers();
+    // First, so that the poll need not ask for what one of them is answered.
     if (!isWithin(clock, probedAtMs, NEARLY_DUE * cluster.probeIntervalMs)) probeAll();
+    void pollMembers();
     const pauseMs = nextPauseMs(cluster.rollCallIntervalMs, silentCalls, random());
     cancelPoll = clock.setTimeout(poll, onGrid(pauseMs, cluster.rollCallIntervalMs, now()));
   };

@@ -23,6 +23,8 @@ import {
 const SERVER_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
 /** Without a leader the list is kept waiting for 5 to 30 s, and LXD's own error comes after 5 s at the soonest. */
 const LIST_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
+/** So long it is waited for a probe that asks the same server the same. */
+const PROBE_WAIT_MS = 100;
 /** What all of these say, a thousand others would say, too. */
 const MAX_ASKED_FOR_LIST = 16;
 /** What is asked of the one that just answered the list; it changes seldom, and events tell when it does. */
@@ -33,6 +35,8 @@ export type MemberPollDeps = {
   endpoints: Endpoints;
   snapshot(): ClusterSnapshot;
   update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
+  /** What the probe will be answered that is under way at `origin`; undefined: none is. */
+  probeAnswerAt(origin: string): ReadResult<ServerInfo> | undefined;
   /** A server of the cluster answered. */
   onHeard(): void;
   /** The cluster keeps us waiting: who of it is there is what matters now. */
@@ -119,16 +123,26 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     deps.onWaiting();
   };
 
+  /** Null: no probe is under way there, or it is not answered at once. */
+  const takeProbeAnswer = (origin: string): Promise<Awaited<ReadResult<ServerInfo>> | null> | null => {
+    const probe = deps.probeAnswerAt(origin);
+    if (probe === undefined) return null;
+    return new Promise((resolve) => {
+      const cancel = clock.setTimeout(() => resolve(null), PROBE_WAIT_MS);
+      void probe.then((answer) => {
+        cancel();
+        resolve(answer.ok ? answer : null);
+      });
+    });
+  };
+
   /** A server that is in no cluster can't speak for ours: one that was removed keeps answering. */
   const askServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
     const { deadlineMs } = SERVER_ASK;
     const onSign = (): void => noteNoLeader(origin);
-    const answer = await fetchServerOrSign(client, origin, {
-      deadlineMs,
-      clock,
-      signal: attemptSignal,
-      onSign,
-    });
+    const answer =
+      (await takeProbeAnswer(origin)) ??
+      (await fetchServerOrSign(client, origin, { deadlineMs, clock, signal: attemptSignal, onSign }));
     if (!answer.ok || answer.value.value.clustered) return byMember(origin, answer);
     const name = answer.value.value.serverName || origin;
     return err({ kind: 'not-clustered', message: `${name} is in no cluster` });

@@ -22,7 +22,7 @@ let stop: AbortController;
 let listed: string[];
 
 /** A prober that writes down what it finds, and lets time pass while it probes. */
-function probing(through: LxdClient): Prober {
+function probing(through: LxdClient): Pick<Prober, 'probe'> {
   const prober = createProber({
     client: through,
     endpoints: createEndpoints([], []),

@@ -2,6 +2,7 @@
 import { type Clock, sleep } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
+import type { ReadResult } from '../../lxd/read/read.ts';
 import type { ServerInfo } from '../../lxd/read/roll-call.ts';
 import { fetchServerOrSign } from '../../lxd/read/sign-of-life.ts';
 import { createTurns } from '../../lxd/turns.ts';
@@ -28,8 +29,15 @@ const SPREAD_MS = 500;
 
 type Target = Pick<Member, 'server_name' | 'url'>;
 
-/** How it stands with one member. `isConnected`: it answered last time. */
-type Line = { isAsked: boolean; isConnected: boolean };
+/** How it stands with one member. */
+type Line = {
+  /** A probe of it is under way, or waits for its turn. */
+  isAsked: boolean;
+  /** It answered last time. */
+  isConnected: boolean;
+  /** Of the probe that has been sent, until it is answered. */
+  sent: { origin: string; answer: ReadResult<ServerInfo> } | null;
+};
 
 /** A server that answered, and where. */
 export type Answering = { origin: string; info: ServerInfo };
@@ -37,6 +45,8 @@ export type Answering = { origin: string; info: ServerInfo };
 export type Prober = {
   /** Probes every member that is not being probed already; resolves when those it started have ended. */
   probe(members: readonly Target[]): Promise<void>;
+  /** What the probe will be answered that is under way at `origin`; undefined: none is. */
+  answerAt(origin: string): ReadResult<ServerInfo> | undefined;
 };
 
 export type ProberDeps = {
@@ -56,7 +66,7 @@ export function createProber(deps: ProberDeps): Prober {
   const turns = createTurns(MAX_PROBES);
   const lines = new Map<string, Line>();
   const lineTo = ({ url }: Target): Line => {
-    const line = lines.get(url) ?? { isAsked: false, isConnected: false };
+    const line = lines.get(url) ?? { isAsked: false, isConnected: false, sent: null };
     lines.set(url, line);
     return line;
   };
@@ -73,7 +83,7 @@ export function createProber(deps: ProberDeps): Prober {
       return;
     }
     let signMs: number | null = null;
-    const answer = await fetchServerOrSign(client, origin, {
+    const asked = fetchServerOrSign(client, origin, {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
       turns,
@@ -84,6 +94,9 @@ export function createProber(deps: ProberDeps): Prober {
         signMs = ms;
       },
     });
+    line.sent = { origin, answer: asked };
+    const answer = await asked;
+    line.sent = null;
     if (signal.aborted) return;
     line.isConnected = answer.ok;
     if (!answer.ok) {
@@ -127,6 +140,7 @@ export function createProber(deps: ProberDeps): Prober {
   };
 
   return {
+    answerAt: (origin) => lines.values().find(({ sent }) => sent?.origin === origin)?.sent?.answer,
     async probe(members) {
       const due = members.filter((member) => !lineTo(member).isAsked);
       const warm: Target[] = [];
