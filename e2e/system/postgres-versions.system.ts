@@ -84,8 +84,9 @@ describe.skipIf(whyNot !== undefined)(
 
     it('whoever is older than the tables writes nothing, says so once, and goes on when it is updated', async () => {
       await untilRecorded('as it is now');
-      const before = await sql('select count(*)::int as count, max(id) as last from rollcall.changes');
       await sql('update rollcall.format set version = version + 1');
+      // Not earlier: until then whatever changes is rightly recorded.
+      const before = await sql('select count(*)::int as count, max(id) as last from rollcall.changes');
       await eventually(() => expect(all.leader()).toBeUndefined());
       await untilSeen('while nobody records');
       await eventually(() => expect(saidByAll('until it is updated, too')).toEqual([1, 1, 1]));
