@@ -1,5 +1,6 @@
 /** What Rollcall itself takes of a machine: memory and processor time, with nobody looking and with fifty viewers. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { InstancesAnswer } from '../proxy/wire/detail.ts';
 import { type Rollcall, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
 import { startViewers } from './actors/viewers.ts';
@@ -41,7 +42,13 @@ async function watch({ cpuSeconds, residentBytes }: Rollcall, forMs: number): Pr
 
 type Found = { alone: Taken; watched: Taken; bytesPerS: number };
 
-async function measure(rollcall: Rollcall, aloneMs: number): Promise<Found> {
+async function requireInstances({ url, key }: Rollcall, count: number): Promise<void> {
+  const { value } = InstancesAnswer.parse(await (await fetch(`${url}/api/clusters/${key}/instances`)).json());
+  if (value?.length !== count)
+    throw new Error(`Rollcall has read ${value?.length ?? 0} of ${count} instances`);
+}
+
+async function measure(rollcall: Rollcall, aloneMs: number, instances?: number): Promise<Found> {
   // What renders pages is loaded with the first one, and stays.
   await (await fetch(`${rollcall.url}/clusters/${rollcall.key}`)).text();
   await sleep(SETTLE_MS);
@@ -53,6 +60,7 @@ async function measure(rollcall: Rollcall, aloneMs: number): Promise<Found> {
   await viewers.close();
   if (after.failures > 0) throw new Error(`${after.failures} streams were cut off`);
   const bytes = (after.streamBytes - before.streamBytes) / VIEWERS;
+  if (instances !== undefined) await requireInstances(rollcall, instances);
   return { alone, watched, bytesPerS: (bytes * 1000) / WITH_VIEWERS_MS };
 }
 
@@ -112,7 +120,7 @@ await runBenchmark({
         .then((upstream) => startRollcall(scope, upstream))
         .catch(leftOut);
       if (rollcall !== null)
-        underWay.push(measure(rollcall, minutes * 60_000).then((taken) => [name, taken], leftOut));
+        underWay.push(measure(rollcall, minutes * 60_000, instances).then((taken) => [name, taken], leftOut));
     }
     progress(`measuring all of them for ${figure(minutes + (SETTLE_MS + WITH_VIEWERS_MS) / 60_000)} minutes`);
     const found = new Map((await Promise.all(underWay)).filter((each) => each !== null));

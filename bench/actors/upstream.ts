@@ -14,7 +14,7 @@ export type Upstream = {
 const SIM = join(import.meta.dirname, '../../proxy/sim/main.ts');
 const MEMBER = /^https:\/\/127\.0\.0\.1:\d+$/gm;
 
-/** `instances`: on all members together; as the simulation has it unless told. */
+/** `instances`: on all members together. Unless told, the certificate is one that may see none. */
 export async function startSimulated(scope: Scope, members: number, instances?: number): Promise<Upstream> {
   const dir = await scope.directory();
   const sim = scope.own(
@@ -28,10 +28,11 @@ export async function startSimulated(scope: Scope, members: number, instances?: 
       ready: /^control (\S+)\/control\nLXD_ENDPOINTS=/m,
     }),
   );
+  const identity = instances === undefined ? 'restricted' : 'viewer';
   return {
     endpoints: sim.greeting.input.match(MEMBER)?.slice(0, 3) ?? [],
-    clientCert: join(dir, 'restricted.crt'),
-    clientKey: join(dir, 'restricted.key'),
+    clientCert: join(dir, `${identity}.crt`),
+    clientKey: join(dir, `${identity}.key`),
     serverCert: join(dir, 'cluster.crt'),
   };
 }

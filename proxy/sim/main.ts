@@ -23,6 +23,8 @@ async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await write('client.key', sim.admin.keyPem, 0o600);
   await write('restricted.crt', sim.restricted.certPem, 0o644);
   await write('restricted.key', sim.restricted.keyPem, 0o600);
+  await write('viewer.crt', sim.viewer.certPem, 0o644);
+  await write('viewer.key', sim.viewer.keyPem, 0o600);
   await write('projects.crt', sim.restrictedWithProjects.certPem, 0o644);
   await write('projects.key', sim.restrictedWithProjects.keyPem, 0o600);
   await write('cluster.crt', sim.serverCertPem, 0o644);
