@@ -12,6 +12,8 @@ test.describe('places', () => {
     await expect(page).toHaveURL(/\/clusters\/prod$/);
     await pressAll(page, 'g w');
     await expect(page).toHaveURL(/\/wall\/prod\?theme=dark$/);
+    // The address changes first, and keys that are pressed while one page takes the place of another are of neither.
+    await expect(page.locator('html[data-contrast]')).toHaveCount(1);
     await awaitKeyboard(page);
     await pressAll(page, 'g h');
     await expect(board.title).toHaveText('Both clusters are fine.');
