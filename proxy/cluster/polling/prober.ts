@@ -140,7 +140,7 @@ export function createProber(deps: ProberDeps): Prober {
   };
 
   return {
-    answerAt: (origin) => lines.values().find(({ sent }) => sent?.origin === origin)?.sent?.answer,
+    answerAt: (origin) => [...lines.values()].find(({ sent }) => sent?.origin === origin)?.sent?.answer,
     async probe(members) {
       const due = members.filter((member) => !lineTo(member).isAsked);
       const warm: Target[] = [];
