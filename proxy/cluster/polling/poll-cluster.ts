@@ -251,7 +251,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     // When all hangs, a view that got too old is a change, too, and has to be recorded.
     if (!publishedThisBeat) publish();
     publishedThisBeat = false;
-    // First, so that the poll need not ask for what one of them is answered.
+    // Probes go first, so that the poll can use the answer to one of them.
     if (!isWithin(clock, probedAtMs, NEARLY_DUE * cluster.probeIntervalMs)) probeAll();
     void pollMembers();
     const pauseMs = nextPauseMs(cluster.rollCallIntervalMs, silentCalls, random());

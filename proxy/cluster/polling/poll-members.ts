@@ -23,7 +23,7 @@ import {
 const SERVER_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
 /** Without a leader the list is kept waiting for 5 to 30 s, and LXD's own error comes after 5 s at the soonest. */
 const LIST_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
-/** So long it is waited for a probe that asks the same server the same. */
+/** A probe asks for `/1.0`, too: the poll waits this long for its answer before it asks itself. */
 const PROBE_WAIT_MS = 100;
 /** What all of these say, a thousand others would say, too. */
 const MAX_ASKED_FOR_LIST = 16;
@@ -35,7 +35,7 @@ export type MemberPollDeps = {
   endpoints: Endpoints;
   snapshot(): ClusterSnapshot;
   update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
-  /** What the probe will be answered that is under way at `origin`; undefined: none is. */
+  /** The answer to the probe that is under way at `origin`; undefined: none is. */
   probeAnswerAt(origin: string): ReadResult<ServerInfo> | undefined;
   /** A server of the cluster answered. */
   onHeard(): void;

@@ -45,7 +45,7 @@ export type Answering = { origin: string; info: ServerInfo };
 export type Prober = {
   /** Probes every member that is not being probed already; resolves when those it started have ended. */
   probe(members: readonly Target[]): Promise<void>;
-  /** What the probe will be answered that is under way at `origin`; undefined: none is. */
+  /** The answer to the probe that is under way at `origin`; undefined: none is. */
   answerAt(origin: string): ReadResult<ServerInfo> | undefined;
 };
 

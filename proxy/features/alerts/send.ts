@@ -18,7 +18,7 @@ const PATIENCE_MS = 10_000;
 /** It takes 16 MB, and only who has alerts sent needs it. */
 const loadUndici = (): Promise<typeof undici> => import('undici');
 
-/** Asks an address, for nothing but that it was asked. Rejects where it can't be reached. */
+/** Sends a GET and ignores the answer. Rejects where it can't be reached. */
 export async function call(url: string): Promise<void> {
   const { request } = await loadUndici();
   const { body } = await request(url, { reset: true, signal: AbortSignal.timeout(PATIENCE_MS) });
