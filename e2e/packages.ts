@@ -42,7 +42,7 @@ const REQUIREMENTS: Record<Need, Requirement> = {
   },
   chromium: {
     title: 'Chromium',
-    debianPackages: ['chromium', 'chromium-headless-shell'],
+    debianPackages: ['chromium'],
     isPresent: async () =>
       process.env['ROLLCALL_CHROMIUM'] !== undefined || inPath('chromium') || (await hasPlaywrightBrowser()),
   },
@@ -103,6 +103,12 @@ export async function preparePackages(
   needs: readonly Need[],
   say: (line: string) => void,
 ): Promise<Prepared> {
+  const prepared = await installMissing(needs, say);
+  if (needs.includes('chromium') && !prepared.missing.has('chromium')) await addHeadlessShell(say);
+  return prepared;
+}
+
+async function installMissing(needs: readonly Need[], say: (line: string) => void): Promise<Prepared> {
   const missing = await missingOf(needs);
   if (missing.length === 0) return { missing: new Map(), failures: [] };
   const packages = missing.flatMap((need) => REQUIREMENTS[need].debianPackages);
@@ -117,6 +123,18 @@ export async function preparePackages(
   const stillMissing = withReason(await missingOf(missing), 'could not be installed');
   const failure = `apt-get could not install ${packages.join(', ')}: ${trouble ?? 'it installed something else'}`;
   return { missing: stillMissing, failures: stillMissing.size === 0 ? [] : [failure] };
+}
+
+/** Tests pass without it, in twice the time. A machine that has Chromium for other work seldom has this, too. */
+async function addHeadlessShell(say: (line: string) => void): Promise<void> {
+  const shell = 'chromium-headless-shell';
+  if (process.env['ROLLCALL_CHROMIUM'] !== undefined || !inPath('chromium') || inPath(shell)) return;
+  const command = `apt-get install --no-install-recommends ${shell}`;
+  if (await canInstall()) {
+    say(`Installing ${shell} (${command})`);
+    await install([shell]);
+  }
+  if (!inPath(shell)) say(`Browser tests take twice as long without ${shell}. On Debian: sudo ${command}`);
 }
 
 /** The variables by which tests are told what to skip: `ROLLCALL_SKIP_LXD=LXD is not installed`, and likewise
