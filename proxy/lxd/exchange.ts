@@ -3,6 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Head, createAnswerReader, isHeaderValue, readBytes } from './answer-reader.ts';
+import { addPiece, bytesOf, createBody } from './body.ts';
 import type { Borrower, Connections } from './connections.ts';
 import { atDeadline } from './deadline.ts';
 import { toFailure } from './failure.ts';
@@ -31,6 +32,8 @@ export type ExchangeOptions = {
   maxBytes?: number;
   /** Makes what takes away from a body, as it arrives, what nobody reads. */
   shortener?: () => Shortener;
+  /** What the body will probably be. Where it is, the answer has this very buffer. */
+  likely?: Buffer | undefined;
 };
 
 export type Answer = Head & { body: Buffer; ms: number };
@@ -43,13 +46,13 @@ export function exchange(
   connections: Connections,
   origin: string,
   question: Question,
-  { deadlineMs, signal, maxBytes = MAX_BODY_BYTES, shortener }: ExchangeOptions,
+  { deadlineMs, signal, maxBytes = MAX_BODY_BYTES, shortener, likely }: ExchangeOptions,
 ): Promise<Result<Answer, Failure>> {
   const startedMs = performance.now();
   const { promise, resolve } = Promise.withResolvers<Result<Answer, Failure>>();
   const reader = createAnswerReader();
   const shorten = shortener?.();
-  const pieces: Buffer[] = [];
+  const body = createBody(likely);
   let bodyBytes = 0;
 
   const end = (result: Result<Answer, Failure>): void => {
@@ -62,15 +65,13 @@ export function exchange(
     end(err({ kind, message: `${question.method} ${question.path}: ${why}` }));
   const succeed = (): void => {
     const { status, contentType, etag, date } = reader;
-    const [first] = pieces;
-    const body = first !== undefined && pieces.length === 1 ? first : Buffer.concat(pieces);
-    end(ok({ status, contentType, etag, date, body, ms: performance.now() - startedMs }));
+    end(ok({ status, contentType, etag, date, body: bytesOf(body), ms: performance.now() - startedMs }));
   };
   const onAbort = (): void => giveUp('timeout', 'given up');
   const onBody = (piece: Buffer): void => {
     bodyBytes += piece.length;
-    const copy = Buffer.from(piece);
-    pieces.push(shorten === undefined ? copy : shorten(copy));
+    // A shortener keeps what goes on in the next piece.
+    addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
   };
   const borrower: Borrower = {
     onConnected: (socket, host) => void socket.write(requestOf(question, host), 'latin1'),

@@ -33,6 +33,18 @@ describe('instances', () => {
     expect(instances.counts('node-2')).toMatchObject({ error: 1, other: 1, containers: 2 });
   });
 
+  it('stay the same object where the same list is given again, unless an event came in between', () => {
+    const instances = createInstances();
+    const list = [instance('web', 'node-1')];
+    instances.replace(list);
+    const listed = instances.list();
+    instances.replace(list);
+    expect(instances.list()).toBe(listed);
+    instances.remove({ project: 'default', name: 'web' });
+    instances.replace(list);
+    expect(instances.list()).toEqual(list);
+  });
+
   it('of the same name in two projects are two', () => {
     const instances = createInstances();
     instances.replace([instance('web', 'node-1'), instance('web', 'node-1', { project: 'shop' })]);

@@ -27,13 +27,17 @@ export function createInstances(): Instances {
   /** Made when it is asked for; there are thousands of instances, and many members ask. */
   let counted: Map<string, InstanceCounts> | null = null;
   let listed: readonly Instance[] | null = null;
+  /** The list that was given last, until an event has changed anything. Where the cluster says the same, it is given again. */
+  let given: readonly Instance[] | null = null;
   const changed = (): void => {
-    [counted, listed] = [null, null];
+    [counted, listed, given] = [null, null, null];
   };
   return {
     replace(list) {
+      if (list === given) return;
       known = new Map(list.map((instance) => [keyOf(instance), instance]));
       changed();
+      given = list;
     },
     put(instance) {
       known?.set(keyOf(instance), instance);

@@ -4,7 +4,7 @@ import type { Instance } from '../../wire/instance.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { listShortener } from '../shorten-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
-import { type ReadResult, answerOf, instant, read, strings, text } from './read.ts';
+import { type ReadResult, answerOf, instant, keepLastAnswers, read, strings, text } from './read.ts';
 
 const address = z.string().catch('');
 const Device = z
@@ -62,6 +62,8 @@ const InstanceAnswer = z
     };
   });
 const InstancesAnswer = answerOf(InstanceAnswer);
+/** Of all projects. */
+const lastInstances = keepLastAnswers<Instance[]>('cluster');
 
 /** Nearly all of an instance is configuration, told twice. */
 const withoutConfiguration = (instance: unknown): object => {
@@ -83,11 +85,14 @@ const fetchInstances = (
   project: string | null,
   options: GetOptions,
 ): ReadResult<Instance[]> =>
-  read(client, origin, `/1.0/instances?recursion=1&${inProject(project)}`, InstancesAnswer, {
-    ...options,
-    maxBytes: MAX_LIST_BYTES,
-    shortener: () => listShortener(withoutConfiguration),
-  });
+  read(
+    client,
+    origin,
+    `/1.0/instances?recursion=1&${inProject(project)}`,
+    InstancesAnswer,
+    { ...options, maxBytes: MAX_LIST_BYTES, shortener: () => listShortener(withoutConfiguration) },
+    project === null ? lastInstances : undefined,
+  );
 
 /** Those of all the projects that our certificate may see. */
 export const fetchAllInstances = (

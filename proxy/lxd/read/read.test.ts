@@ -39,7 +39,7 @@ const valueOf = (answer: Awaited<ReadResult<unknown>>): unknown =>
 
 describe('what is asked all the time', () => {
   it('is parsed only where the answer differs from the last one of that server', async () => {
-    const last = keepLastAnswers<{ load: number }>();
+    const last = keepLastAnswers<{ load: number }>('server');
     let load = 1;
     const client = onlyGets((...asked) => answering({ load }).client.get(...asked));
     const ask = async (origin: string) =>
@@ -50,6 +50,13 @@ describe('what is asked all the time', () => {
     load = 2;
     expect(await ask('https://node-2:8443')).toEqual({ load: 2 });
     expect(await ask(ORIGIN)).toEqual({ load: 2 });
+  });
+
+  it('is the very same list of instances at another server that says the same', async () => {
+    const { client } = answering([{ name: 'web-1', config: { 'user.note': 'dropped' } }]);
+    const first = valueOf(await fetchAllInstances(client, ORIGIN, OPTIONS));
+    expect(first).toMatchObject([{ name: 'web-1' }]);
+    expect(valueOf(await fetchAllInstances(client, 'https://node-2:8443', OPTIONS))).toBe(first);
   });
 });
 

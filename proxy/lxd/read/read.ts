@@ -44,24 +44,31 @@ export type ReadResult<T> = Promise<Result<Heard<T>, Failure>>;
 
 type Parsed<T> = Result<SoundParts<T>, Failure>;
 
-/** Parses an answer only where it differs from the last one at that address. */
-export type LastAnswers<T> = (client: object, url: string, body: Buffer, parse: () => Parsed<T>) => Parsed<T>;
+/** The place for the last answer to a question, and what that was parsed as. */
+type Kept<T> = { last: { body: Buffer; parsed: Parsed<T> } | null };
 
-/** For what is asked all the time, and mostly answered with the same bytes. */
-export function keepLastAnswers<T>(): LastAnswers<T> {
-  const known = new WeakMap<object, Map<string, { body: Buffer; parsed: Parsed<T> }>>();
-  return (client, url, body, parse) => {
-    const ofClient = known.get(client) ?? new Map<string, { body: Buffer; parsed: Parsed<T> }>();
-    known.set(client, ofClient);
-    const last = ofClient.get(url);
-    if (last?.body.equals(body) === true) return last.parsed;
-    const parsed = parse();
-    // A short body is part of a block that many buffers share, and would keep all of that.
-    const own = Buffer.allocUnsafeSlow(body.length);
-    body.copy(own);
-    ofClient.set(url, { body: own, parsed });
-    return parsed;
+export type LastAnswers<T> = (client: object, origin: string) => Kept<T>;
+
+/**
+ * For one question that is asked all the time, and mostly answered with the same bytes: those are not parsed again. `about`: whom the answer
+ * tells of. Of the cluster all servers say the same, and one answer is kept for all.
+ */
+export function keepLastAnswers<T>(about: 'server' | 'cluster'): LastAnswers<T> {
+  const known = new WeakMap<object, Map<string, Kept<T>>>();
+  return (client, origin) => {
+    const key = about === 'server' ? origin : '';
+    const ofClient = known.get(client) ?? new Map<string, Kept<T>>();
+    const kept = ofClient.get(key) ?? { last: null };
+    known.set(client, ofClient.set(key, kept));
+    return kept;
   };
+}
+
+/** A short body is part of a block that many buffers share, and would keep all of that. */
+function copyToKeep(body: Buffer): Buffer {
+  const own = Buffer.allocUnsafeSlow(body.length);
+  body.copy(own);
+  return own;
 }
 
 /** `GET origin + path`, its `metadata` parsed by `schema`. */
@@ -71,14 +78,18 @@ export async function read<T>(
   path: string,
   schema: z.core.$ZodType<T>,
   options: GetOptions,
-  last: LastAnswers<T> = (_client, _url, _body, parse) => parse(),
+  lastAnswers?: LastAnswers<T>,
 ): ReadResult<T> {
-  const answer = await client.get(origin, path, options);
+  const kept = lastAnswers?.(client, origin);
+  const last = kept?.last;
+  const answer = await client.get(origin, path, { ...options, likely: last?.body });
   if (!answer.ok) return answer;
   const { body, status, ms } = answer.value;
-  const parsed = last(client, origin + path, body, () =>
-    parseEnvelopeParts(body.toString('utf8'), status, schema, `GET ${path}`),
-  );
+  const parsed =
+    last?.body.equals(body) === true
+      ? last.parsed
+      : parseEnvelopeParts(body.toString('utf8'), status, schema, `GET ${path}`);
+  if (kept !== undefined && parsed !== last?.parsed) kept.last = { body: copyToKeep(body), parsed };
   if (!parsed.ok) return parsed;
   const { value, leftOut: why } = parsed.value;
   const leftOut: Failure | null = why === null ? null : { kind: 'garbage', message: `GET ${path}: ${why}` };

@@ -82,7 +82,7 @@ const ServerAnswer = z
     return { auth, info };
   });
 /** Every member is asked with each probe. */
-const lastServers = keepLastAnswers<z.infer<typeof ServerAnswer>>();
+const lastServers = keepLastAnswers<z.infer<typeof ServerAnswer>>('server');
 
 /** What `GET /1.0` says of the server that answers. It needs no database, so it answers without quorum, too. */
 export type ServerInfo = {
@@ -124,7 +124,7 @@ const MembersAnswer = z
   })
   .pipe(z.array(MemberAnswer));
 
-const lastMembers = keepLastAnswers<LxdMember[]>();
+const lastMembers = keepLastAnswers<LxdMember[]>('cluster');
 
 const GroupAnswer: z.ZodType<ClusterGroup> = z.object({
   name: z.string(),
@@ -132,6 +132,7 @@ const GroupAnswer: z.ZodType<ClusterGroup> = z.object({
   members: strings,
 });
 const GroupsAnswer = answerOf(GroupAnswer);
+const lastGroups = keepLastAnswers<ClusterGroup[]>('cluster');
 
 /**
  * `GET /1.0`: an untrusted client gets a 200, too, and no environment. `target`: the member that is to tell of itself,
@@ -144,7 +145,14 @@ export async function fetchServer(
   target: string | null = null,
 ): ReadResult<ServerInfo> {
   const path = target === null ? '/1.0' : `/1.0?target=${encodeURIComponent(target)}`;
-  const answer = await read(client, origin, path, ServerAnswer, options, lastServers);
+  const answer = await read(
+    client,
+    origin,
+    path,
+    ServerAnswer,
+    options,
+    target === null ? lastServers : undefined,
+  );
   if (!answer.ok) return answer;
   const { auth, info } = answer.value.value;
   if (auth !== 'trusted') return err({ kind: 'untrusted', message: `GET /1.0: auth is "${auth}"` });
@@ -173,4 +181,4 @@ export const fetchGroups = (
   origin: string,
   options: GetOptions,
 ): ReadResult<ClusterGroup[]> =>
-  read(client, origin, '/1.0/cluster/groups?recursion=1', GroupsAnswer, options);
+  read(client, origin, '/1.0/cluster/groups?recursion=1', GroupsAnswer, options, lastGroups);

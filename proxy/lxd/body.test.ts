@@ -1,0 +1,25 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { addPiece, bytesOf, createBody } from './body.ts';
+
+/** Of so few letters that two often begin alike. */
+const text = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 4 });
+
+it('is what arrived, whatever was likely, and the very same buffer where that arrived', () => {
+  fc.assert(
+    fc.property(fc.array(text, { maxLength: 5 }), fc.nat(20), text, (pieces, kept, other) => {
+      const whole = pieces.join('');
+      const likely = Buffer.from(whole.slice(0, kept) + (kept % 2 === 0 ? other : ''));
+      const before = likely.toString();
+      const body = createBody(likely);
+      for (const piece of pieces) {
+        const arrived = Buffer.from(piece);
+        addPiece(body, arrived);
+        arrived.fill('!');
+      }
+      expect(bytesOf(body).toString()).toBe(whole);
+      expect(bytesOf(body) === likely).toBe(before === whole);
+      expect(likely.toString()).toBe(before);
+    }),
+  );
+});
