@@ -40,7 +40,8 @@ export type ClusterPollsDeps = {
   details: MemberDetails;
   operations: Operations;
   snapshot(): ClusterSnapshot;
-  update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
+  /** `canWait`: it may be published with the next poll. */
+  update(step: (before: ClusterSnapshot) => ClusterSnapshot, canWait?: boolean): void;
   /** Whom to ask, best first. */
   candidates(): string[];
   /** What the cluster's servers offer, by the one that answered last; null: none has. */
@@ -91,7 +92,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       costShare: PACES[name].costShare,
       ready: () => extensions() !== null,
       spacing: deps.spacing,
-      async ask() {
+      async ask(isRoutine) {
         const askedAtMs = now();
         const answer = offers(extension) ? await ask(fetch) : err(lacking(extension));
         if (signal.aborted) return null;
@@ -101,11 +102,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
           const part = answer.ok ? heardAt(now(), answer.value.leftOut) : failedAt(was, answer.error, now());
           const noted = withRing(before, name, { ...part, everyMs: was.everyMs });
           return step === undefined ? noted : step(noted);
-        });
+        }, isRoutine);
         return answer.ok ? answer.value.ms : null;
       },
       onPause: (ms) =>
-        update((before) => withRing(before, name, { ...before.rings[name], everyMs: Math.round(ms) })),
+        update((before) => withRing(before, name, { ...before.rings[name], everyMs: Math.round(ms) }), true),
       clock,
       random,
       signal,

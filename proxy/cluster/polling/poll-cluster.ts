@@ -32,8 +32,8 @@ import { createWayFinder } from './way-finder.ts';
 const PUBLISH_AFTER_MS = 60;
 /** Probes that found what the last ones found, which is nearly all, can wait for the rest of their round. */
 const PUBLISH_PROBES_AFTER_MS = 700;
-/** The numbers of members are read every 10 s at the most, and can wait for the next poll. */
-const PUBLISH_NUMBERS_AFTER_MS = 2200;
+/** What is read every 10 s at the most, like the numbers of members, can wait for the next poll. */
+const PUBLISH_ROUTINE_AFTER_MS = 2200;
 /** What LXD tells of comes in bursts, and is for reading. */
 const PUBLISH_EVENTS_AFTER_MS = 400;
 /** A burst of events, as an evacuation makes, must not become a burst of roll calls. */
@@ -289,7 +289,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   };
   const clusterPolls = startClusterPolls({
     ...shared,
-    update: (step) => update(step, PUBLISH_PROBES_AFTER_MS),
+    update: (step, canWait = false) =>
+      update(step, canWait ? PUBLISH_ROUTINE_AFTER_MS : PUBLISH_PROBES_AFTER_MS),
     spacing,
     operations,
     candidates: () => memberPoll.candidates(),
@@ -299,7 +300,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     ...shared,
     onRing(ring, step) {
       current.setRing(ring, step);
-      publishWithin(PUBLISH_NUMBERS_AFTER_MS);
+      publishWithin(PUBLISH_ROUTINE_AFTER_MS);
     },
     probeIntervalMs: cluster.probeIntervalMs,
     countMembers: deps.countMembers ?? (() => snapshot().members.length),

@@ -38,6 +38,21 @@ describe('a ring', () => {
     expect(askedMs).toEqual([0, 10_000, 20_000]);
   });
 
+  it('calls a question routine unless it is the first, follows a failure or was hastened', async () => {
+    const answers = [5, 5, null, 5, 5, 5];
+    const routine: boolean[] = [];
+    const { ring } = begin({
+      async ask(isRoutine) {
+        routine.push(isRoutine);
+        return answers.shift() ?? null;
+      },
+    });
+    await vi.advanceTimersByTimeAsync(35_000);
+    ring.refreshSoon();
+    await vi.advanceTimersByTimeAsync(12_000);
+    expect(routine).toEqual([false, true, true, false, false, true]);
+  });
+
   it('asks more seldom where an answer takes the cluster long', async () => {
     const { askedMs, pausesMs } = begin({ tookMs: () => 500 });
     await vi.advanceTimersByTimeAsync(110_000);

@@ -24,8 +24,11 @@ export type SlowPollDeps = {
   costShare: number;
   /** Whether there is anybody to ask yet. */
   ready(): boolean;
-  /** Asks; gives how long the cluster took (ms), null when it failed. Must not reject. */
-  ask(): Promise<number | null>;
+  /**
+   * Asks; gives how long the cluster took (ms), null when it failed. Must not reject. `isRoutine`: nobody waits for the answer, as there
+   * is one already that is not known to be old.
+   */
+  ask(isRoutine: boolean): Promise<number | null>;
   /** After each answer: how long the pause is now, ms. */
   onPause(pauseMs: number): void;
   /** Of polls that are due together at one server, where each would make a connection of its own. */
@@ -76,8 +79,9 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
     }
     asking = true;
     await deps.spacing?.();
+    const isRoutine = lastMs !== null && !failed && !isDueSoon;
     isDueSoon = false;
-    const tookMs = await ask();
+    const tookMs = await ask(isRoutine);
     asking = false;
     failed = tookMs === null;
     // One answer that was kept waiting, by the cluster or by us as at the start, must not rest the ring for an hour: the
