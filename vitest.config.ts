@@ -36,7 +36,7 @@ export default defineConfig({
           // Loading the code anew for each file takes longer than the tests do; none may leave anything behind.
           isolate: false,
           // Some wait for sockets and processes.
-          maxWorkers: 3,
+          maxWorkers: 4,
           testTimeout: HANGS_MS,
           hookTimeout: HANGS_MS,
           expect: WAITING,
@@ -48,7 +48,7 @@ export default defineConfig({
           name: 'contract',
           include: ['e2e/**/*.contract.ts'],
           // They wait for heartbeats most of the time.
-          maxWorkers: 3,
+          maxWorkers: 4,
           testTimeout: CLUSTER_HANGS_MS,
           hookTimeout: CLUSTER_HANGS_MS,
         },

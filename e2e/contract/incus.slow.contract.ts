@@ -1,5 +1,6 @@
 import { checkCluster } from './suite.ts';
-import { realIncus } from './targets.ts';
+import { realIncus, simulated } from './targets.ts';
 
+checkCluster(simulated('incus-6'));
 checkCluster(await realIncus(6));
 checkCluster(await realIncus(7));

@@ -2,4 +2,3 @@ import { checkCluster } from './suite.ts';
 import { simulated } from './targets.ts';
 
 checkCluster(simulated('lxd-5.0'));
-checkCluster(simulated('incus-6'));

@@ -127,25 +127,29 @@ test.describe('an evacuation that takes a while', () => {
   });
 });
 
-test('a dead member can do nothing itself, and says so where it would be asked', async ({ page, sim }) => {
-  await sim.control.kill('node-3');
-  await page.goto('/clusters/prod/members/node-3');
-  await page.getByRole('button', { name: 'Actions on node-3' }).click();
-  const menu = page.getByRole('group', { name: 'Actions on node-3' });
-  await expect(menu).toContainText('would have to do this itself');
-  await expect(menu.getByRole('button', { name: /^Evacuate/ })).toHaveCount(0);
-  await expect(menu.getByRole('button', { name: /^Remove/ })).toBeVisible();
-  await expectAccessible(page, 'the menu of a dead member');
+test(
+  'a dead member can do nothing itself, and says so where it would be asked',
+  { tag: '@slow' },
+  async ({ page, sim }) => {
+    await sim.control.kill('node-3');
+    await page.goto('/clusters/prod/members/node-3');
+    await page.getByRole('button', { name: 'Actions on node-3' }).click();
+    const menu = page.getByRole('group', { name: 'Actions on node-3' });
+    await expect(menu).toContainText('would have to do this itself');
+    await expect(menu.getByRole('button', { name: /^Evacuate/ })).toHaveCount(0);
+    await expect(menu.getByRole('button', { name: /^Remove/ })).toBeVisible();
+    await expectAccessible(page, 'the menu of a dead member');
 
-  await menu.getByRole('button', { name: /^Remove/ }).press('Enter');
-  const { dialog, typed, begin } = dialogOf(page, 'Remove node-3');
-  await expect(dialog.getByRole('checkbox', { name: /^By force/ })).toBeChecked();
-  await typed.fill('node-2');
-  await expect(begin).toBeDisabled();
-  await page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Actions on node-3' })).toBeFocused();
-});
+    await menu.getByRole('button', { name: /^Remove/ }).press('Enter');
+    const { dialog, typed, begin } = dialogOf(page, 'Remove node-3');
+    await expect(dialog.getByRole('checkbox', { name: /^By force/ })).toBeChecked();
+    await typed.fill('node-2');
+    await expect(begin).toBeDisabled();
+    await page.keyboard.press('Escape');
+    await expect(dialog).toBeHidden();
+    await expect(page.getByRole('button', { name: 'Actions on node-3' })).toBeFocused();
+  },
+);
 
 test(
   'operations, warnings, instances and members have their own, by the same dialog',
@@ -236,57 +240,58 @@ test.describe('two operators', () => {
     failedRequestsExpected: true,
   });
 
-  test('who want the same member at once: one gets it, and the other is told who, and takes another', async ({
-    board,
-    newVisitor,
-  }) => {
-    const boards = { ana: board, ben: await newVisitor() };
-    await openAs(boards.ana.page, 'ana');
-    await openAs(boards.ben.page, 'ben');
-    const menuOf = async ({ page, row }: Board, member: string) => {
-      await row(member)
-        .getByRole('button', { name: `Actions on ${member}` })
-        .click();
-      return page.getByRole('group', { name: `Actions on ${member}` });
-    };
-    const ask = async (who: Board, member: string) => {
-      await (await menuOf(who, member)).getByRole('button', { name: /^Evacuate/ }).click();
-      const asked = dialogOf(who.page, `Evacuate ${member}`);
-      await asked.typed.fill(member);
-      await expect(asked.begin).toBeEnabled();
-      return asked;
-    };
-    const asked = { ana: await ask(boards.ana, 'node-2'), ben: await ask(boards.ben, 'node-2') };
-    clock.hold();
-    await Promise.all([asked.ana.begin.click(), asked.ben.begin.click()]);
+  test(
+    'who want the same member at once: one gets it, and the other is told who, and takes another',
+    { tag: '@slow' },
+    async ({ board, newVisitor }) => {
+      const boards = { ana: board, ben: await newVisitor() };
+      await openAs(boards.ana.page, 'ana');
+      await openAs(boards.ben.page, 'ben');
+      const menuOf = async ({ page, row }: Board, member: string) => {
+        await row(member)
+          .getByRole('button', { name: `Actions on ${member}` })
+          .click();
+        return page.getByRole('group', { name: `Actions on ${member}` });
+      };
+      const ask = async (who: Board, member: string) => {
+        await (await menuOf(who, member)).getByRole('button', { name: /^Evacuate/ }).click();
+        const asked = dialogOf(who.page, `Evacuate ${member}`);
+        await asked.typed.fill(member);
+        await expect(asked.begin).toBeEnabled();
+        return asked;
+      };
+      const asked = { ana: await ask(boards.ana, 'node-2'), ben: await ask(boards.ben, 'node-2') };
+      clock.hold();
+      await Promise.all([asked.ana.begin.click(), asked.ben.begin.click()]);
 
-    const toldOn = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
-    // Whoever gets it has no dialog any more.
-    const haveIt = async (): Promise<boolean[]> =>
-      Promise.all([asked.ana.dialog.isHidden(), asked.ben.dialog.isHidden()]);
-    await expect.poll(async () => (await haveIt()).filter(Boolean)).toHaveLength(1);
-    const [isAna] = await haveIt();
-    const [first, second] = isAna ? (['ana', 'ben'] as const) : (['ben', 'ana'] as const);
-    await expect(toldOn(boards[first])).toContainText(`${first} is evacuating node-2`);
-    await expect(asked[second].dialog).toContainText(`${first} is evacuating node-2.`);
-    await boards[second].page.keyboard.press('Escape');
+      const toldOn = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
+      // Whoever gets it has no dialog any more.
+      const haveIt = async (): Promise<boolean[]> =>
+        Promise.all([asked.ana.dialog.isHidden(), asked.ben.dialog.isHidden()]);
+      await expect.poll(async () => (await haveIt()).filter(Boolean)).toHaveLength(1);
+      const [isAna] = await haveIt();
+      const [first, second] = isAna ? (['ana', 'ben'] as const) : (['ben', 'ana'] as const);
+      await expect(toldOn(boards[first])).toContainText(`${first} is evacuating node-2`);
+      await expect(asked[second].dialog).toContainText(`${first} is evacuating node-2.`);
+      await boards[second].page.keyboard.press('Escape');
 
-    // Whoever comes anew finds no button, but who is at it.
-    await boards[second].page.reload();
-    const menu = await menuOf(boards[second], 'node-2');
-    await expect(menu).toContainText(`${first} is evacuating node-2.`);
-    await expect(menu.getByRole('button')).toHaveCount(0);
-    await boards[second].page.keyboard.press('Escape');
+      // Whoever comes anew finds no button, but who is at it.
+      await boards[second].page.reload();
+      const menu = await menuOf(boards[second], 'node-2');
+      await expect(menu).toContainText(`${first} is evacuating node-2.`);
+      await expect(menu.getByRole('button')).toHaveCount(0);
+      await boards[second].page.keyboard.press('Escape');
 
-    clock.go();
-    await (await ask(boards[second], 'node-3')).begin.click();
-    for (const each of Object.values(boards))
-      await expect(toldOn(each)).toContainText(`${second} evacuated node-3`);
-    await board.page.goto('/clusters/prod/timeline?as=table');
-    const timeline = board.page.getByRole('table', { name: 'Timeline' });
-    await expect(timeline).toContainText(`${first} evacuated node-2`);
-    await expect(timeline).toContainText(`${second} evacuated node-3`);
-  });
+      clock.go();
+      await (await ask(boards[second], 'node-3')).begin.click();
+      for (const each of Object.values(boards))
+        await expect(toldOn(each)).toContainText(`${second} evacuated node-3`);
+      await board.page.goto('/clusters/prod/timeline?as=table');
+      const timeline = board.page.getByRole('table', { name: 'Timeline' });
+      await expect(timeline).toContainText(`${first} evacuated node-2`);
+      await expect(timeline).toContainText(`${second} evacuated node-3`);
+    },
+  );
 });
 
 test.describe('an answer that is lost', () => {
@@ -321,7 +326,7 @@ test.describe('an answer that is lost', () => {
 test.describe('where nobody may act', () => {
   test.use({ acting: false });
 
-  test('there are commands to copy, with the reason', async ({ board, page }) => {
+  test('there are commands to copy, with the reason', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod');
     await awaitKeyboard(page);
     await expect(page.getByRole('button', { name: /^Actions/ })).toHaveCount(0);

@@ -67,35 +67,37 @@ test('an operator sends a test, reads what was told, and has nobody told for a w
   await expect(silences.getByRole('listitem')).toHaveCount(0);
 });
 
-test('an alert is in the timeline, and the browser notifies of its beginning and its end', async ({
-  page,
-  rollcall,
-  sim,
-}) => {
-  await page.clock.install();
-  await notifyBy(page, `told.push(title + ': ' + body)`);
-  const told = () => page.evaluate<string[]>('told');
-  await page.goto('/settings');
-  // It is on once the browser has said that it may.
-  await page.getByLabel('Notify me in this browser').click();
-  await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
+test(
+  'an alert is in the timeline, and the browser notifies of its beginning and its end',
+  { tag: '@slow' },
+  async ({ page, rollcall, sim }) => {
+    await page.clock.install();
+    await notifyBy(page, `told.push(title + ': ' + body)`);
+    const told = () => page.evaluate<string[]>('told');
+    await page.goto('/settings');
+    // It is on once the browser has said that it may.
+    await page.getByLabel('Notify me in this browser').click();
+    await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
 
-  // Only what begins from then on is told.
-  const answered = page.waitForResponse('**/api/alerts');
-  await page.goto('/clusters/prod/timeline?as=table');
-  await expect(page.getByRole('table', { name: 'Timeline' })).toBeVisible();
-  await answered;
-  await sim.control.freeze('node-2');
-  await untilAlert(rollcall, 'goes on');
-  await page.clock.fastForward(ASKED_EVERY_MS);
-  await expect.poll(told).toEqual([expect.stringMatching(/^prod: Degraded: .*node-2/)]);
-  await sim.control.thaw('node-2');
-  await untilAlert(rollcall, 'is over');
-  await page.clock.fastForward(ASKED_EVERY_MS);
-  await expect.poll(told).toEqual([expect.any(String), expect.stringMatching(/^prod: over after .*node-2/)]);
-  await page.goto('/clusters/prod/timeline?as=table&kind=alerts');
-  const row = page.getByRole('table', { name: 'Timeline' }).getByRole('row').nth(1);
-  await expect(row).toContainText(/node-2/);
-  await page.goto('/clusters/prod/timeline');
-  await expect(page.getByRole('application').getByText('Alerts')).toBeVisible();
-});
+    // Only what begins from then on is told.
+    const answered = page.waitForResponse('**/api/alerts');
+    await page.goto('/clusters/prod/timeline?as=table');
+    await expect(page.getByRole('table', { name: 'Timeline' })).toBeVisible();
+    await answered;
+    await sim.control.freeze('node-2');
+    await untilAlert(rollcall, 'goes on');
+    await page.clock.fastForward(ASKED_EVERY_MS);
+    await expect.poll(told).toEqual([expect.stringMatching(/^prod: Degraded: .*node-2/)]);
+    await sim.control.thaw('node-2');
+    await untilAlert(rollcall, 'is over');
+    await page.clock.fastForward(ASKED_EVERY_MS);
+    await expect
+      .poll(told)
+      .toEqual([expect.any(String), expect.stringMatching(/^prod: over after .*node-2/)]);
+    await page.goto('/clusters/prod/timeline?as=table&kind=alerts');
+    const row = page.getByRole('table', { name: 'Timeline' }).getByRole('row').nth(1);
+    await expect(row).toContainText(/node-2/);
+    await page.goto('/clusters/prod/timeline');
+    await expect(page.getByRole('application').getByText('Alerts')).toBeVisible();
+  },
+);

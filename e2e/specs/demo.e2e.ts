@@ -62,7 +62,7 @@ test(
   },
 );
 
-test('a wall of the demo says so, however small it is', async ({ page }) => {
+test('a wall of the demo says so, however small it is', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const address of ['/wall', '/wall?scale=2']) {
     await page.goto(address);

@@ -110,25 +110,29 @@ for (const [name, options, appearance] of [
   });
 }
 
-test('what was is there at once, too, and stays as it was', async ({ page, board, rollcall, sim }) => {
-  let atMs = 0;
-  await expect(async () => {
-    const { verdict, snapshot } = await rollcall.cluster('prod');
-    expect(verdict.sentence).toBe(WELL);
-    expect(snapshot.recording.firstMs ?? Infinity).toBeLessThan(snapshot.observedAtMs);
-    atMs = snapshot.observedAtMs;
-  }).toPass();
-  await sim.control.freeze('node-3');
-  await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
-  const path = `/clusters/prod?at=${new Date(atMs).toISOString()}`;
-  const html = await (await fetch(rollcall.url + path)).text();
-  expect(html).toContain(WELL);
-  const takeover = await watchTakeover(page);
-  await page.goto(path);
-  await expect(board.header).toContainText(/now/);
-  await expect(board.title).toHaveText(WELL);
-  expect((await takeover()).gone).toBe(0);
-});
+test(
+  'what was is there at once, too, and stays as it was',
+  { tag: '@slow' },
+  async ({ page, board, rollcall, sim }) => {
+    let atMs = 0;
+    await expect(async () => {
+      const { verdict, snapshot } = await rollcall.cluster('prod');
+      expect(verdict.sentence).toBe(WELL);
+      expect(snapshot.recording.firstMs ?? Infinity).toBeLessThan(snapshot.observedAtMs);
+      atMs = snapshot.observedAtMs;
+    }).toPass();
+    await sim.control.freeze('node-3');
+    await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
+    const path = `/clusters/prod?at=${new Date(atMs).toISOString()}`;
+    const html = await (await fetch(rollcall.url + path)).text();
+    expect(html).toContain(WELL);
+    const takeover = await watchTakeover(page);
+    await page.goto(path);
+    await expect(board.header).toContainText(/now/);
+    await expect(board.title).toHaveText(WELL);
+    expect((await takeover()).gone).toBe(0);
+  },
+);
 
 test.describe('where one has to log in', () => {
   // A page is refused what it asks for before anybody has logged in.
@@ -152,23 +156,23 @@ test.describe('where one has to log in', () => {
 });
 
 // What the browser complains of is what this is about, so it has a page of its own.
-test('a browser that can not run the page has the board, and asks for it again', async ({
-  browser,
-  rollcall,
-  sim,
-}) => {
-  const page = await browser.newPage();
-  await page.addInitScript('delete Map.groupBy');
-  await page.clock.install();
-  const board = boardOf(page);
-  await page.goto(`${rollcall.url}/clusters/prod`);
-  await expect(board.names).toHaveCount(3);
-  await expect(page.getByText('This browser may be too old.')).toContainText('Firefox 125');
-  await sim.control.freeze('node-3');
-  await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
-  await page.clock.fastForward(ASKED_EVERY_MS);
-  await expect(board.verdict).toContainText('node-3');
-  await page.route('**/healthz', (route) => route.abort());
-  await page.clock.fastForward(ASKED_EVERY_MS);
-  await expect(page.getByText('Rollcall does not answer')).toBeVisible();
-});
+test(
+  'a browser that can not run the page has the board, and asks for it again',
+  { tag: '@slow' },
+  async ({ browser, rollcall, sim }) => {
+    const page = await browser.newPage();
+    await page.addInitScript('delete Map.groupBy');
+    await page.clock.install();
+    const board = boardOf(page);
+    await page.goto(`${rollcall.url}/clusters/prod`);
+    await expect(board.names).toHaveCount(3);
+    await expect(page.getByText('This browser may be too old.')).toContainText('Firefox 125');
+    await sim.control.freeze('node-3');
+    await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
+    await page.clock.fastForward(ASKED_EVERY_MS);
+    await expect(board.verdict).toContainText('node-3');
+    await page.route('**/healthz', (route) => route.abort());
+    await page.clock.fastForward(ASKED_EVERY_MS);
+    await expect(page.getByText('Rollcall does not answer')).toBeVisible();
+  },
+);

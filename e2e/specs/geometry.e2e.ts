@@ -123,21 +123,20 @@ async function openBroken(board: Board, sim: Sim, last: string): Promise<void> {
 
 test.describe('5 members', () => {
   test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
+  const ALL_PLACES = [...OF_ALL, ...ofMember('node-5'), ...OF_NONE];
 
   // Axe, which takes longest, sees each page once in a state: dark where all is well, light where not.
-  test('every page fits every screen while all is well', async ({ board, page }) => {
+  test('every page fits every screen while all is well', { tag: '@slow' }, async ({ board, page }) => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await board.open();
     await expect(page).toHaveTitle(/OK/);
-    const places = [...OF_ALL, ...ofMember('node-5'), ...OF_NONE];
-    await expectToFit(board, places, 'well', (seen) => expectAccessible(page, seen));
+    await expectToFit(board, ALL_PLACES, 'well', (seen) => expectAccessible(page, seen));
   });
 
   test('every page fits every screen while much is broken', async ({ board, page, sim }) => {
     await page.emulateMedia({ colorScheme: 'light' });
     await openBroken(board, sim, 'node-5');
-    const places = [...OF_ALL, ...ofMember('node-5')];
-    await expectToFit(board, places, 'broken', (seen) => expectAccessible(page, seen));
+    await expectToFit(board, ALL_PLACES, 'broken', (seen) => expectAccessible(page, seen));
   });
 });
 

@@ -72,14 +72,18 @@ test('a member that answers slowly is still a member', { tag: '@slow' }, async (
   await expectAllTabs(board, 'node-3', 'slow');
 });
 
-test('a member that leaves while a tab of it is open says so there', async ({ board, sim }) => {
-  const { page } = board;
-  await page.goto(member('node-3', '/hardware'));
-  await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();
-  await sim.control.remove('node-3');
-  await expect(board.title).toHaveText('This member has left the cluster');
-  await expect(board.activity).toContainText('left the cluster');
-});
+test(
+  'a member that leaves while a tab of it is open says so there',
+  { tag: '@slow' },
+  async ({ board, sim }) => {
+    const { page } = board;
+    await page.goto(member('node-3', '/hardware'));
+    await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();
+    await sim.control.remove('node-3');
+    await expect(board.title).toHaveText('This member has left the cluster');
+    await expect(board.activity).toContainText('left the cluster');
+  },
+);
 
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 const LONG_NAME = `n-${'x'.repeat(250)}`;

@@ -138,79 +138,81 @@ test.describe('opened directly', () => {
   test.describe('with several clusters', () => {
     test.use({ plans: { lab: { members: 1, speed: 10 }, prod: { members: 3, speed: 10 } } });
 
-    test('the places are of the worst cluster, and then of the last that was open', async ({
-      board,
-      page,
-      clusters,
-    }) => {
-      await clusters.get('prod')?.control.kill('node-3');
-      await page.goto('/');
-      await expect(board.title).toHaveText('1 cluster degraded.');
-      // The timeline and the wall of all clusters belong to the page of all clusters.
-      const ofAll = { ...ENDS, Timeline: '/timeline', Wall: '/wall' };
-      for (const path of ['/', '/timeline']) await expectPlaces(board, path, ofAll);
-      // One of each kind: what is of Rollcall, what is nothing, what is of no cluster that there is, and what is of one.
-      const kinds = ['/settings', '/nowhere', '/clusters/nosuch', '/clusters/prod/members/node-2/storage'];
-      for (const path of kinds) await expectPlaces(board, path, ENDS);
+    test(
+      'the places are of the worst cluster, and then of the last that was open',
+      { tag: '@slow' },
+      async ({ board, page, clusters }) => {
+        await clusters.get('prod')?.control.kill('node-3');
+        await page.goto('/');
+        await expect(board.title).toHaveText('1 cluster degraded.');
+        // The timeline and the wall of all clusters belong to the page of all clusters.
+        const ofAll = { ...ENDS, Timeline: '/timeline', Wall: '/wall' };
+        for (const path of ['/', '/timeline']) await expectPlaces(board, path, ofAll);
+        // One of each kind: what is of Rollcall, what is nothing, what is of no cluster that there is, and what is of one.
+        const kinds = ['/settings', '/nowhere', '/clusters/nosuch', '/clusters/prod/members/node-2/storage'];
+        for (const path of kinds) await expectPlaces(board, path, ENDS);
 
-      await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: /^lab/ }).click();
-      await expect(page).toHaveURL(/\/clusters\/lab$/);
-      const menu = menuOf(page);
-      await menu.getByRole('link', { name: 'Settings' }).click();
-      await expect(board.title).toHaveText('Settings');
-      await expect(board.header.getByRole('button', { name: 'Cluster: lab' })).toBeVisible();
-      await menu.getByRole('link', { name: 'Timeline' }).click();
-      await expect(page).toHaveURL(/\/clusters\/lab\/timeline$/);
-    });
+        await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: /^lab/ }).click();
+        await expect(page).toHaveURL(/\/clusters\/lab$/);
+        const menu = menuOf(page);
+        await menu.getByRole('link', { name: 'Settings' }).click();
+        await expect(board.title).toHaveText('Settings');
+        await expect(board.header.getByRole('button', { name: 'Cluster: lab' })).toBeVisible();
+        await menu.getByRole('link', { name: 'Timeline' }).click();
+        await expect(page).toHaveURL(/\/clusters\/lab\/timeline$/);
+      },
+    );
   });
 });
 
 test.describe('with a certificate that may see instances', () => {
   test.use({ certificate: 'admin' });
 
-  test('they are found by name, and those that ran on a member before it died are told on its page', async ({
-    board,
-    page,
-    sim,
-  }) => {
-    // What it had is recorded with the view that counts it.
-    await board.open('/clusters/prod');
-    await expect(board.cell('node-3', 'Instances')).toHaveText(/\d/);
-    const running = (await sim.control.instances()).filter(
-      ({ member, status }) => member === 'node-3' && status === 'Running',
-    );
-    const table = page.getByRole('table', { name: 'Instances' });
-    const rows = table.getByRole('rowheader');
-    const [{ name } = { name: 'none' }] = running;
-    await menuOf(page).getByRole('link', { name: 'Instances' }).click();
-    await page.getByRole('searchbox', { name: 'Filter instances' }).fill(name);
-    const found = table.getByRole('row').filter({ has: page.getByRole('rowheader', { name, exact: true }) });
-    await expect(rows.first()).toContainText(name);
-    await found.getByRole('link').click();
-    await expect(board.title).toHaveText('node-3');
+  test(
+    'they are found by name, and those that ran on a member before it died are told on its page',
+    { tag: '@slow' },
+    async ({ board, page, sim }) => {
+      // What it had is recorded with the view that counts it.
+      await board.open('/clusters/prod');
+      await expect(board.cell('node-3', 'Instances')).toHaveText(/\d/);
+      const running = (await sim.control.instances()).filter(
+        ({ member, status }) => member === 'node-3' && status === 'Running',
+      );
+      const table = page.getByRole('table', { name: 'Instances' });
+      const rows = table.getByRole('rowheader');
+      const [{ name } = { name: 'none' }] = running;
+      await menuOf(page).getByRole('link', { name: 'Instances' }).click();
+      await page.getByRole('searchbox', { name: 'Filter instances' }).fill(name);
+      const found = table
+        .getByRole('row')
+        .filter({ has: page.getByRole('rowheader', { name, exact: true }) });
+      await expect(rows.first()).toContainText(name);
+      await found.getByRole('link').click();
+      await expect(board.title).toHaveText('node-3');
 
-    const parts = page.getByRole('navigation', { name: 'About this member' });
-    await parts.getByRole('link', { name: 'Instances' }).click();
-    await expect(rows.first()).toBeVisible();
-    await sim.control.kill('node-3');
-    await expect(table).not.toContainText('Running');
+      const parts = page.getByRole('navigation', { name: 'About this member' });
+      await parts.getByRole('link', { name: 'Instances' }).click();
+      await expect(rows.first()).toBeVisible();
+      await sim.control.kill('node-3');
+      await expect(table).not.toContainText('Running');
 
-    await parts.getByRole('link', { name: 'Overview' }).click();
-    const help = page.getByRole('region', { name: 'What to do' });
-    await expect(help).toContainText(/that the machine is up/);
-    await expect(help).toContainText('systemctl status');
-    const commands = page.getByRole('region', { name: 'Commands' });
-    await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
-    // Whoever looks at the cluster learns the same, and gets here.
-    await menuOf(page).getByRole('link', { name: 'Overview' }).click();
-    await expect(help).toContainText(`${running.length} running`);
-    await expect(help).toContainText('systemctl status');
-    await help.getByRole('link', { name: 'node-3' }).click();
-    const wentDown = help.getByRole('link', { name: `${running.length} running` });
-    await expect(wentDown).toBeVisible();
-    await wentDown.click();
-    await expect(page).toHaveURL(/at=/);
-    await page.getByRole('button', { name: /^Running/ }).click();
-    await expect(rows).toHaveCount(running.length);
-  });
+      await parts.getByRole('link', { name: 'Overview' }).click();
+      const help = page.getByRole('region', { name: 'What to do' });
+      await expect(help).toContainText(/that the machine is up/);
+      await expect(help).toContainText('systemctl status');
+      const commands = page.getByRole('region', { name: 'Commands' });
+      await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
+      // Whoever looks at the cluster learns the same, and gets here.
+      await menuOf(page).getByRole('link', { name: 'Overview' }).click();
+      await expect(help).toContainText(`${running.length} running`);
+      await expect(help).toContainText('systemctl status');
+      await help.getByRole('link', { name: 'node-3' }).click();
+      const wentDown = help.getByRole('link', { name: `${running.length} running` });
+      await expect(wentDown).toBeVisible();
+      await wentDown.click();
+      await expect(page).toHaveURL(/at=/);
+      await page.getByRole('button', { name: /^Running/ }).click();
+      await expect(rows).toHaveCount(running.length);
+    },
+  );
 });

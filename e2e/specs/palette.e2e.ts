@@ -26,30 +26,30 @@ test.describe('two clusters', () => {
     certificate: 'admin',
   });
 
-  test('it finds members and instances of another cluster, which is not asked for them', async ({
-    board,
-    page,
-    clusters,
-  }) => {
-    const requests = recordRequests(page);
-    await board.open('/clusters/prod');
-    await openPalette(page);
-    await page.keyboard.type('lab node');
-    await expect(chosen(page)).toHaveText('node-1lab');
-    expect(requests.filter((path) => path.includes('/clusters/lab'))).toEqual([]);
-    await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/\/clusters\/lab\/members\/node-1$/);
-    await expect(palette(page)).toBeHidden();
+  test(
+    'it finds members and instances of another cluster, which is not asked for them',
+    { tag: '@slow' },
+    async ({ board, page, clusters }) => {
+      const requests = recordRequests(page);
+      await board.open('/clusters/prod');
+      await openPalette(page);
+      await page.keyboard.type('lab node');
+      await expect(chosen(page)).toHaveText('node-1lab');
+      expect(requests.filter((path) => path.includes('/clusters/lab'))).toEqual([]);
+      await page.keyboard.press('Enter');
+      await expect(page).toHaveURL(/\/clusters\/lab\/members\/node-1$/);
+      await expect(palette(page)).toBeHidden();
 
-    const [instance] = (await clusters.get('prod')?.control.instances()) ?? [];
-    await openPalette(page);
-    await page.keyboard.type(`prod ${instance?.name}`);
-    await expect(chosen(page)).toHaveText(`${instance?.name}${instance?.member}, prod`);
-    await page.keyboard.press('Control+a');
-    await page.keyboard.type('prod');
-    await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(/\/clusters\/prod$/);
-  });
+      const [instance] = (await clusters.get('prod')?.control.instances()) ?? [];
+      await openPalette(page);
+      await page.keyboard.type(`prod ${instance?.name}`);
+      await expect(chosen(page)).toHaveText(`${instance?.name}${instance?.member}, prod`);
+      await page.keyboard.press('Control+a');
+      await page.keyboard.type('prod');
+      await page.keyboard.press('Enter');
+      await expect(page).toHaveURL(/\/clusters\/prod$/);
+    },
+  );
 
   test(
     'its entries are text and nothing else, and stay in their lines',

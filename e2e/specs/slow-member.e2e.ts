@@ -4,34 +4,33 @@ test.use({ plans: { prod: { members: 3, speed: 10 } }, beatMs: 500 });
 
 const SLOW_MS = 1300;
 
-test('a member that has become slow is marked against its own usual time, everywhere', async ({
-  board,
-  page,
-  rollcall,
-  sim,
-}) => {
-  await board.open('/clusters/prod');
-  await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
-  // The first answers may have taken long; what is usual is the mean of them.
-  const answers = new Map<number, number>();
-  await expect
-    .poll(async () => {
-      const { observedAtMs, latencyMs } = (await rollcall.cluster('prod')).snapshot.members[2]?.probe ?? {};
-      if (observedAtMs && latencyMs) answers.set(observedAtMs, latencyMs);
-      const sumMs = [...answers.values()].reduce((sum, each) => sum + each, 0);
-      return answers.size < 3 || sumMs / answers.size > SLOW_MS / 20;
-    }, 'what is usual is not known yet')
-    .toBe(false);
-  await sim.control.slow('node-3', SLOW_MS);
-  await expect(board.cell('node-3', 'Reachable')).toHaveText(/^1\.\d susually [\d.]+ ms$/);
-  await expect(board.verdict).toContainText(/node-3 is slow to answer: .* usually [\d.]+ m?s\./);
-  await expect(board.names.first()).toHaveText('node-3');
+test(
+  'a member that has become slow is marked against its own usual time, everywhere',
+  { tag: '@slow' },
+  async ({ board, page, rollcall, sim }) => {
+    await board.open('/clusters/prod');
+    await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
+    // The first answers may have taken long; what is usual is the mean of them.
+    const answers = new Map<number, number>();
+    await expect
+      .poll(async () => {
+        const { observedAtMs, latencyMs } = (await rollcall.cluster('prod')).snapshot.members[2]?.probe ?? {};
+        if (observedAtMs && latencyMs) answers.set(observedAtMs, latencyMs);
+        const sumMs = [...answers.values()].reduce((sum, each) => sum + each, 0);
+        return answers.size < 3 || sumMs / answers.size > SLOW_MS / 20;
+      }, 'what is usual is not known yet')
+      .toBe(false);
+    await sim.control.slow('node-3', SLOW_MS);
+    await expect(board.cell('node-3', 'Reachable')).toHaveText(/^1\.\d susually [\d.]+ ms$/);
+    await expect(board.verdict).toContainText(/node-3 is slow to answer: .* usually [\d.]+ m?s\./);
+    await expect(board.names.first()).toHaveText('node-3');
 
-  await page.goto('/clusters/prod/timeline?range=15m&as=table');
-  await expect(page.getByRole('table', { name: 'Timeline' })).toContainText('reachable, slow');
-  await page.goto('/wall/prod');
-  await expect(page.getByRole('main')).toContainText(/slow: 1\.\d s|answers in .*, slow/);
+    await page.goto('/clusters/prod/timeline?range=15m&as=table');
+    await expect(page.getByRole('table', { name: 'Timeline' })).toContainText('reachable, slow');
+    await page.goto('/wall/prod');
+    await expect(page.getByRole('main')).toContainText(/slow: 1\.\d s|answers in .*, slow/);
 
-  await sim.control.slow('node-3', 0);
-  await expect(page.getByRole('main')).not.toContainText('slow');
-});
+    await sim.control.slow('node-3', 0);
+    await expect(page.getByRole('main')).not.toContainText('slow');
+  },
+);

@@ -91,60 +91,72 @@ for (const [button, tag] of [
   );
 }
 
-test('what is long on its way does not keep the rest from being live', async ({ board, page }) => {
-  const loadParts = await holdBack(page, 'board');
-  await board.open('/clusters/prod');
-  await expect(page.getByText(/^live · /).first()).toBeVisible();
-  await expect(board.names).toHaveCount(3);
-  await loadParts();
-  await expect(page.getByText('Nothing has happened so far.')).toBeVisible();
-});
+test(
+  'what is long on its way does not keep the rest from being live',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    const loadParts = await holdBack(page, 'board');
+    await board.open('/clusters/prod');
+    await expect(page.getByText(/^live · /).first()).toBeVisible();
+    await expect(board.names).toHaveCount(3);
+    await loadParts();
+    await expect(page.getByText('Nothing has happened so far.')).toBeVisible();
+  },
+);
 
-test('what is typed right after Ctrl+K is searched for, and is no shortcut', async ({ board, page }) => {
-  const loadKeyboard = await holdBack(page, 'board');
-  const loadDialogs = await holdBack(page, 'more');
-  await board.open('/clusters/prod');
-  await page.evaluate(
-    `addEventListener('keydown', (event) => { if (event.ctrlKey) window.left = !event.defaultPrevented; })`,
-  );
-  await page.keyboard.press('Control+k');
-  expect(await page.evaluate('window.left'), 'left to the browser, which has a search of its own').toBe(
-    false,
-  );
-  // "g i" would lead to the instances.
-  await page.keyboard.type('logi');
-  await loadKeyboard();
-  await expect(loadingOn(page)).toBeVisible();
-  await page.keyboard.type('m');
-  await page.keyboard.press('Backspace');
-  await loadDialogs();
-  const field = page.getByRole('dialog', { name: 'Find' }).getByRole('combobox');
-  await expect(field).toBeFocused();
-  await page.keyboard.type('n');
-  await expect(field).toHaveValue('login');
-  await expect(page).toHaveURL(/\/clusters\/prod$/);
+test(
+  'what is typed right after Ctrl+K is searched for, and is no shortcut',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    const loadKeyboard = await holdBack(page, 'board');
+    const loadDialogs = await holdBack(page, 'more');
+    await board.open('/clusters/prod');
+    await page.evaluate(
+      `addEventListener('keydown', (event) => { if (event.ctrlKey) window.left = !event.defaultPrevented; })`,
+    );
+    await page.keyboard.press('Control+k');
+    expect(await page.evaluate('window.left'), 'left to the browser, which has a search of its own').toBe(
+      false,
+    );
+    // "g i" would lead to the instances.
+    await page.keyboard.type('logi');
+    await loadKeyboard();
+    await expect(loadingOn(page)).toBeVisible();
+    await page.keyboard.type('m');
+    await page.keyboard.press('Backspace');
+    await loadDialogs();
+    const field = page.getByRole('dialog', { name: 'Find' }).getByRole('combobox');
+    await expect(field).toBeFocused();
+    await page.keyboard.type('n');
+    await expect(field).toHaveValue('login');
+    await expect(page).toHaveURL(/\/clusters\/prod$/);
 
-  // And with all of it there, too.
-  await page.keyboard.press('Escape');
-  await expect(field).toBeHidden();
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('login');
-  await expect(field).toHaveValue('login');
-});
+    // And with all of it there, too.
+    await page.keyboard.press('Escape');
+    await expect(field).toBeHidden();
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('login');
+    await expect(field).toHaveValue('login');
+  },
+);
 
-test('a press in the menu is answered while the page is on its way', async ({ board, page }) => {
-  const loadTimeline = await holdBack(page, 'review');
-  await board.open();
-  await board.started();
-  await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
-  await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
-  await expect(loadingOn(page)).toBeVisible();
-  await loadTimeline();
-  await expect(board.title).toHaveText('Timeline');
-  await expect(loadingOn(page)).toHaveCount(0);
-});
+test(
+  'a press in the menu is answered while the page is on its way',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    const loadTimeline = await holdBack(page, 'review');
+    await board.open();
+    await board.started();
+    await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
+    await expect(page.getByRole('navigation', { name: 'Clusters' })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
+    await expect(loadingOn(page)).toBeVisible();
+    await loadTimeline();
+    await expect(board.title).toHaveText('Timeline');
+    await expect(loadingOn(page)).toHaveCount(0);
+  },
+);
 
 // What the browser complains of in these two is what they are about, so they have pages of their own.
 test('a page whose scripts are not there says what may be wrong, and is not to be translated', async ({
@@ -170,10 +182,14 @@ test('a browser that is too old is told which are not, and nothing of its script
   await expect(page.getByText('Its scripts could not be loaded.')).toBeHidden();
 });
 
-test('on a narrow timeline the name of the leader goes before its role', async ({ page }) => {
-  await page.setViewportSize({ width: 640, height: 900 });
-  await page.goto('/clusters/prod/timeline');
-  const name = page.getByRole('application').getByRole('link', { name: 'node-1', exact: true });
-  await expect(name).toBeVisible();
-  expect(await name.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true);
-});
+test(
+  'on a narrow timeline the name of the leader goes before its role',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 640, height: 900 });
+    await page.goto('/clusters/prod/timeline');
+    const name = page.getByRole('application').getByRole('link', { name: 'node-1', exact: true });
+    await expect(name).toBeVisible();
+    expect(await name.evaluate((link) => link.scrollWidth <= link.clientWidth)).toBe(true);
+  },
+);

@@ -94,7 +94,7 @@ test.describe('a cluster that is down from the start', () => {
     },
   });
 
-  downTest('is waited for, and becomes live', async ({ board, sim }) => {
+  downTest('is waited for, and becomes live', { tag: '@slow' }, async ({ board, sim }) => {
     await board.page.goto('/');
     await expect(board.title).toHaveText('No member of the cluster answers.');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
@@ -108,25 +108,28 @@ test.describe('a cluster that is down from the start', () => {
   });
 });
 
-test('a proxy that hangs before the scripts of a page are there: it is said that nobody answers', async ({
-  page,
-  rollcall,
-}) => {
-  const told = page.getByText('Rollcall does not answer: what is shown here is old.');
-  let bring = (): void => {};
-  const awaited = new Promise<void>((resolve) => (bring = resolve));
-  await page.route('**/assets/*.js', async (route) => {
-    await awaited;
-    await route.continue();
-  });
-  await page.goto('/clusters/prod', { waitUntil: 'commit' });
-  await expect(page.getByRole('heading', { name: 'All 3 members are online and reachable.' })).toBeVisible();
-  // Until its style sheet is there, the page is not drawn.
-  await expect(page.getByRole('heading', { name: 'Rollcall has not started' })).toBeHidden();
-  rollcall.freeze();
-  await expect(told).toBeVisible();
-  rollcall.thaw();
-  await expect(told).toBeHidden();
-  bring();
-  await expect.poll(() => page.evaluate('window.pressedEarly')).toBe(null);
-});
+test(
+  'a proxy that hangs before the scripts of a page are there: it is said that nobody answers',
+  { tag: '@slow' },
+  async ({ page, rollcall }) => {
+    const told = page.getByText('Rollcall does not answer: what is shown here is old.');
+    let bring = (): void => {};
+    const awaited = new Promise<void>((resolve) => (bring = resolve));
+    await page.route('**/assets/*.js', async (route) => {
+      await awaited;
+      await route.continue();
+    });
+    await page.goto('/clusters/prod', { waitUntil: 'commit' });
+    await expect(
+      page.getByRole('heading', { name: 'All 3 members are online and reachable.' }),
+    ).toBeVisible();
+    // Until its style sheet is there, the page is not drawn.
+    await expect(page.getByRole('heading', { name: 'Rollcall has not started' })).toBeHidden();
+    rollcall.freeze();
+    await expect(told).toBeVisible();
+    rollcall.thaw();
+    await expect(told).toBeHidden();
+    bring();
+    await expect.poll(() => page.evaluate('window.pressedEarly')).toBe(null);
+  },
+);
