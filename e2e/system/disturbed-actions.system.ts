@@ -30,16 +30,20 @@ function disturbedActionChecks(subject: () => Subject): void {
     });
     afterEach(async () => {
       await eventually(async () => expect(await statusOf(member)).toMatch(/^(?:Online|Evacuated)$/));
+      await clearUp();
+    });
+
+    const clearUp = async (): Promise<void> => {
       // One that has just come back is not connected to all others yet, and some of it fails until then.
       await eventually(
         async () => {
           for (const { name } of await allInstances()) await subject().cluster.deleteInstance({ name });
-          await restoreIfDue();
+          if ((await statusOf(member)) !== 'Online') await done({ kind: 'restore', member, moveBack: true });
         },
         { pauseMs: 3000 },
       );
       await eventually(async () => expect(await statusOf(member)).toBe('Online'));
-    });
+    };
 
     const allInstances = async () =>
       Instances.parse(await read(subject().as('admin', witness), '/1.0/instances?recursion=1'));
@@ -56,12 +60,12 @@ function disturbedActionChecks(subject: () => Subject): void {
      * of a copy keeps every other instance of that name away.
      */
     const underWay = async (name: string): Promise<string> => {
-      names = Array.from({ length: HELD }, (_, index) => `${name}-${index + 10}`);
-      for (const each of names)
-        await subject().cluster.createInstance({ name: each, member, stopsAfterS: STOPS_AFTER_S });
-      const instances = names.map((each) => ({ project: 'default', name: each }));
-      await done({ kind: 'change-instances', change: 'start', instances, force: false });
-      for (;;) {
+      for (let turn = 1; ; turn += 1) {
+        names = Array.from({ length: HELD }, (_, index) => `${name}-${turn}-${index + 1}`);
+        const instances = names.map((each) => ({ project: 'default', name: each }));
+        for (const each of names)
+          await subject().cluster.createInstance({ name: each, member, stopsAfterS: STOPS_AFTER_S });
+        await done({ kind: 'change-instances', change: 'start', instances, force: false });
         const id = await begin({ kind: 'evacuate', member, mode: 'auto' });
         const seen = await eventually(
           async () => {
@@ -76,12 +80,9 @@ function disturbedActionChecks(subject: () => Subject): void {
           expect(seen).toMatchObject({ state: 'running', progress: { total: HELD } });
           return id;
         }
-        // Where a member has just come back, not all are connected yet, and an evacuation may fail at once.
-        await eventually(restoreIfDue, { pauseMs: 3000 });
+        // Where a member has just come back, not all are connected yet, and an evacuation may fail at once. It may have moved or stopped some.
+        await clearUp();
       }
-    };
-    const restoreIfDue = async (): Promise<void> => {
-      if ((await statusOf(member)) !== 'Online') await done({ kind: 'restore', member, moveBack: true });
     };
     const statusOf = async (name: string): Promise<string> =>
       rowOf(await subject().list(witness), name).status;
