@@ -58,7 +58,6 @@ async function runStep([title, program, args]: Step): Promise<Result> {
     child.on('close', resolve);
   });
   const outcome = exitCode === 0 ? 'passed' : exitCode === SKIPPED ? 'skipped' : 'FAILED';
-  heading(title);
-  process.stdout.write(`${output}--- ${title}: ${outcome} (${formatElapsed(startedMs)})\n`);
+  process.stdout.write(`${heading(title)}${output}--- ${title}: ${outcome} (${formatElapsed(startedMs)})\n`);
   return { title, outcome };
 }

@@ -58,29 +58,54 @@ async function runParts(chosen: readonly Part[]): Promise<Totals> {
 
   const totals: Totals[] = failures.map(() => ONE_FAILED);
   if (chosen.some(({ phase }) => phase.web)) totals.push(await buildWeb(interrupted));
-  for (const part of chosen) {
-    // What was not run because of an interruption must not look like a success.
-    totals.push(interrupted.aborted ? ONE_FAILED : await runPart(part, missing, interrupted));
-  }
+  const waiting = chosen.length > 1 ? chosen.find(({ phase }) => phase.waits) : undefined;
+  const finishWaiting = waiting && beginBeside(waiting, missing, interrupted);
+  for (const part of chosen) if (part !== waiting) totals.push(await runPart(part, missing, interrupted));
+  if (finishWaiting !== undefined) totals.push(await finishWaiting());
   return add(totals);
+}
+
+/** Begins a part whose output is held back, so that it does not mix with that of others. What is returned shows it, and waits for the end. */
+function beginBeside(
+  part: Part,
+  missing: ReadonlyMap<Need, string>,
+  interrupted: AbortSignal,
+): () => Promise<Totals> {
+  let held: string[] | null = [];
+  const totals = runPart(part, missing, interrupted, (text) =>
+    held === null ? show(text) : held.push(text),
+  );
+  return () => {
+    show(held?.join('') ?? '');
+    held = null;
+    return totals;
+  };
+}
+
+function show(text: string): void {
+  process.stdout.write(text);
 }
 
 async function runPart(
   { phase, selection }: Part,
   missing: ReadonlyMap<Need, string>,
   interrupted: AbortSignal,
+  write?: (text: string) => void,
 ): Promise<Totals> {
-  heading(phase.title);
+  // What was not run because of an interruption must not look like a success.
+  if (interrupted.aborted) return ONE_FAILED;
+  const say = write ?? show;
+  say(heading(phase.title));
   const startedMs = performance.now();
   if (phase.cannotDoWithout !== undefined && missing.has(phase.cannotDoWithout)) {
-    process.stdout.write(`--- ${phase.title}: skipped, ${missing.get(phase.cannotDoWithout)}\n`);
+    say(`--- ${phase.title}: skipped, ${missing.get(phase.cannotDoWithout)}\n`);
     return { ...NONE, skipped: 1 };
   }
   const signal = AbortSignal.any([interrupted, AbortSignal.timeout(LONGEST_PHASE_MS)]);
-  const ending = await phase.run(selection, { env: skipEnvironment(missing), signal });
+  const ending = await phase.run(selection, { env: skipEnvironment(missing), signal, write });
   const { totals, failed } = judge(ending, missing.size > 0);
-  for (const what of failed) process.stdout.write(`FAILED: ${phase.title}: ${what}\n`);
-  process.stdout.write(`--- ${phase.title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})\n`);
+  for (const what of failed) say(`FAILED: ${phase.title}: ${what}\n`);
+  say(`--- ${phase.title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})\n`);
   return totals;
 }
 

@@ -11,19 +11,24 @@ export type RunOptions = {
   env?: Record<string, string>;
   /** Ends the program. */
   signal: AbortSignal;
+  /** Takes its output, which is ours otherwise. */
+  write?: ((text: string) => void) | undefined;
 };
 
-/** Runs a program of the package's directory with its output on ours, without input. */
+/** Runs a program of the package's directory, without input. */
 export async function run(
   program: string,
   args: readonly string[],
-  { env = {}, signal }: RunOptions,
+  { env = {}, signal, write }: RunOptions,
 ): Promise<number> {
+  const output = write === undefined ? 'inherit' : 'pipe';
   const child = spawn(program, args, {
     cwd: ROOT,
     env: { ...process.env, ...env },
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', output, output],
   });
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (text: string) => write?.(text));
   const stop = (): void => void child.kill('SIGTERM');
   if (signal.aborted) stop();
   signal.addEventListener('abort', stop, { once: true });
@@ -58,6 +63,4 @@ export function formatElapsed(startedMs: number): string {
 }
 
 /** A heading between the outputs of programs. */
-export function heading(text: string): void {
-  process.stdout.write(`\n=== ${text}\n`);
-}
+export const heading = (text: string): string => `\n=== ${text}\n`;
