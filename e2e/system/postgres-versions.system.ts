@@ -1,6 +1,7 @@
 // Three Rollcalls on one database while they are updated one after the other: what another version tells, and what a newer one has made of the tables.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
+import { WRITING } from '../../proxy/history/sql/postgres-format.ts';
 import { ChangesAnswer } from '../../proxy/wire/history.ts';
 import { eventually } from '../contract/eventually.ts';
 import { whyNoPostgres } from './postgres-server.ts';
@@ -84,7 +85,8 @@ describe.skipIf(whyNot !== undefined)(
 
     it('whoever is older than the tables writes nothing, says so once, and goes on when it is updated', async () => {
       await untilRecorded('as it is now');
-      await sql('update rollcall.format set version = version + 1');
+      // Under the lock of writers, as a migration does it: a batch that has begun is rightly finished.
+      await sql(`update rollcall.format set version = version + 1 from pg_advisory_xact_lock(${WRITING})`);
       // Not earlier: until then whatever changes is rightly recorded.
       const before = await sql('select count(*)::int as count, max(id) as last from rollcall.changes');
       await eventually(() => expect(all.leader()).toBeUndefined());

@@ -9,7 +9,7 @@ import type { Sql } from './tables.ts';
 /** Advisory locks, which anybody may take by numbers: the first one of ours are the letters "roll". */
 const USING = '1919904876, 1';
 /** Held by each transaction that writes. */
-const WRITING = '1919904876, 2';
+export const WRITING = '1919904876, 2';
 
 /**
  * What a connection is for. `keep`: Rollcall itself. `peers`: what Rollcalls tell each other, which they go on doing after a newer one has
