@@ -20,6 +20,8 @@ const quiet = [
 
 /** What `npm test` leaves out: files by their name, single tests by their tag. */
 const SLOW = /\.slow\.e2e\.ts|@slow/;
+/** It takes minutes, and has a worker of its own: begun last, it would keep all others waiting. */
+const LONGEST = /wall-months\.slow\.e2e\.ts/;
 
 export default defineConfig({
   globalSetup: './e2e/fixtures/build.ts',
@@ -28,8 +30,9 @@ export default defineConfig({
   testDir: 'e2e/specs',
   testMatch: '**/*.e2e.ts',
   projects: [
+    { name: 'longest', testMatch: LONGEST },
     { name: 'daily', grepInvert: SLOW },
-    { name: 'slow', grep: SLOW },
+    { name: 'slow', grep: SLOW, testIgnore: LONGEST },
   ],
   outputDir: 'test-results',
   fullyParallel: true,
