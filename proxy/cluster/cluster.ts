@@ -194,6 +194,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       onSuccessor: (next) => void succeed(next),
       spacing: deps.spacing,
       countMembers: views.countMembers,
+      countClusters: views.countClusters,
       clock: { ...systemClock, nowMs: now },
       random: deps.random,
     });

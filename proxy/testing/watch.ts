@@ -35,6 +35,8 @@ export type Watching = {
   use(identity: PinnedIdentity): void;
   /** Every question that was asked: whom, what, and when. */
   asked: { origin: string; path: string; atMs: number }[];
+  /** When a connection was made only to see a certificate. */
+  lookedAtMs: number[];
   /** Waits until there is a list, and all in it answer. */
   settled(): Promise<void>;
 };
@@ -51,7 +53,7 @@ export type WatchOptions = {
   /** Of roll calls and probes; as by default in the settings unless told. */
   intervalMs?: number;
   /** What it shares with other clusters. */
-  fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers'>;
+  fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers' | 'countClusters'>;
   /** What comes of an answer before it is read. */
   alter?: (path: string, body: string) => string;
 };
@@ -72,6 +74,7 @@ function watch(
   const { clock } = time;
   const snapshots: ClusterSnapshot[] = [];
   const asked: Watching['asked'] = [];
+  const lookedAtMs: number[] = [];
   const events: LifecycleEvent[] = [];
   const register = createMemberDetails();
   const mismatches: string[] = [];
@@ -97,6 +100,10 @@ function watch(
     recording: () => first.recording,
     client: {
       ...timed,
+      look(origin) {
+        lookedAtMs.push(clock.nowMs());
+        return timed.look(origin);
+      },
       async get(origin, path, options) {
         asked.push({ origin, path, atMs: clock.nowMs() });
         const answer = await timed.get(origin, path, options);
@@ -143,6 +150,7 @@ function watch(
     learned: () => learned,
     use,
     asked,
+    lookedAtMs,
     events,
     register,
     mismatches,

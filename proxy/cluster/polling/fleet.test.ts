@@ -43,6 +43,13 @@ it('members are asked for their numbers as seldom as all clusters together call 
   });
 });
 
+it('the certificate of one cluster is looked at each minute, and those of a fleet in turns', async () => {
+  const { watch, pass } = await startCluster({ instances: 0 });
+  const [alone, ofForty] = [watch(), watch({ fleet: { countClusters: () => 40 } })];
+  await pass(130_000);
+  expect([alone.lookedAtMs.length, ofForty.lookedAtMs.length]).toEqual([2, 1]);
+});
+
 it('the member that gives the list is asked for itself no more often than the others', async () => {
   const { watch, pass, urlOf } = await startCluster();
   const watching = watch();

@@ -30,6 +30,8 @@ import { createWayFinder } from './way-finder.ts';
 
 /** Findings that come this close together make one snapshot. */
 const PUBLISH_AFTER_MS = 60;
+/** Clusters that were polled together are published together, at the next multiple of this: the second takes less time than the first. */
+const PUBLISH_GRID_MS = 25;
 /** Probes that found what the last ones found, which is nearly all, can wait for the rest of their round. */
 const PUBLISH_PROBES_AFTER_MS = 700;
 /** What is read every 10 s at the most, like the numbers of members, can wait for the next poll. */
@@ -69,6 +71,8 @@ export type ClusterPollingDeps = {
   spacing?: Spacing;
   /** Of this cluster and the others. */
   countMembers?: () => number;
+  /** This one and the others. */
+  countClusters?: () => number;
   clock: Clock;
   random(): number;
 };
@@ -145,7 +149,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     const after = step(before);
     current.set(after);
     if (after.parts.members !== before.parts.members) unexplained.clear();
-    publishWithin(withinMs);
+    publishWithin(Math.ceil((now() + withinMs) / PUBLISH_GRID_MS) * PUBLISH_GRID_MS - now());
   };
 
   /** Somebody is there: the long pauses end now. */
@@ -315,6 +319,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     onNews: () => publishWithin(PUBLISH_AFTER_MS),
     candidates: () => memberPoll.candidates(),
     extensions: () => memberPoll.extensions(),
+    countClusters: deps.countClusters ?? (() => 1),
     authority: deps.authority ?? (() => null),
     onSuccessor: deps.onSuccessor,
     clock,

@@ -14,6 +14,8 @@ import { type Successor, findSuccessor } from './succession.ts';
 
 /** Connections are kept for as long as they are used, and tell nothing of what would be presented to a new one. */
 const LOOK_EVERY_MS = 60_000;
+/** A handshake costs as much as thirty probes, and members tell of a new certificate with each of those: a fleet takes turns. */
+const LOOKS_APART_MS = 3000;
 /** It changes when an administrator changes it; events tell of that, where we are told of them. */
 const GRANT_EVERY_MS = 600_000;
 const GRANT_COST_SHARE = 0.0005;
@@ -34,6 +36,8 @@ export type TrustWatchDeps = {
   candidates(): string[];
   /** What the cluster's servers offer, by the one that answered last; null: none has. */
   extensions(): ReadonlySet<string> | null;
+  /** Of all that are polled from here. */
+  countClusters(): number;
   /** The authority that may vouch for another certificate, by the settings; null: there is none. */
   authority?: () => Authority | null;
   /** The cluster is to be known by this certificate from now on. Where nobody takes it up, it is shown as a stranger. */
@@ -167,7 +171,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
             lookLater();
           });
       },
-      LOOK_EVERY_MS * (0.95 + random() / 10),
+      Math.max(LOOK_EVERY_MS, deps.countClusters() * LOOKS_APART_MS) * (0.95 + random() / 10),
     );
   };
   lookLater();

@@ -50,6 +50,17 @@ describe('the view of a cluster', () => {
   });
 });
 
+it('counts the clusters and members that were published last, until they are removed', () => {
+  const counts = () => [views.countClusters(), views.countMembers()];
+  views.publish(well('prod'));
+  views.publish(well('test'));
+  expect(counts()).toEqual([2, 6]);
+  views.publish(described('', 'prod'));
+  expect(counts()).toEqual([2, 4]);
+  views.remove('test');
+  expect(counts()).toEqual([1, 1]);
+});
+
 describe('a cluster that comes while others are there', () => {
   it('goes again, which is told', () => {
     const removed: string[] = [];
