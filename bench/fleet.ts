@@ -6,14 +6,17 @@ import { type Actor, startActor } from './actors/actor.ts';
 import { PROGRAM } from './actors/rollcall.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
-import { figure } from './harness/format.ts';
+import { figure, withRange } from './harness/format.ts';
 import type { Findings } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
+import { spreadOf } from './harness/statistics.ts';
 
 const CLUSTERS = 100;
 const MEMBERS = 10;
 /** Samples are written, instances read and certificates looked at once a minute: a shorter window has all of that or none. */
 const WINDOW_MS = 60_000;
+/** With nobody looking. On a shared machine one minute costs a quarter more than the next. */
+const WINDOWS = 5;
 /** What is asked seldom is asked and recorded for the first time, and V8 compiles: that is no cost of running. */
 const SETTLE_MS = 120_000;
 const SETTLED_DEADLINE_MS = 120_000;
@@ -84,33 +87,39 @@ await runBenchmark({
   async measure(viewers, scope, progress): Promise<Findings> {
     progress('starting the fleet');
     const rollcall = await startFleet(scope);
-    const samples: [name: string, Sample][] = [];
-    for (const count of [0, viewers]) {
-      progress(`measuring with ${count} viewers`);
-      samples.push([`${count} viewers`, await measure(rollcall, count)]);
-    }
-    const { cpu: alone = Number.NaN, clustersOk: ok = 0 } = samples[0]?.[1] ?? {};
+    const alone: Sample[] = [];
+    progress('measuring with no viewer');
+    while (alone.length < WINDOWS) alone.push(await measure(rollcall, 0));
+    progress(`measuring with ${viewers} viewers`);
+    const scenes: [name: string, Sample[]][] = [
+      ['0 viewers', alone],
+      [`${viewers} viewers`, [await measure(rollcall, viewers)]],
+    ];
+    const cpu = spreadOf(alone.map((sample) => sample.cpu));
+    const ok = Math.min(...alone.map(({ clustersOk }) => clustersOk));
     return {
       goals: [
         {
           what: `processor time with no viewer, ${CLUSTERS} clusters of ${MEMBERS} members`,
           goal: `at most ${MOST_CPU} % of a core`,
-          is: `${figure(alone)} % of a core${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
-          met: alone <= MOST_CPU && ok === CLUSTERS,
+          is: `${withRange(cpu)} % of a core${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
+          met: cpu.median <= MOST_CPU && ok === CLUSTERS,
         },
       ],
       tables: [
         {
           title: `${CLUSTERS} clusters of ${MEMBERS} members`,
           columns: ['', ...FIGURES.map(({ name }) => name)],
-          rows: samples.map(([name, sample]) => [name, ...FIGURES.map((each) => figure(each.of(sample)))]),
+          rows: scenes.flatMap(([name, samples]) =>
+            samples.map((sample) => [name, ...FIGURES.map((each) => figure(each.of(sample)))]),
+          ),
         },
       ],
-      series: samples.flatMap(([name, sample]) =>
+      series: scenes.flatMap(([name, samples]) =>
         FIGURES.map((each) => ({
           name: `${name}, ${each.name}`,
           unit: each.unit,
-          samples: [each.of(sample)],
+          samples: samples.map((sample) => each.of(sample)),
         })),
       ),
       notes: [
