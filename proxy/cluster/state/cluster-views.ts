@@ -56,7 +56,6 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
   const listeners = new Map<Listener, (key: string) => void>();
   /** By cluster, how many members were last published. */
   const sizes = new Map<string, number>();
-  let memberCount = 0;
   let changeId = lastChangeId;
   let eventId = 0;
 
@@ -101,17 +100,15 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       const goesOn = follows(before.changes, view.changes) && follows(before.events, view.events);
       tell(key, view, deltaOf(before, view), goesOn && known.shown === undefined);
     },
-    countMembers: () => memberCount,
+    countMembers: () => [...sizes.values()].reduce((sum, size) => sum + size, 0),
     countClusters: () => sizes.size,
     remove(key) {
-      memberCount -= sizes.get(key) ?? 0;
       sizes.delete(key);
       for (const onRemoved of listeners.values()) onRemoved(key);
     },
     publish(seen, events = []) {
       const { key } = seen.cluster;
       const { view: before, shown, flaps, judged: was, began: known } = knownOf(key);
-      memberCount += seen.members.length - (sizes.get(key) ?? 0);
       sizes.set(key, seen.members.length);
       const reasons = findReasons(seen, seen.observedAtMs);
       const began = beganAfter(before.snapshot, known, seen, reasons);
