@@ -59,31 +59,13 @@ async function runParts(chosen: readonly Part[]): Promise<Totals> {
   const totals: Totals[] = failures.map(() => ONE_FAILED);
   if (chosen.some(({ phase }) => phase.web)) totals.push(await buildWeb(interrupted));
   const waiting = chosen.length > 1 ? chosen.find(({ phase }) => phase.waits) : undefined;
-  const finishWaiting = waiting && beginBeside(waiting, missing, interrupted);
+  // Its output is held back, so that it does not mix with that of the others.
+  let held = '';
+  const beside = waiting && runPart(waiting, missing, interrupted, (text) => (held += text));
   for (const part of chosen) if (part !== waiting) totals.push(await runPart(part, missing, interrupted));
-  if (finishWaiting !== undefined) totals.push(await finishWaiting());
+  if (beside !== undefined) totals.push(await beside);
+  process.stdout.write(held);
   return add(totals);
-}
-
-/** Begins a part whose output is held back, so that it does not mix with that of others. What is returned shows it, and waits for the end. */
-function beginBeside(
-  part: Part,
-  missing: ReadonlyMap<Need, string>,
-  interrupted: AbortSignal,
-): () => Promise<Totals> {
-  let held: string[] | null = [];
-  const totals = runPart(part, missing, interrupted, (text) =>
-    held === null ? show(text) : held.push(text),
-  );
-  return () => {
-    show(held?.join('') ?? '');
-    held = null;
-    return totals;
-  };
-}
-
-function show(text: string): void {
-  process.stdout.write(text);
 }
 
 async function runPart(
@@ -94,7 +76,7 @@ async function runPart(
 ): Promise<Totals> {
   // What was not run because of an interruption must not look like a success.
   if (interrupted.aborted) return ONE_FAILED;
-  const say = write ?? show;
+  const say = write ?? ((text: string) => process.stdout.write(text));
   say(heading(phase.title));
   const startedMs = performance.now();
   if (phase.cannotDoWithout !== undefined && missing.has(phase.cannotDoWithout)) {
