@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
 
-/** The same browser; the first draws no windows, and takes half the time. */
+/** The same browser; the first draws no windows, and is faster. */
 const DEBIAN_CHROMIUM = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'];
 
 /** The browser to test in: the one asked for, else Debian's, else the one that Playwright installed. */

@@ -5,7 +5,8 @@
  * as what is in use, and 2 MiB of what is new. With less room it does little else where there are many members.
  *
  * During a busy start everything lives long. V8 is not to conclude from that where to put such things for good, and one thread beside ours
- * does its work with less time lost than four. So little that is new is not worth waking it for. Baseline code takes 2 to 5 MiB, and saves a millisecond for a page and nothing in polling.
+ * does its work with less time lost than four. Our thread collects new garbage alone: waking the other costs more than it saves.
+ * Baseline code takes 2 to 5 MiB, and saves a millisecond for a page and nothing in polling.
  */
 export const FLAGS = [
   '--max-semi-space-size=2',

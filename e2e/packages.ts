@@ -125,7 +125,7 @@ async function installMissing(needs: readonly Need[], say: (line: string) => voi
   return { missing: stillMissing, failures: stillMissing.size === 0 ? [] : [failure] };
 }
 
-/** Tests pass without it, in twice the time. A machine that has Chromium for other work seldom has this, too. */
+/** Tests pass without it, but take longer. A machine that has Chromium for other work seldom has this, too. */
 async function addHeadlessShell(say: (line: string) => void): Promise<void> {
   const shell = 'chromium-headless-shell';
   if (process.env['ROLLCALL_CHROMIUM'] !== undefined || !inPath('chromium') || inPath(shell)) return;
@@ -134,7 +134,7 @@ async function addHeadlessShell(say: (line: string) => void): Promise<void> {
     say(`Installing ${shell} (${command})`);
     await install([shell]);
   }
-  if (!inPath(shell)) say(`Browser tests take twice as long without ${shell}. On Debian: sudo ${command}`);
+  if (!inPath(shell)) say(`Browser tests take longer without ${shell}. On Debian: sudo ${command}`);
 }
 
 /** The variables by which tests are told what to skip: `ROLLCALL_SKIP_LXD=LXD is not installed`, and likewise

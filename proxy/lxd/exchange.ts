@@ -32,7 +32,7 @@ export type ExchangeOptions = {
   maxBytes?: number;
   /** Makes what takes away from a body, as it arrives, what nobody reads. */
   shortener?: () => Shortener;
-  /** What the body will probably be. Where it is, the answer has this very buffer. */
+  /** The body that is expected. If the same bytes arrive, the answer has this buffer and no copy. */
   likely?: Buffer | undefined;
 };
 
@@ -70,7 +70,7 @@ export function exchange(
   const onAbort = (): void => giveUp('timeout', 'given up');
   const onBody = (piece: Buffer): void => {
     bodyBytes += piece.length;
-    // A shortener keeps what goes on in the next piece.
+    // The shortener gets a copy: it keeps unfinished entries, and `piece` is overwritten.
     addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
   };
   const borrower: Borrower = {

@@ -43,7 +43,7 @@ it('members are asked for their numbers as seldom as all clusters together call 
   });
 });
 
-it('the certificate of one cluster is looked at each minute, and those of a fleet in turns', async () => {
+it('the certificate of one cluster is looked at each minute, and that of one among forty every two', async () => {
   const { watch, pass } = await startCluster({ instances: 0 });
   const [alone, ofForty] = [watch(), watch({ fleet: { countClusters: () => 40 } })];
   await pass(130_000);

@@ -30,11 +30,11 @@ import { createWayFinder } from './way-finder.ts';
 
 /** Findings that come this close together make one snapshot. */
 const PUBLISH_AFTER_MS = 60;
-/** Clusters that were polled together are published together, at the next multiple of this: the second takes less time than the first. */
+/** Publishing waits for the next multiple of this, so that the process wakes once for all clusters that were polled together. */
 const PUBLISH_GRID_MS = 25;
 /** Probes that found what the last ones found, which is nearly all, can wait for the rest of their round. */
 const PUBLISH_PROBES_AFTER_MS = 700;
-/** What is read every 10 s at the most, like the numbers of members, can wait for the next poll. */
+/** Routine answers, like the numbers of members, are 10 s or more apart, and can wait for the next poll. */
 const PUBLISH_ROUTINE_AFTER_MS = 2200;
 /** What LXD tells of comes in bursts, and is for reading. */
 const PUBLISH_EVENTS_AFTER_MS = 400;

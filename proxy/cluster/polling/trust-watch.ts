@@ -14,7 +14,7 @@ import { type Successor, findSuccessor } from './succession.ts';
 
 /** Connections are kept for as long as they are used, and tell nothing of what would be presented to a new one. */
 const LOOK_EVERY_MS = 60_000;
-/** A handshake costs as much as thirty probes, and members tell of a new certificate with each of those: a fleet takes turns. */
+/** The average time between two looks, over all clusters. A look costs as much as thirty probes, and probes report a new certificate, too. */
 const LOOKS_APART_MS = 3000;
 /** It changes when an administrator changes it; events tell of that, where we are told of them. */
 const GRANT_EVERY_MS = 600_000;

@@ -27,7 +27,7 @@ export function createInstances(): Instances {
   /** Made when it is asked for; there are thousands of instances, and many members ask. */
   let counted: Map<string, InstanceCounts> | null = null;
   let listed: readonly Instance[] | null = null;
-  /** The list that was given last, until an event has changed anything. Where the cluster says the same, it is given again. */
+  /** The last list that `replace` took; null once anything has changed. An unchanged answer of the cluster is the same object. */
   let given: readonly Instance[] | null = null;
   const changed = (): void => {
     [counted, listed, given] = [null, null, null];

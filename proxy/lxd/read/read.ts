@@ -50,8 +50,8 @@ type Kept<T> = { last: { body: Buffer; parsed: Parsed<T> } | null };
 export type LastAnswers<T> = (client: object, origin: string) => Kept<T>;
 
 /**
- * For one question that is asked all the time, and mostly answered with the same bytes: those are not parsed again. `about`: whom the answer
- * tells of. Of the cluster all servers say the same, and one answer is kept for all.
+ * Keeps the last answer to one frequent question, so that the same bytes are not parsed again. `about`: with `server` one answer is kept
+ * for each server, with `cluster` one for all.
  */
 export function keepLastAnswers<T>(about: 'server' | 'cluster'): LastAnswers<T> {
   const known = new WeakMap<object, Map<string, Kept<T>>>();
