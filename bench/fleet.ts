@@ -6,16 +6,16 @@ import { type Actor, startActor } from './actors/actor.ts';
 import { PROGRAM } from './actors/rollcall.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
-import { figure, withRange } from './harness/format.ts';
+import { figure } from './harness/format.ts';
 import type { Findings } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
 import { spreadOf } from './harness/statistics.ts';
 
 const CLUSTERS = 100;
 const MEMBERS = 10;
-/** Samples are written, instances read and certificates looked at once a minute: a shorter window has all of that or none. */
+/** Samples are written and instances read once a minute: a shorter window has all of that or none. */
 const WINDOW_MS = 60_000;
-/** With nobody looking. On a shared machine one minute costs a quarter more than the next. */
+/** With no viewer. Their mean counts: certificates are looked at every five minutes, and a median would leave that out. */
 const WINDOWS = 5;
 /** What is asked seldom is asked and recorded for the first time, and V8 compiles: that is no cost of running. */
 const SETTLE_MS = 120_000;
@@ -95,15 +95,16 @@ await runBenchmark({
       ['0 viewers', alone],
       [`${viewers} viewers`, [await measure(rollcall, viewers)]],
     ];
-    const cpu = spreadOf(alone.map((sample) => sample.cpu));
+    const { min, max } = spreadOf(alone.map(({ cpu }) => cpu));
+    const mean = alone.reduce((sum, { cpu }) => sum + cpu, 0) / WINDOWS;
     const ok = Math.min(...alone.map(({ clustersOk }) => clustersOk));
     return {
       goals: [
         {
           what: `processor time with no viewer, ${CLUSTERS} clusters of ${MEMBERS} members`,
           goal: `at most ${MOST_CPU} % of a core`,
-          is: `${withRange(cpu)} % of a core${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
-          met: cpu.median <= MOST_CPU && ok === CLUSTERS,
+          is: `${figure(mean)} % of a core; single minutes ${figure(min)} to ${figure(max)}${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
+          met: mean <= MOST_CPU && ok === CLUSTERS,
         },
       ],
       tables: [
