@@ -50,6 +50,20 @@ it('the certificate of one cluster is looked at each minute, and that of one amo
   expect([alone.lookedAtMs.length, ofForty.lookedAtMs.length]).toEqual([2, 1]);
 });
 
+it('a quiet cluster is published once for each poll, whatever else is read by routine', async () => {
+  const { watch, pass } = await startCluster({ instances: 0 });
+  const watching = watch();
+  await watching.settled();
+  await pass(10_000);
+  const [asked, published] = [watching.asked.length, watching.snapshots.length];
+  await pass(70_000);
+  const count = (start: string) =>
+    watching.asked.slice(asked).filter(({ path }) => path.startsWith(start)).length;
+  expect(count('/1.0/warnings')).toBeGreaterThan(1);
+  // The last poll before may be published within this time.
+  expect(watching.snapshots.length - published).toBeLessThanOrEqual(count('/1.0/cluster/members?') + 1);
+});
+
 it('the member that gives the list is asked for itself no more often than the others', async () => {
   const { watch, pass, urlOf } = await startCluster();
   const watching = watch();
