@@ -1,11 +1,11 @@
 /** What the proxy has rendered: all there is without a script, and what the page begins from with one. */
 import type { Page } from '@playwright/test';
 import { boardOf } from '../fixtures/board.ts';
+import { WELL, whenWell } from '../fixtures/well.ts';
 import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } } });
 
-const WELL = 'All 3 members are online and reachable.';
 const AS_OF = /as of \d\d:\d\d:\d\d UTC/;
 /** How often a browser that can't run the page asks for it. */
 const ASKED_EVERY_MS = 10_000;
@@ -114,13 +114,7 @@ test(
   'what was is there at once, too, and stays as it was',
   { tag: '@slow' },
   async ({ page, board, rollcall, sim }) => {
-    let atMs = 0;
-    await expect(async () => {
-      const { verdict, snapshot } = await rollcall.cluster('prod');
-      expect(verdict.sentence).toBe(WELL);
-      expect(snapshot.recording.firstMs ?? Infinity).toBeLessThan(snapshot.observedAtMs);
-      atMs = snapshot.observedAtMs;
-    }).toPass();
+    const atMs = await whenWell(rollcall);
     await sim.control.freeze('node-3');
     await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
     const path = `/clusters/prod?at=${new Date(atMs).toISOString()}`;

@@ -1,4 +1,4 @@
-import type { Board, Rollcall } from '../fixtures.ts';
+import type { Board } from '../fixtures.ts';
 import {
   awaitKeyboard,
   expect,
@@ -8,27 +8,15 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
+import { WELL, whenWell } from '../fixtures/well.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
-const WELL = 'All 3 members are online and reachable.';
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 
 const rfc = (atMs: number): string => new Date(atMs).toISOString();
 const band = ({ page }: Board) => page.getByRole('region', { name: 'Time shown' });
 const steps = (board: Board) => band(board).getByRole('navigation', { name: 'Steps in time' });
-
-/** A moment, ms, at which all was well and known to be. */
-async function whenWell(rollcall: Rollcall): Promise<number> {
-  let atMs = 0;
-  await expect(async () => {
-    const { verdict, snapshot } = await rollcall.cluster('prod');
-    expect(verdict.sentence).toBe(WELL);
-    expect(snapshot.recording.firstMs ?? Infinity).toBeLessThan(snapshot.observedAtMs);
-    atMs = snapshot.observedAtMs;
-  }).toPass();
-  return atMs;
-}
 
 /** Has a member die, and waits until LXD says so, too. */
 async function loseMember(board: Board, die: () => Promise<void>): Promise<void> {
