@@ -29,7 +29,6 @@ export { expectNoSlips } from './fixtures/complaints.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
 export type { Board } from './fixtures/board.ts';
-export type { Rollcall } from './fixtures/rollcall.ts';
 export { startStrangeCluster } from './fixtures/enrolment.ts';
 export { pasted } from './fixtures/clipboard.ts';
 export { awaitKeyboard, keyboardOf, pressAll } from './fixtures/keyboard.ts';
