@@ -44,7 +44,7 @@ export function apiMember(world: World, member: Member, nowMs: number): ApiMembe
     url: member.url,
     database: member.role !== 'spare',
     ...statusOf(
-      { ...member, versionGap: world.upgrades.gapOf(member) },
+      { ...member, heartbeatAtMs: world.heardAtMs(member), versionGap: world.upgrades.gapOf(member) },
       nowMs,
       world.timings.offlineThresholdMs,
       world.guise,

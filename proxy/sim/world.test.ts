@@ -57,6 +57,23 @@ describe('heartbeats', () => {
     expect(statuses(stage)[2]).toBe('Online');
   });
 
+  it('do not grow old while a busy machine holds up the simulation, except for a member that is gone', () => {
+    fc.assert(
+      fc.property(fc.nat(), fc.nat(20_000), fc.nat(20_000), (seed, beforeMs, afterMs) => {
+        const stage = scene(3, seed);
+        const { clock, world } = stage;
+        clock.advance(beforeMs);
+        world.powerOff(named(world, 'node-3'), 'kill');
+        // A minute passes in which no timer runs.
+        const { nowMs } = clock;
+        clock.nowMs = () => nowMs() + 60_000;
+        expect(statuses(stage)).toEqual(['Online', 'Online', 'Offline']);
+        clock.advance(afterMs);
+        expect(statuses(stage).slice(0, 2)).toEqual(['Online', 'Online']);
+      }),
+    );
+  });
+
   it('take one timer for a thousand members', () => {
     const { clock, world } = scene(1000);
     clock.advance(60_000);

@@ -34,6 +34,8 @@ export class World {
   readonly #database: Database;
   /** Ends the leader's round of heartbeats, which is lost then. */
   #endRound = (): void => {};
+  /** When the next step of the heartbeats is due; never, while there is no leader. */
+  #stepAtMs = Infinity;
   readonly #members = new Map<number, Member>();
   /** Groups besides `default`: name -> description. */
   readonly groups = new Map<string, string>();
@@ -93,9 +95,15 @@ export class World {
     return this.#database.wait(patience);
   }
 
+  /** Its last heartbeat. A busy machine runs our timers late; that does not count against a member that would have answered. */
+  heardAtMs(member: Member): number {
+    const lateMs = Math.max(0, this.#clock.nowMs() - this.#stepAtMs);
+    return member.heartbeatAtMs + (member.responsive && member.isHeard ? lateMs : 0);
+  }
+
   /** Whether the leader has heard of it lately; what is read as Offline otherwise. */
   isOverdue(member: Member): boolean {
-    return isOverdue(member.heartbeatAtMs, this.#clock.nowMs(), this.timings.offlineThresholdMs);
+    return isOverdue(this.heardAtMs(member), this.#clock.nowMs(), this.timings.offlineThresholdMs);
   }
 
   powerOff(member: Member, how: 'stop' | 'kill'): void {
@@ -234,12 +242,23 @@ export class World {
   #beginRound(): void {
     this.#endRound();
     const { heartbeatIntervalMs, heartbeatSpreadMs } = this.timings;
-    const startedAtMs = this.#clock.nowMs();
-    this.#endRound = this.#clock.setTimeout(() => {
-      const untilNextMs = heartbeatIntervalMs - heartbeatSpreadMs;
-      this.#endRound = this.#clock.setTimeout(() => this.#beginRound(), untilNextMs);
-      this.#writeRound(startedAtMs);
-    }, heartbeatSpreadMs);
+    this.#stepAfter(heartbeatSpreadMs, () => {
+      this.#stepAfter(heartbeatIntervalMs - heartbeatSpreadMs, () => this.#beginRound());
+      this.#writeRound(this.#clock.nowMs() - heartbeatSpreadMs);
+    });
+  }
+
+  #stepAfter(delayMs: number, step: () => void): void {
+    this.#stepAtMs = this.#clock.nowMs() + delayMs;
+    const cancel = this.#clock.setTimeout(() => {
+      this.#endRound();
+      step();
+    }, delayMs);
+    this.#endRound = () => {
+      cancel();
+      for (const member of this.#members.values()) member.heartbeatAtMs = this.heardAtMs(member);
+      this.#stepAtMs = Infinity;
+    };
   }
 
   #writeRound(startedAtMs: number): void {
