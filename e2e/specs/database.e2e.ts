@@ -1,5 +1,8 @@
 import { expect, expectAccessible, expectApart, recordText, test } from '../fixtures.ts';
 
+/** How long a probe took. */
+const ANSWERED = /^[\d.]+\sm?s/;
+
 // The list is blocked for 2.5 s after a leader's crash, and calls all members Offline for some more.
 test.use({ plans: { prod: { members: 4, speed: 2 } } });
 
@@ -7,6 +10,7 @@ test('an election is called an election, and no outage', async ({ board, sim }) 
   await board.open();
   await expect(board.voters.getByRole('listitem').filter({ hasText: 'leader' })).toContainText('node-1');
   const survivors = ['node-2', 'node-3', 'node-4'];
+  for (const name of survivors) await expect(board.weSee(name)).toContainText(ANSWERED);
   const records = await Promise.all(survivors.map((name) => recordText(board.row(name))));
   const reached = await Promise.all(survivors.map((name) => recordText(board.weSee(name))));
   const titles = await recordText(board.title);
@@ -31,7 +35,7 @@ test('an election is called an election, and no outage', async ({ board, sim }) 
     }
   }
   for (const record of reached) {
-    for (const text of await record()) expect(text.trim()).toMatch(/^[\d.]+\sm?s/);
+    for (const text of await record()) expect(text.trim()).toMatch(ANSWERED);
   }
   expect((await titles()).join('\n')).not.toMatch(/every member|Quorum is lost/);
 });

@@ -10,6 +10,7 @@ test('the page tells what becomes of a real cluster', async ({ board, real }) =>
   const [follower = '', survivor = ''] = real.memberNames.filter((name) => name !== leader);
   await board.open();
   await expect(board.title).toHaveText(WELL);
+  for (const name of [follower, survivor]) await expect(board.weSee(name)).toContainText(/\d\sm?s/);
 
   await test.step('a dead leader is missed long before LXD says so; its successor is elected meanwhile, and our probes are live', async () => {
     const titles = await recordText(board.title);
