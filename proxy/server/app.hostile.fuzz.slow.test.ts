@@ -5,8 +5,8 @@ const CASES = 6000;
 
 it.each([1, 2, 3, 4])(
   'hostile requests: nothing but the allow-list gets in, and no secret out (%d of 4)',
-  async () => {
-    const { asked, statuses } = await sendHostileRequests(CASES);
+  async (seed) => {
+    const { asked, statuses } = await sendHostileRequests(CASES, seed);
     for (const path of [
       '/1.0',
       '/1.0/cluster',
