@@ -31,37 +31,37 @@ test.describe('with an unrestricted certificate', () => {
   });
 });
 
-for (const viewport of [
-  { width: 1440, height: 900 },
-  { width: 390, height: 844 },
-]) {
-  test(`a changed certificate of the cluster is told with both fingerprints and the steps, at ${viewport.width}`, async ({
-    board,
-    rollcall,
-    sim,
-  }) => {
-    const before = sim.serverFingerprint;
+test('a changed certificate of the cluster is told with both fingerprints and the steps', async ({
+  board,
+  rollcall,
+  sim,
+}) => {
+  const before = sim.serverFingerprint;
+  // The next run has to know the members by the record.
+  const recorded = async () =>
+    (await rollcall.cluster(`prod?at=${new Date().toISOString()}`)).snapshot.members.length;
+  await expect.poll(recorded).toBe(3);
+  // One that it saw come it would take over.
+  await rollcall.kill();
+  const after = await sim.control.updateCertificate();
+  await rollcall.start();
+  await board.open();
+  const panel = board.page.getByRole('region', { name: 'Another certificate' });
+  await expect(panel).toContainText('presented by 3 of 3');
+  await expect(panel).toContainText(after);
+  await expect(panel).toContainText(before);
+  await expect(panel).toContainText(`npx rollcall enroll --accept ${after} --name prod`);
+  await expect(panel).toContainText('lxc info | grep certificate_fingerprint');
+  await expect(board.verdict).toContainText(
+    `another certificate (${after.slice(0, 12)}) than the pinned one (${before.slice(0, 12)})`,
+  );
+  for (const viewport of [
+    { width: 1440, height: 900 },
+    { width: 390, height: 844 },
+  ]) {
     await board.page.setViewportSize(viewport);
-    // The next run has to know the members by the record.
-    const recorded = async () =>
-      (await rollcall.cluster(`prod?at=${new Date().toISOString()}`)).snapshot.members.length;
-    await expect.poll(recorded).toBe(3);
-    // One that it saw come it would take over.
-    await rollcall.kill();
-    const after = await sim.control.updateCertificate();
-    await rollcall.start();
-    await board.open();
-    const panel = board.page.getByRole('region', { name: 'Another certificate' });
-    await expect(panel).toContainText('presented by 3 of 3');
-    await expect(panel).toContainText(after);
-    await expect(panel).toContainText(before);
-    await expect(panel).toContainText(`npx rollcall enroll --accept ${after} --name prod`);
-    await expect(panel).toContainText('lxc info | grep certificate_fingerprint');
-    await expect(board.verdict).toContainText(
-      `another certificate (${after.slice(0, 12)}) than the pinned one (${before.slice(0, 12)})`,
-    );
     await expect(board.page.getByText('presents another certificate:').first()).toBeVisible();
     await expectNoSidewaysScroll(board.page, 'a changed certificate');
     await expectAccessible(board.page, 'a changed certificate');
-  });
-}
+  }
+});

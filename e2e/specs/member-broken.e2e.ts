@@ -25,14 +25,16 @@ test.describe('a server that does not tell load', () => {
   });
 });
 
-/** Every tab can be opened and says which member it is. */
-async function expectAllTabs({ page, title }: Board, name: string, state: string): Promise<void> {
-  for (const tab of TABS) {
-    await page.goto(member(name, tab));
-    await expect(title, `${tab}, ${state}`).toHaveText(name);
-    await expect(page.getByRole('navigation', { name: 'About this member' })).toBeVisible();
-    await expectNoSidewaysScroll(page, `${tab}, ${state}`);
-  }
+/** The tab can be opened and says which member it is. */
+async function expectTab({ page, title }: Board, name: string, tab: string, state: string): Promise<void> {
+  await page.goto(member(name, tab));
+  await expect(title, `${tab}, ${state}`).toHaveText(name);
+  await expect(page.getByRole('navigation', { name: 'About this member' })).toBeVisible();
+  await expectNoSidewaysScroll(page, `${tab}, ${state}`);
+}
+
+async function expectAllTabs(board: Board, name: string, state: string): Promise<void> {
+  for (const tab of TABS) await expectTab(board, name, tab, state);
 }
 
 test('a member that does not answer keeps what was read, and says since when', async ({ board, sim }) => {
@@ -123,19 +125,24 @@ test.describe('names that mean harm', () => {
       void dialog.dismiss();
     });
     for (const name of NAMES) {
-      for (const width of [1440, 390]) {
-        await page.setViewportSize({ width, height: 900 });
-        await expectAllTabs(board, name, `${width} wide`);
+      for (const tab of TABS) {
+        await expectTab(board, name, tab, 'hostile');
+        if (tab === '/instances')
+          await expect(page.getByRole('table', { name: 'Instances' })).toContainText(MARKUP);
+        if (tab === '/events') {
+          await expect(page.getByRole('region', { name: 'Warnings' })).toContainText(MARKUP);
+          await expect(page.getByRole('region', { name: 'Operations' })).toContainText(MARKUP);
+        }
+        for (const width of [1440, 390]) {
+          await page.setViewportSize({ width, height: 900 });
+          await expectNoSidewaysScroll(page, `${tab}, ${width} wide`);
+        }
         await expectNoMarkupOfOthers(page);
+        if (tab !== '/events') continue;
+        await expectInside(page.getByRole('listitem'), page.getByRole('main'));
+        if (name === LONG_NAME) await expectAccessible(page, 'hostile names');
       }
-      await page.goto(member(name, '/instances'));
-      await expect(page.getByRole('table', { name: 'Instances' })).toContainText(MARKUP);
-      await page.goto(member(name, '/events'));
-      await expect(page.getByRole('region', { name: 'Warnings' })).toContainText(MARKUP);
-      await expect(page.getByRole('region', { name: 'Operations' })).toContainText(MARKUP);
-      await expectInside(page.getByRole('listitem'), page.getByRole('main'));
     }
-    await expectAccessible(page, 'hostile names');
     expect(dialogs).toEqual([]);
   });
 });
