@@ -35,6 +35,8 @@ export default defineConfig({
           include: ['{web,proxy,bench,e2e}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Loading the code anew for each file takes longer than the tests do; none may leave anything behind.
           isolate: false,
+          // Processes and threads that tests start again and again compile their code once.
+          env: { NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled` },
           // Some wait for sockets and processes.
           maxWorkers: 4,
           testTimeout: HANGS_MS,
@@ -59,8 +61,8 @@ export default defineConfig({
           name: 'system',
           include: ['e2e/**/*.system.ts'],
           globalSetup: './e2e/fixtures/build.ts',
-          // Most of them wait for clusters most of the time.
-          maxWorkers: 3,
+          // Two last as long as all other tests beside them. More would slow each other, and their clusters take time while they wait.
+          maxWorkers: 2,
           testTimeout: CLUSTER_HANGS_MS,
           hookTimeout: CLUSTER_HANGS_MS,
         },

@@ -2,6 +2,7 @@
  * Makes alerts, keeps them in `argv[2]` and tells `argv[3]` of them. A member of the cluster goes away and comes back all the
  * time; with `well` after that, it stays. For a test that kills it.
  */
+import { flushCompileCache } from 'node:module';
 import { offline, silent, snapshotOf, threeWell } from '../domain/testing/scenes.ts';
 import { startAlerts } from '../features/alerts/alerts.ts';
 import { send } from '../features/alerts/send.ts';
@@ -9,6 +10,9 @@ import { openSqlite } from '../history/sqlite.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 const TURN_MS = 40;
+
+// Node would do it at the end, which a killed process does not reach.
+flushCompileCache();
 
 const [file = '', url = '', state = ''] = process.argv.slice(2);
 const store = await openSqlite(file);

@@ -3,6 +3,7 @@
  * it is acknowledged. For tests that kill it.
  */
 import { writeSync } from 'node:fs';
+import { flushCompileCache } from 'node:module';
 import { DEFAULT_RETENTION } from '../retention.ts';
 import { openStore } from '../open.ts';
 import { HOUR } from './batches.ts';
@@ -11,6 +12,9 @@ import { timeOf, writeNumber } from './numbered.ts';
 const [place = '', from = '', to = ''] = process.argv.slice(2);
 /** Short ones, so that there are roll-ups and deletions to be killed at. */
 const RETENTION = { ...DEFAULT_RETENTION, rawMs: 4 * HOUR, minuteMs: 48 * HOUR };
+
+// Node would do it at the end, which a killed process does not reach.
+flushCompileCache();
 
 const opened = await openStore(JSON.parse(place));
 if (!opened.ok) throw new Error(opened.error.message);
