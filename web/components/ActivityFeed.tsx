@@ -1,8 +1,8 @@
-import { useDeferredValue, useMemo } from 'react';
+import { memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { nameList } from '~domain/reasons/words.ts';
-import { type Activity, mergeActivity } from '../lib/activity.ts';
+import { type Activity, mergeActivity, readsTheSame } from '../lib/activity.ts';
 import { actorOf, describeEvents, nameOf } from '../lib/event-words.ts';
 import { Foreign } from '../ui/Foreign.tsx';
 import { ActivityLine, ActivityLines, ChangeWords } from './ActivityList.tsx';
@@ -26,17 +26,29 @@ export function ActivityFeed({ changes, events = NONE, nowMs, member, className 
   return (
     <ActivityLines className={className}>
       {lines.map((line) => (
-        <ActivityLine key={line.key} atMs={line.atMs} nowMs={nowMs}>
-          {line.kind === 'changes' ? (
-            <ChangeWords change={line.change} unnamed={line.change.member === member} />
-          ) : (
-            <Events events={line.events} member={member} />
-          )}
-        </ActivityLine>
+        <Line key={line.key} line={line} nowMs={nowMs} member={member} />
       ))}
     </ActivityLines>
   );
 }
+
+type LineProps = { line: Activity; nowMs: number; member: string | undefined };
+
+/** There are hundreds, and few of them change from one second to the next. */
+const Line = memo(
+  function Line({ line, nowMs, member }: LineProps) {
+    return (
+      <ActivityLine atMs={line.atMs} nowMs={nowMs}>
+        {line.kind === 'changes' ? (
+          <ChangeWords change={line.change} unnamed={line.change.member === member} />
+        ) : (
+          <Events events={line.events} member={member} />
+        )}
+      </ActivityLine>
+    );
+  },
+  (before, after) => before.member === after.member && readsTheSame(before, after),
+);
 
 type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> & { member: string | undefined };
 

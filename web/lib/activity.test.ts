@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { MINUTE, NOW_MS, SECOND, lifecycle } from '~domain/testing/scenes.ts';
-import { type Activity, FOLDED_WITHIN_MS, mergeActivity } from './activity.ts';
+import { type Activity, FOLDED_WITHIN_MS, mergeActivity, readsTheSame } from './activity.ts';
 
 const change = (id: number, atMs: number): RecordedChange => ({
   id,
@@ -108,5 +108,33 @@ describe('of any changes and events', () => {
         expect(mergeActivity([], told)).toEqual(expect.arrayContaining(before));
       }),
     );
+  });
+});
+
+describe('a line reads the same', () => {
+  const MIDNIGHT_MS = Date.UTC(2026, 10, 23);
+  const shown = (changes: RecordedChange[], events: RecordedEvent[], nowMs: number) => {
+    const [line] = mergeActivity(changes, events);
+    if (line === undefined) throw new Error('no line');
+    return { line, nowMs };
+  };
+
+  it.each([
+    ['while it says 5 min ago', 5 * MINUTE, 10 * SECOND, true],
+    ['but not while it counts seconds', 5 * SECOND, SECOND, false],
+    ['but not when it has become a minute older', 6 * MINUTE - SECOND, SECOND, false],
+    ['but not when a day has begun', 5 * MINUTE, 20 * SECOND, false],
+  ])('%s', (_when, ageMs, laterMs, isSame) => {
+    const nowMs = MIDNIGHT_MS - 15 * SECOND;
+    const changes = [change(1, nowMs - ageMs)];
+    expect(readsTheSame(shown(changes, [], nowMs), shown(changes, [], nowMs + laterMs))).toBe(isSame);
+  });
+
+  it('until another event is folded into it, or another change has its id', () => {
+    const [first, second] = [event(1, 5 * MINUTE), event(2, 5 * MINUTE)];
+    expect(readsTheSame(shown([], [first], NOW_MS), shown([], [first], NOW_MS))).toBe(true);
+    expect(readsTheSame(shown([], [first], NOW_MS), shown([], [second, first], NOW_MS))).toBe(false);
+    const other = { ...change(1, 0), member: 'node-2' };
+    expect(readsTheSame(shown([change(1, 0)], [], NOW_MS), shown([other], [], NOW_MS))).toBe(false);
   });
 });

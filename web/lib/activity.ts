@@ -1,6 +1,8 @@
 /** What happened, by everybody's word: changes that we saw and events that the cluster told of, in one list. Pure. */
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
+import { formatDuration } from '~domain/duration.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 
 /** A line of the list. `events`: at least one, the newest first; more where the same was done again and again. */
 export type Activity =
@@ -53,3 +55,22 @@ export function mergeActivity(
     });
   return [...changed, ...told].toSorted((a, b) => b.atMs - a.atMs);
 }
+
+type Shown = { line: Activity; nowMs: number };
+
+/** Whether a line need not be drawn again: it tells of the same things, as long ago and on the same day. */
+export function readsTheSame(before: Shown, after: Shown): boolean {
+  const [told, toTell] = [sourcesOf(before.line), sourcesOf(after.line)];
+  const ago = ({ line, nowMs }: Shown): string => formatDuration(nowMs - line.atMs);
+  // In every zone a day begins with a minute.
+  const minute = ({ nowMs }: Shown): number => Math.floor(nowMs / MINUTE_MS);
+  return (
+    told.length === toTell.length &&
+    told.every((source, index) => source === toTell[index]) &&
+    ago(before) === ago(after) &&
+    minute(before) === minute(after)
+  );
+}
+
+const sourcesOf = (line: Activity): readonly object[] =>
+  line.kind === 'changes' ? [line.change] : line.events;
