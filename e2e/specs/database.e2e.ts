@@ -6,7 +6,7 @@ const ANSWERED = /^[\d.]+\sm?s/;
 // The list is blocked for 2.5 s after a leader's crash, and calls all members Offline for some more.
 test.use({ plans: { prod: { members: 4, speed: 2 } } });
 
-test('an election is called an election, and no outage', async ({ board, sim }) => {
+test('an election is called an election, and no outage', { tag: '@slow' }, async ({ board, sim }) => {
   await board.open();
   await expect(board.voters.getByRole('listitem').filter({ hasText: 'leader' })).toContainText('node-1');
   const survivors = ['node-2', 'node-3', 'node-4'];

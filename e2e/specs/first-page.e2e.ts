@@ -78,15 +78,16 @@ test.describe('without JavaScript', () => {
   });
 });
 
-for (const [name, options, appearance] of [
-  ['light, in UTC', { colorScheme: 'light' }, null],
+for (const [name, options, appearance, tag] of [
+  ['light, in UTC', { colorScheme: 'light' }, null, ['@slow']],
   [
     'dark, far from the proxy',
     { colorScheme: 'dark', timezoneId: 'America/New_York' },
     'zone=local&theme=dark',
+    [],
   ],
 ] as const) {
-  test(`the page takes over what is there: ${name}`, async ({ newVisitor, rollcall }) => {
+  test(`the page takes over what is there: ${name}`, { tag: [...tag] }, async ({ newVisitor, rollcall }) => {
     const board = await newVisitor({ ...options, baseURL: rollcall.url });
     const { page } = board;
     if (appearance !== null) {

@@ -5,6 +5,7 @@ import { madeFleet } from '../fixtures/made-fleet.ts';
 
 boardsTest(
   'a hundred clusters: the worst in full, groups by a label, and any member by its name',
+  { tag: '@slow' },
   async ({ page, serve }) => {
     const boards = await serve(madeFleet(100, 7));
     const main = page.getByRole('main');

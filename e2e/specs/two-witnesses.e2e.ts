@@ -28,31 +28,32 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
   await expect(board.page).toHaveTitle('▲ Degraded · prod · Rollcall');
 });
 
-test('nonsense is no answer, and a cluster that refuses our certificate is unknown, with the reason', async ({
-  board,
-  sim,
-}) => {
-  await board.open();
-  await sim.control.garbage('node-3', 'not-json');
-  await expect(board.weSee('node-3')).toContainText('unreadable answer');
-  await expect(board.lxdSays('node-3')).toContainText('Online');
-  await expect(board.title).toHaveText('Wrong answer from node-3: unreadable answer.');
-  await expect(board.weSee('node-1')).toContainText(' ms');
+test(
+  'nonsense is no answer, and a cluster that refuses our certificate is unknown, with the reason',
+  { tag: '@slow' },
+  async ({ board, sim }) => {
+    await board.open();
+    await sim.control.garbage('node-3', 'not-json');
+    await expect(board.weSee('node-3')).toContainText('unreadable answer');
+    await expect(board.lxdSays('node-3')).toContainText('Online');
+    await expect(board.title).toHaveText('Wrong answer from node-3: unreadable answer.');
+    await expect(board.weSee('node-1')).toContainText(' ms');
 
-  for (const { name } of await sim.control.members()) await sim.control.garbage(name, 'html-502');
-  await expect(board.oldData).toContainText('Old data: last update');
-  await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
-  await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
+    for (const { name } of await sim.control.members()) await sim.control.garbage(name, 'html-502');
+    await expect(board.oldData).toContainText('Old data: last update');
+    await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
+    await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
 
-  await sim.control.mend();
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
+    await sim.control.mend();
+    await expect(board.title).toHaveText('All 3 members are online and reachable.');
 
-  await sim.control.refuseCertificate(true);
-  await expect(board.title).toContainText("The cluster does not trust Rollcall's certificate.");
-  await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-  await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
-  await expectAccessible(board.page, 'our certificate is refused');
+    await sim.control.refuseCertificate(true);
+    await expect(board.title).toContainText("The cluster does not trust Rollcall's certificate.");
+    await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
+    await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
+    await expectAccessible(board.page, 'our certificate is refused');
 
-  await sim.control.refuseCertificate(false);
-  await expect(board.title).toHaveText('All 3 members are online and reachable.');
-});
+    await sim.control.refuseCertificate(false);
+    await expect(board.title).toHaveText('All 3 members are online and reachable.');
+  },
+);

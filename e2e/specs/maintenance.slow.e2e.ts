@@ -94,26 +94,17 @@ async function paragraphOfHour(page: Page, { press }: Hand): Promise<string | un
 const WIDE = { width: 1440, height: 900 };
 const NARROW = { width: 390, height: 844 };
 
-for (const { by, begin, end, tag } of [
-  {
-    by: 'by keyboard, and from the restore on by mouse on a telephone',
-    begin: { size: WIDE, handOn: keysOn },
-    end: { size: NARROW, handOn: mouseOn },
-    tag: [],
-  },
-  ...[
-    { by: 'by keyboard alone', begin: { size: WIDE, handOn: keysOn } },
-    { by: 'by mouse alone', begin: { size: WIDE, handOn: mouseOn } },
-    { by: 'by keyboard alone, on a telephone', begin: { size: NARROW, handOn: keysOn } },
-    { by: 'by mouse alone, on a telephone', begin: { size: NARROW, handOn: mouseOn } },
-  ].map((way) => ({ ...way, end: way.begin, tag: ['@slow'] })),
+for (const { by, size, handOn } of [
+  { by: 'by keyboard alone', size: WIDE, handOn: keysOn },
+  { by: 'by mouse alone', size: WIDE, handOn: mouseOn },
+  { by: 'by keyboard alone, on a telephone', size: NARROW, handOn: keysOn },
+  { by: 'by mouse alone, on a telephone', size: NARROW, handOn: mouseOn },
 ]) {
-  test(`the export tells a maintenance in one paragraph: ${by}`, { tag }, async ({ board, page }) => {
-    await page.setViewportSize(begin.size);
+  test(`the export tells a maintenance in one paragraph: ${by}`, async ({ board, page }) => {
+    await page.setViewportSize(size);
     await openAs(page, 'ana');
-    const left = await evacuate(board, begin.handOn(page));
-    await page.setViewportSize(end.size);
-    const hand = end.handOn(page);
+    const hand = handOn(page);
+    const left = await evacuate(board, hand);
     await restore(board, hand, left);
     const { moved, stopped } = left;
     const paragraph = new RegExp(

@@ -14,7 +14,7 @@ const member = (name: string, tab = ''): string => `/clusters/prod/members/${enc
 test.describe('a server that does not tell load', () => {
   test.use({ plans: { prod: { speed: 10, guise: 'lxd-5.0' } } });
 
-  test('is said to lack it where it would stand', { tag: '@slow' }, async ({ page }) => {
+  test('is said to lack it where it would stand', async ({ page }) => {
     await page.goto(member('node-1'));
     const lacks = /LXD 5\.0 does not report load.*: needs the API extension cluster_member_state\./;
     await expect(page.getByRole('figure', { name: 'Load' })).toContainText(lacks);
@@ -51,20 +51,16 @@ test('a member that does not answer keeps what was read, and says since when', a
   await expectAllTabs(board, 'node-3', 'frozen');
 });
 
-test(
-  'a member that talks nonsense is told apart from one that is silent',
-  { tag: '@slow' },
-  async ({ board, sim }) => {
-    const { page } = board;
-    await page.goto(member('node-3'));
-    await expect(board.verdict).toContainText('node-3 is online');
-    await sim.control.garbage('node-3', 'not-json');
-    await expect(board.verdict).toContainText('Wrong answer from node-3: unreadable answer.');
-    await expectAllTabs(board, 'node-3', 'garbage');
-  },
-);
+test('a member that talks nonsense is told apart from one that is silent', async ({ board, sim }) => {
+  const { page } = board;
+  await page.goto(member('node-3'));
+  await expect(board.verdict).toContainText('node-3 is online');
+  await sim.control.garbage('node-3', 'not-json');
+  await expect(board.verdict).toContainText('Wrong answer from node-3: unreadable answer.');
+  await expectAllTabs(board, 'node-3', 'garbage');
+});
 
-test('a member that answers slowly is still a member', { tag: '@slow' }, async ({ board, sim }) => {
+test('a member that answers slowly is still a member', async ({ board, sim }) => {
   const { page } = board;
   await sim.control.slow('node-3', 600);
   await page.goto(member('node-3'));
@@ -74,18 +70,14 @@ test('a member that answers slowly is still a member', { tag: '@slow' }, async (
   await expectAllTabs(board, 'node-3', 'slow');
 });
 
-test(
-  'a member that leaves while a tab of it is open says so there',
-  { tag: '@slow' },
-  async ({ board, sim }) => {
-    const { page } = board;
-    await page.goto(member('node-3', '/hardware'));
-    await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();
-    await sim.control.remove('node-3');
-    await expect(board.title).toHaveText('This member has left the cluster');
-    await expect(board.activity).toContainText('left the cluster');
-  },
-);
+test('a member that leaves while a tab of it is open says so there', async ({ board, sim }) => {
+  const { page } = board;
+  await page.goto(member('node-3', '/hardware'));
+  await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();
+  await sim.control.remove('node-3');
+  await expect(board.title).toHaveText('This member has left the cluster');
+  await expect(board.activity).toContainText('left the cluster');
+});
 
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 const LONG_NAME = `n-${'x'.repeat(250)}`;
@@ -117,7 +109,7 @@ test.describe('names that mean harm', () => {
     }
   });
 
-  test('are text and nothing else on every tab', { tag: '@slow' }, async ({ board }) => {
+  test('are text and nothing else on every tab', async ({ board }) => {
     const { page } = board;
     const dialogs: string[] = [];
     page.on('dialog', (dialog) => {
