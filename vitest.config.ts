@@ -61,7 +61,7 @@ export default defineConfig({
           name: 'system',
           include: ['e2e/**/*.system.ts'],
           globalSetup: './e2e/fixtures/build.ts',
-          // Two last as long as all other tests beside them. More would slow each other, and their clusters take time while they wait.
+          // They run beside the other tests, and each keeps a real cluster running: more at once overload two cores.
           maxWorkers: 2,
           testTimeout: CLUSTER_HANGS_MS,
           hookTimeout: CLUSTER_HANGS_MS,
