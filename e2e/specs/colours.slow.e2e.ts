@@ -25,6 +25,7 @@ import {
   lightness,
   pairs,
   textsOf,
+  withoutScripts,
 } from '../fixtures/sight.ts';
 import { expectWhole, wallOf } from '../fixtures/wall.ts';
 
@@ -280,13 +281,17 @@ fullBrowserTest(
     await sim.control.kill('node-3');
     await expect(board.lxdSays('node-3')).toContainText('Offline');
     await page.emulateMedia({ contrast: 'more' });
-    for (const path of ['/clusters/prod/members/node-3', '/clusters/prod/timeline']) {
-      await page.goto(path);
-      await expect(board.title).toBeVisible();
-      await expect(page.getByText('Offline').first()).toBeVisible();
-      for (const colorScheme of THEMES) {
-        await page.emulateMedia({ colorScheme });
-        await expectHighContrast(page, `${path}, ${colorScheme}`);
+    for (const colorScheme of THEMES) {
+      await page.emulateMedia({ colorScheme });
+      for (const { path, contents } of [
+        { path: '/clusters/prod/members/node-3', contents: 'role=region[name="Status over time"]' },
+        { path: '/clusters/prod/timeline', contents: 'role=region[name="Summary"]' },
+      ]) {
+        await page.goto(path);
+        await expect(page.locator(contents)).toBeVisible();
+        await expect(page.getByText('Offline').first()).toBeVisible();
+        await expect(page.getByText(/Loading/)).toHaveCount(0);
+        await withoutScripts(page, () => expectHighContrast(page, `${path}, ${colorScheme}`));
       }
     }
   },
