@@ -62,7 +62,7 @@ export default defineConfig({
           include: ['e2e/**/*.system.ts'],
           globalSetup: './e2e/fixtures/build.ts',
           // They run beside the other tests, and each keeps a real cluster running: more at once overload two cores.
-          maxWorkers: 2,
+          maxWorkers: 3,
           testTimeout: CLUSTER_HANGS_MS,
           hookTimeout: CLUSTER_HANGS_MS,
         },
