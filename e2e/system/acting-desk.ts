@@ -12,6 +12,7 @@ import { startReal } from '../clusters/real.ts';
 import type { Software } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startProxy } from '../proxy-process.ts';
+import { wholeExamination } from './doctor.ts';
 import { commandsBelow, makeShell } from './documented.ts';
 
 const SHORT_THRESHOLD_S = 11;
@@ -60,7 +61,9 @@ export async function startActingDesk(
   expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toMatch(
     /actions:\s+clientCert: prod-actions\.crt\s+clientKey: prod-actions\.key/,
   );
-  expect(await type('npx rollcall doctor')).toMatch(/operators can change .*cluster members/);
+  const examined = await wholeExamination(() => type('npx rollcall doctor || echo "ended with $?"'));
+  expect(examined).toMatch(/operators can change .*cluster members/);
+  expect(examined).not.toContain('ended with');
 
   const proxy = await startProxy({ cwd: dir });
   atTheEnd(async () => void (await proxy.stop()));

@@ -9,6 +9,7 @@ import { writeFiles } from '../clusters/credentials.ts';
 import { makeIdentity } from '../clusters/identity.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 import { type Ending, runProxy, startProxy } from '../proxy-process.ts';
+import { wholeExamination } from './doctor.ts';
 
 /** The part of the documented shape that is looked at here. */
 const Report = z.object({
@@ -66,7 +67,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       return { LXD_CLIENT_CERT: clientCert, LXD_CLIENT_KEY: clientKey };
     };
     const run = (env: Record<string, string>, ...args: string[]): Promise<Ending> =>
-      runProxy({ cwd: dir, args: ['doctor', ...args], env });
+      wholeExamination(() => runProxy({ cwd: dir, args: ['doctor', ...args], env }));
     const examine = async (env: Record<string, string>): Promise<Report & { code: number | null }> => {
       const { code, stdout, stderr } = await run(env, '--json');
       expect(stderr).toBe('');

@@ -7,6 +7,7 @@ import { ClusterAnswer } from '../../proxy/wire/api.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { eventually } from '../contract/eventually.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
+import { wholeExamination } from './doctor.ts';
 import { getJson } from './http.ts';
 import { whyNoLxd } from './lxd-here.ts';
 
@@ -27,7 +28,7 @@ it.skipIf(reason !== undefined)(
     expect(enrolled).toMatchObject({ code: 0, stderr: '' });
     expect(enrolled.stdout).toContain('3 members');
 
-    const examined = await runProxy({ cwd: dir, args: ['doctor'] });
+    const examined = await wholeExamination(() => runProxy({ cwd: dir, args: ['doctor'] }));
     expect(examined).toMatchObject({ code: 0, stderr: '' });
 
     const proxy = await startProxy({ cwd: dir });

@@ -11,6 +11,7 @@ import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeSettings } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
+import { wholeExamination } from './doctor.ts';
 import { PASSWORD, type PostgresServer, startPostgres, whyNoPostgres } from './postgres-server.ts';
 import { startWatch, type Watcher } from './watch.ts';
 
@@ -72,6 +73,7 @@ describe.skipIf(whyNot !== undefined)(
       });
       return description;
     };
+    const doctor = () => wholeExamination(() => command('doctor'));
     const recording = async (watch: Watcher) => (await watch.cluster()).snapshot.recording;
     const changeUntil = async (watch: Watcher, state: 'recording' | 'failing'): Promise<string[]> => {
       const told: string[] = [];
@@ -189,9 +191,7 @@ describe.skipIf(whyNot !== undefined)(
       await untilRecorded(watch, await change(watch));
       expect((await recorded(watch)).map(({ after }) => after)).toContain(before);
       expect(watch.output()).toContain(`rollcall history move --to ${url}`);
-      expect((await command('doctor')).output).toMatch(
-        /^warning +history +postgres:.* the one in .* is used/m,
-      );
+      expect((await doctor()).output).toMatch(/^warning +history +postgres:.* the one in .* is used/m);
       expect((await command('history', '--size')).output).toContain('rollcall.db');
       expect(await server.query(place, `select to_regnamespace('rollcall') as made`)).toEqual([
         { made: null },
@@ -208,12 +208,11 @@ describe.skipIf(whyNot !== undefined)(
       expect(await readFile(join(cwd, 'all.ndjson'), 'utf8')).toContain('"description"');
       const backup = await command('history', 'backup', 'rollcall.dump');
       expect(backup).toEqual({ code: 1, output: expect.stringContaining('pg_dump --schema=rollcall') });
-      const doctor = await command('doctor');
-      expect(doctor.output).toMatch(
+      expect((await doctor()).output).toMatch(
         /^ok +history proxies +postgres:.* readable, .* polls the clusters, for /m,
       );
       await server.stop();
-      expect((await command('doctor')).output).toMatch(/^problem +history +postgres:.*ECONNREFUSED/m);
+      expect((await doctor()).output).toMatch(/^problem +history +postgres:.*ECONNREFUSED/m);
       expect(await command('history', 'check')).toEqual({
         code: 1,
         output: expect.stringMatching(/^rollcall: .*ECONNREFUSED.*\n$/),
