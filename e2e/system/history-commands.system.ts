@@ -7,10 +7,8 @@ import { z } from 'zod';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeSettings } from '../fixtures/clusters.ts';
-import { start } from '../launcher/program.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
-const LAUNCHER = join(import.meta.dirname, '../../rollcall.mjs');
 const DESCRIPTION = 'written down';
 
 const Size = z.object({
@@ -40,9 +38,9 @@ describe('the commands of the history', () => {
 
   /** Runs `rollcall history ...` as the operator does, on a data directory of its own if one is named. */
   async function history(args: string[], dataDir = 'data') {
-    const env = { PATH: process.env['PATH'], ROLLCALL_DATA: dataDir };
-    const program = start(process.execPath, [LAUNCHER, 'history', ...args], { cwd, env });
-    return { exitCode: await program.ended, ...program.output() };
+    const env = { ROLLCALL_DATA: dataDir };
+    const { code, ...output } = await runProxy({ cwd, env, args: ['history', ...args] });
+    return { exitCode: code, ...output };
   }
   /** Expects it to succeed. */
   async function told(args: string[], dataDir?: string): Promise<string> {
