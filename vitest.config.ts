@@ -13,19 +13,22 @@ const alias = {
   '~domain': `${import.meta.dirname}/proxy/domain`,
 };
 
-/** Every way of installing takes nine minutes by itself: all others are done beside it. */
-class InstallationFirst extends BaseSequencer {
+/** Files that take minutes: begun last, one of them would keep all cores but one idle. */
+const LONG =
+  /\.slow\.|\/(?:package|launcher|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
+
+class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const isFirst = ({ moduleId }: TestSpecification): boolean => moduleId.endsWith('/package.system.ts');
+    const isLong = ({ moduleId }: TestSpecification): boolean => LONG.test(moduleId);
     // oxlint-disable-next-line unicorn/no-array-sort -- this sorts no array: it is the sequencer's own method
     const sorted = await super.sort(files);
-    return [...sorted.filter(isFirst), ...sorted.filter((file) => !isFirst(file))];
+    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
   }
 }
 
 export default defineConfig({
   test: {
-    sequence: { sequencer: InstallationFirst },
+    sequence: { sequencer: LongFirst },
     projects: [
       {
         resolve: { alias },
@@ -61,8 +64,8 @@ export default defineConfig({
           name: 'system',
           include: ['e2e/**/*.system.ts'],
           globalSetup: './e2e/fixtures/build.ts',
-          // They run beside the other tests, and each keeps a real cluster running: more at once overload two cores.
-          maxWorkers: 3,
+          // Each waits for its cluster more than half of the time.
+          maxWorkers: 5,
           testTimeout: CLUSTER_HANGS_MS,
           hookTimeout: CLUSTER_HANGS_MS,
         },

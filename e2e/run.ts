@@ -58,13 +58,8 @@ async function runParts(chosen: readonly Part[]): Promise<Totals> {
 
   const totals: Totals[] = failures.map(() => ONE_FAILED);
   if (chosen.some(({ phase }) => phase.web)) totals.push(await buildWeb(interrupted));
-  const waiting = chosen.length > 1 ? chosen.find(({ phase }) => phase.waits) : undefined;
-  // Its output is held back, so that it does not mix with that of the others.
-  let held = '';
-  const beside = waiting && runPart(waiting, missing, interrupted, (text) => (held += text));
-  for (const part of chosen) if (part !== waiting) totals.push(await runPart(part, missing, interrupted));
-  if (beside !== undefined) totals.push(await beside);
-  process.stdout.write(held);
+  // One after the other: each keeps two cores busy, and a page or a cluster that waits for its turn goes on polling.
+  for (const part of chosen) totals.push(await runPart(part, missing, interrupted));
   return add(totals);
 }
 
@@ -72,22 +67,20 @@ async function runPart(
   { phase, selection }: Part,
   missing: ReadonlyMap<Need, string>,
   interrupted: AbortSignal,
-  write?: (text: string) => void,
 ): Promise<Totals> {
   // What was not run because of an interruption must not look like a success.
   if (interrupted.aborted) return ONE_FAILED;
-  const say = write ?? ((text: string) => process.stdout.write(text));
-  say(heading(phase.title));
+  process.stdout.write(heading(phase.title));
   const startedMs = performance.now();
   if (phase.cannotDoWithout !== undefined && missing.has(phase.cannotDoWithout)) {
-    say(`--- ${phase.title}: skipped, ${missing.get(phase.cannotDoWithout)}\n`);
+    process.stdout.write(`--- ${phase.title}: skipped, ${missing.get(phase.cannotDoWithout)}\n`);
     return { ...NONE, skipped: 1 };
   }
   const signal = AbortSignal.any([interrupted, AbortSignal.timeout(LONGEST_PHASE_MS)]);
-  const ending = await phase.run(selection, { env: skipEnvironment(missing), signal, write });
+  const ending = await phase.run(selection, { env: skipEnvironment(missing), signal });
   const { totals, failed } = judge(ending, missing.size > 0);
-  for (const what of failed) say(`FAILED: ${phase.title}: ${what}\n`);
-  say(`--- ${phase.title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})\n`);
+  for (const what of failed) process.stdout.write(`FAILED: ${phase.title}: ${what}\n`);
+  process.stdout.write(`--- ${phase.title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})\n`);
   return totals;
 }
 

@@ -25,8 +25,6 @@ export type Phase = {
   cannotDoWithout?: Need;
   /** Whether it looks at the built pages. */
   web: boolean;
-  /** It waits most of the time, and so runs beside the others. */
-  waits?: boolean;
   run(selection: Selection, options: RunOptions): Promise<Ending>;
 };
 
@@ -77,7 +75,6 @@ const SYSTEM: Phase = {
     'postgresql',
   ],
   web: true,
-  waits: true,
   run: vitest('system'),
 };
 

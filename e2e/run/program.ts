@@ -11,24 +11,19 @@ export type RunOptions = {
   env?: Record<string, string>;
   /** Ends the program. */
   signal: AbortSignal;
-  /** Takes its output, which is ours otherwise. */
-  write?: ((text: string) => void) | undefined;
 };
 
-/** Runs a program of the package's directory, without input. */
+/** Runs a program of the package's directory with its output on ours, without input. */
 export async function run(
   program: string,
   args: readonly string[],
-  { env = {}, signal, write }: RunOptions,
+  { env = {}, signal }: RunOptions,
 ): Promise<number> {
-  const output = write === undefined ? 'inherit' : 'pipe';
   const child = spawn(program, args, {
     cwd: ROOT,
     env: { ...process.env, ...env },
-    stdio: ['ignore', output, output],
+    stdio: ['ignore', 'inherit', 'inherit'],
   });
-  for (const stream of [child.stdout, child.stderr])
-    stream?.setEncoding('utf8').on('data', (text: string) => write?.(text));
   const stop = (): void => void child.kill('SIGTERM');
   if (signal.aborted) stop();
   signal.addEventListener('abort', stop, { once: true });
