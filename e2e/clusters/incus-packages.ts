@@ -1,9 +1,10 @@
 import { mkdir, mkdtemp, readFile, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { DOWNLOADS } from '../downloads.ts';
 import { run, type Found } from './software.ts';
 
 /** Where the unpacked releases are kept between runs, each in a directory named after its major version. */
-const INCUS_CACHE = join(import.meta.dirname, '../../.cache/incus');
+const INCUS_CACHE = join(DOWNLOADS, 'incus');
 
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 /** The Debian release that has them all, and where in it each is. */

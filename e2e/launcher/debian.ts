@@ -1,15 +1,16 @@
 /** A clean Debian with npm in a directory, on the network of this machine. Takes root, debootstrap and systemd-nspawn. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { copyFile, rename, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { DOWNLOADS } from '../downloads.ts';
 
 const execute = promisify(execFile);
 const MUCH = { maxBuffer: 64 * 1024 * 1024 };
 
 /** Kept between runs. */
-const KEPT = join(import.meta.dirname, '../../.cache/debian-12');
+const KEPT = join(DOWNLOADS, 'debian-12');
 
 /** The authorities that this machine trusts, for who asks a registry from in there. */
 export const AUTHORITIES = '/etc/ssl/certs/of-the-machine.crt';
@@ -19,9 +20,9 @@ export async function installDebian(path: string): Promise<void> {
   if (!existsSync(KEPT)) {
     const work = `${KEPT}.unfinished`;
     await rm(work, { recursive: true, force: true });
+    await mkdir(work, { recursive: true });
     const packages = '--include=systemd,systemd-sysv,ca-certificates';
     await execute('debootstrap', ['--variant=minbase', packages, 'bookworm', work], MUCH);
-    await copyFile('/etc/ssl/certs/ca-certificates.crt', join(work, AUTHORITIES));
     const settings = 'APT::Get::Assume-Yes "true";\nDpkg::Options { "--force-unsafe-io"; };\n';
     await writeFile(join(work, 'etc/apt/apt.conf.d/90test'), settings);
     const installNpm = 'apt-get update && apt-get install --no-install-recommends npm';
@@ -30,6 +31,7 @@ export async function installDebian(path: string): Promise<void> {
   }
   // debootstrap may leave /proc mounted in it.
   await execute('cp', ['--archive', '--one-file-system', KEPT, path]);
+  await copyFile('/etc/ssl/certs/ca-certificates.crt', join(path, AUTHORITIES));
 }
 
 /** Runs a command in there as root, in its home directory; what it says, or throws. */
