@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
+import { whenWell } from '../fixtures/well.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
@@ -53,6 +54,7 @@ test('other pages can be read before any script is there, and do not say that th
   rollcall,
 }) => {
   await board.open();
+  await whenWell(rollcall);
   const timeline = `${rollcall.url}/clusters/prod/timeline`;
   await page.route('**/*.js', () => {});
   // What is on its way for good keeps the page from being loaded.

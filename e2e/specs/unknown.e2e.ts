@@ -1,5 +1,6 @@
 import type { Board } from '../fixtures.ts';
 import { coloursOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
+import { whenWell } from '../fixtures/well.ts';
 
 const BEAT_MS = 1000;
 
@@ -119,6 +120,8 @@ test(
       await awaited;
       await route.continue();
     });
+    // Without its scripts the page stays as it was rendered.
+    await whenWell(rollcall);
     await page.goto('/clusters/prod', { waitUntil: 'commit' });
     await expect(
       page.getByRole('heading', { name: 'All 3 members are online and reachable.' }),
