@@ -13,7 +13,7 @@ const alias = {
   '~domain': `${import.meta.dirname}/proxy/domain`,
 };
 
-/** Files that take minutes: begun last, one of them would keep all cores but one idle. */
+/** Files that take minutes. They start first, so that the run does not end with one of them alone. */
 const LONG =
   /\.slow\.|\/(?:package|launcher|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
 

@@ -3,7 +3,7 @@ import { pollFor } from '../clusters/poll-for.ts';
 
 const CUT_SHORT = 'the rest was not finished in time';
 
-/** What it says when it gets through all its checks: it stops after nine seconds, whatever else takes the processor. */
+/** Runs the doctor until it finishes all its checks. It stops after nine seconds, and a busy machine may need longer. */
 export const wholeExamination = <Told>(examine: () => Promise<Told>): Promise<Told> =>
   pollFor(async () => {
     const told = await examine();
