@@ -5,9 +5,8 @@ test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
 test(
   'tells what the cluster did together with what became of it',
   { tag: '@slow' },
-  async ({ board, rollcall, sim, newVisitor }) => {
+  async ({ board, sim, newVisitor }) => {
     await board.open();
-    await rollcall.hearing('prod');
     const { page } = board;
     const { control } = sim;
     await control.setDescription('node-2', 'seen by us');

@@ -136,8 +136,7 @@ test.describe('with a certificate that may see everything', () => {
     test(
       'operations and warnings of the member stand beside what happened on it',
       { tag: '@slow' },
-      async ({ page, rollcall, sim }) => {
-        await rollcall.hearing('prod');
+      async ({ page, sim }) => {
         await page.goto(tab('events'));
         await expect(region(page, 'Operations')).toContainText('None is running here.');
         await sim.control.startOperation({
