@@ -1,74 +1,107 @@
-import type { Board } from '../fixtures.ts';
+/** What hostile-pages leaves out: hostile texts are shown whole, keep to their boxes, and can be read and operated. */
 import {
+  awaitKeyboard,
+  type Board,
   expect,
   expectAccessible,
+  expectApart,
   expectInside,
   expectNoMarkupOfOthers,
   expectNoSidewaysScroll,
-  test,
+  expectNoSlips,
+  openTimeline,
+  test as base,
 } from '../fixtures.ts';
+import { goToLane } from '../fixtures/timeline.ts';
+import { resizeWall, SCREENS, wallOf } from '../fixtures/wall.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 const BACKWARDS = 'node\u202Eenilffo\u202C-rtl';
 const LONG_NAME = `n-${'x'.repeat(250)}`;
 const EMOJI = '👩‍👩‍👧‍👦 ٣ 文字 🏴󠁧󠁢󠁳󠁣󠁴󠁿';
+/** Every object has a property of this name. */
+const INHERITED = 'constructor';
+const NAMES = [MARKUP, BACKWARDS, LONG_NAME, EMOJI, INHERITED];
 const LONG = 'endless'.repeat(1500);
 const LINES = 'first line\r\n\n\n\tthird\u2028line\u0000\u001b[31mred';
 
-test.use({
-  certificate: 'viewer',
-  plans: { prod: { speed: 10, memberNames: [MARKUP, BACKWARDS, LONG_NAME, EMOJI] } },
+const WIDE = { width: 1440, height: 900 };
+const PHONE = { width: 390, height: 844 };
+
+const test = base.extend({
+  // Warnings, groups and instances are read seldom: they are there before the proxy is.
+  async clusters({ clusters }, use) {
+    for (const { control } of clusters.values()) {
+      for (const [member, text] of [
+        [MARKUP, LONG],
+        [BACKWARDS, MARKUP],
+        [LONG_NAME, LINES],
+        [EMOJI, `${BACKWARDS}\u2067${LONG}`],
+      ] as const) {
+        await control.setDescription(member, text);
+        await control.setFailureDomain(member, text);
+        await control.setGroups(member, [text]);
+        await control.setGroupDescription(text, text);
+        await control.createInstance({ name: member.slice(0, 60), member, project: MARKUP });
+        await control.raiseWarning({
+          member,
+          type: MARKUP,
+          message: 'endless'.repeat(500),
+          severity: 'high',
+        });
+        await control.startOperation({ member, description: MARKUP, seconds: 6000, instances: [LONG_NAME] });
+      }
+    }
+    await use(clusters);
+  },
 });
+
+test.use({ certificate: 'admin', plans: { prod: { speed: 10, memberNames: NAMES } } });
 
 /** What came from the cluster is text and nothing else, and stays where it belongs. */
 async function expectOnlyText({ page }: Board, state: string): Promise<void> {
   await expectNoMarkupOfOthers(page);
-  await expectNoSidewaysScroll(page, state);
+  for (const size of [WIDE, PHONE]) {
+    await page.setViewportSize(size);
+    await expectNoSidewaysScroll(page, `${state}, ${size.width} wide`);
+  }
+  await expectNoSlips(page);
 }
 
-test('names and texts of a cluster are text and nothing else', async ({ board, sim }) => {
-  const { page } = board;
-  const dialogs: string[] = [];
-  page.on('dialog', (dialog) => {
-    dialogs.push(dialog.message());
-    void dialog.dismiss();
-  });
-  for (const [member, text] of [
-    [MARKUP, LONG],
-    [BACKWARDS, MARKUP],
-    [LONG_NAME, LINES],
-    [EMOJI, `${BACKWARDS}\u2067${LONG}`],
-  ] as const) {
-    await sim.control.setDescription(member, text);
-    await sim.control.setFailureDomain(member, text);
-    await sim.control.setGroups(member, [text]);
-    await sim.control.setGroupDescription(text, text);
-  }
-
+async function lookAtTable(board: Board): Promise<void> {
   await board.open(
     '/clusters/prod?columns=name,status,seen,database,roles,failure-domain,groups,version,architecture,description,url',
   );
-  await expect(board.row(MARKUP)).toContainText(MARKUP);
-  await expect(board.row(BACKWARDS)).toContainText(BACKWARDS);
-  await expect(board.row(EMOJI)).toContainText(EMOJI);
+  for (const name of [MARKUP, BACKWARDS, EMOJI]) await expect(board.row(name)).toContainText(name);
   await expect(board.row(BACKWARDS).getByRole('cell').nth(8)).toHaveText(MARKUP);
-  await expectOnlyText(board, 'all columns');
   for (const row of await board.rows.all()) {
     const box = await row.boundingBox();
     expect(box?.height, 'a row keeps to its one line').toBeLessThan(60);
     await expectInside(row.getByRole('cell'), row);
   }
   await expectInside(board.voters.getByRole('link'), board.voters);
-  await expectAccessible(page, 'hostile text');
+  await expectAccessible(board.page, 'hostile text');
+  await expectOnlyText(board, 'all columns');
+}
 
-  await sim.control.kill(LONG_NAME);
-  await expect(board.title).toContainText('xxx');
-  await expect(board.activity).toContainText('unreachable');
-  await expectInside(board.title, board.verdict);
-  await expectOnlyText(board, 'a name without end in the verdict');
-  await page.setViewportSize({ width: 390, height: 844 });
-  await expectOnlyText(board, 'the same on a telephone');
+async function lookAtPalette(board: Board): Promise<void> {
+  const { page } = board;
+  const palette = page.getByRole('dialog', { name: 'Find' });
+  await awaitKeyboard(page);
+  await page.keyboard.press('Control+k');
+  await expect(palette.getByRole('combobox')).toBeFocused();
+  await page.keyboard.type('img');
+  const first = palette.getByRole('option').first();
+  await expect(first).toHaveText(`${MARKUP}prod`);
+  await expectOnlyText(board, 'the palette');
+  expect((await first.boundingBox())?.height).toBeLessThan(50);
+  await expectAccessible(page, 'the palette with a hostile name');
+  await page.keyboard.press('Enter');
+  await expect(board.title).toHaveText(MARKUP);
+}
 
+async function lookAtFacts(board: Board): Promise<void> {
+  const { page } = board;
   for (const [member, text] of [
     [MARKUP, LONG],
     [BACKWARDS, MARKUP],
@@ -82,5 +115,79 @@ test('names and texts of a cluster are text and nothing else', async ({ board, s
     await expectOnlyText(board, `the page of ${member}`);
   }
   await expectAccessible(page, 'the page of a member with hostile text');
+}
+
+async function lookAtTabs(board: Board, member: string): Promise<void> {
+  const { page } = board;
+  const tabs = page.getByRole('navigation', { name: 'About this member' });
+  const openTab = async (name: string): Promise<void> => {
+    await tabs.getByRole('link', { name }).click();
+    await expect(tabs.locator('[aria-current=page]')).toContainText(name);
+    await expect(board.title).toHaveText(member);
+  };
+  await page.goto(`/clusters/prod/members/${encodeURIComponent(member)}/instances`);
+  await expect(page.getByRole('table', { name: 'Instances' })).toContainText(MARKUP);
+  await expectOnlyText(board, 'Instances');
+  for (const name of ['Overview', 'Hardware', 'Storage', 'Raw']) {
+    await openTab(name);
+    await expectOnlyText(board, name);
+  }
+  await openTab('Events');
+  await expect(page.getByRole('region', { name: 'Warnings' })).toContainText(MARKUP);
+  await expect(page.getByRole('region', { name: 'Operations' })).toContainText(MARKUP);
+  await expectOnlyText(board, 'Events');
+  await expectInside(page.getByRole('listitem'), page.getByRole('main'));
+}
+
+async function lookAtTimeline(board: Board): Promise<void> {
+  const { page } = board;
+  await page.setViewportSize(WIDE);
+  const { lanes, reading, entries } = await openTimeline(page);
+  for (const name of NAMES) await expect(lanes.getByRole('link', { name, exact: true })).toBeVisible();
+  await goToLane(page, INHERITED);
+  await expect(reading).toContainText(/constructor\s*Online/);
+  await expectOnlyText(board, 'lanes');
+  await page.getByRole('button', { name: 'Table', exact: true }).click();
+  await expect(entries.filter({ hasText: MARKUP }).first()).toBeVisible();
+  await expectOnlyText(board, 'the table of the timeline');
+  await expectAccessible(page, 'the timeline with hostile names');
+}
+
+/** Of the overview and the wall, while the member with the longest name is gone. */
+async function lookAtVerdicts(board: Board): Promise<void> {
+  const { page } = board;
+  await page.setViewportSize(WIDE);
+  await board.open();
+  await expect(board.title).toContainText('xxx');
+  await expect(board.activity).toContainText('unreachable');
+  await expectInside(board.title, board.verdict);
+  await expectOnlyText(board, 'a name without end in the verdict');
+
+  const { tiles, title } = wallOf(page);
+  await page.goto('/wall');
+  await expect(tiles).toHaveCount(NAMES.length);
+  await expect(title).toContainText('xxx');
+  await expectNoMarkupOfOthers(page);
+  for (const screen of SCREENS) {
+    await resizeWall(page, screen);
+    await expectApart(tiles.or(title), `${screen.width} wide`);
+  }
+  await expectAccessible(page, 'the wall with hostile names');
+}
+
+test('names and texts of a cluster are text and nothing else', async ({ board, page, sim }) => {
+  const dialogs: string[] = [];
+  page.on('dialog', (dialog) => {
+    dialogs.push(dialog.message());
+    void dialog.dismiss();
+  });
+  await lookAtTable(board);
+  await lookAtPalette(board);
+  await lookAtFacts(board);
+  for (const member of [MARKUP, BACKWARDS, LONG_NAME]) await lookAtTabs(board, member);
+  await expectAccessible(page, 'the events of a member with hostile text');
+  await lookAtTimeline(board);
+  await sim.control.kill(LONG_NAME);
+  await lookAtVerdicts(board);
   expect(dialogs).toEqual([]);
 });

@@ -1,12 +1,5 @@
 import type { Board } from '../fixtures.ts';
-import {
-  expect,
-  expectAccessible,
-  expectInside,
-  expectNoMarkupOfOthers,
-  expectNoSidewaysScroll,
-  test,
-} from '../fixtures.ts';
+import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${encodeURIComponent(name)}${tab}`;
@@ -25,16 +18,14 @@ test.describe('a server that does not tell load', () => {
   });
 });
 
-/** The tab can be opened and says which member it is. */
-async function expectTab({ page, title }: Board, name: string, tab: string, state: string): Promise<void> {
-  await page.goto(member(name, tab));
-  await expect(title, `${tab}, ${state}`).toHaveText(name);
-  await expect(page.getByRole('navigation', { name: 'About this member' })).toBeVisible();
-  await expectNoSidewaysScroll(page, `${tab}, ${state}`);
-}
-
-async function expectAllTabs(board: Board, name: string, state: string): Promise<void> {
-  for (const tab of TABS) await expectTab(board, name, tab, state);
+/** Each tab can be opened and says which member it is. */
+async function expectAllTabs({ page, title }: Board, name: string, state: string): Promise<void> {
+  for (const tab of TABS) {
+    await page.goto(member(name, tab));
+    await expect(title, `${tab}, ${state}`).toHaveText(name);
+    await expect(page.getByRole('navigation', { name: 'About this member' })).toBeVisible();
+    await expectNoSidewaysScroll(page, `${tab}, ${state}`);
+  }
 }
 
 test('a member that does not answer keeps what was read, and says since when', async ({ board, sim }) => {
@@ -77,64 +68,4 @@ test('a member that leaves while a tab of it is open says so there', async ({ bo
   await sim.control.remove('node-3');
   await expect(board.title).toHaveText('This member has left the cluster');
   await expect(board.activity).toContainText('left the cluster');
-});
-
-const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
-const LONG_NAME = `n-${'x'.repeat(250)}`;
-const BACKWARDS = 'node\u202Eenilffo\u202C-rtl';
-const NAMES = [MARKUP, BACKWARDS, LONG_NAME];
-
-test.describe('names that mean harm', () => {
-  test.use({
-    certificate: 'admin',
-    plans: { prod: { speed: 10, memberNames: NAMES } },
-  });
-
-  // Warnings and instances are read seldom: they are there before the proxy is.
-  test.beforeEach(async ({ sim }) => {
-    for (const name of NAMES) {
-      await sim.control.createInstance({ name: name.slice(0, 60), member: name, project: MARKUP });
-      await sim.control.raiseWarning({
-        member: name,
-        type: MARKUP,
-        message: 'endless'.repeat(500),
-        severity: 'high',
-      });
-      await sim.control.startOperation({
-        member: name,
-        description: MARKUP,
-        seconds: 6000,
-        instances: [LONG_NAME],
-      });
-    }
-  });
-
-  test('are text and nothing else on every tab', async ({ board }) => {
-    const { page } = board;
-    const dialogs: string[] = [];
-    page.on('dialog', (dialog) => {
-      dialogs.push(dialog.message());
-      void dialog.dismiss();
-    });
-    for (const name of NAMES) {
-      for (const tab of TABS) {
-        await expectTab(board, name, tab, 'hostile');
-        if (tab === '/instances')
-          await expect(page.getByRole('table', { name: 'Instances' })).toContainText(MARKUP);
-        if (tab === '/events') {
-          await expect(page.getByRole('region', { name: 'Warnings' })).toContainText(MARKUP);
-          await expect(page.getByRole('region', { name: 'Operations' })).toContainText(MARKUP);
-        }
-        for (const width of [1440, 390]) {
-          await page.setViewportSize({ width, height: 900 });
-          await expectNoSidewaysScroll(page, `${tab}, ${width} wide`);
-        }
-        await expectNoMarkupOfOthers(page);
-        if (tab !== '/events') continue;
-        await expectInside(page.getByRole('listitem'), page.getByRole('main'));
-        if (name === LONG_NAME) await expectAccessible(page, 'hostile names');
-      }
-    }
-    expect(dialogs).toEqual([]);
-  });
 });

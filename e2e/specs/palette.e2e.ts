@@ -1,12 +1,5 @@
 import type { Page } from '@playwright/test';
-import {
-  awaitKeyboard,
-  expect,
-  expectAccessible,
-  expectNoSidewaysScroll,
-  recordRequests,
-  test,
-} from '../fixtures.ts';
+import { awaitKeyboard, expect, expectAccessible, recordRequests, test } from '../fixtures.ts';
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Find' });
 const options = (page: Page) => palette(page).getByRole('option');
@@ -20,9 +13,8 @@ async function openPalette(page: Page): Promise<void> {
 }
 
 test.describe('two clusters', () => {
-  const HOSTILE = '<img src=x onerror=alert(1)> \u202Eenilffo';
   test.use({
-    plans: { prod: { members: 3, speed: 10 }, lab: { speed: 10, memberNames: ['node-1', HOSTILE] } },
+    plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } },
     certificate: 'admin',
   });
 
@@ -48,25 +40,6 @@ test.describe('two clusters', () => {
       await page.keyboard.type('prod');
       await page.keyboard.press('Enter');
       await expect(page).toHaveURL(/\/clusters\/prod$/);
-    },
-  );
-
-  test(
-    'its entries are text and nothing else, and stay in their lines',
-    { tag: '@slow' },
-    async ({ board, page }) => {
-      await board.open('/clusters/lab');
-      await openPalette(page);
-      await page.keyboard.type('img');
-      await expect(options(page)).toContainText([HOSTILE]);
-      await expect(page.locator('img')).toHaveCount(0);
-      await page.setViewportSize({ width: 390, height: 844 });
-      await expectNoSidewaysScroll(page, 'the palette with a hostile name');
-      const box = await options(page).first().boundingBox();
-      expect(box?.height).toBeLessThan(50);
-      await expectAccessible(page, 'the palette with a hostile name');
-      await page.keyboard.press('Enter');
-      await expect(board.title).toHaveText(HOSTILE);
     },
   );
 });

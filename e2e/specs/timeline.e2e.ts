@@ -1,8 +1,6 @@
-import type { Locator, Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
   goAndComeBack,
   openTimeline,
   pastTest,
@@ -10,25 +8,15 @@ import {
   stretchIn,
   test,
 } from '../fixtures.ts';
-
-/** Goes to the lane of a member at the end of the time shown. */
-async function goToLane(page: Page, lanes: Locator, reading: Locator, member: string): Promise<void> {
-  await lanes.focus();
-  await page.keyboard.press('End');
-  for (let row = 0; row < 50; row += 1) {
-    if ((await reading.innerText()).includes(member)) return;
-    await page.keyboard.press('ArrowDown');
-  }
-  throw new Error(`no lane of ${member}`);
-}
+import { goToLane } from '../fixtures/timeline.ts';
 
 test('tells who was away, from when to when, by the keys alone', async ({ board, page, sim }) => {
   await goAndComeBack(board, sim.control);
-  const { lanes, reading } = await openTimeline(page);
+  const { reading } = await openTimeline(page);
   await expect(page.getByRole('main')).toContainText('Recorded since');
   await expectAccessible(page, 'lanes');
 
-  await goToLane(page, lanes, reading, 'node-3');
+  await goToLane(page, 'node-3');
   await expect(reading).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
   await expect(reading).toHaveAttribute('aria-live', 'polite');
   const told: string[] = [];
@@ -162,8 +150,8 @@ test.describe('what nobody saw', () => {
   test.use({ failedRequestsExpected: true });
 
   test('is not known, and stays so', { tag: '@slow' }, async ({ page, rollcall }) => {
-    const { lanes, reading } = await openTimeline(page, '?range=all');
-    await goToLane(page, lanes, reading, 'node-2');
+    const { reading } = await openTimeline(page, '?range=all');
+    await goToLane(page, 'node-2');
     await expect(reading).toContainText(/node-2\s*Online/);
     rollcall.freeze();
     await expect(page.getByRole('region', { name: 'Old data' })).toBeVisible();
@@ -205,29 +193,5 @@ test.describe('many members', () => {
     await expect(reading).toContainText('node-60');
     await expect(lanes.getByRole('link', { name: 'node-60' })).toBeInViewport();
     await expectAccessible(page, '60 members');
-  });
-});
-
-test.describe('hostile text', () => {
-  const MARKUP = '<img src=x onerror=alert(1)>';
-  const BACKWARDS = 'node\u202Eenilffo\u202C-rtl';
-  const LONG = `n-${'x'.repeat(250)}`;
-  test.use({ plans: { prod: { speed: 10, memberNames: [MARKUP, BACKWARDS, LONG, 'constructor'] } } });
-
-  test('is text and nothing else', { tag: '@slow' }, async ({ page, sim }) => {
-    await sim.control.setDescription(BACKWARDS, MARKUP);
-    const { lanes, reading, entries } = await openTimeline(page);
-    for (const name of [MARKUP, BACKWARDS, LONG, 'constructor']) {
-      await expect(lanes.getByRole('link', { name, exact: true })).toBeVisible();
-    }
-    await goToLane(page, lanes, reading, 'constructor');
-    await expect(reading).toContainText(/constructor\s*Online/);
-    await page.setViewportSize({ width: 390, height: 844 });
-    await expectNoSidewaysScroll(page, 'lanes of hostile names');
-    await page.getByRole('button', { name: 'Table', exact: true }).click();
-    await expect(entries.filter({ hasText: MARKUP }).first()).toBeVisible();
-    await expectNoSidewaysScroll(page, 'a table of hostile names');
-    await expect(page.locator('img, iframe, [onerror]')).toHaveCount(0);
-    await expectAccessible(page, 'hostile names');
   });
 });

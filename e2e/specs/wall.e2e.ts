@@ -1,5 +1,5 @@
-import { expect, expectAccessible, expectApart, test } from '../fixtures.ts';
-import { SCREENS, wallOf } from '../fixtures/wall.ts';
+import { expect, expectAccessible, test } from '../fixtures.ts';
+import { wallOf } from '../fixtures/wall.ts';
 
 test('tells what changed, what may still be lost, the time, and how old it is', async ({ page, sim }) => {
   const { title, tiles, changes, database, clock, age } = wallOf(page);
@@ -52,28 +52,6 @@ test(
     await expectAccessible(page, 'light');
   },
 );
-
-test.describe('hostile text', () => {
-  const MARKUP = '<img src=x onerror=alert(1)>';
-  const LONG = `n-${'x'.repeat(250)}`;
-  test.use({
-    plans: { prod: { speed: 10, memberNames: [MARKUP, 'node\u202Eenilffo\u202C-rtl', LONG, '👩‍👩‍👧‍👦 ٣ 文字'] } },
-  });
-
-  test('is text and nothing else, and breaks nothing', { tag: '@slow' }, async ({ page, sim }) => {
-    const { tiles, title } = wallOf(page);
-    await page.goto('/wall');
-    await expect(tiles).toHaveCount(4);
-    await sim.control.kill(LONG);
-    await expect(title).toContainText('xxx');
-    await expect(page.locator('img, iframe, [onerror]')).toHaveCount(0);
-    for (const screen of SCREENS) {
-      await page.setViewportSize(screen);
-      await expectApart(tiles.or(title), `${screen.width} wide`);
-    }
-    await expectAccessible(page, 'hostile names');
-  });
-});
 
 test.describe('an unknown cluster', () => {
   test.use({ failedRequestsExpected: true });
