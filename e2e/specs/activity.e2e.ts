@@ -77,23 +77,27 @@ test('shows what is being done, and how it ended', async ({ board, sim }) => {
   await expect(board.title).toHaveText('node-2');
 });
 
-test('shows what the cluster warns of', { tag: '@slow' }, async ({ board, rollcall, sim }) => {
-  const { members } = (await rollcall.cluster('prod')).snapshot;
-  const away = members.find(({ server_name }) => server_name === 'node-3');
-  // Warnings are asked for seldom, and at once by a proxy that has just been started.
-  await rollcall.kill();
-  await sim.control.raiseWarning({
-    member: 'node-1',
-    type: 'Offline cluster member',
-    message: `Failed to send heartbeat request: Put "${away?.url}/internal/database"`,
-  });
-  await sim.control.raiseWarning({
-    member: 'node-2',
-    type: 'Unable to connect to network',
-    message: 'no carrier on enp5s0',
-    severity: 'high',
-  });
-  await rollcall.start();
+const warnedTest = test.extend({
+  // Warnings are read seldom, and at once of a cluster that Rollcall has not known.
+  async clusters({ clusters }, use) {
+    for (const { control, endpoints } of clusters.values()) {
+      await control.raiseWarning({
+        member: 'node-1',
+        type: 'Offline cluster member',
+        message: `Failed to send heartbeat request: Put "${endpoints[2]}/internal/database"`,
+      });
+      await control.raiseWarning({
+        member: 'node-2',
+        type: 'Unable to connect to network',
+        message: 'no carrier on enp5s0',
+        severity: 'high',
+      });
+    }
+    await use(clusters);
+  },
+});
+
+warnedTest('shows what the cluster warns of', { tag: '@slow' }, async ({ board }) => {
   await board.open();
   const panel = board.page.getByRole('region', { name: 'Warnings' });
   const warning = panel.getByRole('listitem').filter({ hasText: 'Unable to connect to network' });

@@ -94,13 +94,17 @@ test.describe('the numbers', () => {
     await expectAccessible(board.page, 'numbers');
   });
 
-  test(
+  const fullTest = test.extend({
+    async clusters({ clusters }, use) {
+      for (const { control } of clusters.values()) await control.setMemoryUse('node-3', 0.94);
+      await use(clusters);
+    },
+  });
+
+  fullTest(
     'are a notice, and then trouble, where there is little room',
     { tag: '@slow' },
-    async ({ board, sim, rollcall }) => {
-      await rollcall.kill();
-      await sim.control.setMemoryUse('node-3', 0.94);
-      await rollcall.start();
+    async ({ board, sim }) => {
       await board.open();
       await expect(board.reasons).toContainText('Memory is 94% used on node-3.');
       await expect(board.page).toHaveTitle(/OK/);

@@ -235,16 +235,3 @@ test.describe('a thousand members', () => {
     await expect(board.title).toHaveText('node-777');
   });
 });
-
-test.describe('without the proxy', () => {
-  test.use({ failedRequestsExpected: true });
-
-  test('it says that it cannot be loaded', { tag: '@slow' }, async ({ board, page, rollcall }) => {
-    await board.open();
-    await awaitKeyboard(page);
-    await rollcall.kill();
-    await page.keyboard.press('Control+k');
-    await expect(page.getByRole('alert')).toContainText('Rollcall is unreachable');
-    await expectAccessible(page, 'the palette could not be loaded');
-  });
-});

@@ -52,28 +52,6 @@ test('tells how it is set up, and is found by the palette and from the certifica
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test.describe('without the proxy', () => {
-  test.use({ failedRequestsExpected: true });
-
-  test(
-    'says that the proxy is away, and is right again when it is back',
-    { tag: '@slow' },
-    async ({ page, rollcall }) => {
-      const { title } = settingsOf(page);
-      const away = page.getByText('this may be out of date');
-      await page.goto('/settings');
-      await expect(title).toBeVisible();
-      await expect(away).toBeHidden();
-      // What comes later than the page is there before the proxy is not.
-      await awaitKeyboard(page);
-      await rollcall.kill();
-      await expect(away).toBeVisible();
-      await rollcall.start();
-      await expect(away).toBeHidden();
-    },
-  );
-});
-
 test.describe('with unrestricted certificates, at many clusters', () => {
   const names = Array.from({ length: 12 }, (_, at) => `c-${at}-${'x'.repeat(50)}`);
   test.use({

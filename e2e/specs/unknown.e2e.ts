@@ -66,21 +66,35 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
 });
 
 test(
-  'a proxy that is started again is found again, without a reload',
+  'a proxy that is gone is told on the board, in the settings and by the palette, and is found again without a reload',
   { tag: '@slow' },
-  async ({ board, rollcall }) => {
+  async ({ board, context, newVisitor, rollcall }) => {
     await board.open();
     const well = await onlineColours(board);
-    await awaitKeyboard(board.page);
+    const settings = await context.newPage();
+    const away = settings.getByText('this may be out of date');
+    await settings.goto('/settings');
+    await expect(settings.getByRole('heading', { level: 1 })).toHaveText('Settings');
+    await expect(away).toBeHidden();
+    // In another browser: this one has got the code of the palette with that of the settings.
+    const { page: searching } = await newVisitor();
+    await searching.goto('/clusters/prod');
+    // What comes later than the page is there before the proxy is not.
+    for (const page of [board.page, settings, searching]) await awaitKeyboard(page);
     const requests = recordRequests(board.page);
     await rollcall.kill();
 
     await expect(board.oldData).toContainText('cannot reach Rollcall');
     await expectNothingOnline(board, well);
+    await expect(away).toBeVisible();
+    await searching.keyboard.press('Control+k');
+    await expect(searching.getByRole('alert')).toContainText('Rollcall is unreachable');
+    await expectAccessible(searching, 'the palette could not be loaded');
 
     await rollcall.start();
     await expect(board.title).toHaveText('All 3 members are online and reachable.');
     await expect(board.oldData).toBeHidden();
+    await expect(away).toBeHidden();
     expect(requests.filter((path) => !path.startsWith('/api/stream?cluster=prod'))).toEqual([]);
   },
 );

@@ -3,10 +3,14 @@ import { awaitKeyboard, expect, expectAccessible, expectApart, test } from '../f
 import { SCREENS, THREE_CLUSTERS, cutOff, fontPx, wallOf } from '../fixtures/wall.ts';
 
 test.describe('several clusters', () => {
-  test.use({ plans: THREE_CLUSTERS });
+  test.use({ plans: THREE_CLUSTERS, failedRequestsExpected: true });
 
-  test('are on one screen, the worst as its board', async ({ page, clusters }) => {
-    const { title, verdict, tiles } = wallOf(page);
+  test('are on one screen, the worst as its board; without the proxy they stay, and are said to be what was', async ({
+    page,
+    clusters,
+    rollcall,
+  }) => {
+    const { title, verdict, tiles, clock, age } = wallOf(page);
     const others = page.getByRole('complementary', { name: 'Other clusters' });
     await page.goto('/wall');
     await expect(verdict).toContainText('alpha');
@@ -23,24 +27,9 @@ test.describe('several clusters', () => {
       await expectApart(page.getByRole('list').or(title), `${screen.width} wide`);
       await expect.poll(() => cutOff(others.locator('p')), `cut off, ${screen.width} wide`).toEqual([]);
     }
-  });
-});
 
-const stripOf = (page: Page) => {
-  const strip = page.getByRole('list', { name: 'Clusters' });
-  return { strip, entries: strip.getByRole('listitem'), current: strip.locator('[aria-current]') };
-};
-
-test.describe('several clusters without the proxy', () => {
-  test.use({ plans: THREE_CLUSTERS, failedRequestsExpected: true });
-
-  test('stay as they were, and are said to be what was', async ({ page, clusters, rollcall }) => {
-    const { title, verdict, tiles, clock, age } = wallOf(page);
-    const others = page.getByRole('complementary', { name: 'Other clusters' });
-    await page.goto('/wall');
-    await clusters.get('gamma')?.control.kill('node-3');
     await clusters.get('beta')?.control.evacuate('node-5');
-    await expect(verdict).toContainText('gamma');
+    await expect(others).toContainText('4 of 5 members are online');
     await expect(title).toContainText('node-3 has been offline');
     await awaitKeyboard(page);
     rollcall.freeze();
@@ -64,6 +53,11 @@ test.describe('several clusters without the proxy', () => {
     await expect(title).toContainText('node-3 has been offline');
   });
 });
+
+const stripOf = (page: Page) => {
+  const strip = page.getByRole('list', { name: 'Clusters' });
+  return { strip, entries: strip.getByRole('listitem'), current: strip.locator('[aria-current]') };
+};
 
 test.describe('in turns', () => {
   test.use({ plans: THREE_CLUSTERS });
