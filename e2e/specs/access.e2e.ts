@@ -45,18 +45,27 @@ test.describe('with accounts', () => {
     await expectAccessible(page, 'who is logged in');
   });
 
-  test('is done by the keys alone, and fits a telephone', { tag: '@slow' }, async ({ page, board }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.goto('/clusters/prod');
-    await expect(logInPageOf(page).name).toBeFocused();
-    await expectNoSidewaysScroll(page, 'the log-in');
-    await page.keyboard.type('ana');
-    await page.keyboard.press('Tab');
-    await page.keyboard.type('correct horse');
-    await page.keyboard.press('Enter');
-    await expect(board.names.first()).toBeVisible();
-    await expectNoSidewaysScroll(page, 'logged in');
-  });
+  test(
+    'a log-in and a log-out are done by the keys alone, and fit a telephone',
+    { tag: '@slow' },
+    async ({ page, board }) => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.goto('/clusters/prod');
+      await expect(logInPageOf(page).name).toBeFocused();
+      await expectNoSidewaysScroll(page, 'the log-in');
+      await page.keyboard.type('ana');
+      await page.keyboard.press('Tab');
+      await page.keyboard.type('correct horse');
+      await page.keyboard.press('Enter');
+      await expect(board.names.first()).toBeVisible();
+      await expectNoSidewaysScroll(page, 'logged in');
+      await expect(sessionOf(page).button).toBeVisible();
+      await pressAll(page, 'Control+k');
+      await page.getByRole('combobox', { name: /^Find/ }).fill('log out');
+      await page.keyboard.press('Enter');
+      await expect(logInPageOf(page).title).toBeVisible();
+    },
+  );
 
   test('a wrong password is told, and too many are slowed', { tag: '@slow' }, async ({ page, board }) => {
     await page.goto('/login?next=/clusters/prod');
@@ -143,16 +152,6 @@ test.describe('with accounts', () => {
       await expect(ben.header).toContainText('live');
     },
   );
-
-  test('the palette leads out, too', { tag: '@slow' }, async ({ page, board }) => {
-    await openAs(page, 'ben');
-    await expect(board.names.first()).toBeVisible();
-    await expect(sessionOf(page).button).toContainText('ben');
-    await pressAll(page, 'Control+k');
-    await page.getByRole('combobox', { name: /^Find/ }).fill('log out');
-    await page.keyboard.press('Enter');
-    await expect(logInPageOf(page).title).toBeVisible();
-  });
 
   test('an operator writes notes, which bear the name, and a viewer reads them', async ({
     page,

@@ -112,15 +112,3 @@ warnedTest('shows what the cluster warns of', { tag: '@slow' }, async ({ board }
   await warning.getByRole('link', { name: 'node-2' }).click();
   await expect(board.title).toHaveText('node-2');
 });
-
-test.describe('who may not read warnings', () => {
-  test.use({ certificate: 'restricted' });
-
-  test('is told so once, and what would help', { tag: '@slow' }, async ({ board }) => {
-    await board.open();
-    const said = board.page.getByText("No access to warnings: Rollcall's certificate lacks the right.");
-    await expect(said).toHaveCount(1);
-    await expect(said).toContainText('An identity that may only view has access, and can change nothing.');
-    await expect(board.page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
-  });
-});

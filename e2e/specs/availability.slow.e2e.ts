@@ -15,7 +15,7 @@ const availabilityOf = (page: Page) => {
   };
 };
 
-test('is told of each member by both witnesses', async ({ board, page, sim }) => {
+test('is told of each member by both witnesses, and day by day by the keys', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.freeze('node-3');
   await expect(board.lxdSays('node-3')).toContainText('Offline');
@@ -23,7 +23,7 @@ test('is told of each member by both witnesses', async ({ board, page, sim }) =>
   await sim.control.thaw('node-3');
   await expect(board.title).toHaveText('All 3 members are online and reachable.');
   await page.goto('/clusters/prod/timeline?range=all');
-  const { panel, names, row, head } = availabilityOf(page);
+  const { panel, names, row, head, days, day } = availabilityOf(page);
   await expect(panel).toContainText(/The cluster was available \d+(\.\d\d)?% of the recorded time/);
   await expect(row('node-3')).toContainText(/\d\d?\.\d\d%/);
   // Who missed the most first, until another order is asked for.
@@ -35,6 +35,22 @@ test('is told of each member by both witnesses', async ({ board, page, sim }) =>
   await expect(page).toHaveURL(/[?&]by=-name\b/);
   await expect(names).toHaveText(['node-3', 'node-2', 'node-1']);
   await expectAccessible(page, 'availability');
+
+  await page.goto('/clusters/prod/timeline?range=all');
+  await panel.getByRole('button', { name: 'By day' }).click();
+  await expect(page).toHaveURL(/[?&]availability=calendar\b/);
+  await days.focus();
+  await page.keyboard.press('ArrowDown');
+  await expect(day).toContainText('the cluster');
+  for (let down = 0; down < 3; down += 1) await page.keyboard.press('ArrowDown');
+  await expect(day).toContainText('node-3');
+  await expect(day).toContainText(/reachable .+ · unreachable .*\d+ (?:s|min)/);
+  await page.keyboard.press('ArrowLeft');
+  await expect(day).toContainText('no data');
+  await expectAccessible(page, 'days');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/[?&]from=.*&to=/);
 });
 
 pastTest.describe('of a time that was recorded in part', () => {
@@ -47,28 +63,6 @@ pastTest.describe('of a time that was recorded in part', () => {
     await expect(panel).toContainText(/available [\d.]+% of the recorded time\s*no data for 1\.\d\d%/);
     await expect(row('node-1')).toContainText(/1\d min( \d+ s)? \(1\.\d\d%\)/);
   });
-});
-
-test('is told day by day, by the keys', async ({ board, page, sim }) => {
-  await board.open();
-  await sim.control.freeze('node-3');
-  await expect(board.weSee('node-3')).toContainText('no answer');
-  await page.goto('/clusters/prod/timeline?range=all');
-  const { panel, days, day } = availabilityOf(page);
-  await panel.getByRole('button', { name: 'By day' }).click();
-  await expect(page).toHaveURL(/[?&]availability=calendar\b/);
-  await days.focus();
-  await page.keyboard.press('ArrowDown');
-  await expect(day).toContainText('the cluster');
-  for (let row = 0; row < 3; row += 1) await page.keyboard.press('ArrowDown');
-  await expect(day).toContainText('node-3');
-  await expect(day).toContainText(/reachable .+ · unreachable .*\d+ (?:s|min)/);
-  await page.keyboard.press('ArrowLeft');
-  await expect(day).toContainText('no data');
-  await expectAccessible(page, 'days');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/[?&]from=.*&to=/);
 });
 
 test.describe('by touch', () => {

@@ -1,7 +1,15 @@
 import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
-test('the overview says what our certificate may, and until when both are valid', async ({ board, sim }) => {
+test('the overview says what our certificate may, once what it lacks, and until when both are valid', async ({
+  board,
+  sim,
+}) => {
   await board.open();
+  const said = board.page.getByText("No access to warnings: Rollcall's certificate lacks the right.");
+  await expect(said).toHaveCount(1);
+  await expect(said).toContainText('An identity that may only view has access, and can change nothing.');
+  await expect(board.page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
+
   const button = board.totals.getByRole('button', { name: 'restricted' });
   await expect(button).toBeVisible();
   await expect(button.locator('svg')).toHaveCount(0);

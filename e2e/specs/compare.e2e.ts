@@ -68,54 +68,48 @@ test('two moments are told apart field by field, and what lies between them is s
 });
 
 test(
-  'a moment is compared with itself, and nothing differs',
-  { tag: '@slow' },
-  async ({ board, page, rollcall }) => {
-    await board.open();
-    const atMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
-    await page.goto(`/clusters/prod/compare?from=${iso(atMs)}&to=${iso(atMs)}`);
-    await expect(compareOf(page).differs).toContainText('No difference, apart from load');
-  },
-);
-
-test(
-  'a moment is compared with now, from where it is looked at',
+  'moments to compare are chosen in every way',
   { tag: '@slow' },
   async ({ board, page, rollcall, sim }) => {
     await board.open();
     const atMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
-    await sim.control.setDescription('node-2', 'rack B2');
-    await page.goto(`/clusters/prod?at=${iso(atMs)}`);
-    await page.getByRole('link', { name: 'Compare with now' }).click();
-    const { row, after } = compareOf(page);
-    await expect(after).toContainText('Now');
-    await expect(row('node-2', 'description')).toContainText(/(?:empty|none)\s*→\s*rack B2/);
-    await sim.control.setDescription('node-2', 'rack C4');
-    await expect(row('node-2', 'description')).toContainText('rack C4');
+
+    await test.step('a moment is compared with itself, and nothing differs', async () => {
+      await page.goto(`/clusters/prod/compare?from=${iso(atMs)}&to=${iso(atMs)}`);
+      await expect(compareOf(page).differs).toContainText('No difference, apart from load');
+    });
+
+    await test.step('a moment is compared with now, from where it is looked at', async () => {
+      await sim.control.setDescription('node-2', 'rack B2');
+      await page.goto(`/clusters/prod?at=${iso(atMs)}`);
+      await page.getByRole('link', { name: 'Compare with now' }).click();
+      const { row, after } = compareOf(page);
+      await expect(after).toContainText('Now');
+      await expect(row('node-2', 'description')).toContainText(/(?:empty|none)\s*→\s*rack B2/);
+      await sim.control.setDescription('node-2', 'rack C4');
+      await expect(row('node-2', 'description')).toContainText('rack C4');
+    });
+
+    await test.step('a moment before the first record is no moment to compare with', async () => {
+      await page.goto('/clusters/prod/compare?from=2020-01-01T00:00:00Z&to=now');
+      await expect(page.getByRole('main')).toContainText('so they cannot be compared');
+      await expect(compareOf(page).before).toContainText('No data before');
+      await expect(compareOf(page).differs).toBeHidden();
+    });
+
+    await test.step('without a moment the page asks for one', async () => {
+      await page.goto('/clusters/prod/compare');
+      const field = page.getByRole('textbox', { name: /^Go to time/ });
+      await field.fill(iso(atMs));
+      await field.press('Enter');
+      await expect(page).toHaveURL(/[?&]from=/);
+      await expect(compareOf(page).before).toBeVisible();
+    });
+
+    await test.step('both ends of what is in view are compared', async () => {
+      await page.goto('/clusters/prod/timeline?range=all');
+      await page.getByRole('link', { name: 'Compare both ends' }).click();
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare two times');
+    });
   },
 );
-
-test('a moment before the first record is no moment to compare with', { tag: '@slow' }, async ({ page }) => {
-  await page.goto('/clusters/prod/compare?from=2020-01-01T00:00:00Z&to=now');
-  await expect(page.getByRole('main')).toContainText('so they cannot be compared');
-  await expect(compareOf(page).before).toContainText('No data before');
-  await expect(compareOf(page).differs).toBeHidden();
-});
-
-test('without a moment the page asks for one', { tag: '@slow' }, async ({ page, rollcall }) => {
-  // From before the page asked for the time: to the page, what came since may not have come yet.
-  const atMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
-  await page.goto('/clusters/prod/compare');
-  const field = page.getByRole('textbox', { name: /^Go to time/ });
-  await field.fill(iso(atMs));
-  await field.press('Enter');
-  await expect(page).toHaveURL(/[?&]from=/);
-  await expect(compareOf(page).before).toBeVisible();
-});
-
-test('both ends of what is in view are compared', { tag: '@slow' }, async ({ board, page }) => {
-  await board.open();
-  await page.goto('/clusters/prod/timeline?range=all');
-  await page.getByRole('link', { name: 'Compare both ends' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare two times');
-});

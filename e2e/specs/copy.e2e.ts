@@ -29,10 +29,8 @@ test.describe('names that a shell would act upon', () => {
   });
 });
 
-test(
-  'says what came of it, and for how long it has to be read',
-  { tag: '@slow' },
-  async ({ board, page, context }) => {
+test('a button copies by what the browser offers', { tag: '@slow' }, async ({ board, page, context }) => {
+  await test.step('says what came of it, and for how long it has to be read', async () => {
     await context.grantPermissions(['clipboard-write']);
     await page.goto('/clusters/prod/members/node-2');
     await expect(board.title).toHaveText('node-2');
@@ -42,30 +40,31 @@ test(
     expect(await pasted(page)).toBe('node-2');
     await expectAccessible(page, 'something was copied');
     await expect(copied).toHaveCount(0);
-  },
-);
+  });
 
-test('copies without a clipboard proper', { tag: '@slow' }, async ({ board, page }) => {
-  await page.addInitScript(NO_CLIPBOARD);
-  await page.goto('/clusters/prod/members/node-2');
-  await expect(board.title).toHaveText('node-2');
-  await awaitKeyboard(page);
-  await page.getByRole('button', { name: 'Copy name' }).click();
-  await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-  await page.keyboard.press('Control+k');
-  const field = page.getByRole('combobox', { name: /^Find/ });
-  await expect(field).toBeFocused();
-  await page.keyboard.press('Control+v');
-  await expect(field).toHaveValue('node-2');
-});
+  await test.step('copies without a clipboard proper', async () => {
+    await page.addInitScript(NO_CLIPBOARD);
+    // Another name than the one that is in the clipboard.
+    await page.goto('/clusters/prod/members/node-3');
+    await expect(board.title).toHaveText('node-3');
+    await awaitKeyboard(page);
+    await page.getByRole('button', { name: 'Copy name' }).click();
+    await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
+    await page.keyboard.press('Control+k');
+    const field = page.getByRole('combobox', { name: /^Find/ });
+    await expect(field).toBeFocused();
+    await page.keyboard.press('Control+v');
+    await expect(field).toHaveValue('node-3');
+  });
 
-test('says so where the browser does not allow it', { tag: '@slow' }, async ({ board, page }) => {
-  await page.addInitScript(NO_COPYING);
-  await page.goto('/clusters/prod/members/node-2');
-  await expect(board.title).toHaveText('node-2');
-  await page.getByRole('button', { name: 'Copy name' }).click();
-  const refusal = page.getByRole('status').filter({ hasText: 'The browser does not allow copying here' });
-  await expect(refusal).toBeVisible();
+  await test.step('says so where the browser does not allow it', async () => {
+    await page.addInitScript(NO_COPYING);
+    await page.goto('/clusters/prod/members/node-2');
+    await expect(board.title).toHaveText('node-2');
+    await page.getByRole('button', { name: 'Copy name' }).click();
+    const refusal = page.getByRole('status').filter({ hasText: 'The browser does not allow copying here' });
+    await expect(refusal).toBeVisible();
+  });
 });
 
 test.describe('a time that is told by how long ago it was', () => {

@@ -4,77 +4,66 @@ import { expect, expectAccessible, pasted, test } from '../fixtures.ts';
 test.use({ plans: {}, failedRequestsExpected: true });
 
 test(
-  'with no cluster configured, every page says that it is a demo',
+  'with no cluster configured, Rollcall says that it shows a demo',
   { tag: '@slow' },
   async ({ board, page }) => {
-    await board.open();
-    await expect(page).toHaveURL(/\/clusters\/demo$/);
-    await expect(board.rows).toHaveCount(5);
-    await expect(board.header).toContainText('DEMO');
-    await expect(board.header).toContainText('everything here is made up');
-    await expectAccessible(page, 'the demo');
+    await test.step('on every page', async () => {
+      await board.open();
+      await expect(page).toHaveURL(/\/clusters\/demo$/);
+      await expect(board.rows).toHaveCount(5);
+      await expect(board.header).toContainText('DEMO');
+      await expect(board.header).toContainText('everything here is made up');
+      await expectAccessible(page, 'the demo');
 
-    await board.row('birch').click();
-    await expect(board.title).toHaveText('birch');
-    await expect(board.header).toContainText('DEMO');
+      await board.row('birch').click();
+      await expect(board.title).toHaveText('birch');
+      await expect(board.header).toContainText('DEMO');
 
-    for (const path of [
-      '/clusters/demo/members/birch',
-      '/clusters/demo/timeline',
-      '/clusters/demo/instances',
-      '/clusters/demo/compare',
-      '/settings',
-      '/help',
-      '/enrol',
-      '/nowhere',
-      '/clusters/nosuch',
-      '/clusters/demo/members/nosuch',
-    ]) {
-      await page.goto(path);
-      await expect(board.title).toBeVisible();
-      await expect(board.header, path).toContainText('DEMO');
-    }
+      for (const path of [
+        '/clusters/demo/members/birch',
+        '/clusters/demo/timeline',
+        '/clusters/demo/instances',
+        '/clusters/demo/compare',
+        '/settings',
+        '/help',
+        '/enrol',
+        '/nowhere',
+        '/clusters/nosuch',
+        '/clusters/demo/members/nosuch',
+      ]) {
+        await page.goto(path);
+        await expect(board.title).toBeVisible();
+        await expect(board.header, path).toContainText('DEMO');
+      }
+    });
+
+    await test.step('in what is taken along, and there is something to take', async () => {
+      await page.context().grantPermissions(['clipboard-write']);
+      await page.goto('/clusters/demo/timeline?range=all');
+      const summary = page.getByRole('list', { name: 'What happened' });
+      await expect(summary.first()).toContainText('Quorum');
+      await page.getByRole('button', { name: 'Copy summary as Markdown' }).click();
+      await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
+      expect(await pasted(page)).toMatch(/^\*\*demo \(DEMO\), /);
+      await page.emulateMedia({ media: 'print' });
+      await expect(page.getByRole('article')).toContainText('Incident report: demo (DEMO)');
+      await page.emulateMedia({ media: 'screen' });
+
+      const [file] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('link', { name: 'Markdown', exact: true }).click(),
+      ]);
+      const text = await readFile(await file.path(), 'utf8');
+      expect(text).toContain('A simulated cluster');
+      expect(text).toContain('Quorum');
+    });
+
+    await test.step('on a wall, however small it is', async () => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      for (const address of ['/wall', '/wall?scale=2']) {
+        await page.goto(address);
+        await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^DEMO: /);
+      }
+    });
   },
 );
-
-test(
-  'what is taken along from the demo says so, too, and there is something to take',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await page.context().grantPermissions(['clipboard-write']);
-    await page.goto('/clusters/demo/timeline?range=all');
-    const summary = page.getByRole('list', { name: 'What happened' });
-    await expect(summary.first()).toContainText('Quorum');
-    await page.getByRole('button', { name: 'Copy summary as Markdown' }).click();
-    await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-    expect(await pasted(page)).toMatch(/^\*\*demo \(DEMO\), /);
-    await page.emulateMedia({ media: 'print' });
-    await expect(page.getByRole('article')).toContainText('Incident report: demo (DEMO)');
-    await page.emulateMedia({ media: 'screen' });
-
-    const [file] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('link', { name: 'Markdown', exact: true }).click(),
-    ]);
-    const text = await readFile(await file.path(), 'utf8');
-    expect(text).toContain('A simulated cluster');
-    expect(text).toContain('Quorum');
-  },
-);
-
-test('a wall of the demo says so, however small it is', { tag: '@slow' }, async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const address of ['/wall', '/wall?scale=2']) {
-    await page.goto(address);
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^DEMO: /);
-  }
-});
-
-test.describe("a cluster of one's own", () => {
-  test.use({ plans: { prod: { members: 1 } } });
-
-  test('is no demo', { tag: '@slow' }, async ({ board }) => {
-    await board.open();
-    await expect(board.header).not.toContainText('DEMO');
-  });
-});

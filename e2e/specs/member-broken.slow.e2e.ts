@@ -51,7 +51,10 @@ test('a member that talks nonsense is told apart from one that is silent', async
   await expectAllTabs(board, 'node-3', 'garbage');
 });
 
-test('a member that answers slowly is still a member', async ({ board, sim }) => {
+test('a member that answers slowly is still a member, until it leaves while a tab of it is open', async ({
+  board,
+  sim,
+}) => {
   const { page } = board;
   await sim.control.slow('node-3', 600);
   await page.goto(member('node-3'));
@@ -59,10 +62,7 @@ test('a member that answers slowly is still a member', async ({ board, sim }) =>
     /answers in (\d{3} ms|\d\.\d s)/,
   );
   await expectAllTabs(board, 'node-3', 'slow');
-});
 
-test('a member that leaves while a tab of it is open says so there', async ({ board, sim }) => {
-  const { page } = board;
   await page.goto(member('node-3', '/hardware'));
   await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();
   await sim.control.remove('node-3');

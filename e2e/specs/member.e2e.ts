@@ -157,10 +157,8 @@ test('what became of it is drawn, and read by keys', { tag: '@slow' }, async ({ 
   await expectAccessible(page, 'its past as a table');
 });
 
-test(
-  'charts share one crosshair, which keys move, and each has its table',
-  { tag: '@slow' },
-  async ({ page }) => {
+test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
+  await test.step('they share one crosshair, which keys move, and each has its table', async () => {
     await page.goto(member('node-1'));
     const sliderOf = (title: string): Locator => chartOf(page, title).getByRole('slider');
     const said = async (title: string): Promise<string> =>
@@ -185,13 +183,9 @@ test(
     await expect(rows.first()).toHaveText(/Time.*mean.*longest/);
     await expect(rows.filter({ hasText: ' ms' })).not.toHaveCount(0);
     await expectAccessible(page, 'a chart as a table');
-  },
-);
+  });
 
-test(
-  'charts go back as far as their address says, in the colours that are chosen',
-  { tag: '@slow' },
-  async ({ page }) => {
+  await test.step('they go back as far as their address says, in the colours that are chosen', async () => {
     await page.goto(member('node-1'));
     const picture = chartOf(page, 'Latency').locator('canvas');
     await expect(picture).toBeVisible();
@@ -211,5 +205,5 @@ test(
     const light = await ink();
     await page.getByRole('button', { name: 'Dark theme' }).click();
     await expect.poll(ink).not.toBe(light);
-  },
-);
+  });
+});

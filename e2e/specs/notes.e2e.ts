@@ -85,36 +85,34 @@ test.describe('two at a time', () => {
   });
 });
 
-test('a note is deleted, and taken back', { tag: '@slow' }, async ({ page }) => {
-  const notes = await open(page);
-  await write(notes, 'not so sure');
-  await act(notes.items, 'Delete');
-  await expect(notes.items).toHaveCount(0);
-  await act(notes.panel, 'Undo');
-  await expect(notes.items).toContainText('not so sure');
-  await act(notes.items, 'Delete');
-  await expect(notes.items).toHaveCount(0);
-  await notes.panel.getByRole('button', { name: 'Deleted' }).click();
-  await expect(notes.items).toContainText('not so sure');
-  await expectAccessible(page, 'a deleted note');
-});
+test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rollcall }) => {
+  await test.step('a note is deleted, and taken back', async () => {
+    const notes = await open(page);
+    await write(notes, 'not so sure');
+    await act(notes.items, 'Delete');
+    await expect(notes.items).toHaveCount(0);
+    await act(notes.panel, 'Undo');
+    await expect(notes.items).toContainText('not so sure');
+    await act(notes.items, 'Delete');
+    await expect(notes.items).toHaveCount(0);
+    await notes.panel.getByRole('button', { name: 'Deleted' }).click();
+    await expect(notes.items).toContainText('not so sure');
+    await expectAccessible(page, 'a deleted note');
+  });
 
-test('what was begun is there again after the page was loaded anew', { tag: '@slow' }, async ({ page }) => {
-  const notes = await open(page);
-  await notes.write.click();
-  await notes.text.fill('half a th');
-  await page.reload();
-  await expect(notes.text).toHaveValue('half a th');
-  await notes.panel.getByRole('button', { name: 'Cancel' }).click();
-  await page.reload();
-  await expect(notes.write).toBeVisible();
-  await expect(notes.text).toBeHidden();
-});
+  await test.step('what was begun is there again after the page was loaded anew', async () => {
+    const notes = await open(page);
+    await notes.write.click();
+    await notes.text.fill('half a th');
+    await page.reload();
+    await expect(notes.text).toHaveValue('half a th');
+    await notes.panel.getByRole('button', { name: 'Cancel' }).click();
+    await page.reload();
+    await expect(notes.write).toBeVisible();
+    await expect(notes.text).toBeHidden();
+  });
 
-test(
-  'a note is pinned to what is marked, and leads back to it',
-  { tag: '@slow' },
-  async ({ page, rollcall }) => {
+  await test.step('a note is pinned to what is marked, and leads back to it', async () => {
     const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
     const [from, to] = [observedAtMs - 60_000, observedAtMs - 30_000].map((atMs) =>
       new Date(atMs).toISOString(),
@@ -132,8 +130,8 @@ test(
     await notes.items.getByRole('link').first().click();
     await expect(page).toHaveURL(/[?&]sel=/);
     await expect(page.getByRole('region', { name: 'Summary' })).toContainText('of the selection');
-  },
-);
+  });
+});
 
 const HOSTILE = [
   '<img src=x onerror=alert(1)><script>alert(2)</script>',

@@ -85,41 +85,51 @@ test('it leads to the parts of a member', async ({ board, page }) => {
 test.describe('on a page that is of no cluster', () => {
   test.use({ certificate: 'admin' });
 
-  for (const [path, tag] of [
-    ['/help', []],
-    ['/settings', ['@slow']],
-    ['/enrol', ['@slow']],
+  for (const [paths, tag] of [
+    [['/help'], []],
+    [['/settings', '/enrol'], ['@slow']],
   ] as const) {
     test(
-      `it finds the places and the instances of the one in the header, at ${path}`,
+      `it finds the places and the instances of the one in the header, at ${paths.join(' and ')}`,
       { tag: [...tag] },
       async ({ board, page, sim }) => {
         const [instance] = await sim.control.instances();
-        await page.goto(path);
-        await expect(board.title).toBeVisible();
-        await openPalette(page);
-        for (const [typed, found] of [
-          ['export', 'Timelineprod'],
-          ['vms', 'Instancesprod'],
-          ['login', 'Settingsclusters, access, history'],
-          ['add', 'Add cluster'],
-          [instance?.name ?? '', `${instance?.name}${instance?.member}`],
-        ] as const) {
-          await page.keyboard.press('Control+a');
-          await page.keyboard.type(typed);
-          await expect(chosen(page), typed).toHaveText(found);
+        for (const path of paths) {
+          await page.goto(path);
+          await expect(board.title).toBeVisible();
+          await openPalette(page);
+          for (const [typed, found] of [
+            ['export', 'Timelineprod'],
+            ['vms', 'Instancesprod'],
+            ['login', 'Settingsclusters, access, history'],
+            ['add', 'Add cluster'],
+            [instance?.name ?? '', `${instance?.name}${instance?.member}`],
+          ] as const) {
+            await page.keyboard.press('Control+a');
+            await page.keyboard.type(typed);
+            await expect(chosen(page), typed).toHaveText(found);
+          }
+          await page.keyboard.press('Enter');
+          await expect(page).toHaveURL(/\/clusters\/prod\/instances\?q=/);
         }
-        await page.keyboard.press('Enter');
-        await expect(page).toHaveURL(/\/clusters\/prod\/instances\?q=/);
       },
     );
   }
 });
 
-test(
-  'it is open to those who have no keyboard, and closes in every way',
-  { tag: '@slow' },
-  async ({ board, page, context }) => {
+test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, context }) => {
+  await test.step('it gives the focus back to where it was', async () => {
+    await board.open();
+    await awaitKeyboard(page);
+    await page.keyboard.press('/');
+    await page.keyboard.press('Control+k');
+    await expect(palette(page)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(palette(page)).toBeHidden();
+    await expect(board.textFilter).toBeFocused();
+  });
+
+  await test.step('it is open to those who have no keyboard, and closes in every way', async () => {
     await board.open();
     await awaitKeyboard(page);
     const find = page.getByRole('button', { name: 'Find' });
@@ -146,59 +156,49 @@ test(
     ]);
     await expect(beside).toHaveURL(/\/members\/node-2$/);
     await expect(palette(page)).toBeVisible();
-  },
-);
+    await beside.close();
+  });
 
-test('it gives the focus back to where it was', { tag: '@slow' }, async ({ board, page }) => {
-  await board.open();
-  await awaitKeyboard(page);
-  await page.keyboard.press('/');
-  await page.keyboard.press('Control+k');
-  await expect(palette(page)).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(palette(page)).toBeHidden();
-  await expect(board.textFilter).toBeFocused();
-});
+  await test.step('it does what can be done anywhere', async () => {
+    await context.grantPermissions(['clipboard-write']);
+    await board.open('/clusters/prod?q=node-1');
+    await openPalette(page);
+    await page.keyboard.type('dark');
+    await expect(chosen(page)).toHaveText('Dark themecolours');
+    await page.keyboard.press('Enter');
+    await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+    await expect(page).toHaveURL(/q=node-1$/);
+    await expect(palette(page)).toBeHidden();
 
-test('it does what can be done anywhere', { tag: '@slow' }, async ({ board, page, context }) => {
-  await context.grantPermissions(['clipboard-write']);
-  await board.open('/clusters/prod?q=node-1');
-  await openPalette(page);
-  await page.keyboard.type('dark');
-  await expect(chosen(page)).toHaveText('Dark themecolours');
-  await page.keyboard.press('Enter');
-  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-  await expect(page).toHaveURL(/q=node-1$/);
-  await expect(palette(page)).toBeHidden();
+    await openPalette(page);
+    await page.keyboard.type('zone');
+    await expect(options(page)).toHaveText([
+      'Choose time zone…',
+      'Times in UTCtime zone',
+      'Local timetime zone',
+    ]);
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await expect(board.header.getByRole('button', { name: 'local', exact: true })).toHaveAttribute(
+      'aria-pressed',
+      'true',
+    );
 
-  await openPalette(page);
-  await page.keyboard.type('zone');
-  await expect(options(page)).toHaveText([
-    'Choose time zone…',
-    'Times in UTCtime zone',
-    'Local timetime zone',
-  ]);
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('Enter');
-  await expect(board.header.getByRole('button', { name: 'local', exact: true })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
+    await openPalette(page);
+    await page.keyboard.type('copy');
+    await page.keyboard.press('Enter');
+    await expect(palette(page).getByRole('status')).toHaveText('Copied');
+    await page.keyboard.press('Control+a');
+    await page.keyboard.press('Control+v');
+    await expect(palette(page).getByRole('combobox')).toHaveValue(page.url());
 
-  await openPalette(page);
-  await page.keyboard.type('copy');
-  await page.keyboard.press('Enter');
-  await expect(palette(page).getByRole('status')).toHaveText('Copied');
-  await page.keyboard.press('Control+a');
-  await page.keyboard.press('Control+v');
-  await expect(palette(page).getByRole('combobox')).toHaveValue(page.url());
-
-  await page.keyboard.press('Control+a');
-  await page.keyboard.type('keyb');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
-  await expect(palette(page)).toBeHidden();
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type('keyb');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
+    await expect(palette(page)).toBeHidden();
+  });
 });
 
 test.describe('a thousand members', () => {

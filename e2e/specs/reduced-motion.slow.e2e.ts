@@ -10,32 +10,29 @@ const RECORDER = `{
   document.addEventListener('transitionrun', ({ propertyName }) => window.moved.push(propertyName), true);
 }`;
 
-for (const address of [
-  '/wall',
-  '/clusters/prod',
-  '/clusters/prod/members/node-3',
-  '/clusters/prod/timeline',
-]) {
-  test(`nothing moves at ${address} for those who do not want it to`, async ({ page, sim }) => {
-    await page.addInitScript(RECORDER);
-    await page.goto(address);
-    await expect(page).toHaveTitle(/OK/);
-    await sim.control.kill('node-3');
-    await expect(page).toHaveTitle(/Degraded/);
-    await sim.control.start('node-3');
-    await expect(page).toHaveTitle(/OK/);
+const ADDRESSES = ['/wall', '/clusters/prod', '/clusters/prod/members/node-3', '/clusters/prod/timeline'];
+
+test('nothing moves on any page for those who do not want it to', async ({ context, sim }) => {
+  await context.addInitScript(RECORDER);
+  for (const address of ADDRESSES) await (await context.newPage()).goto(address);
+  const expectTitles = (level: RegExp) =>
+    Promise.all(context.pages().map((page) => expect(page).toHaveTitle(level)));
+  await expectTitles(/OK/);
+  await sim.control.kill('node-3');
+  await expectTitles(/Degraded/);
+  await sim.control.start('node-3');
+  await expectTitles(/OK/);
+  for (const page of context.pages()) {
+    const isWall = page.url().endsWith('/wall');
     await page.mouse.move(300, 300);
     const begun = await page.evaluate<string[]>('[...new Set(window.moved)]');
     // The first shows what can be read before the page is there, and moves nothing; the second is how overdue the data are.
-    const moved = begun.filter(
-      (name) => name !== 'show-at-last' && !(address === '/wall' && name === 'wall-drain'),
-    );
-    expect(moved).toEqual([]);
-    if (address === '/wall') {
+    const moved = begun.filter((name) => name !== 'show-at-last' && !(isWall && name === 'wall-drain'));
+    expect(moved, page.url()).toEqual([]);
+    if (isWall)
       await expect(wallOf(page).drain).toHaveCSS('animation-timing-function', 'steps(6, jump-none)');
-    }
-  });
-}
+  }
+});
 
 test('rows move only for those who want it', async ({ board, page, sim }) => {
   await board.open();

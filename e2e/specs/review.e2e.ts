@@ -7,9 +7,10 @@ const reviewOf = (page: Page) => ({
 });
 
 test(
-  'says what a marked stretch comes to, and nothing of what lies outside',
+  'says what a marked stretch comes to, and nothing of what lies outside; it can be taken along as Markdown and as a link',
   { tag: '@slow' },
-  async ({ board, page, rollcall, sim }) => {
+  async ({ board, context, page, rollcall, sim, newVisitor }) => {
+    await context.grantPermissions(['clipboard-write']);
     await board.open();
     const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
     const quiet = `${new Date(observedAtMs - 2000).toISOString()}..${new Date(observedAtMs).toISOString()}`;
@@ -21,18 +22,7 @@ test(
     await page.getByRole('button', { name: 'Clear selection' }).click();
     await expect(summary).toContainText('of the visible range');
     await expect(lines).toContainText(/node-3 offline once/);
-  },
-);
 
-test(
-  'can be taken along: as Markdown, and as a link to the same',
-  { tag: '@slow' },
-  async ({ board, context, page, sim, newVisitor }) => {
-    await context.grantPermissions(['clipboard-write']);
-    await goAndComeBack(board, sim.control);
-    await page.goto('/clusters/prod/timeline?range=all');
-    const { summary, lines } = reviewOf(page);
-    await expect(lines).toContainText('node-3 offline once');
     const clipboard = (): Promise<string> => pasted(page);
     await summary.getByRole('button', { name: 'Copy summary as Markdown' }).click();
     await expect(summary).toContainText('Copied');

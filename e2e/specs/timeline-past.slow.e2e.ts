@@ -21,153 +21,157 @@ const VIEWPORTS = [
 test.describe('a month of sixty members', () => {
   test.use({ past: { members: 60, days: 30 }, plans: { prod: { members: 60, speed: 10 } }, beatMs: 2000 });
 
-  test('is there at once, and only what is in sight is in the document', async ({ page }) => {
-    const { lanes, reading, ranges } = await openTimeline(page, '?range=30d');
-    await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
-    await expect(page.getByText('Loading the history…')).toBeHidden();
-    expect(await lanes.getByRole('link').count()).toBeLessThan(50);
-    await lanes.focus();
-    for (let pages = 0; pages < 7; pages += 1) await page.keyboard.press('PageDown');
-    await expect(reading).toContainText('node-60');
-    await expect(lanes.getByRole('link', { name: 'node-60' })).toBeInViewport();
-    await page.keyboard.press('Home');
-    await page.keyboard.press('ArrowRight');
-    await expect(reading).toContainText(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC\s*node-60/);
-    await expectAccessible(page, 'a month');
-  });
+  test('can be gone through and read', async ({ page }) => {
+    await test.step('is there at once, and only what is in sight is in the document', async () => {
+      const { lanes, reading, ranges } = await openTimeline(page, '?range=30d');
+      await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
+      await expect(page.getByText('Loading the history…')).toBeHidden();
+      await expect(lanes.getByRole('link').first()).toHaveText('node-1');
+      expect(await lanes.getByRole('link').count()).toBeLessThan(50);
+      await lanes.focus();
+      for (let pages = 0; pages < 7; pages += 1) await page.keyboard.press('PageDown');
+      await expect(reading).toContainText('node-60');
+      await expect(lanes.getByRole('link', { name: 'node-60' })).toBeInViewport();
+      await page.keyboard.press('Home');
+      await page.keyboard.press('ArrowRight');
+      await expect(reading).toContainText(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC\s*node-60/);
+      await expectAccessible(page, 'a month');
+    });
 
-  test('fits every screen, light and dark', async ({ page }) => {
-    await openTimeline(page, '?range=7d');
-    for (const form of ['Lanes', 'Table']) {
-      await page.getByRole('button', { name: form, exact: true }).click();
-      for (const viewport of VIEWPORTS) {
-        await page.setViewportSize(viewport);
-        const seen = `${form}, ${viewport.width} wide`;
-        await expectNoSidewaysScroll(page, seen);
-        await expectApart(page.getByRole('region', { name: 'Members' }).getByRole('button'), seen);
+    await test.step('fits every screen, light and dark', async () => {
+      await openTimeline(page, '?range=7d');
+      for (const form of ['Lanes', 'Table']) {
+        await page.getByRole('button', { name: form, exact: true }).click();
+        for (const viewport of VIEWPORTS) {
+          await page.setViewportSize(viewport);
+          const seen = `${form}, ${viewport.width} wide`;
+          await expectNoSidewaysScroll(page, seen);
+          await expectApart(page.getByRole('region', { name: 'Members' }).getByRole('button'), seen);
+        }
+        // The last one is a telephone. Colours take no room.
+        for (const colorScheme of ['dark', 'light'] as const) {
+          await page.emulateMedia({ colorScheme });
+          await expectAccessible(page, `${form}, ${colorScheme}`);
+        }
       }
-      // The last one is a telephone. Colours take no room.
-      for (const colorScheme of ['dark', 'light'] as const) {
-        await page.emulateMedia({ colorScheme });
-        await expectAccessible(page, `${form}, ${colorScheme}`);
-      }
-    }
+    });
   });
 });
 
 test.describe('a past that is known', () => {
   test.use({ past: { members: 3, days: 12 }, beatMs: 2000 });
 
-  test('says where nobody looked and why, and where there is no record', async ({ page, rollcall }) => {
-    const { snapshot } = await rollcall.cluster('prod');
-    const firstMs = snapshot.recording.firstMs ?? NaN;
-    const { lanes, reading } = await openTimeline(page);
-    await expect(page.getByText('Loading the history…')).toBeHidden();
-    // The proxy of this test has just been started.
-    await lanes.focus();
-    await page.keyboard.press('End');
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowLeft');
-    await expect(reading).toContainText(/Rollcall was stopped.*\d\d:\d\d:\d\d to .*\d\d:\d\d:\d\d, 10 min/);
-    await expect(lanes).toContainText('Rollcall was stopped');
+  test('says what is missing from it', async ({ page, rollcall, sim, dataDir }) => {
+    await test.step('says where nobody looked and why, and where there is no record', async () => {
+      const { snapshot } = await rollcall.cluster('prod');
+      const firstMs = snapshot.recording.firstMs ?? NaN;
+      const { lanes, reading } = await openTimeline(page);
+      await expect(page.getByText('Loading the history…')).toBeHidden();
+      // The proxy of this test has just been started.
+      await lanes.focus();
+      await page.keyboard.press('End');
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('ArrowLeft');
+      await expect(reading).toContainText(/Rollcall was stopped.*\d\d:\d\d:\d\d to .*\d\d:\d\d:\d\d, 10 min/);
+      await expect(lanes).toContainText('Rollcall was stopped');
 
-    // Five days after the beginning it was not running for two hours.
-    const fromMs = firstMs + 5 * DAY_MS;
-    await page.goto(`/clusters/prod/timeline${stretchQuery({ fromMs, toMs: fromMs + 8 * HOUR_MS })}`);
-    await expect(lanes).toContainText('Rollcall was stopped');
-    await page.goto(
-      `/clusters/prod/timeline${stretchQuery({ fromMs: firstMs - DAY_MS, toMs: firstMs + DAY_MS })}`,
-    );
-    await expect(lanes).toContainText('before the first record');
-    await lanes.focus();
-    await page.keyboard.press('Home');
-    await expect(reading).toContainText('before the first record');
-    await expectAccessible(page, 'before the first record');
-  });
-
-  test('says how much of it cannot be read', async ({ page, dataDir }) => {
-    storeForeignEvent(dataDir);
-    await openTimeline(page, '?range=7d');
-    await expect(page.getByText('cannot read 1 record of this time, so some of it')).toBeVisible();
-    const at = new Date(Date.now() - 1000).toISOString();
-    await page.goto(`/clusters/prod?at=${at}`);
-    const moment = page.getByRole('region', { name: 'Time shown' });
-    await expect(moment).toContainText('This version of Rollcall cannot read 1 record of this time');
-    await expectAccessible(page, 'a moment that cannot be read in full');
-  });
-
-  test('keeps the lane of a member that left, and marks it', async ({ page, sim }) => {
-    const { lanes, reading } = await openTimeline(page);
-    await sim.control.remove('node-3');
-    const label = lanes.getByRole('link', { name: 'node-3' }).locator('../..');
-    await expect(label).toContainText('left');
-    await expect(label).toContainText('not a member');
-    await lanes.focus();
-    await page.keyboard.press('End');
-    for (let row = 0; row < 7; row += 1) await page.keyboard.press('ArrowDown');
-    await expect(reading).toContainText(/node-3\s*not a member/);
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowLeft');
-    await expect(reading).toContainText(/node-3/);
-  });
-
-  test('keeps a choice when the next one is made before it is drawn', async ({ page }) => {
-    const { members } = await openTimeline(page, '?range=7d');
-    await expect(members.getByRole('button', { name: 'With trouble' })).toBeVisible();
-    await members.evaluate(async (panel) => {
-      for (const name of ['Table', 'With trouble']) {
-        [...panel.querySelectorAll('button')].find(({ textContent }) => textContent === name)?.click();
-        // The router gets its turns, and the browser none to draw.
-        for (let turn = 0; turn < 1000; turn += 1) await Promise.resolve();
-      }
-    });
-    for (const name of ['With trouble', 'Table'])
-      await expect(members.getByRole('button', { name, exact: true })).toHaveAttribute(
-        'aria-pressed',
-        'true',
+      // Five days after the beginning it was not running for two hours.
+      const fromMs = firstMs + 5 * DAY_MS;
+      await page.goto(`/clusters/prod/timeline${stretchQuery({ fromMs, toMs: fromMs + 8 * HOUR_MS })}`);
+      await expect(lanes).toContainText('Rollcall was stopped');
+      await page.goto(
+        `/clusters/prod/timeline${stretchQuery({ fromMs: firstMs - DAY_MS, toMs: firstMs + DAY_MS })}`,
       );
+      await expect(lanes).toContainText('before the first record');
+      await lanes.focus();
+      await page.keyboard.press('Home');
+      await expect(reading).toContainText('before the first record');
+      await expectAccessible(page, 'before the first record');
+    });
+
+    await test.step('keeps the lane of a member that left, and marks it', async () => {
+      const { lanes, reading } = await openTimeline(page);
+      await sim.control.remove('node-3');
+      const label = lanes.getByRole('link', { name: 'node-3' }).locator('../..');
+      await expect(label).toContainText('left');
+      await expect(label).toContainText('not a member');
+      await lanes.focus();
+      await page.keyboard.press('End');
+      for (let row = 0; row < 7; row += 1) await page.keyboard.press('ArrowDown');
+      await expect(reading).toContainText(/node-3\s*not a member/);
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('ArrowLeft');
+      await expect(reading).toContainText(/node-3/);
+    });
+
+    await test.step('says how much of it cannot be read', async () => {
+      storeForeignEvent(dataDir);
+      await openTimeline(page, '?range=7d');
+      await expect(page.getByText('cannot read 1 record of this time, so some of it')).toBeVisible();
+      const at = new Date(Date.now() - 1000).toISOString();
+      await page.goto(`/clusters/prod?at=${at}`);
+      const moment = page.getByRole('region', { name: 'Time shown' });
+      await expect(moment).toContainText('This version of Rollcall cannot read 1 record of this time');
+      await expectAccessible(page, 'a moment that cannot be read in full');
+    });
   });
 
-  test('shows of it what is wanted, in both forms, and keeps that in the address', async ({
-    page,
-    newVisitor,
-  }) => {
-    const { lanes, entries, filter, members } = await openTimeline(page, '?range=7d');
-    await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
-    await expect(lanes.getByRole('link')).toHaveText(['node-2']);
-    await expect(members).toContainText('1 of 3');
-    await filter.getByRole('button', { name: 'All kinds' }).click();
-    for (const kind of ['Cluster status', 'Events', 'Warnings']) {
-      const box = page.getByRole('checkbox', { name: kind, exact: true });
-      await box.click();
-      await expect(box).not.toBeChecked();
-    }
-    await page.keyboard.press('Escape');
-    await expect(filter.getByRole('button', { name: '8 of 11 kinds' })).toBeVisible();
-    await expect(lanes).not.toContainText('Cluster status');
-    await expect(lanes).toContainText('Operations');
-    await expectAccessible(page, 'filtered');
+  test('can be filtered', async ({ page, newVisitor }) => {
+    await test.step('keeps a choice when the next one is made before it is drawn', async () => {
+      const { members } = await openTimeline(page, '?range=7d');
+      await expect(members.getByRole('button', { name: 'With trouble' })).toBeVisible();
+      await members.evaluate(async (panel) => {
+        for (const name of ['Table', 'With trouble']) {
+          [...panel.querySelectorAll('button')].find(({ textContent }) => textContent === name)?.click();
+          // The router gets its turns, and the browser none to draw.
+          for (let turn = 0; turn < 1000; turn += 1) await Promise.resolve();
+        }
+      });
+      for (const name of ['With trouble', 'Table'])
+        await expect(members.getByRole('button', { name, exact: true })).toHaveAttribute(
+          'aria-pressed',
+          'true',
+        );
+    });
 
-    await page.getByRole('button', { name: 'Table', exact: true }).click();
-    await filter.getByRole('searchbox', { name: 'Search events' }).fill('creating');
-    await expect(entries.first()).toContainText('Creating instance');
-    await expect(entries.filter({ hasNotText: 'node-2' })).toHaveCount(0);
-    await expect(page).toHaveURL(/[?&]member=node-2&/);
-    await expect(page).toHaveURL(/[?&]q=creating\b/);
-    const count = await page.getByRole('table', { name: 'Timeline' }).getAttribute('aria-rowcount');
-    const other = await newVisitor();
-    await other.page.goto(page.url());
-    await expect(other.page.getByRole('table', { name: 'Timeline' })).toHaveAttribute(
-      'aria-rowcount',
-      count ?? '',
-    );
-  });
+    await test.step('shows of it what is wanted, in both forms, and keeps that in the address', async () => {
+      const { lanes, entries, filter, members } = await openTimeline(page, '?range=7d');
+      await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
+      await expect(lanes.getByRole('link')).toHaveText(['node-2']);
+      await expect(members).toContainText('1 of 3');
+      await filter.getByRole('button', { name: 'All kinds' }).click();
+      for (const kind of ['Cluster status', 'Events', 'Warnings']) {
+        const box = page.getByRole('checkbox', { name: kind, exact: true });
+        await box.click();
+        await expect(box).not.toBeChecked();
+      }
+      await page.keyboard.press('Escape');
+      await expect(filter.getByRole('button', { name: '8 of 11 kinds' })).toBeVisible();
+      await expect(lanes).not.toContainText('Cluster status');
+      await expect(lanes).toContainText('Operations');
+      await expectAccessible(page, 'filtered');
 
-  test('tells of operations and warnings for how long they went on', async ({ page }) => {
-    const { entries } = await openTimeline(page, '?range=7d&as=table&kind=operations,warnings');
-    const failed = entries.filter({ hasText: 'Failure, No space left on device' });
-    await expect(failed.first()).toContainText(/Creating instance web-\d+/);
-    await page.goto(page.url().replace('operations,warnings', 'warnings'));
-    await expect(entries.filter({ hasText: 'Offline cluster member' }).first()).toContainText('6 h');
+      await page.getByRole('button', { name: 'Table', exact: true }).click();
+      await filter.getByRole('searchbox', { name: 'Search events' }).fill('creating');
+      await expect(entries.first()).toContainText('Creating instance');
+      await expect(entries.filter({ hasNotText: 'node-2' })).toHaveCount(0);
+      await expect(page).toHaveURL(/[?&]member=node-2&/);
+      await expect(page).toHaveURL(/[?&]q=creating\b/);
+      const count = await page.getByRole('table', { name: 'Timeline' }).getAttribute('aria-rowcount');
+      const other = await newVisitor();
+      await other.page.goto(page.url());
+      await expect(other.page.getByRole('table', { name: 'Timeline' })).toHaveAttribute(
+        'aria-rowcount',
+        count ?? '',
+      );
+    });
+
+    await test.step('tells of operations and warnings for how long they went on', async () => {
+      const { entries } = await openTimeline(page, '?range=7d&as=table&kind=operations,warnings');
+      const failed = entries.filter({ hasText: 'Failure, No space left on device' });
+      await expect(failed.first()).toContainText(/Creating instance web-\d+/);
+      await page.goto(page.url().replace('operations,warnings', 'warnings'));
+      await expect(entries.filter({ hasText: 'Offline cluster member' }).first()).toContainText('6 h');
+    });
   });
 });

@@ -35,56 +35,62 @@ async function openHalfADay(
   return { before, lanes, place: await placeOn(page, lanes), fingers: await fingersOn(page) };
 }
 
-test('a tap chooses the moment', async ({ page, rollcall }) => {
-  const { before, place } = await openHalfADay(page, rollcall);
-  const { x, y } = place(0.5, 1);
-  await page.touchscreen.tap(x, y);
-  await expect.poll(() => Math.abs(momentIn(page) - (before.fromMs + 6 * HOUR_MS))).toBeLessThan(HOUR_MS / 4);
-});
+test('fingers work the lanes', async ({ page, rollcall }) => {
+  await test.step('a tap chooses the moment', async () => {
+    const { before, place } = await openHalfADay(page, rollcall);
+    const { x, y } = place(0.5, 1);
+    await page.touchscreen.tap(x, y);
+    await expect
+      .poll(() => Math.abs(momentIn(page) - (before.fromMs + 6 * HOUR_MS)))
+      .toBeLessThan(HOUR_MS / 4);
+  });
 
-test('one finger moves', async ({ page, rollcall }) => {
-  const { before, place, fingers } = await openHalfADay(page, rollcall);
-  await fingers.down(place(0.6, 1));
-  await fingers.move(place(0.2, 1));
-  await fingers.up();
-  const expected = before.fromMs + 0.4 * lengthOf(before);
-  await expect.poll(() => Math.abs(stretchIn(page).fromMs - expected)).toBeLessThan(0.05 * lengthOf(before));
-  expect(Math.abs(lengthOf(stretchIn(page)) - lengthOf(before))).toBeLessThan(2);
-});
-
-test('two fingers look closer', async ({ page, rollcall }) => {
-  const { before, place, fingers } = await openHalfADay(page, rollcall);
-  await fingers.down(place(0.4, 1), place(0.6, 1));
-  await fingers.move(place(0.2, 1), place(0.8, 1));
-  await fingers.up();
-  await expect.poll(() => lengthOf(stretchIn(page))).toBeLessThan(0.5 * lengthOf(before));
-  const closer = stretchIn(page);
-  const middle = ({ fromMs, toMs }: Stretch): number => (fromMs + toMs) / 2;
-  expect(Math.abs(middle(closer) - middle(before))).toBeLessThan(0.05 * lengthOf(before));
-});
-
-test('a finger that stays marks', async ({ page, rollcall }) => {
-  const { before, place, fingers } = await openHalfADay(page, rollcall);
-  const { marked } = timelineOf(page);
-  await expect(async () => {
-    await fingers.down(place(0.25, 1));
-    // Nothing on the page says that a finger has stayed for long enough: the browser's own clock has to.
-    await page.evaluate('new Promise((resolve) => setTimeout(resolve, 600))');
-    await fingers.move(place(0.75, 1));
+  await test.step('one finger moves', async () => {
+    const { before, place, fingers } = await openHalfADay(page, rollcall);
+    await fingers.down(place(0.6, 1));
+    await fingers.move(place(0.2, 1));
     await fingers.up();
-    await expect(marked).toContainText('6 h', { timeout: 1000 });
-  }).toPass();
-  expect(stretchIn(page)).toEqual(before);
-});
+    const expected = before.fromMs + 0.4 * lengthOf(before);
+    await expect
+      .poll(() => Math.abs(stretchIn(page).fromMs - expected))
+      .toBeLessThan(0.05 * lengthOf(before));
+    expect(Math.abs(lengthOf(stretchIn(page)) - lengthOf(before))).toBeLessThan(2);
+  });
 
-test('a finger that goes up and down scrolls', async ({ page, rollcall }) => {
-  const { before, lanes, place, fingers } = await openHalfADay(page, rollcall);
-  const was = await scrollTopOf(lanes);
-  const { x, y } = place(0.5, 3);
-  await fingers.down({ x, y });
-  await fingers.move({ x, y: y - 150 });
-  await fingers.up();
-  await expect.poll(() => scrollTopOf(lanes)).toBeGreaterThan(was);
-  expect(stretchIn(page)).toEqual(before);
-  expect(momentIn(page)).toBeNaN();
+  await test.step('two fingers look closer', async () => {
+    const { before, place, fingers } = await openHalfADay(page, rollcall);
+    await fingers.down(place(0.4, 1), place(0.6, 1));
+    await fingers.move(place(0.2, 1), place(0.8, 1));
+    await fingers.up();
+    await expect.poll(() => lengthOf(stretchIn(page))).toBeLessThan(0.5 * lengthOf(before));
+    const closer = stretchIn(page);
+    const middle = ({ fromMs, toMs }: Stretch): number => (fromMs + toMs) / 2;
+    expect(Math.abs(middle(closer) - middle(before))).toBeLessThan(0.05 * lengthOf(before));
+  });
+
+  await test.step('a finger that stays marks', async () => {
+    const { before, place, fingers } = await openHalfADay(page, rollcall);
+    const { marked } = timelineOf(page);
+    await expect(async () => {
+      await fingers.down(place(0.25, 1));
+      // Nothing on the page says that a finger has stayed for long enough: the browser's own clock has to.
+      await page.evaluate('new Promise((resolve) => setTimeout(resolve, 600))');
+      await fingers.move(place(0.75, 1));
+      await fingers.up();
+      await expect(marked).toContainText('6 h', { timeout: 1000 });
+    }).toPass();
+    expect(stretchIn(page)).toEqual(before);
+  });
+
+  await test.step('a finger that goes up and down scrolls', async () => {
+    const { before, lanes, place, fingers } = await openHalfADay(page, rollcall);
+    const was = await scrollTopOf(lanes);
+    const { x, y } = place(0.5, 3);
+    await fingers.down({ x, y });
+    await fingers.move({ x, y: y - 150 });
+    await fingers.up();
+    await expect.poll(() => scrollTopOf(lanes)).toBeGreaterThan(was);
+    expect(stretchIn(page)).toEqual(before);
+    expect(momentIn(page)).toBeNaN();
+  });
 });

@@ -179,19 +179,3 @@ test.describe('what nobody saw', () => {
     }).toPass();
   });
 });
-
-test.describe('many members', () => {
-  test.use({ plans: { prod: { members: 60, speed: 10 } }, beatMs: 2000 });
-
-  test('are not all in the document, and can all be reached', { tag: '@slow' }, async ({ page }) => {
-    const { lanes, reading } = await openTimeline(page);
-    const names = lanes.getByRole('link');
-    await expect(names.first()).toHaveText('node-1');
-    expect(await names.count()).toBeLessThan(50);
-    await lanes.focus();
-    for (let pages = 0; pages < 7; pages += 1) await page.keyboard.press('PageDown');
-    await expect(reading).toContainText('node-60');
-    await expect(lanes.getByRole('link', { name: 'node-60' })).toBeInViewport();
-    await expectAccessible(page, '60 members');
-  });
-});

@@ -147,15 +147,6 @@ test.describe('sound', () => {
   const tonesOn = (page: Page) => page.evaluate<number[]>('tones');
   const note = (page: Page) => page.getByText('Sound starts with the first key or click');
 
-  test('is off unless it is asked for', { tag: '@slow' }, async ({ page, sim }) => {
-    await page.addInitScript(RECORDER);
-    await page.goto('/wall');
-    await expect(wallOf(page).title).toHaveText(WELL);
-    await sim.control.kill('node-3');
-    await expect(page).toHaveTitle(/Degraded/);
-    expect(await page.evaluate('contexts')).toBe(0);
-  });
-
   test(
     'waits for somebody where the browser wants that, and says so',
     { tag: '@slow' },
@@ -182,7 +173,7 @@ test.describe('sound', () => {
   );
 
   test(
-    'comes by itself where the browser was started to allow it: falling, blind, rising',
+    'comes by itself where the browser allows it and the address asks for it: falling, blind, rising',
     { tag: '@slow' },
     async ({ playwright, rollcall, sim }, info) => {
       const browser = await launch(playwright, info, '--autoplay-policy=no-user-gesture-required');
@@ -191,8 +182,15 @@ test.describe('sound', () => {
       await page.goto(`${rollcall.url}/wall/prod?sound=on`);
       await expect(wallOf(page).title).toHaveText(WELL);
       await expect(note(page)).toHaveCount(0);
+      const quiet = await browser.newPage();
+      await quiet.addInitScript(RECORDER);
+      await quiet.goto(`${rollcall.url}/wall`);
+      await expect(wallOf(quiet).title).toHaveText(WELL);
       await sim.control.kill('node-3');
       await expect.poll(() => tonesOn(page)).toEqual([660, 440]);
+      await expect(quiet).toHaveTitle(/Degraded/);
+      expect(await quiet.evaluate('contexts')).toBe(0);
+      await quiet.close();
       rollcall.freeze();
       await expect.poll(() => tonesOn(page)).toEqual([660, 440, 330, 330]);
       await sim.control.start('node-3');

@@ -86,39 +86,40 @@ test('makes the link, shows what comes of it, and gives it to a camera', async (
   await expect(page.getByRole('main')).toHaveCSS('font-size', `${Math.ceil((720 / 45) * 1.5)}px`);
 });
 
-test('says what the frame around a member and the bar at the bottom mean', async ({ page }) => {
-  await page.goto('/help/wall');
-  const preview = page.getByRole('region', { name: 'Preview' });
-  await expect(preview.getByText(/\bframe\b.*\bbar\b/s)).toBeVisible();
-});
-
-test('the preview is a picture: it takes no keys, and names no window', async ({ page }) => {
-  const { title, preview, tiles } = helpOf(page);
-  await page.addInitScript(`{
+test('the preview shows what a link asks for', async ({ page }) => {
+  await test.step('it is a picture with a legend: it takes no keys, and names no window', async () => {
+    const { title, preview, tiles } = helpOf(page);
+    await page.addInitScript(`{
     window.locks = 0;
     const request = navigator.wakeLock.request.bind(navigator.wakeLock);
     navigator.wakeLock.request = (type) => { window.locks += 1; return request(type); };
   }`);
-  await page.goto('/help/wall');
-  await expect(title).toBeVisible();
-  await expect(tiles).toHaveCount(5);
-  await expect(page).toHaveTitle('Set up a wall display · Rollcall');
-  await expect(preview).toHaveAttribute('inert');
-  expect(await page.evaluate('locks')).toBe(0);
-  await expect(page.locator('[data-watchdog]')).toHaveCount(0);
-});
+    await page.goto('/help/wall');
+    await expect(title).toBeVisible();
+    await expect(tiles).toHaveCount(5);
+    await expect(page).toHaveTitle('Set up a wall display · Rollcall');
+    await expect(preview).toHaveAttribute('inert');
+    await expect(
+      page.getByRole('region', { name: 'Preview' }).getByText(/\bframe\b.*\bbar\b/s),
+    ).toBeVisible();
+    expect(await page.evaluate('locks')).toBe(0);
+    await expect(page.locator('[data-watchdog]')).toHaveCount(0);
+  });
 
-test('turns, and what cannot be read, are shown where they are set', async ({ page }) => {
-  const { form, preview, link } = helpOf(page);
-  await page.goto('/help/wall?link=%2Fwall%3Frotate%3D45s%26scale%3D9%26night%3Dx');
-  await expect(preview.locator('ul[aria-label=Clusters] > li')).toHaveText([/lab/, /prod/]);
-  await expect(form.getByLabel('Rotate')).toHaveValue('45000');
-  await expect(form.getByLabel('Size')).toHaveAttribute('aria-invalid', 'true');
-  await expect(form).toContainText('“9” is not valid: give a number from 0.5 to 3, such as 1.2.');
-  await expect(form).toContainText('“x” is not valid: give two different times of day, such as 22:00-07:00.');
-  await expect(link).toHaveText(/\/wall\?rotate=45s$/);
-  await form.getByLabel('Rotate').selectOption('None: all on one screen');
-  await expect(link).toHaveText(/\/wall$/);
+  await test.step('turns, and what cannot be read, are shown where they are set', async () => {
+    const { form, preview, link } = helpOf(page);
+    await page.goto('/help/wall?link=%2Fwall%3Frotate%3D45s%26scale%3D9%26night%3Dx');
+    await expect(preview.locator('ul[aria-label=Clusters] > li')).toHaveText([/lab/, /prod/]);
+    await expect(form.getByLabel('Rotate')).toHaveValue('45000');
+    await expect(form.getByLabel('Size')).toHaveAttribute('aria-invalid', 'true');
+    await expect(form).toContainText('“9” is not valid: give a number from 0.5 to 3, such as 1.2.');
+    await expect(form).toContainText(
+      '“x” is not valid: give two different times of day, such as 22:00-07:00.',
+    );
+    await expect(link).toHaveText(/\/wall\?rotate=45s$/);
+    await form.getByLabel('Rotate').selectOption('None: all on one screen');
+    await expect(link).toHaveText(/\/wall$/);
+  });
 });
 
 test('works with the keyboard, for every eye, on every screen', async ({ page }) => {

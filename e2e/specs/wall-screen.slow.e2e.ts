@@ -22,18 +22,8 @@ const dimOf = (page: Page) => page.locator('[data-dimmed]');
 const clockIn = (minutes: number): string =>
   new Date(Date.now() + minutes * 60_000).toISOString().slice(11, 16);
 
-test('shows no cursor but while it is moved', async ({ page }) => {
-  await page.goto('/wall');
-  const board = page.getByRole('main');
-  await expect(wallOf(page).age).toContainText(/^live/);
-  await expect(board).toHaveCSS('cursor', 'none');
-  await page.mouse.move(100, 100);
-  await expect(board).not.toHaveCSS('cursor', 'none');
-  await expect(board).toHaveCSS('cursor', 'none');
-});
-
-test.describe('the screen is kept awake', () => {
-  fullBrowserTest('and again when the browser took that back', async ({ page }) => {
+fullBrowserTest('the screen is kept awake', async ({ page }) => {
+  await test.step('and again when the browser took that back', async () => {
     // What the page asks of the real browser, and what it gets.
     await page.addInitScript(`{
       const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -55,13 +45,7 @@ test.describe('the screen is kept awake', () => {
     await expect.poll(held).toEqual([]);
   });
 
-  fullBrowserTest('or not, where the browser cannot do so', async ({ page }) => {
-    await page.addInitScript('delete Navigator.prototype.wakeLock');
-    await page.goto('/wall');
-    await expect(wallOf(page).title).toHaveText(/online and reachable/);
-  });
-
-  fullBrowserTest('or not yet, where it refuses', async ({ page }) => {
+  await test.step('or not yet, where it refuses', async () => {
     await page.addInitScript(`{
       window.asked = 0;
       navigator.wakeLock.request = () => { window.asked += 1; return Promise.reject(new DOMException('low battery', 'NotAllowedError')); };
@@ -71,6 +55,12 @@ test.describe('the screen is kept awake', () => {
     await expect.poll(() => page.evaluate('asked')).toBe(1);
     await page.clock.fastForward(61_000);
     await expect.poll(() => page.evaluate('asked')).toBe(2);
+  });
+
+  await test.step('or not, where the browser cannot do so', async () => {
+    await page.addInitScript('delete Navigator.prototype.wakeLock');
+    await page.goto('/wall');
+    await expect(wallOf(page).title).toHaveText(/online and reachable/);
   });
 });
 
@@ -92,8 +82,17 @@ fullBrowserTest('f fills the screen, and gives it back; elsewhere it is a letter
   expect(await full()).toBe(false);
 });
 
-test('the picture moves, and nothing of it leaves the screen', async ({ page }) => {
+test('the cursor shows only while it is moved; the picture moves, and nothing of it leaves the screen', async ({
+  page,
+}) => {
   await page.goto('/wall');
+  const board = page.getByRole('main');
+  await expect(wallOf(page).age).toContainText(/^live/);
+  await expect(board).toHaveCSS('cursor', 'none');
+  await page.mouse.move(100, 100);
+  await expect(board).not.toHaveCSS('cursor', 'none');
+  await expect(board).toHaveCSS('cursor', 'none');
+
   await expect(wallOf(page).title).toHaveText(/online and reachable/);
   await expect(pictureOf(page)).toHaveAttribute('data-shifted', /^-?[0-4] -?[0-4]$/);
   const [x, y] = (await pictureOf(page).getAttribute('data-shifted'))?.split(' ') ?? [];
@@ -135,7 +134,11 @@ test.describe('night', () => {
   // Where a machine is so busy that a roll call has to wait, that is a change, and no wall is dimmed after one.
   test.use({ beatMs: 5000 });
 
-  test('takes most of the light, until something happens', async ({ page, sim }) => {
+  test('takes most of the light, but not by day, and only until something happens', async ({ page, sim }) => {
+    await page.goto(`/wall?night=${clockIn(60)}-${clockIn(120)}`);
+    await expect(wallOf(page).title).toHaveText(/online and reachable/);
+    await expect(dimOf(page)).toHaveCount(0);
+
     await page.goto(`/wall?night=${clockIn(-60)}-${clockIn(60)}`);
     await expect(wallOf(page).title).toHaveText(/online and reachable/);
     await expect(dimOf(page)).toBeVisible();
@@ -148,12 +151,6 @@ test.describe('night', () => {
     expect(await contrastUnder(page, '--color-soft')).toBeGreaterThan(3);
     await sim.control.evacuate('node-3');
     await expect(wallOf(page).changes).toContainText('Evacuated');
-    await expect(dimOf(page)).toHaveCount(0);
-  });
-
-  test('is not while it is day', async ({ page }) => {
-    await page.goto(`/wall?night=${clockIn(60)}-${clockIn(120)}`);
-    await expect(wallOf(page).title).toHaveText(/online and reachable/);
     await expect(dimOf(page)).toHaveCount(0);
   });
 });

@@ -8,10 +8,20 @@ import { wallOf } from '../fixtures/wall.ts';
 test.use(WALL_FAULTS);
 
 test.describe('time', () => {
-  test('that was slept through is not taken for the present', async ({ page, browser }) => {
-    const { title, age } = wallOf(page);
+  test('leaves the bar full until the next list is due, and is not taken for the present when it was slept through', async ({
+    page,
+    browser,
+  }) => {
+    const { title, age, drain } = wallOf(page);
     await page.goto('/wall');
     await expect(title).toHaveText(WELL);
+    // Of a list that came in time; on a busy machine not every one does.
+    const fullForMs = () =>
+      drain.evaluate((bar: { style: { animationDelay: string } }) =>
+        Number.parseFloat(bar.style.animationDelay),
+      );
+    await expect.poll(fullForMs).toBeGreaterThan(BEAT_MS);
+
     const seen = await recordText(age);
     const pid = await rendererOf(browser, page);
     process.kill(pid, 'SIGSTOP');
@@ -25,18 +35,6 @@ test.describe('time', () => {
     await expect(title).toHaveText(WELL);
     // Never was anything called live that was older than three beats.
     for (const text of await seen()) expect(text).not.toMatch(/^live · (?:[4-9]|\d\d+) s old/);
-  });
-
-  test('leaves the bar full for as long as the next list needs to come', async ({ page }) => {
-    const { title, drain } = wallOf(page);
-    await page.goto('/wall');
-    await expect(title).toHaveText(WELL);
-    // Of a list that came in time; on a busy machine not every one does.
-    const fullForMs = () =>
-      drain.evaluate((bar: { style: { animationDelay: string } }) =>
-        Number.parseFloat(bar.style.animationDelay),
-      );
-    await expect.poll(fullForMs).toBeGreaterThan(BEAT_MS);
   });
 
   test('is not that of the screen, not even before the stream begins', async ({ page }) => {

@@ -40,26 +40,13 @@ test('any zone is found by a city in it, and is kept for every page', async ({ b
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText('UTC');
 });
 
-test('a zone that there is not is UTC', { tag: '@slow' }, async ({ board }) => {
-  await board.open('/clusters/prod?zone=Mars/Olympus');
-  await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
-});
+test('an address names the zone of all times', { tag: '@slow' }, async ({ board, page }) => {
+  await test.step('a zone that there is not is UTC', async () => {
+    await board.open('/clusters/prod?zone=Mars/Olympus');
+    await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
+  });
 
-test('summer and winter have their own offsets', { tag: '@slow' }, async ({ board, page }) => {
-  const band = page.getByRole('region', { name: 'Time shown' });
-  await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
-  await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
-  await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
-  await page.goto('/clusters/prod?zone=Europe/Berlin&at=2026-01-01T12:00:00Z');
-  await expect(band).toContainText('Viewing 1 Jan 2026, 13:00:00 CET');
-  await board.header.getByRole('button', { name: 'UTC' }).click();
-  await expect(band).toContainText('Viewing 1 Jan 2026, 12:00:00 UTC');
-});
-
-test(
-  'a typed time is one of the zone, also where its clocks were changed',
-  { tag: '@slow' },
-  async ({ page }) => {
+  await test.step('a typed time is one of the zone, also where its clocks were changed', async () => {
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
     const band = page.getByRole('region', { name: 'Time shown' });
     const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
@@ -90,8 +77,19 @@ test(
     await field.fill('2199-01-01');
     await field.press('Enter');
     await expect(band.getByRole('status')).toHaveText('That is in the future.');
-  },
-);
+  });
+
+  await test.step('summer and winter have their own offsets', async () => {
+    const band = page.getByRole('region', { name: 'Time shown' });
+    await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
+    await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
+    await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
+    await page.goto('/clusters/prod?zone=Europe/Berlin&at=2026-01-01T12:00:00Z');
+    await expect(band).toContainText('Viewing 1 Jan 2026, 13:00:00 CET');
+    await board.header.getByRole('button', { name: 'UTC' }).click();
+    await expect(band).toContainText('Viewing 1 Jan 2026, 12:00:00 UTC');
+  });
+});
 
 test('fits a phone, in any zone', { tag: '@slow' }, async ({ newVisitor }) => {
   const { page } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
