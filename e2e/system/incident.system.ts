@@ -309,7 +309,9 @@ describe('an incident on a real LXD cluster', () => {
         each.kind === kind && (name === null || each.member === name);
       const wordOf = (each: Happening): string => (kind === 'leader' ? (each.member ?? '') : each.word);
       const last = known.findLast(ofIt);
-      const soon = happenings.filter((each) => ofIt(each) && !known.includes(each) && each.atMs <= atMs);
+      // When LXD said something is known only by asking it, and Rollcall may have asked first.
+      const untilMs = kind === 'daemon' ? atMs : atMs + earlyMs;
+      const soon = happenings.filter((each) => ofIt(each) && !known.includes(each) && each.atMs <= untilMs);
       expect(
         [last === undefined ? otherwise : wordOf(last), ...soon.map(wordOf)],
         `${name} ${title}`,
