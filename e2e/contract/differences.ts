@@ -17,13 +17,15 @@ export type Difference =
   | 'warnings-kept'
   /** To evacuate a member that is evacuated is no failure. */
   | 'evacuated-again'
+  /** An evacuation fails where no member takes an instance; others leave it stopped and report success. */
+  | 'no-target-fails'
   /** There are the fields of `LATER_FIELDS`. */
   | 'later-fields';
 
 export const SIMULATED: readonly Difference[] = ['warnings-kept'];
 
-/** By a security update of Debian; the simulation has the release without it. */
-export const INCUS_6: readonly Difference[] = ['secrets-hidden'];
+/** The first by a security update of Debian; the simulation has the release without it. */
+export const INCUS_6: readonly Difference[] = ['secrets-hidden', 'no-target-fails'];
 
 export const INCUS_7: readonly Difference[] = [
   'members-filtered',

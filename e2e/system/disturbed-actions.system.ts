@@ -89,10 +89,12 @@ function disturbedActionChecks(subject: () => Subject): void {
     const expectTrue = async ({ state, message, instances }: ActionRun): Promise<void> => {
       const { moved, stopped } = await fates();
       expect(instances).toEqual({ moved, stopped, started: 0 });
-      // Whoever says that it is done has moved them all; otherwise it is said why not.
-      expect({ state, why: message !== null }).toEqual(
-        moved === HELD ? { state: 'done', why: false } : { state: 'failed', why: true },
-      );
+      expect(message !== null, 'it is said why it was not done').toBe(state !== 'done');
+      if (moved === HELD) expect(state).toBe('done');
+      // In an election all others may look offline to the member, so that nobody takes an instance.
+      else if (moved + stopped === HELD && !subject().has('no-target-fails'))
+        expect(['done', 'failed']).toContain(state);
+      else expect(state).toBe('failed');
     };
 
     it('is not cancelled where the cluster can not, and goes on to its end', async () => {
@@ -103,7 +105,7 @@ function disturbedActionChecks(subject: () => Subject): void {
         message: expect.stringContaining("This operation can't be cancelled"),
       });
       const evacuated = await ended(id);
-      expect(evacuated.state).toBe('done');
+      expect(evacuated).toMatchObject({ state: 'done', instances: { moved: HELD } });
       await expectTrue(evacuated);
       await done({ kind: 'restore', member, moveBack: true });
       expect(await fates()).toEqual({ moved: 0, stopped: 0 });
@@ -123,6 +125,25 @@ function disturbedActionChecks(subject: () => Subject): void {
       }
     });
 
+    it('names the instance that no other member takes, whatever the cluster reports', async () => {
+      const name = 'unwanted';
+      const scheduleOthers = async (how: string | null): Promise<void> => {
+        for (const other of subject().cluster.memberNames.filter((each) => each !== member))
+          await done({ kind: 'edit-member', member: other, config: { 'scheduler.instance': how } });
+      };
+      await subject().cluster.createInstance({ name, member, stopsAfterS: 0 });
+      const instances = [{ project: 'default', name }];
+      await done({ kind: 'change-instances', change: 'start', instances, force: false });
+      await scheduleOthers('manual');
+      const evacuated = await carryOut({ kind: 'evacuate', member, mode: 'auto' });
+      await scheduleOthers(null);
+      expect(evacuated).toMatchObject({
+        state: subject().has('no-target-fails') ? 'failed' : 'done',
+        instances: { moved: 0, stopped: 1 },
+        stopped: [name],
+      });
+    });
+
     it('goes on while another member becomes the leader, or says why it did not', async () => {
       const leader = await subject().cluster.leader();
       const id = await underWay('led');
@@ -136,14 +157,23 @@ function disturbedActionChecks(subject: () => Subject): void {
     it('ends with its member, and it is told what was moved until then', async () => {
       const id = await underWay('left');
       await subject().cluster.kill(member);
+      let evacuated: ActionRun;
       try {
-        const evacuated = await ended(id);
-        expect(evacuated.message).toBe(`${member} went down before it was done.`);
-        await expectTrue(evacuated);
+        evacuated = await ended(id);
+        expect(evacuated).toMatchObject({
+          state: 'failed',
+          message: `${member} went down before it was done.`,
+          instances: { moved: (await fates()).moved, started: 0 },
+        });
       } finally {
         // What is on it can't be deleted otherwise.
         await subject().cluster.start(member);
       }
+      // Only the member knows which of its instances stand still, and one may have stopped after Rollcall's last look.
+      await eventually(async () =>
+        expect((await allInstances()).map(({ status }) => status)).not.toContain('Error'),
+      );
+      expect(evacuated.instances?.stopped).toBeLessThanOrEqual((await fates()).stopped);
     });
   });
 }
