@@ -130,9 +130,11 @@ test.describe('an evacuation that takes a while', () => {
 test(
   'a dead member can do nothing itself, and says so where it would be asked',
   { tag: '@slow' },
-  async ({ page, sim }) => {
+  async ({ board, page, sim }) => {
     await sim.control.kill('node-3');
     await page.goto('/clusters/prod/members/node-3');
+    // Force is proposed only once LXD says so, too.
+    await expect(board.verdict).toContainText('node-3 has been offline');
     await page.getByRole('button', { name: 'Actions on node-3' }).click();
     const menu = page.getByRole('group', { name: 'Actions on node-3' });
     await expect(menu).toContainText('would have to do this itself');
