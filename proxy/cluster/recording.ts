@@ -61,24 +61,23 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
     now,
   });
   /** A page asks as soon as it hears of a change, which is sooner than that is written. */
-  const settle = async (toMs: number): Promise<void> => {
+  const upTo = async (toMs: number): Promise<Past> => {
     if (toMs > now() - WRITTEN_AFTER_MS) await recorder?.settled();
+    return past;
   };
   return {
     past: {
-      ...past,
-      async trails(fromMs, toMs, nowMs, member) {
-        await settle(toMs);
-        return past.trails(fromMs, toMs, nowMs, member);
-      },
-      async changes(query) {
-        await settle(query.toMs);
-        return past.changes(query);
-      },
-      async occurrences(query) {
-        await settle(query.toMs);
-        return past.occurrences(query);
-      },
+      view: async (atMs) => (await upTo(atMs)).view(atMs),
+      detail: async (member, atMs) => (await upTo(atMs)).detail(member, atMs),
+      hardware: async (member, atMs) => (await upTo(atMs)).hardware(member, atMs),
+      instances: async (member, atMs) => (await upTo(atMs)).instances(member, atMs),
+      allInstances: async (atMs) => (await upTo(atMs)).allInstances(atMs),
+      trails: async (fromMs, toMs, nowMs, member) => (await upTo(toMs)).trails(fromMs, toMs, nowMs, member),
+      changes: async (query) => (await upTo(query.toMs)).changes(query),
+      occurrences: async (query) => (await upTo(query.toMs)).occurrences(query),
+      // Samples are recorded once a minute, so a write now would add none.
+      series: past.series,
+      samples: past.samples,
     },
     begin(run, recalled) {
       onUnreadable(recalled?.unreadable ?? []);

@@ -1,0 +1,62 @@
+import { pino } from 'pino';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { NOW_MS, snapshotOf, threeWell } from '../domain/testing/scenes.ts';
+import type { Past } from '../history/history.ts';
+import { type MemoryStore, openMemory } from '../history/testing/memory-store.ts';
+import { createTestClusters } from '../testing/clusters.ts';
+import { type ClusterRecording, recordCluster } from './recording.ts';
+import { createMemberDetails } from './state/member-details.ts';
+
+let store: MemoryStore;
+let recording: ClusterRecording;
+
+// Time stands still, so that nothing is written unless a reader has it written.
+beforeEach(() => {
+  vi.useFakeTimers({ now: NOW_MS });
+  store = openMemory();
+  recording = recordCluster({
+    store,
+    watched: { key: 'prod', name: 'prod', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 },
+    members: createMemberDetails(),
+    operations: () => [],
+    numberFrom: () => {},
+    onReadable: () => {},
+    log: pino({ level: 'silent' }),
+    now: Date.now,
+  });
+  recording.begin('first', { holding: null, changes: [], events: [], samples: [], unreadable: [] });
+  const clusters = createTestClusters([snapshotOf({ members: [] })]);
+  clusters.listen((_key, view, delta) => recording.add(view, delta));
+  clusters.publish(snapshotOf({ members: threeWell(), observedAtMs: NOW_MS }));
+});
+afterEach(async () => {
+  await recording.stop();
+  vi.useRealTimers();
+});
+
+it('shows at the present moment what was seen just now', async () => {
+  expect(await recording.past.view(NOW_MS)).toMatchObject({
+    value: { moment: { state: 'recorded' }, view: { snapshot: { members: { length: 3 } } } },
+  });
+});
+
+const READERS: Record<string, (past: Past, atMs: number) => Promise<unknown>> = {
+  view: (past, atMs) => past.view(atMs),
+  detail: (past, atMs) => past.detail('node-1', atMs),
+  hardware: (past, atMs) => past.hardware('node-1', atMs),
+  instances: (past, atMs) => past.instances('node-1', atMs),
+  allInstances: (past, atMs) => past.allInstances(atMs),
+  trails: (past, atMs) => past.trails(0, atMs, NOW_MS),
+  changes: (past, toMs) => past.changes({ fromMs: 0, toMs, limit: 10 }),
+  occurrences: (past, toMs) => past.occurrences({ fromMs: 0, toMs, limit: 10 }),
+};
+
+it.each(Object.entries(READERS))(
+  'writes before %s reads the present, not for older times',
+  async (_, read) => {
+    await read(recording.past, NOW_MS - 60_000);
+    expect(await store.last('prod')).toMatchObject({ value: null });
+    await read(recording.past, NOW_MS);
+    expect(await store.last('prod')).toMatchObject({ value: { atMs: NOW_MS } });
+  },
+);
