@@ -14,9 +14,13 @@ test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 
+const FIRST = 'description none → first';
+
 const rfc = (atMs: number): string => new Date(atMs).toISOString();
 const band = ({ page }: Board) => page.getByRole('region', { name: 'Time shown' });
 const steps = (board: Board) => band(board).getByRole('navigation', { name: 'Steps in time' });
+/** While a dialog is open, nothing else on the page has a role. */
+const behindDialog = ({ page }: Board) => page.locator('body');
 
 /** Has a member die, and waits until LXD says so, too. */
 async function loseMember(board: Board, die: () => Promise<void>): Promise<void> {
@@ -36,20 +40,23 @@ test('a page is as it was, for everybody who has its link, while the present goe
   const wellMs = await whenWell(rollcall);
   await expect(board.title).toHaveText(WELL);
   await board.header.getByRole('button', { name: 'Go to time' }).click();
-  await page.getByRole('button', { name: 'Copy link to now' }).click();
+  const copyLink = page.getByRole('button', { name: 'Copy link to now' });
+  await copyLink.focus();
+  await sim.control.setDescription('node-2', 'first');
+  await expect(behindDialog(board)).toContainText(FIRST);
+  await page.keyboard.press('Enter');
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
   await page.keyboard.press('Escape');
   const linkToThen = await pasted(page);
   expect(linkToThen).toMatch(/\/clusters\/prod\?at=/);
-  await sim.control.setDescription('node-2', 'first');
-  await expect(board.activity).toContainText('description none → first');
   await loseMember(board, () => sim.control.freeze('node-3'));
 
-  await test.step('the link shows others that moment, whatever came after it', async () => {
+  await test.step('the link shows others all that was there to see, and nothing that came after', async () => {
     const other = await newVisitor();
     await other.page.goto(linkToThen);
     await expect(band(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
     await expect(other.title).toHaveText(WELL);
+    await expect(other.activity).toContainText(FIRST);
     await expect(other.lxdSays('node-3')).toContainText('Online');
   });
 
@@ -68,7 +75,7 @@ test('a page is as it was, for everybody who has its link, while the present goe
   await test.step('the next change is one step away, and the one before it, too', async () => {
     const step = (name: RegExp) => steps(board).getByRole('link', { name });
     await step(/^Next change: node-2 description none → first, /).click();
-    await expect(board.activity.getByRole('listitem').first()).toContainText('description none → first');
+    await expect(board.activity.getByRole('listitem').first()).toContainText(FIRST);
     await expect(board.title).toHaveText(WELL);
     await step(/^Next change: node-3 /).click();
     await expect(board.title).not.toHaveText(WELL);
@@ -259,6 +266,29 @@ test('keys lead to a moment and back', { tag: '@slow' }, async ({ board, page, r
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/clusters/prod');
 });
+
+test(
+  'the palette copies a link with what has just happened',
+  { tag: '@slow' },
+  async ({ board, page, sim }) => {
+    await page.context().grantPermissions(['clipboard-write']);
+    await board.open('/clusters/prod');
+    await awaitKeyboard(page);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill('link to now');
+    await expect(page.getByRole('option').first()).toContainText('Copy the link to now');
+    await sim.control.setDescription('node-2', 'first');
+    await expect(behindDialog(board)).toContainText(FIRST);
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('dialog')).toContainText('Copied');
+    await pressAll(page, 'Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+
+    await page.goto(await pasted(page));
+    await expect(band(board)).toContainText('Viewing');
+    await expect(board.activity).toContainText(FIRST);
+  },
+);
 
 test('a finger steps through time', { tag: '@slow' }, async ({ newVisitor, rollcall }) => {
   const wellMs = await whenWell(rollcall);

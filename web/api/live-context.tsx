@@ -37,6 +37,11 @@ export function useNow(of?: At): number {
   );
 }
 
+/** Reads the proxy's time, ms UTC, when a user acts: the last tick of `useNow` may be older than what the page shows. */
+export function useReadClock(): () => number {
+  return useSources().clock.nowMs;
+}
+
 export function useConnection(): Connection {
   const { live } = useSources();
   return useSyncExternalStore(live.subscribe, live.connection, live.connection);

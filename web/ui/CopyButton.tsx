@@ -4,7 +4,8 @@ import { Icon } from './Icon.tsx';
 import { Button } from './Button.tsx';
 
 type CopyButtonProps = {
-  text: string;
+  /** A function is called with each press. */
+  text: string | (() => string);
   /** What it is called by who can't see it, and on hover: "Copy name". */
   label: string;
   /** What stands beside the pictogram; none: the pictogram alone. */
@@ -22,7 +23,8 @@ export function CopyButton({ text, label, word }: CopyButtonProps) {
     const timer = setTimeout(() => setOutcome(null), TOLD_FOR_MS);
     return () => clearTimeout(timer);
   }, [outcome]);
-  const copy = async (): Promise<void> => setOutcome((await copyText(text)) ? 'copied' : 'refused');
+  const copy = async (): Promise<void> =>
+    setOutcome((await copyText(typeof text === 'string' ? text : text())) ? 'copied' : 'refused');
   return (
     <span className="inline-flex items-center">
       <Button

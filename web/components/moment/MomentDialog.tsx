@@ -1,5 +1,5 @@
 import { useLocation, useNavigate, useSearchParams } from 'react-router';
-import { useNow } from '../../api/live-context.tsx';
+import { useNow, useReadClock } from '../../api/live-context.tsx';
 import { formatFull } from '../../lib/instant.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
@@ -24,6 +24,7 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
   const at = useAt();
   const zone = useZone();
   const presentMs = useNow('live');
+  const readClock = useReadClock();
   const go = (atMs: number): void => {
     void navigate({ pathname, search: withAt(params, atMs).toString() }, { preventScrollReset: true });
     onClose();
@@ -56,7 +57,7 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
         {at === 'live' && (
           <p className="flex items-center gap-3 border-t border-line pt-3 text-soft">
             To show others this page as it is now:
-            <CopyButton text={linkTo(presentMs)} label="Copy link to now" word="Copy link to now" />
+            <CopyButton text={() => linkTo(readClock())} label="Copy link to now" word="Copy link to now" />
           </p>
         )}
       </div>

@@ -6,7 +6,7 @@ import { copyText } from '../../lib/clipboard.ts';
 import { Icon } from '../../ui/Icon.tsx';
 import { Keys } from '../../ui/Keys.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
-import { useNow } from '../../api/live-context.tsx';
+import { useReadClock } from '../../api/live-context.tsx';
 import { linkTo } from '../../url/link-to.ts';
 import { useDisplay } from '../../url/display.tsx';
 import { ActionDialog } from '../actions/ActionDialog.tsx';
@@ -107,10 +107,10 @@ function useDeeds(
   offer: (offer: Offer) => void,
 ) {
   const { choose } = useDisplay();
-  const presentMs = useNow('live');
+  const readClock = useReadClock();
   return (deed: Deed): void => {
     if (deed === 'copy-link' || deed === 'copy-link-to-now') {
-      void copyText(deed === 'copy-link' ? location.href : linkTo(presentMs)).then((copied) =>
+      void copyText(deed === 'copy-link' ? location.href : linkTo(readClock())).then((copied) =>
         tell(copied ? 'Copied' : 'The browser does not allow copying here.'),
       );
     } else if (deed === 'log-out' || deed === 'log-out-everywhere') {
