@@ -84,8 +84,11 @@ export async function runProxy(options: ProxyOptions): Promise<Ending> {
   return run.ended();
 }
 
-/** Below those that the system gives to connections: it is listened on again after a restart, when another test might have got it. */
-const PORTS = { from: 10_000, count: 20_000 };
+/**
+ * Above 10080, the highest that browsers and `fetch` refuse. Below those that the system gives to connections: it is listened on
+ * again after a restart, when another test might have got it.
+ */
+const PORTS = { from: 11_000, count: 20_000 };
 
 export async function freePort(): Promise<number> {
   const port = PORTS.from + Math.floor(Math.random() * PORTS.count);
