@@ -25,7 +25,7 @@ export { expect } from '@playwright/test';
 export { accessSettings, logInPageOf, openAs } from './fixtures/access.ts';
 export { logInAtProvider } from './fixtures/single-sign-on.ts';
 export { expectAccessible } from './fixtures/accessibility.ts';
-export { expectNoSlips } from './fixtures/complaints.ts';
+export { checkedStep, expectNoSlips } from './fixtures/complaints.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
 export type { Board } from './fixtures/board.ts';

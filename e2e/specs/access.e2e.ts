@@ -165,6 +165,7 @@ test.describe('with accounts', () => {
     await expect(panel.getByRole('listitem')).toContainText('ana');
     const ben = await newVisitor();
     await openAs(ben.page, 'ben', '/clusters/prod/timeline?range=all');
+    await expect(sessionOf(ben.page).button).toContainText('ben');
     const theirs = ben.page.getByRole('region', { name: 'Notes', exact: true });
     await expect(theirs.getByRole('listitem')).toContainText('the cable');
     await expect(theirs.getByRole('button', { name: 'Write a note' })).toBeDisabled();

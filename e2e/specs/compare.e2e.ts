@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 const compareOf = (page: Page) => {
   const differs = page.getByRole('region', { name: 'What differs' });
@@ -74,12 +74,12 @@ test(
     await board.open();
     const atMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
 
-    await test.step('a moment is compared with itself, and nothing differs', async () => {
+    await checkedStep(page, 'a moment is compared with itself, and nothing differs', async () => {
       await page.goto(`/clusters/prod/compare?from=${iso(atMs)}&to=${iso(atMs)}`);
       await expect(compareOf(page).differs).toContainText('No difference, apart from load');
     });
 
-    await test.step('a moment is compared with now, from where it is looked at', async () => {
+    await checkedStep(page, 'a moment is compared with now, from where it is looked at', async () => {
       await sim.control.setDescription('node-2', 'rack B2');
       await page.goto(`/clusters/prod?at=${iso(atMs)}`);
       await page.getByRole('link', { name: 'Compare with now' }).click();
@@ -90,14 +90,14 @@ test(
       await expect(row('node-2', 'description')).toContainText('rack C4');
     });
 
-    await test.step('a moment before the first record is no moment to compare with', async () => {
+    await checkedStep(page, 'a moment before the first record is no moment to compare with', async () => {
       await page.goto('/clusters/prod/compare?from=2020-01-01T00:00:00Z&to=now');
       await expect(page.getByRole('main')).toContainText('so they cannot be compared');
       await expect(compareOf(page).before).toContainText('No data before');
       await expect(compareOf(page).differs).toBeHidden();
     });
 
-    await test.step('without a moment the page asks for one', async () => {
+    await checkedStep(page, 'without a moment the page asks for one', async () => {
       await page.goto('/clusters/prod/compare');
       const field = page.getByRole('textbox', { name: /^Go to time/ });
       await field.fill(iso(atMs));
@@ -106,7 +106,7 @@ test(
       await expect(compareOf(page).before).toBeVisible();
     });
 
-    await test.step('both ends of what is in view are compared', async () => {
+    await checkedStep(page, 'both ends of what is in view are compared', async () => {
       await page.goto('/clusters/prod/timeline?range=all');
       await page.getByRole('link', { name: 'Compare both ends' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare two times');

@@ -1,4 +1,12 @@
-import { argumentsIn, awaitKeyboard, expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import {
+  argumentsIn,
+  awaitKeyboard,
+  checkedStep,
+  expect,
+  expectAccessible,
+  pasted,
+  test,
+} from '../fixtures.ts';
 
 /** As over plain http on another machine's address: there is no clipboard proper. */
 const NO_CLIPBOARD = `Object.defineProperty(navigator, 'clipboard', { value: undefined })`;
@@ -30,7 +38,7 @@ test.describe('names that a shell would act upon', () => {
 });
 
 test('a button copies by what the browser offers', { tag: '@slow' }, async ({ board, page, context }) => {
-  await test.step('says what came of it, and for how long it has to be read', async () => {
+  await checkedStep(page, 'says what came of it, and for how long it has to be read', async () => {
     await context.grantPermissions(['clipboard-write']);
     await page.goto('/clusters/prod/members/node-2');
     await expect(board.title).toHaveText('node-2');
@@ -42,7 +50,7 @@ test('a button copies by what the browser offers', { tag: '@slow' }, async ({ bo
     await expect(copied).toHaveCount(0);
   });
 
-  await test.step('copies without a clipboard proper', async () => {
+  await checkedStep(page, 'copies without a clipboard proper', async () => {
     await page.addInitScript(NO_CLIPBOARD);
     // Another name than the one that is in the clipboard.
     await page.goto('/clusters/prod/members/node-3');
@@ -57,7 +65,7 @@ test('a button copies by what the browser offers', { tag: '@slow' }, async ({ bo
     await expect(field).toHaveValue('node-3');
   });
 
-  await test.step('says so where the browser does not allow it', async () => {
+  await checkedStep(page, 'says so where the browser does not allow it', async () => {
     await page.addInitScript(NO_COPYING);
     await page.goto('/clusters/prod/members/node-2');
     await expect(board.title).toHaveText('node-2');

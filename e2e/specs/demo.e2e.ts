@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, pasted, test } from '../fixtures.ts';
 
 test.use({ plans: {}, failedRequestsExpected: true });
 
@@ -7,7 +7,7 @@ test(
   'with no cluster configured, Rollcall says that it shows a demo',
   { tag: '@slow' },
   async ({ board, page }) => {
-    await test.step('on every page', async () => {
+    await checkedStep(page, 'on every page', async () => {
       await board.open();
       await expect(page).toHaveURL(/\/clusters\/demo$/);
       await expect(board.rows).toHaveCount(5);
@@ -37,7 +37,7 @@ test(
       }
     });
 
-    await test.step('in what is taken along, and there is something to take', async () => {
+    await checkedStep(page, 'in what is taken along, and there is something to take', async () => {
       await page.context().grantPermissions(['clipboard-write']);
       await page.goto('/clusters/demo/timeline?range=all');
       const summary = page.getByRole('list', { name: 'What happened' });
@@ -58,7 +58,7 @@ test(
       expect(text).toContain('Quorum');
     });
 
-    await test.step('on a wall, however small it is', async () => {
+    await checkedStep(page, 'on a wall, however small it is', async () => {
       await page.setViewportSize({ width: 390, height: 844 });
       for (const address of ['/wall', '/wall?scale=2']) {
         await page.goto(address);

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, pasted, test } from '../fixtures.ts';
 
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${name}${tab}`;
 
@@ -158,7 +158,7 @@ test('what became of it is drawn, and read by keys', { tag: '@slow' }, async ({ 
 });
 
 test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
-  await test.step('they share one crosshair, which keys move, and each has its table', async () => {
+  await checkedStep(page, 'they share one crosshair, which keys move, and each has its table', async () => {
     await page.goto(member('node-1'));
     const sliderOf = (title: string): Locator => chartOf(page, title).getByRole('slider');
     const said = async (title: string): Promise<string> =>
@@ -185,25 +185,29 @@ test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
     await expectAccessible(page, 'a chart as a table');
   });
 
-  await test.step('they go back as far as their address says, in the colours that are chosen', async () => {
-    await page.goto(member('node-1'));
-    const picture = chartOf(page, 'Latency').locator('canvas');
-    await expect(picture).toBeVisible();
-    const range = page.getByRole('navigation', { name: 'Range of the charts' });
-    await range.getByRole('link', { name: '24h' }).click();
-    await expect(page).toHaveURL(/\?range=24h$/);
-    await page.getByRole('link', { name: /^Next member/ }).click();
-    await expect(page).toHaveURL(/\/node-2\?range=24h$/);
-    await expect(range.getByRole('link', { name: '24h' })).toHaveAttribute('aria-current', 'true');
-    await range.getByRole('link', { name: '1h' }).click();
-    await expect(page).toHaveURL(/\/node-2$/);
+  await checkedStep(
+    page,
+    'they go back as far as their address says, in the colours that are chosen',
+    async () => {
+      await page.goto(member('node-1'));
+      const picture = chartOf(page, 'Latency').locator('canvas');
+      await expect(picture).toBeVisible();
+      const range = page.getByRole('navigation', { name: 'Range of the charts' });
+      await range.getByRole('link', { name: '24h' }).click();
+      await expect(page).toHaveURL(/\?range=24h$/);
+      await page.getByRole('link', { name: /^Next member/ }).click();
+      await expect(page).toHaveURL(/\/node-2\?range=24h$/);
+      await expect(range.getByRole('link', { name: '24h' })).toHaveAttribute('aria-current', 'true');
+      await range.getByRole('link', { name: '1h' }).click();
+      await expect(page).toHaveURL(/\/node-2$/);
 
-    const ink = (): Promise<string> =>
-      picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());
-    await page.emulateMedia({ colorScheme: 'light' });
-    await expect(picture).toBeVisible();
-    const light = await ink();
-    await page.getByRole('button', { name: 'Dark theme' }).click();
-    await expect.poll(ink).not.toBe(light);
-  });
+      const ink = (): Promise<string> =>
+        picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());
+      await page.emulateMedia({ colorScheme: 'light' });
+      await expect(picture).toBeVisible();
+      const light = await ink();
+      await page.getByRole('button', { name: 'Dark theme' }).click();
+      await expect.poll(ink).not.toBe(light);
+    },
+  );
 });

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 const notesOf = (page: Page) => {
   const panel = page.getByRole('region', { name: 'Notes', exact: true });
@@ -86,7 +86,7 @@ test.describe('two at a time', () => {
 });
 
 test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rollcall }) => {
-  await test.step('a note is deleted, and taken back', async () => {
+  await checkedStep(page, 'a note is deleted, and taken back', async () => {
     const notes = await open(page);
     await write(notes, 'not so sure');
     await act(notes.items, 'Delete');
@@ -100,7 +100,7 @@ test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rol
     await expectAccessible(page, 'a deleted note');
   });
 
-  await test.step('what was begun is there again after the page was loaded anew', async () => {
+  await checkedStep(page, 'what was begun is there again after the page was loaded anew', async () => {
     const notes = await open(page);
     await notes.write.click();
     await notes.text.fill('half a th');
@@ -112,7 +112,7 @@ test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rol
     await expect(notes.text).toBeHidden();
   });
 
-  await test.step('a note is pinned to what is marked, and leads back to it', async () => {
+  await checkedStep(page, 'a note is pinned to what is marked, and leads back to it', async () => {
     const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
     const [from, to] = [observedAtMs - 60_000, observedAtMs - 30_000].map((atMs) =>
       new Date(atMs).toISOString(),

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { awaitKeyboard, expect, expectAccessible, recordRequests, test } from '../fixtures.ts';
+import { awaitKeyboard, checkedStep, expect, expectAccessible, recordRequests, test } from '../fixtures.ts';
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Find' });
 const options = (page: Page) => palette(page).getByRole('option');
@@ -118,7 +118,7 @@ test.describe('on a page that is of no cluster', () => {
 });
 
 test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, context }) => {
-  await test.step('it gives the focus back to where it was', async () => {
+  await checkedStep(page, 'it gives the focus back to where it was', async () => {
     await board.open();
     await awaitKeyboard(page);
     await page.keyboard.press('/');
@@ -129,7 +129,7 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     await expect(board.textFilter).toBeFocused();
   });
 
-  await test.step('it is open to those who have no keyboard, and closes in every way', async () => {
+  await checkedStep(page, 'it is open to those who have no keyboard, and closes in every way', async () => {
     await board.open();
     await awaitKeyboard(page);
     const find = page.getByRole('button', { name: 'Find' });
@@ -159,7 +159,7 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     await beside.close();
   });
 
-  await test.step('it does what can be done anywhere', async () => {
+  await checkedStep(page, 'it does what can be done anywhere', async () => {
     await context.grantPermissions(['clipboard-write']);
     await board.open('/clusters/prod?q=node-1');
     await openPalette(page);

@@ -1,4 +1,4 @@
-import { awaitKeyboard, expect, expectAccessible, pressAll, test } from '../fixtures.ts';
+import { awaitKeyboard, checkedStep, expect, expectAccessible, pressAll, test } from '../fixtures.ts';
 
 test.describe('places', () => {
   test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10 } } });
@@ -77,7 +77,7 @@ test(
   'the help tells our keys, and the browser keeps the others',
   { tag: '@slow' },
   async ({ board, page }) => {
-    await test.step('what is not ours is left to the browser', async () => {
+    await checkedStep(page, 'what is not ours is left to the browser', async () => {
       await board.open();
       await awaitKeyboard(page);
       await page.keyboard.press('j');
@@ -96,7 +96,7 @@ test(
       await expect(page.getByRole('checkbox', { name: 'Status' })).toBeFocused();
     });
 
-    await test.step('the help tells every key, and gives the focus back', async () => {
+    await checkedStep(page, 'the help tells every key, and gives the focus back', async () => {
       await board.open();
       await awaitKeyboard(page);
       await page.keyboard.press('j');

@@ -1,5 +1,6 @@
 import {
   awaitKeyboard,
+  checkedStep,
   expect,
   momentIn,
   openTimeline,
@@ -33,7 +34,7 @@ async function openByKeys(
 const TIME = /\d\d:\d\d:\d\d UTC/;
 
 test('keys work the lanes', async ({ page, rollcall }) => {
-  await test.step('go from change to change, in a lane and in all of them', async () => {
+  await checkedStep(page, 'go from change to change, in a lane and in all of them', async () => {
     const { reading } = await openByKeys(page, rollcall);
     await expect(reading).toContainText(/Cluster status/);
     const read = async (): Promise<string> => (await reading.innerText()).match(TIME)?.[0] ?? '';
@@ -57,7 +58,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     await expect.poll(read).toBe(there);
   });
 
-  await test.step('look closer and wider, and move', async () => {
+  await checkedStep(page, 'look closer and wider, and move', async () => {
     const { before } = await openByKeys(page, rollcall);
     await page.keyboard.press('Home');
     const length = async (): Promise<number> => {
@@ -85,7 +86,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     }
   });
 
-  await test.step('choose a moment, mark, go there, and let go of one after the other', async () => {
+  await checkedStep(page, 'choose a moment, mark, go there, and let go of one after the other', async () => {
     const { chosen, marked, reading } = await openByKeys(page, rollcall);
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('Enter');
@@ -110,7 +111,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     await expect(reading).toContainText('Point at a lane');
   });
 
-  await test.step('open the member, and are all in the help', async () => {
+  await checkedStep(page, 'open the member, and are all in the help', async () => {
     const { reading } = await openByKeys(page, rollcall);
     await awaitKeyboard(page);
     await page.keyboard.press('?');

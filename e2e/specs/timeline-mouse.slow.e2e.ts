@@ -1,5 +1,6 @@
 import {
   type Stretch,
+  checkedStep,
   countDrawn,
   expect,
   momentIn,
@@ -26,7 +27,7 @@ async function halfADay(rollcall: {
 const lengthOf = ({ fromMs, toMs }: Stretch): number => toMs - fromMs;
 
 test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) => {
-  await test.step('the wheel looks closer and wider at what is under the pointer', async () => {
+  await checkedStep(page, 'the wheel looks closer and wider at what is under the pointer', async () => {
     const before = await halfADay(rollcall);
     const { lanes } = await openTimeline(page, stretchQuery(before));
     const place = await placeOn(page, lanes);
@@ -48,7 +49,7 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
     await expect(page).toHaveURL(url);
   });
 
-  await test.step('the wheel goes along sideways, and with Shift', async () => {
+  await checkedStep(page, 'the wheel goes along sideways, and with Shift', async () => {
     const before = await halfADay(rollcall);
     const { lanes } = await openTimeline(page, stretchQuery(before));
     const { x, y } = (await placeOn(page, lanes))(0.5);
@@ -63,7 +64,7 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
     await expect.poll(() => stretchIn(page).fromMs).toBeLessThan(before.fromMs);
   });
 
-  await test.step('dragging marks a stretch of time, which can be gone to and let go', async () => {
+  await checkedStep(page, 'dragging marks a stretch of time, which can be gone to and let go', async () => {
     const before = await halfADay(rollcall);
     const { lanes, marked } = await openTimeline(page, stretchQuery(before));
     const place = await placeOn(page, lanes);
@@ -85,7 +86,7 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
     expect(new URL(page.url()).searchParams.has('sel')).toBe(false);
   });
 
-  await test.step('a press chooses the moment, of which the other pages then are', async () => {
+  await checkedStep(page, 'a press chooses the moment, of which the other pages then are', async () => {
     const before = await halfADay(rollcall);
     const { lanes, chosen } = await openTimeline(page, stretchQuery(before));
     const { x, y } = (await placeOn(page, lanes))(0.5);

@@ -1,4 +1,5 @@
 import {
+  checkedStep,
   expect,
   expectAccessible,
   expectApart,
@@ -22,7 +23,7 @@ test.describe('a month of sixty members', () => {
   test.use({ past: { members: 60, days: 30 }, plans: { prod: { members: 60, speed: 10 } }, beatMs: 2000 });
 
   test('can be gone through and read', async ({ page }) => {
-    await test.step('is there at once, and only what is in sight is in the document', async () => {
+    await checkedStep(page, 'is there at once, and only what is in sight is in the document', async () => {
       const { lanes, reading, ranges } = await openTimeline(page, '?range=30d');
       await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
       await expect(page.getByText('Loading the history…')).toBeHidden();
@@ -38,7 +39,7 @@ test.describe('a month of sixty members', () => {
       await expectAccessible(page, 'a month');
     });
 
-    await test.step('fits every screen, light and dark', async () => {
+    await checkedStep(page, 'fits every screen, light and dark', async () => {
       await openTimeline(page, '?range=7d');
       for (const form of ['Lanes', 'Table']) {
         await page.getByRole('button', { name: form, exact: true }).click();
@@ -62,7 +63,7 @@ test.describe('a past that is known', () => {
   test.use({ past: { members: 3, days: 12 }, beatMs: 2000 });
 
   test('says what is missing from it', async ({ page, rollcall, sim, dataDir }) => {
-    await test.step('says where nobody looked and why, and where there is no record', async () => {
+    await checkedStep(page, 'says where nobody looked and why, and where there is no record', async () => {
       const { snapshot } = await rollcall.cluster('prod');
       const firstMs = snapshot.recording.firstMs ?? NaN;
       const { lanes, reading } = await openTimeline(page);
@@ -89,7 +90,7 @@ test.describe('a past that is known', () => {
       await expectAccessible(page, 'before the first record');
     });
 
-    await test.step('keeps the lane of a member that left, and marks it', async () => {
+    await checkedStep(page, 'keeps the lane of a member that left, and marks it', async () => {
       const { lanes, reading } = await openTimeline(page);
       await sim.control.remove('node-3');
       const label = lanes.getByRole('link', { name: 'node-3' }).locator('../..');
@@ -104,7 +105,7 @@ test.describe('a past that is known', () => {
       await expect(reading).toContainText(/node-3/);
     });
 
-    await test.step('says how much of it cannot be read', async () => {
+    await checkedStep(page, 'says how much of it cannot be read', async () => {
       storeForeignEvent(dataDir);
       await openTimeline(page, '?range=7d');
       await expect(page.getByText('cannot read 1 record of this time, so some of it')).toBeVisible();
@@ -117,7 +118,7 @@ test.describe('a past that is known', () => {
   });
 
   test('can be filtered', async ({ page, newVisitor }) => {
-    await test.step('keeps a choice when the next one is made before it is drawn', async () => {
+    await checkedStep(page, 'keeps a choice when the next one is made before it is drawn', async () => {
       const { members } = await openTimeline(page, '?range=7d');
       await expect(members.getByRole('button', { name: 'With trouble' })).toBeVisible();
       await members.evaluate(async (panel) => {
@@ -134,39 +135,43 @@ test.describe('a past that is known', () => {
         );
     });
 
-    await test.step('shows of it what is wanted, in both forms, and keeps that in the address', async () => {
-      const { lanes, entries, filter, members } = await openTimeline(page, '?range=7d');
-      await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
-      await expect(lanes.getByRole('link')).toHaveText(['node-2']);
-      await expect(members).toContainText('1 of 3');
-      await filter.getByRole('button', { name: 'All kinds' }).click();
-      for (const kind of ['Cluster status', 'Events', 'Warnings']) {
-        const box = page.getByRole('checkbox', { name: kind, exact: true });
-        await box.click();
-        await expect(box).not.toBeChecked();
-      }
-      await page.keyboard.press('Escape');
-      await expect(filter.getByRole('button', { name: '8 of 11 kinds' })).toBeVisible();
-      await expect(lanes).not.toContainText('Cluster status');
-      await expect(lanes).toContainText('Operations');
-      await expectAccessible(page, 'filtered');
+    await checkedStep(
+      page,
+      'shows of it what is wanted, in both forms, and keeps that in the address',
+      async () => {
+        const { lanes, entries, filter, members } = await openTimeline(page, '?range=7d');
+        await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
+        await expect(lanes.getByRole('link')).toHaveText(['node-2']);
+        await expect(members).toContainText('1 of 3');
+        await filter.getByRole('button', { name: 'All kinds' }).click();
+        for (const kind of ['Cluster status', 'Events', 'Warnings']) {
+          const box = page.getByRole('checkbox', { name: kind, exact: true });
+          await box.click();
+          await expect(box).not.toBeChecked();
+        }
+        await page.keyboard.press('Escape');
+        await expect(filter.getByRole('button', { name: '8 of 11 kinds' })).toBeVisible();
+        await expect(lanes).not.toContainText('Cluster status');
+        await expect(lanes).toContainText('Operations');
+        await expectAccessible(page, 'filtered');
 
-      await page.getByRole('button', { name: 'Table', exact: true }).click();
-      await filter.getByRole('searchbox', { name: 'Search events' }).fill('creating');
-      await expect(entries.first()).toContainText('Creating instance');
-      await expect(entries.filter({ hasNotText: 'node-2' })).toHaveCount(0);
-      await expect(page).toHaveURL(/[?&]member=node-2&/);
-      await expect(page).toHaveURL(/[?&]q=creating\b/);
-      const count = await page.getByRole('table', { name: 'Timeline' }).getAttribute('aria-rowcount');
-      const other = await newVisitor();
-      await other.page.goto(page.url());
-      await expect(other.page.getByRole('table', { name: 'Timeline' })).toHaveAttribute(
-        'aria-rowcount',
-        count ?? '',
-      );
-    });
+        await page.getByRole('button', { name: 'Table', exact: true }).click();
+        await filter.getByRole('searchbox', { name: 'Search events' }).fill('creating');
+        await expect(entries.first()).toContainText('Creating instance');
+        await expect(entries.filter({ hasNotText: 'node-2' })).toHaveCount(0);
+        await expect(page).toHaveURL(/[?&]member=node-2&/);
+        await expect(page).toHaveURL(/[?&]q=creating\b/);
+        const count = await page.getByRole('table', { name: 'Timeline' }).getAttribute('aria-rowcount');
+        const other = await newVisitor();
+        await other.page.goto(page.url());
+        await expect(other.page.getByRole('table', { name: 'Timeline' })).toHaveAttribute(
+          'aria-rowcount',
+          count ?? '',
+        );
+      },
+    );
 
-    await test.step('tells of operations and warnings for how long they went on', async () => {
+    await checkedStep(page, 'tells of operations and warnings for how long they went on', async () => {
       const { entries } = await openTimeline(page, '?range=7d&as=table&kind=operations,warnings');
       const failed = entries.filter({ hasText: 'Failure, No space left on device' });
       await expect(failed.first()).toContainText(/Creating instance web-\d+/);

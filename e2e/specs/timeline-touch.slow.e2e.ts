@@ -1,5 +1,6 @@
 import {
   type Stretch,
+  checkedStep,
   expect,
   fingersOn,
   momentIn,
@@ -36,7 +37,7 @@ async function openHalfADay(
 }
 
 test('fingers work the lanes', async ({ page, rollcall }) => {
-  await test.step('a tap chooses the moment', async () => {
+  await checkedStep(page, 'a tap chooses the moment', async () => {
     const { before, place } = await openHalfADay(page, rollcall);
     const { x, y } = place(0.5, 1);
     await page.touchscreen.tap(x, y);
@@ -45,7 +46,7 @@ test('fingers work the lanes', async ({ page, rollcall }) => {
       .toBeLessThan(HOUR_MS / 4);
   });
 
-  await test.step('one finger moves', async () => {
+  await checkedStep(page, 'one finger moves', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
     await fingers.down(place(0.6, 1));
     await fingers.move(place(0.2, 1));
@@ -57,7 +58,7 @@ test('fingers work the lanes', async ({ page, rollcall }) => {
     expect(Math.abs(lengthOf(stretchIn(page)) - lengthOf(before))).toBeLessThan(2);
   });
 
-  await test.step('two fingers look closer', async () => {
+  await checkedStep(page, 'two fingers look closer', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
     await fingers.down(place(0.4, 1), place(0.6, 1));
     await fingers.move(place(0.2, 1), place(0.8, 1));
@@ -68,7 +69,7 @@ test('fingers work the lanes', async ({ page, rollcall }) => {
     expect(Math.abs(middle(closer) - middle(before))).toBeLessThan(0.05 * lengthOf(before));
   });
 
-  await test.step('a finger that stays marks', async () => {
+  await checkedStep(page, 'a finger that stays marks', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
     const { marked } = timelineOf(page);
     await expect(async () => {
@@ -82,7 +83,7 @@ test('fingers work the lanes', async ({ page, rollcall }) => {
     expect(stretchIn(page)).toEqual(before);
   });
 
-  await test.step('a finger that goes up and down scrolls', async () => {
+  await checkedStep(page, 'a finger that goes up and down scrolls', async () => {
     const { before, lanes, place, fingers } = await openHalfADay(page, rollcall);
     const was = await scrollTopOf(lanes);
     const { x, y } = place(0.5, 3);

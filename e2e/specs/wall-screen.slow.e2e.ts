@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, test } from '../fixtures.ts';
 import { fullBrowserTest } from '../fixtures/full-browser.ts';
 import { expectInside } from '../fixtures/layout.ts';
 import { withoutRendering } from '../fixtures/without-rendering.ts';
@@ -23,7 +23,7 @@ const clockIn = (minutes: number): string =>
   new Date(Date.now() + minutes * 60_000).toISOString().slice(11, 16);
 
 fullBrowserTest('the screen is kept awake', async ({ page }) => {
-  await test.step('and again when the browser took that back', async () => {
+  await checkedStep(page, 'and again when the browser took that back', async () => {
     // What the page asks of the real browser, and what it gets.
     await page.addInitScript(`{
       const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -45,7 +45,7 @@ fullBrowserTest('the screen is kept awake', async ({ page }) => {
     await expect.poll(held).toEqual([]);
   });
 
-  await test.step('or not yet, where it refuses', async () => {
+  await checkedStep(page, 'or not yet, where it refuses', async () => {
     await page.addInitScript(`{
       window.asked = 0;
       navigator.wakeLock.request = () => { window.asked += 1; return Promise.reject(new DOMException('low battery', 'NotAllowedError')); };
@@ -57,7 +57,7 @@ fullBrowserTest('the screen is kept awake', async ({ page }) => {
     await expect.poll(() => page.evaluate('asked')).toBe(2);
   });
 
-  await test.step('or not, where the browser cannot do so', async () => {
+  await checkedStep(page, 'or not, where the browser cannot do so', async () => {
     await page.addInitScript('delete Navigator.prototype.wakeLock');
     await page.goto('/wall');
     await expect(wallOf(page).title).toHaveText(/online and reachable/);

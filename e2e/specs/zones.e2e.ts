@@ -1,5 +1,6 @@
 import {
   awaitKeyboard,
+  checkedStep,
   expect,
   expectAccessible,
   expectNoSidewaysScroll,
@@ -41,12 +42,12 @@ test('any zone is found by a city in it, and is kept for every page', async ({ b
 });
 
 test('an address names the zone of all times', { tag: '@slow' }, async ({ board, page }) => {
-  await test.step('a zone that there is not is UTC', async () => {
+  await checkedStep(page, 'a zone that there is not is UTC', async () => {
     await board.open('/clusters/prod?zone=Mars/Olympus');
     await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText(/since .* UTC/);
   });
 
-  await test.step('a typed time is one of the zone, also where its clocks were changed', async () => {
+  await checkedStep(page, 'a typed time is one of the zone, also where its clocks were changed', async () => {
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
     const band = page.getByRole('region', { name: 'Time shown' });
     const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
@@ -79,7 +80,7 @@ test('an address names the zone of all times', { tag: '@slow' }, async ({ board,
     await expect(band.getByRole('status')).toHaveText('That is in the future.');
   });
 
-  await test.step('summer and winter have their own offsets', async () => {
+  await checkedStep(page, 'summer and winter have their own offsets', async () => {
     const band = page.getByRole('region', { name: 'Time shown' });
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
     await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
