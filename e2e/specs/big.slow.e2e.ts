@@ -30,6 +30,7 @@ test('a thousand members', async ({ board, page, sim }) => {
   });
 
   await test.step('can all be reached by the keyboard', async () => {
+    await board.started();
     await board.row('node-1').getByRole('link').focus();
     for (let next = 2; next <= 40; next += 1) {
       await page.keyboard.press('Tab');

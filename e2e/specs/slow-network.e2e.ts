@@ -160,6 +160,29 @@ test(
   },
 );
 
+test.describe('more members than are drawn at once', () => {
+  test.use({ plans: { prod: { members: 61, speed: 10 } } });
+
+  test(
+    'the focus stays in its row when the rest of a long table comes',
+    { tag: '@slow' },
+    async ({ board, page, rollcall }) => {
+      await expect.poll(async () => (await rollcall.cluster('prod')).snapshot.members).toHaveLength(61);
+      const loadRest = await holdBack(page, 'board');
+      await board.open('/clusters/prod?sort=name');
+      const linkOf = (member: string) => board.row(member).getByRole('link');
+      await expect(board.rows).toHaveCount(60);
+      await linkOf('node-30').focus();
+      await expect(linkOf('node-30')).toBeInViewport();
+      await loadRest();
+      await expect(board.rows).not.toHaveCount(60);
+      await expect(linkOf('node-30')).toBeFocused();
+      await page.keyboard.press('Tab');
+      await expect(linkOf('node-31')).toBeFocused();
+    },
+  );
+});
+
 // What the browser complains of in these two is what they are about, so they have pages of their own.
 test('a page whose scripts are not there says what may be wrong, and is not to be translated', async ({
   browser,

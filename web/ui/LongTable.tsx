@@ -36,12 +36,22 @@ const MOST_DRAWN = 60;
 /** What it takes to leave rows out is loaded where there are so many. */
 const RowsInSight = lazy(async () => ({ default: (await import('./RowsInSight.tsx')).RowsInSight }));
 
+/** The ref of the first rows. The focus would go with them: it is given to the row that takes the place of its own. */
+const keepFocus = (body: HTMLElement | null) => (): void => {
+  const table = body?.parentNode;
+  const index = body?.querySelector('tr:focus-within')?.ariaRowIndex;
+  if (index === undefined) return;
+  queueMicrotask(() =>
+    table?.querySelector<HTMLElement>(`[aria-rowindex="${index}"] a`)?.focus({ preventScroll: true }),
+  );
+};
+
 /**
  * The first rows of many while the page takes over what the proxy has rendered: React leaves them alone, since others take their place
  * before they would have to do anything. Their links work by themselves.
  */
 const AS_RENDERED = (
-  <tbody role="rowgroup" className="rows-drawn block" suppressHydrationWarning>
+  <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block" suppressHydrationWarning>
     {''}
   </tbody>
 );
@@ -84,7 +94,7 @@ export function LongTable<Row, Name extends string>({
   const tracks = columns.map((name) => looks[name].track).join(' ');
   const style: CSSProperties & { '--tracks': string } = { '--tracks': tracks };
   const first = (
-    <tbody role="rowgroup" className="rows-drawn block">
+    <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block">
       {rows.slice(0, MOST_DRAWN).map((row, index) => (
         <TableRow key={keyOf(row)} row={row} look={look} index={index} />
       ))}
