@@ -117,7 +117,7 @@ test.describe('on a page that is of no cluster', () => {
   }
 });
 
-test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, context }) => {
+test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, context, browser }) => {
   await checkedStep(page, 'it gives the focus back to where it was', async () => {
     await board.open();
     await awaitKeyboard(page);
@@ -150,13 +150,16 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     // A hand takes longer from there to the click than the list to follow it.
     await member.hover();
     await expect(member).toHaveAttribute('data-highlighted');
-    const [beside] = await Promise.all([
-      context.waitForEvent('page'),
-      member.click({ modifiers: ['Control'] }),
-    ]);
-    await expect(beside).toHaveURL(/\/members\/node-2$/);
+    await member.click({ modifiers: ['Control'] });
+    // Playwright misses some of the tabs that are opened so; the browser knows them all.
+    const session = await browser.newBrowserCDPSession();
+    const tabsBeside = async () =>
+      (await session.send('Target.getTargets')).targetInfos.filter(({ url }) =>
+        url.endsWith('/members/node-2'),
+      );
+    await expect.poll(tabsBeside).toHaveLength(1);
     await expect(palette(page)).toBeVisible();
-    await beside.close();
+    for (const { targetId } of await tabsBeside()) await session.send('Target.closeTarget', { targetId });
   });
 
   await checkedStep(page, 'it does what can be done anywhere', async () => {
