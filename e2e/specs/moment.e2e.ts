@@ -41,10 +41,10 @@ test('a page is as it was, for everybody who has its link, while the present goe
   await expect(board.title).toHaveText(WELL);
   await board.header.getByRole('button', { name: 'Go to time' }).click();
   const copyLink = page.getByRole('button', { name: 'Copy link to now' });
-  await copyLink.focus();
+  await expect(copyLink).toBeVisible();
   await sim.control.setDescription('node-2', 'first');
   await expect(behindDialog(board)).toContainText(FIRST);
-  await page.keyboard.press('Enter');
+  await copyLink.click();
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
   await page.keyboard.press('Escape');
   const linkToThen = await pasted(page);
