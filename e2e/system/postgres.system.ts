@@ -109,7 +109,10 @@ describe.skipIf(whyNot !== undefined)(
       const told = [await firstRecorded(watch)];
       await server.stop();
       told.push(...(await changeUntil(watch, 'failing')));
-      expect((await recording(watch)).reason).toContain('no connection to the database');
+      // A write that was under way has the server's own last words as its reason, until it is tried again.
+      await eventually(async () => {
+        expect((await recording(watch)).reason).toContain('no connection to the database');
+      });
       told.push(await change(watch));
       await server.start();
       told.push(...(await changeUntil(watch, 'recording')));
