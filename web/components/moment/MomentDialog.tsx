@@ -55,7 +55,7 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
           ))}
         </ul>
         {at === 'live' && (
-          <p className="flex items-center gap-3 border-t border-line pt-3 text-soft">
+          <p className="flex flex-wrap items-center gap-3 border-t border-line pt-3 text-soft">
             To show others this page as it is now:
             <CopyButton text={() => linkTo(readClock())} label="Copy link to now" word="Copy link to now" />
           </p>
