@@ -36,7 +36,7 @@ const MOST_DRAWN = 60;
 /** What it takes to leave rows out is loaded where there are so many. */
 const RowsInSight = lazy(async () => ({ default: (await import('./RowsInSight.tsx')).RowsInSight }));
 
-/** The ref of the first rows. The focus would go with them: it is given to the row that takes the place of its own. */
+/** A ref for the first rows. When other rows replace them, it moves the focus to the new row at the same place. */
 const keepFocus = (body: HTMLElement | null) => (): void => {
   const table = body?.parentNode;
   const index = body?.querySelector('tr:focus-within')?.ariaRowIndex;
