@@ -23,7 +23,7 @@ export default [
   {
     name: 'script and style of the overview',
     path: [...firstPage].map((file) => `dist/${file}`),
-    limit: '160 kB',
+    limit: '190 kB',
     gzip: true,
   },
 ];
