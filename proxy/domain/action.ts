@@ -1,6 +1,7 @@
 /** Actions of operators in words, the same in the record, in sentences of the proxy and on the page. */
 import type { Action } from '../wire/action.ts';
 import type { InstancesLeft } from '../wire/occurrence.ts';
+import { instanceLabel } from './instance.ts';
 
 /** By what is done: as it is asked for, while it goes on, and when it is done. */
 const VERBS = {
@@ -29,6 +30,8 @@ export function partsOfAction(action: Action): { verb: Verb; what: string } {
     case 'evacuate':
     case 'restore':
       return { verb: action.kind, what: action.member };
+    case 'move-back':
+      return { verb: 'move', what: `instances back to ${action.member}` };
     case 'edit-member':
       return { verb: 'edit', what: action.member };
     case 'rename-member':
@@ -59,8 +62,8 @@ export function partsOfAction(action: Action): { verb: Verb; what: string } {
 /** The member that it is about; null: it is about none, or about its instances alone. */
 export const memberOfAction = (action: Action): string | null => ('member' in action ? action.member : null);
 
-export function instanceNames(instances: readonly { name: string }[]): string {
-  const [first, second, ...others] = instances.map(({ name }) => name);
+export function instanceNames(instances: readonly { project: string; name: string }[]): string {
+  const [first, second, ...others] = instances.map((each) => instanceLabel(each, instances));
   if (second === undefined) return first ?? '';
   return others.length === 0 ? `${first} and ${second}` : `${first} and ${instances.length - 1} others`;
 }

@@ -39,3 +39,12 @@ export function countByMember(instances: Iterable<Instance>): Map<string, Instan
 
 export const totalInstances = ({ containers, virtualMachines }: InstanceCounts): number =>
   containers + virtualMachines;
+
+type InstanceName = Pick<Instance, 'project' | 'name'>;
+
+/** `shop/db`. The project is omitted only if it is `default` and no instance in `others` has the same name. */
+export function instanceLabel({ project, name }: InstanceName, others: readonly InstanceName[] = []): string {
+  const isUnique =
+    project === 'default' && !others.some((each) => each.name === name && each.project !== project);
+  return isUnique ? name : `${project}/${name}`;
+}
