@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../wire/operation.ts';
-import { movesNow, movesTo } from './operation.ts';
+import { maintenanceOf, movesNow, movesTo } from './operation.ts';
 import { NOW_MS, SECOND, operation } from './testing/scenes.ts';
 
 const at = (seconds: number, id: string, location: string, differs: Partial<Operation> = {}): Operation =>
@@ -37,16 +37,17 @@ it.each([
 });
 
 it.each([
-  ['LXD 6, by the operations of the instance', {}, { instance: 'c4', to: 'node-3' }],
+  ['LXD 6, by the operations of the instance', {}, { instance: 'c4', project: 'default', to: 'node-3' }],
+  ['LXD 6, in another project', { project: 'web' }, { instance: 'c4', project: 'web', to: 'node-3' }],
   [
     'others, in words',
     { subjects: [], progress: 'Migrating "c5" in project "web" to "node-2"' },
-    { instance: 'c5', to: 'node-2' },
+    { instance: 'c5', project: 'web', to: 'node-2' },
   ],
   [
     'others, of a restoration',
     { subjects: [], progress: 'Migrating "c5" in project "web" from "node-2"' },
-    { instance: 'c5', to: 'node-1' },
+    { instance: 'c5', project: 'web', to: 'node-1' },
   ],
   [
     'nobody, while an instance is stopped',
@@ -55,4 +56,13 @@ it.each([
   ],
 ])('what moves now is told by %s', (_who, differs, told) => {
   expect(movesNow({ ...evacuation, ...differs }, all)).toEqual(told);
+});
+
+it.each([
+  ['Evacuating cluster member', 'node-1', { kind: 'evacuate', member: 'node-1' }],
+  ['Restoring cluster member', 'node-2', { kind: 'restore', member: 'node-2' }],
+  ['Restoring snapshot', 'node-1', null],
+  ['Evacuating cluster member', '', null],
+])('maintenanceOf classifies "%s" on "%s"', (description, location, expected) => {
+  expect(maintenanceOf({ description, location })).toEqual(expected);
 });

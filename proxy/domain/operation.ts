@@ -17,23 +17,43 @@ export const compareOperations = (a: Operation, b: Operation): number =>
   (b.createdAtMs ?? 0) - (a.createdAtMs ?? 0) ||
   a.id.localeCompare(b.id);
 
+export type MaintenanceKind = 'evacuate' | 'restore';
+
+/** Operations have no type field. These descriptions are the same on every version of LXD and Incus. */
+const MAINTENANCE_KINDS: ReadonlyMap<string, MaintenanceKind> = new Map([
+  ['Evacuating cluster member', 'evacuate'],
+  ['Restoring cluster member', 'restore'],
+]);
+
+/** Identifies an evacuation or a restore, running or finished. Both run on the member that they affect. */
+export function maintenanceOf({
+  description,
+  location,
+}: Pick<Operation, 'description' | 'location'>): { kind: MaintenanceKind; member: string } | null {
+  const kind = MAINTENANCE_KINDS.get(description);
+  return kind === undefined || location === '' ? null : { kind, member: location };
+}
+
 const begins = ({ createdAtMs }: Operation): number => createdAtMs ?? 0;
 const ends = (operation: Operation): number =>
   isFinal(operation) ? (operation.updatedAtMs ?? Infinity) : Infinity;
 
 /** What LXD before 6 and Incus tell of an evacuation, or of a restoration. */
-const MOVE = /^Migrating "([^"]+)" in project "[^"]+" (?:to "([^"]+)"|from "[^"]+")$/;
+const MOVE = /^Migrating "([^"]+)" in project "([^"]+)" (?:to "([^"]+)"|from "[^"]+")$/;
 
 /** The instance that an evacuation or a restoration moves now, and where to; null: none, or the cluster does not tell. */
 export function movesNow(
   operation: Operation,
   all: readonly Operation[],
-): { instance: string; to: string } | null {
-  const [, instance, to = operation.location] = MOVE.exec(operation.progress ?? '') ?? [];
-  if (instance !== undefined) return { instance, to };
+): { instance: string; project: string; to: string } | null {
+  const [, instance, project = 'default', to = operation.location] =
+    MOVE.exec(operation.progress ?? '') ?? [];
+  if (instance !== undefined) return { instance, project, to };
   const [subject = ''] = operation.subjects;
   const target = movesTo(operation, all);
-  return target === null ? null : { instance: subject.slice(subject.lastIndexOf('/') + 1), to: target };
+  if (target === null) return null;
+  const name = subject.slice(subject.lastIndexOf('/') + 1);
+  return { instance: name, project: operation.project ?? 'default', to: target };
 }
 
 /**

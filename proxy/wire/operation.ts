@@ -25,6 +25,8 @@ export const Operation = z.object({
   progress: z.nullable(z.string()),
   /** What it is about, as paths of the API: `/1.0/instances/web-1`. */
   subjects: z.array(z.string()),
+  /** The project of the instance in `subjects`. Missing if its URL has none, as in the default project. */
+  project: z.exactOptional(z.string()),
   /** Who asked for it; null: LXD does not say (API extension `operation_requestor`). */
   requestor: z.nullable(z.string()),
 });

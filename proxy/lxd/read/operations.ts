@@ -21,6 +21,12 @@ const actsOn = (metadata: unknown): string[] => {
   return named.success && named.data.entity_url.startsWith('/1.0/') ? [named.data.entity_url] : [];
 };
 
+function instanceProject(urls: readonly string[]): Pick<Operation, 'project'> {
+  const [, query] = urls.find((url) => url.startsWith('/1.0/instances/'))?.split('?') ?? [];
+  const project = new URLSearchParams(query).get('project');
+  return project === null ? {} : { project: project.slice(0, MAX_CHARS) };
+}
+
 /** Field by field, so that nothing else comes through; of `metadata` the progress and what it acts on alone. */
 export const OperationAnswer = z
   .object({
@@ -57,6 +63,7 @@ export const OperationAnswer = z
     subjects: [
       ...new Set([...resources, ...actsOn(metadata)].map((url) => url.split('?', 1)[0] ?? '')),
     ].slice(0, MAX_SUBJECTS),
+    ...instanceProject([...actsOn(metadata), ...resources]),
     requestor:
       requestor === null || requestor === undefined || requestor.username === '' ? null : requestor.username,
   }));
