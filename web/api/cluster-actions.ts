@@ -37,27 +37,40 @@ export const joinTokensQuery = (cluster: string) =>
     gcTime: 0,
   });
 
-/** Nobody decides by what was so a while ago. */
-const READ_EVERY_MS = 15_000;
-/** Whoever types has not said it all. */
-const TYPED_WITHIN_MS = 300;
+const PREVIEW_REFRESH_MS = 15_000;
+const DEBOUNCE_MS = 300;
 
-/** What an action would do; null: that is not said yet. `typed`: parts of it are being typed. */
-export const previewQuery = (cluster: string, action: Action | null, typed: boolean) =>
+const fetchPreview = (cluster: string, body: PreviewRequest): Promise<ActionPreview> =>
+  send(ActionPreview, 'POST', `${pathOf(cluster)}/preview`, body);
+
+/** The preview of an action, refreshed in the background. `action` is null while the form is incomplete. */
+export const previewQuery = (cluster: string, action: Action | null, debounce: boolean) =>
   queryOptions({
     queryKey: ['actions', cluster, 'preview', action],
     queryFn:
       action === null
         ? skipToken
         : async ({ signal }) => {
-            if (typed) await new Promise((resolve) => setTimeout(resolve, TYPED_WITHIN_MS));
+            if (debounce) await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
             signal.throwIfAborted();
-            const body: PreviewRequest = { action };
-            return send(ActionPreview, 'POST', `${pathOf(cluster)}/preview`, body);
+            return fetchPreview(cluster, { action });
           },
-    refetchInterval: READ_EVERY_MS,
+    refetchInterval: PREVIEW_REFRESH_MS,
     refetchOnMount: true,
     staleTime: 0,
+    gcTime: 0,
+  });
+
+/**
+ * The preview of an edit that changes nothing, for its `current` settings. Once loaded it is never refreshed in the
+ * background, because its ETag must stay that of the values in the form.
+ */
+export const currentSettingsQuery = (cluster: string, unchangedEdit: Action) =>
+  queryOptions({
+    queryKey: ['actions', cluster, 'current-settings', unchangedEdit],
+    queryFn: () => fetchPreview(cluster, { action: unchangedEdit }),
+    refetchInterval: ({ state }) => ((state.data?.current ?? null) === null ? PREVIEW_REFRESH_MS : false),
+    staleTime: Infinity,
     gcTime: 0,
   });
 

@@ -1,5 +1,6 @@
 /** An action that was begun, in a sentence. Pure. */
 import { describeAction, partsOfAction } from '~domain/action.ts';
+import { instanceLabel } from '~domain/instance.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { type Piece, splitAtNames } from './foreign.ts';
 
@@ -18,7 +19,7 @@ export function progressPieces({ state, progress, moving }: ActionRun): Piece[] 
   if (moving === null || isOver) return count === '' ? [] : [{ text: count, name: false }];
   return [
     { text: `${count}; `, name: false },
-    { text: moving.instance, name: true },
+    { text: instanceLabel({ project: moving.project ?? 'default', name: moving.instance }), name: true },
     { text: ' moves to ', name: false },
     { text: moving.to, name: true },
   ];

@@ -184,6 +184,8 @@ describe('the command for an action', () => {
       undefined,
     ],
     [{ kind: 'move-instances', instances: [web], to: 'm' }, 'lxc move --project default --target m web-1'],
+    [{ kind: 'evacuate', member: 'm', mode: 'auto', retry: true }, undefined],
+    [{ kind: 'move-back', member: 'm' }, undefined],
   ])('%j is %s', (action, command) => {
     expect(commandFor(action, 'lxd')).toBe(command);
   });

@@ -87,7 +87,10 @@ export function commandFor(action: Action, product: Product): string | null | un
   const ofCluster = (name: string, ...words: string[]) => named(client, ['cluster', ...words], name);
   switch (action.kind) {
     case 'evacuate':
-      return commandsOf(product).evacuate(action.member, action.mode);
+      // A retry may have to restore the member first.
+      return action.retry === true ? undefined : commandsOf(product).evacuate(action.member, action.mode);
+    case 'move-back':
+      return undefined;
     case 'restore':
       return commandsOf(product).restore(action.member, action.moveBack);
     case 'edit-member':

@@ -1,28 +1,22 @@
-import { Suspense, lazy, useState } from 'react';
-import { useParams } from 'react-router';
-import { Loading } from '../Note.tsx';
+import { useState } from 'react';
+import { Button } from '../../ui/Button.tsx';
+import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer } from './offers.ts';
 
-const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
-
-/** One thing that can be done, where it is the only one. Only for those who may. */
-export function ActionButton({ offer }: { offer: Offer }) {
-  const { cluster = '' } = useParams();
-  const [open, setOpen] = useState(false);
+/** Opens the dialog for one action. The caller checks `useMayAct`. */
+export function ActionButton({ offer, look = 'link' }: { offer: Offer; look?: 'link' | 'plain' }) {
+  // A copy, so that a cluster update cannot change the action while its dialog is open.
+  const [opened, setOpened] = useState<Offer | null>(null);
   return (
     <>
-      <button
-        type="button"
-        onClick={() => setOpen(true)}
-        className="rounded-sm text-accent underline underline-offset-3"
+      <Button
+        look={look}
+        onClick={() => setOpened(offer)}
+        className={look === 'link' ? 'rounded-sm underline underline-offset-3' : ''}
       >
         {offer.word}
-      </button>
-      {open && (
-        <Suspense fallback={<Loading />}>
-          <ActionDialog cluster={cluster} offer={offer} onClose={() => setOpen(false)} />
-        </Suspense>
-      )}
+      </Button>
+      {opened !== null && <LazyActionDialog offer={opened} onClose={() => setOpened(null)} />}
     </>
   );
 }

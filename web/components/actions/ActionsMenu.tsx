@@ -1,30 +1,26 @@
-import { type ReactNode, Suspense, lazy, useId, useRef, useState } from 'react';
+import { type ReactNode, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
 import { Foreign } from '../../ui/Foreign.tsx';
-import { Loading } from '../Note.tsx';
 import { useBoard } from '../useBoard.ts';
-import type { Offer, Scene } from './offers.ts';
-
-/** Only once something is chosen. */
-const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
+import { LazyActionDialog } from './LazyActionDialog.tsx';
+import type { Offer, OfferContext } from './offers.ts';
 
 type ActionsMenuProps = {
-  /** What it is about, for those who can't see where it stands: `node-3`. */
+  /** The subject, for the accessible name: `node-3`. */
   about: string;
-  offersOf(scene: Scene): readonly Offer[];
-  /** What stands below them. */
-  below?: ReactNode;
-  /** Dots alone, in a list where every line has them. */
+  offersOf(context: OfferContext): readonly Offer[];
+  footer?: ReactNode;
+  /** Shows only the icon, for table rows. */
   small?: boolean;
 };
 
-/** What can be done about something of the cluster. Only for those who may. */
-export function ActionsMenu({ about, offersOf, below, small = false }: ActionsMenuProps) {
+/** A menu of actions. The caller checks `useMayAct`. */
+export function ActionsMenu({ about, offersOf, footer, small = false }: ActionsMenuProps) {
   const { cluster = '' } = useParams();
   const id = useId();
   const menu = useRef<HTMLDivElement>(null);
   const [open, setOpen] = useState(false);
-  const [chosen, choose] = useState<Offer | null>(null);
+  const [selected, setSelected] = useState<Offer | null>(null);
   const label = `Actions on ${about}`;
   return (
     <>
@@ -52,31 +48,27 @@ export function ActionsMenu({ about, offersOf, below, small = false }: ActionsMe
         className="popover-menu popover-menu-left w-64 text-left font-normal whitespace-normal"
       >
         {open && (
-          <Offers
+          <MenuItems
             cluster={cluster}
             offersOf={offersOf}
-            onChoose={(offer) => {
-              // The focus goes back to the button, where the dialog finds it and leaves it.
+            onSelect={(offer) => {
+              // Moves focus to the menu button, so that the dialog returns it there on close.
               menu.current?.hidePopover();
-              choose(offer);
+              setSelected(offer);
             }}
           />
         )}
-        {open && below}
+        {open && footer}
       </div>
-      {chosen !== null && (
-        <Suspense fallback={<Loading />}>
-          <ActionDialog cluster={cluster} offer={chosen} onClose={() => choose(null)} />
-        </Suspense>
-      )}
+      {selected !== null && <LazyActionDialog offer={selected} onClose={() => setSelected(null)} />}
     </>
   );
 }
 
-type OffersProps = Pick<ActionsMenuProps, 'offersOf'> & { cluster: string; onChoose(offer: Offer): void };
+type MenuItemsProps = Pick<ActionsMenuProps, 'offersOf'> & { cluster: string; onSelect(offer: Offer): void };
 
-/** What can't be done now stands there with its reason, and is no button. */
-function Offers({ cluster, offersOf, onChoose }: OffersProps) {
+/** Unavailable actions are listed as text with their reason. */
+function MenuItems({ cluster, offersOf, onSelect }: MenuItemsProps) {
   const { view, verdict, nowMs } = useBoard(cluster);
   const offers = offersOf({ snapshot: view.snapshot, verdict, nowMs });
   return offers.map((offer, index) => {
@@ -86,19 +78,19 @@ function Offers({ cluster, offersOf, onChoose }: OffersProps) {
         <button
           key={word}
           type="button"
-          onClick={() => onChoose(offer)}
+          onClick={() => onSelect(offer)}
           className="block w-full rounded-sm px-2.5 py-1.5 text-left hover:bg-hover"
         >
           {word} …
         </button>
       );
     }
-    // A reason that several have is said once.
-    const alike = offers.filter((each) => each.unable === unable);
-    if (alike.at(-1) !== offers[index]) return null;
+    // Actions with the same reason share one entry.
+    const sameReason = offers.filter((each) => each.unable === unable);
+    if (sameReason.at(-1) !== offers[index]) return null;
     return (
       <p key={word} className="px-2.5 py-1.5 text-soft">
-        {alike.map((each) => each.word).join(', ')}
+        {sameReason.map((each) => each.word).join(', ')}
         <Foreign text={unable} className="block text-sm text-faint" />
       </p>
     );

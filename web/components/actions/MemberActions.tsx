@@ -12,7 +12,7 @@ import { ActionsMenu } from './ActionsMenu.tsx';
 import { clusterOffers, groupOffers, memberOffers } from './offers.ts';
 import { useMayAct } from './useMayAct.ts';
 
-/** What can be done with a member; nothing where whoever looks can't act: beside the commands to copy it says why. */
+/** Hidden if the user may not act. The member's Commands panel shows the reason. */
 export function MemberActions({ member: name, inRow = false }: { member: string; inRow?: boolean }) {
   const { cluster = '' } = useParams();
   if (!useMayAct(cluster)) return null;
@@ -20,14 +20,14 @@ export function MemberActions({ member: name, inRow = false }: { member: string;
     <ActionsMenu
       about={name}
       small={inRow}
-      offersOf={(scene) => {
-        const member = scene.snapshot.members.find(({ server_name }) => server_name === name);
-        return member === undefined ? [] : memberOffers(member, scene);
+      offersOf={(context) => {
+        const member = context.snapshot.members.find(({ server_name }) => server_name === name);
+        return member === undefined ? [] : memberOffers(member, context);
       }}
-      below={<LastRun member={name} />}
+      footer={<LastRun member={name} />}
     />
   );
-  // Over the end of the row that is in sight, where the table scrolls sideways; everything else there leads to the member.
+  // Sticks to the visible end of the row when the table scrolls sideways. Other clicks pass through to the row's link.
   return inRow ? (
     <td role="cell" className="pointer-events-none absolute inset-0 flex justify-end">
       <div className="pointer-events-auto sticky right-0 mt-1.5 pr-1 h-6 max-md:mt-7 rounded-sm bg-surface min-[88rem]:bg-transparent">
@@ -39,7 +39,7 @@ export function MemberActions({ member: name, inRow = false }: { member: string;
   );
 }
 
-/** What was last done with a member, within a day, and why it failed if it did. */
+/** The member's last action in the past day, with its error if it failed. */
 function LastRun({ member }: { member: string }) {
   const { cluster = '' } = useParams();
   const nowMs = useNow('live');
@@ -61,16 +61,17 @@ function LastRun({ member }: { member: string }) {
   );
 }
 
-/** What can be done with the cluster as a whole. */
 export function ClusterActions() {
   const { cluster = '' } = useParams();
   return (
-    useMayAct(cluster) && <ActionsMenu about="the cluster" offersOf={clusterOffers} below={<OwnPage />} />
+    useMayAct(cluster) && (
+      <ActionsMenu about="the cluster" offersOf={clusterOffers} footer={<ServerUiLink />} />
+    )
   );
 }
 
-/** To the page of the server itself, which has what is not offered here. */
-function OwnPage() {
+/** Links to the server's own web UI, for tasks that Rollcall does not cover. */
+function ServerUiLink() {
   const { cluster = '' } = useParams();
   const { cluster: identity, members } = useBoard(cluster).view.snapshot;
   const url = members.find(({ server_name }) => server_name === identity.answeringMember)?.url ?? '';
@@ -82,13 +83,12 @@ function OwnPage() {
       rel="noreferrer"
       className="block rounded-sm border-t border-line px-2.5 py-1.5 hover:bg-hover"
     >
-      {productName(identity)}’s own page
-      <span className="block text-sm text-faint">instances, networks, storage; where it is enabled</span>
+      Open the {productName(identity)} UI
+      <span className="block text-sm text-faint">Instances, networks and storage, if the UI is enabled</span>
     </a>
   );
 }
 
-/** What can be done with a group of members. */
 export function GroupActions({ group: name }: { group: string }) {
   const { cluster = '' } = useParams();
   if (!useMayAct(cluster)) return null;
@@ -96,9 +96,9 @@ export function GroupActions({ group: name }: { group: string }) {
     <ActionsMenu
       about={name}
       small
-      offersOf={(scene) => {
-        const group = scene.snapshot.groups.find((each) => each.name === name);
-        return group === undefined ? [] : groupOffers(group, scene);
+      offersOf={(context) => {
+        const group = context.snapshot.groups.find((each) => each.name === name);
+        return group === undefined ? [] : groupOffers(group, context);
       }}
     />
   );

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { assess } from '~domain/assess.ts';
+import { NO_INSTANCES } from '~domain/instance.ts';
 import { one, two } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
@@ -9,104 +10,181 @@ import {
   instance,
   offline,
   online,
+  operation,
   snapshotOf,
+  vitals,
 } from '~domain/testing/scenes.ts';
-import type { ActionRun } from '~wire/action.ts';
+import type { Action, ActionRun } from '~wire/action.ts';
+import type { Operation } from '~wire/operation.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { type Offer, type Values, firstValues, instanceOffers, memberOffers, toAction } from './offers.ts';
+import { type FormValues, initialValues, toAction } from './dialog/form-values.ts';
+import { type Offer, type OfferContext, instanceOffers, memberOffers } from './offers.ts';
 
-const sceneOf = (differs: SceneDiffers = {}) => {
-  const snapshot = snapshotOf(differs);
+function contextOf(overrides: SceneDiffers = {}): OfferContext {
+  const snapshot = snapshotOf(overrides);
   return { snapshot, verdict: assess(snapshot, NOW_MS), nowMs: NOW_MS };
-};
-const offersFor = (member: Member): Offer[] => memberOffers(member, sceneOf({ members: [one, two, member] }));
-const offer = (offers: readonly Offer[], word: string): Offer => {
-  const found = offers.find((each) => each.word === word);
-  if (found === undefined) throw new Error(`${word} is not offered`);
-  return found;
-};
-const said = (of: Offer, values: Values = {}) => toAction(of, { ...firstValues(of), ...values });
+}
 
-describe('a member', () => {
-  it('is evacuated or restored, as it stands', () => {
-    expect(said(offer(offersFor(online('node-3')), 'Evacuate'))).toEqual({
+const offersFor = (member: Member, overrides: SceneDiffers = {}): Offer[] =>
+  memberOffers(member, contextOf({ members: [one, two, member], ...overrides }));
+
+function find(offers: readonly Offer[], word: string): Offer {
+  const offer = offers.find((each) => each.word === word);
+  if (offer === undefined) throw new Error(`${word} is not offered`);
+  return offer;
+}
+
+const actionOf = (offer: Offer, values: FormValues = {}): Action | null =>
+  toAction(offer, { ...initialValues(offer.fields), ...values });
+
+const wordsOf = (offers: readonly Offer[]): string[] => offers.map(({ word }) => word);
+const reasonsOf = (offers: readonly Offer[]): (string | null)[] => [
+  ...new Set(offers.map(({ unable }) => unable)),
+];
+
+const evacuation = (state: ActionRun['state']): ActionRun => ({
+  id: 'a',
+  action: { kind: 'evacuate', member: 'node-3', mode: 'migrate' },
+  by: 'ana',
+  startedAtMs: NOW_MS - 5 * MINUTE,
+  endedAtMs: state === 'running' ? null : NOW_MS - 4 * MINUTE,
+  state,
+  operation: null,
+  progress: null,
+  moving: null,
+  instances: null,
+  stopped: [],
+  message: null,
+});
+
+const cliOperation = (verb: 'Evacuating' | 'Restoring', status_code: number): Operation =>
+  operation('cli', {
+    description: `${verb} cluster member`,
+    location: 'node-3',
+    status_code,
+    createdAtMs: NOW_MS - MINUTE,
+  });
+
+const withRunningInstances = {
+  vitals: vitals({ instances: { ...NO_INSTANCES, running: 2, containers: 2 } }),
+};
+
+describe('member offers', () => {
+  it('evacuates an online member and restores an evacuated one', () => {
+    expect(actionOf(find(offersFor(online('node-3')), 'Evacuate'))).toEqual({
       kind: 'evacuate',
       member: 'node-3',
       mode: 'auto',
     });
-    expect(said(offer(offersFor(evacuated('node-3')), 'Restore'), { moveBack: false })).toEqual({
+    expect(actionOf(find(offersFor(evacuated('node-3')), 'Restore'), { moveBack: false })).toEqual({
       kind: 'restore',
       member: 'node-3',
       moveBack: false,
     });
   });
 
-  it('that is down can do nothing itself, and is removed by force', () => {
+  it('cannot evacuate an offline member, and removes it by force', () => {
     const offers = offersFor(offline('node-3', MINUTE));
-    expect(offer(offers, 'Evacuate').unable).toMatch(/would have to do this itself/);
-    expect(offer(offers, 'Remove').unable).toBeNull();
-    expect(said(offer(offers, 'Remove'))).toMatchObject({ force: true });
+    expect(find(offers, 'Evacuate').unable).toMatch(/runs on the member itself/);
+    expect(find(offers, 'Remove').unable).toBeNull();
+    expect(actionOf(find(offers, 'Remove'))).toMatchObject({ force: true });
   });
 
-  it('with which something is done already is left to whoever does it', () => {
-    const actions: ActionRun[] = [
-      {
-        ...{ id: 'a', action: { kind: 'evacuate', member: 'node-1', mode: 'auto' }, by: 'ana' },
-        ...{ startedAtMs: NOW_MS, endedAtMs: null, state: 'running', operation: null, progress: null },
-        ...{ moving: null, instances: null, stopped: [], message: null },
-      },
-    ];
-    const scene = sceneOf({ members: [one, two] });
-    const offersOf = (member: Member) =>
-      memberOffers(member, { ...scene, snapshot: { ...scene.snapshot, actions } }).map(
-        ({ unable }) => unable,
-      );
-    expect(new Set(offersOf(one))).toEqual(new Set(['ana is evacuating node-1.']));
-    expect(new Set(offersOf(two))).toEqual(new Set([null]));
+  it('disables the actions of a member with a running action, and of no other member', () => {
+    const actions = [evacuation('running')];
+    expect(reasonsOf(offersFor(online('node-3'), { actions }))).toEqual(['ana is evacuating node-3.']);
+    expect(reasonsOf(offersFor(online('node-4'), { actions }))).toEqual([null]);
   });
 
-  it('that is the only one stays', () => {
-    expect(offer(memberOffers(one, sceneOf({ members: [one] })), 'Remove').unable).toBe(
-      'It is the only member.',
-    );
+  it.each([
+    ['Evacuating', 'node-3 is being evacuated.'],
+    ['Restoring', 'node-3 is being restored.'],
+  ] as const)('disables all actions while the status or an operation is %s', (status, reason) => {
+    expect(reasonsOf(offersFor({ ...online('node-3'), status }))).toEqual([reason]);
+    expect(reasonsOf(offersFor(online('node-3'), { operations: [cliOperation(status, 103)] }))).toEqual([
+      reason,
+    ]);
   });
 
-  it('is told only what is to be another', () => {
-    const edit = offer(offersFor({ ...online('node-3'), config: { a: '1', b: '2' } }), 'Edit');
-    expect(said(edit)).toBeNull();
-    expect(said(edit, { description: 'Rack 7' })).toEqual({
-      kind: 'edit-member',
-      member: 'node-3',
-      description: 'Rack 7',
-    });
-    expect(said(edit, { config: 'a=1\nc=x=y' })).toMatchObject({ config: { b: null, c: 'x=y' } });
+  it('cannot remove the only member', () => {
+    expect(find(memberOffers(one, contextOf({ members: [one] })), 'Remove').unable).toMatch(/only member/);
   });
 
-  it('has no new name before one is typed', () => {
-    const rename = offer(offersFor(online('node-3')), 'Rename');
-    expect(said(rename)).toBeNull();
-    expect(said(rename, { to: 'node-4' })).toMatchObject({ to: 'node-4' });
+  it('requires a new name to rename', () => {
+    const rename = find(offersFor(online('node-3')), 'Rename');
+    expect(actionOf(rename)).toBeNull();
+    expect(actionOf(rename, { to: 'node-4' })).toMatchObject({ to: 'node-4' });
   });
 });
 
-it('does with instances what makes sense for each', () => {
-  const offers = instanceOffers(
-    [instance('a', 'node-1'), instance('b', 'node-1', { status: 'Stopped' })],
-    sceneOf(),
-  );
-  expect(offers.map(({ word, name }) => `${word} ${name}`)).toEqual([
-    'Start b',
-    'Stop a',
-    'Restart a',
-    'Freeze a',
-    'Move 2 instances',
-  ]);
-  expect(said(offer(offers, 'Move'))).toBeNull();
-  expect(said(offer(offers, 'Move'), { to: 'node-2' })).toMatchObject({
-    to: 'node-2',
-    instances: [
-      { project: 'default', name: 'a' },
-      { project: 'default', name: 'b' },
-    ],
+describe('recovery from a failed evacuation', () => {
+  it('retries in the same mode, or moves instances back to an online member', () => {
+    const offers = offersFor(online('node-3'), { actions: [evacuation('failed')] });
+    expect(actionOf(find(offers, 'Retry evacuation'))).toEqual({
+      kind: 'evacuate',
+      member: 'node-3',
+      mode: 'migrate',
+      retry: true,
+    });
+    expect(actionOf(find(offers, 'Move instances back'))).toEqual({ kind: 'move-back', member: 'node-3' });
+  });
+
+  it('restores a member that is Evacuated with running instances', () => {
+    const offers = offersFor(evacuated('node-3', MINUTE, withRunningInstances));
+    expect(actionOf(find(offers, 'Move instances back'))).toEqual({
+      kind: 'restore',
+      member: 'node-3',
+      moveBack: true,
+    });
+  });
+
+  it('is offered after an evacuation from the CLI failed', () => {
+    const offers = offersFor(online('node-3'), { operations: [cliOperation('Evacuating', 400)] });
+    expect(actionOf(find(offers, 'Retry evacuation'))).toMatchObject({ mode: 'auto', retry: true });
+  });
+
+  it('is not offered while the evacuation is running', () => {
+    const offers = offersFor(evacuated('node-3', MINUTE, withRunningInstances), {
+      operations: [cliOperation('Evacuating', 103)],
+    });
+    expect(wordsOf(offers)).toEqual(['Restore', 'Edit', 'Rename', 'Remove']);
+  });
+
+  it('is not offered after a later restore succeeded', () => {
+    const offers = offersFor(online('node-3'), {
+      actions: [evacuation('failed')],
+      operations: [cliOperation('Restoring', 200)],
+    });
+    expect(wordsOf(offers)).toEqual(['Evacuate', 'Edit', 'Rename', 'Remove']);
+  });
+});
+
+describe('instance offers', () => {
+  it('applies each action to the instances whose status allows it', () => {
+    const offers = instanceOffers(
+      [instance('a', 'node-1'), instance('b', 'node-1', { status: 'Stopped' })],
+      contextOf(),
+    );
+    expect(offers.map(({ word, name }) => `${word} ${name}`)).toEqual([
+      'Start b',
+      'Stop a',
+      'Restart a',
+      'Freeze a',
+      'Move 2 instances',
+    ]);
+    expect(actionOf(find(offers, 'Move'))).toBeNull();
+    expect(actionOf(find(offers, 'Move'), { to: 'node-2' })).toMatchObject({
+      to: 'node-2',
+      instances: [
+        { project: 'default', name: 'a' },
+        { project: 'default', name: 'b' },
+      ],
+    });
+  });
+
+  it('names the project in the title', () => {
+    const [shop, plain] = [instance('db', 'node-1', { project: 'shop' }), instance('db', 'node-2')];
+    expect(find(instanceOffers([shop], contextOf()), 'Stop').name).toBe('shop/db');
+    expect(find(instanceOffers([plain], contextOf(), [shop, plain]), 'Stop').name).toBe('default/db');
   });
 });

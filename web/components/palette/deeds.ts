@@ -3,7 +3,7 @@ import { isFinal } from '~domain/operation.ts';
 import type { Instance } from '~wire/instance.ts';
 import {
   type Offer,
-  type Scene,
+  type OfferContext,
   cancelOffer,
   clusterOffers,
   groupOffers,
@@ -19,7 +19,7 @@ const deeds = (context: string, offers: readonly Offer[], near = false): Offered
   offers.map((offer) => ({ offer, context, near }));
 
 /** `here`: the member whose page it is. */
-export function deedsIn(scene: Scene, here: string | null): OfferedDeed[] {
+export function deedsIn(scene: OfferContext, here: string | null): OfferedDeed[] {
   const { members, groups, operations, warnings } = scene.snapshot;
   return [
     ...members.flatMap((member) => {
@@ -54,7 +54,7 @@ function meant<T>(typed: string, things: readonly T[], nameOf: (thing: T) => str
 export function typedDeeds(
   typed: string,
   instances: readonly Instance[],
-  scene: Scene,
+  scene: OfferContext,
   here: string | null,
 ): OfferedDeed[] {
   const others = scene.snapshot.members.filter(({ server_name }) => server_name !== here);
@@ -63,7 +63,7 @@ export function typedDeeds(
       deeds('', memberOffers(member, scene).slice(1)),
     ),
     ...meant(typed, instances, ({ name }) => name).flatMap((instance) =>
-      deeds(instance.location, instanceOffers([instance], scene)),
+      deeds(instance.location, instanceOffers([instance], scene, instances)),
     ),
   ];
 }

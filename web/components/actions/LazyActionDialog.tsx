@@ -1,0 +1,16 @@
+import { Suspense, lazy } from 'react';
+import { useParams } from 'react-router';
+import { Loading } from '../Note.tsx';
+import type { Offer } from './offers.ts';
+
+const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
+
+/** Downloads the dialog's code when it is first opened. */
+export function LazyActionDialog({ offer, onClose }: { offer: Offer; onClose(): void }) {
+  const { cluster = '' } = useParams();
+  return (
+    <Suspense fallback={<Loading />}>
+      <ActionDialog cluster={cluster} offer={offer} onClose={onClose} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,57 @@
+import type { ActionPreview } from '~wire/action.ts';
+import { Foreign } from '../../../ui/Foreign.tsx';
+import { Moment } from '../../Moment.tsx';
+import { StatusShape } from '../../StatusShape.tsx';
+import { InstancePlanTable } from './InstancePlanTable.tsx';
+
+const WEIGHTS = {
+  loss: { shape: 'offline', prefix: 'Loss: ' },
+  warning: { shape: 'attention', prefix: 'Warning: ' },
+} as const;
+
+type PreviewProps = { preview: ActionPreview; isOutdated: boolean; nowMs: number };
+
+export function Preview({ preview, isOutdated, nowMs }: PreviewProps) {
+  const { instances, observedAtMs } = preview;
+  // Summaries repeat the table in sentences, for API clients.
+  const effects = preview.effects.filter(({ summary }) => summary !== true || instances.length === 0);
+  if (effects.length === 0 && instances.length === 0) return null;
+  return (
+    <section
+      aria-label="Preview"
+      aria-busy={isOutdated}
+      className={`flex flex-col gap-2.5 ${isOutdated ? 'opacity-60' : ''}`}
+    >
+      <div className="flex items-baseline justify-between gap-3">
+        <h3 className="font-medium">Preview</h3>
+        <p className="text-sm text-faint">
+          As of <Moment atMs={observedAtMs} nowMs={nowMs} />
+        </p>
+      </div>
+      {effects.length > 0 && (
+        <ul className="flex flex-col gap-1.5">
+          {effects.map((effect) => (
+            <Effect key={effect.text} effect={effect} />
+          ))}
+        </ul>
+      )}
+      {instances.length > 0 && <InstancePlanTable plans={instances} />}
+    </section>
+  );
+}
+
+function Effect({ effect: { weight, text } }: { effect: ActionPreview['effects'][number] }) {
+  return (
+    <li className={`flex gap-2.5 ${weight === 'plain' ? 'text-soft' : ''}`}>
+      {weight === 'plain' ? (
+        <span aria-hidden="true" className="mx-[5px] mt-[0.55rem] size-1 shrink-0 rounded-full bg-faint" />
+      ) : (
+        <StatusShape shape={WEIGHTS[weight].shape} className="mt-[3px] size-3.5" />
+      )}
+      <p className="min-w-0 break-words">
+        {weight !== 'plain' && <span className="sr-only">{WEIGHTS[weight].prefix}</span>}
+        <Foreign text={text} whole />
+      </p>
+    </li>
+  );
+}

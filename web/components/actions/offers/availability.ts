@@ -1,0 +1,36 @@
+/** Reasons why actions are unavailable. Each function returns null if its reason does not apply. */
+import { describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
+import { isFinal } from '~domain/operation.ts';
+import { lxdWord, ourWord } from '~domain/witness.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { maintenanceOperations } from './maintenance-history.ts';
+import type { OfferContext } from './offer.ts';
+
+export const whyClusterReadOnly = ({ verdict }: OfferContext): string | null =>
+  verdict.quorum.state === 'lost' ? 'The cluster has lost quorum and accepts no changes.' : null;
+
+/** Also detects an evacuation or restore that was started outside Rollcall. */
+export function whyMemberBusy(
+  { server_name: name, status }: Member,
+  snapshot: ClusterSnapshot,
+): string | null {
+  const run = snapshot.actions?.find(
+    ({ action, state }) => state === 'running' && memberOfAction(action) === name,
+  );
+  if (run !== undefined)
+    return `${describeAction({ ...partsOfAction(run.action), by: run.by, state: 'running' })}.`;
+  const running = maintenanceOperations(name, snapshot).find(({ operation }) => !isFinal(operation));
+  if (running?.kind === 'evacuate' || status === 'Evacuating') return `${name} is being evacuated.`;
+  if (running?.kind === 'restore' || status === 'Restoring') return `${name} is being restored.`;
+  return null;
+}
+
+/** For actions that the member's own daemon performs, such as an evacuation. */
+export function whyNotItself(member: Member, snapshot: ClusterSnapshot, nowMs: number): string | null {
+  const { shape, word } = lxdWord(member, snapshot, nowMs);
+  const requirement = 'This action runs on the member itself.';
+  if (ourWord(member.probe, snapshot, nowMs).state === 'silent')
+    return `${member.server_name} is not responding. ${requirement}`;
+  if (shape === 'online' || shape === 'evacuated') return null;
+  return `The status of ${member.server_name} is ${word}. ${requirement}`;
+}

@@ -1,0 +1,72 @@
+/** Offers for the cluster itself and for its groups, operations and warnings. */
+import type { Operation } from '~wire/operation.ts';
+import type { ClusterGroup } from '~wire/snapshot.ts';
+import type { Warning } from '~wire/warning.ts';
+import { whyClusterReadOnly } from './availability.ts';
+import type { Offer, OfferContext } from './offer.ts';
+
+export function clusterOffers(context: OfferContext): Offer[] {
+  const unable = whyClusterReadOnly(context);
+  const members = context.snapshot.members.map(({ server_name }) => server_name);
+  return [
+    {
+      word: 'Add a member',
+      name: '',
+      submitLabel: 'Create join token',
+      unable,
+      given: { kind: 'add-member' },
+      fields: [{ type: 'text', name: 'member', label: 'Name', initial: '' }],
+    },
+    {
+      word: 'Create a group',
+      name: '',
+      submitLabel: 'Create group',
+      unable,
+      given: { kind: 'create-group' },
+      fields: [
+        { type: 'text', name: 'group', label: 'Name', initial: '' },
+        { type: 'text', name: 'description', label: 'Description', initial: '' },
+        { type: 'names', name: 'members', label: 'Members', initial: [], options: members },
+      ],
+    },
+  ];
+}
+
+export function groupOffers({ name }: ClusterGroup, context: OfferContext): Offer[] {
+  const unable = whyClusterReadOnly(context);
+  return [
+    {
+      word: 'Edit',
+      name,
+      submitLabel: 'Save',
+      unable,
+      given: { kind: 'edit-group', group: name },
+      fields: [],
+    },
+    { word: 'Remove', name, unable, given: { kind: 'remove-group', group: name }, fields: [] },
+  ];
+}
+
+/** An unused token is an operation too, and canceling that operation revokes the token. */
+export const cancelOffer = (operation: Operation): Offer => ({
+  ...(operation.class === 'token'
+    ? { word: 'Revoke', name: 'the token' }
+    : { word: 'Cancel', name: operation.description, submitLabel: 'Cancel operation' }),
+  unable: null,
+  given: { kind: 'cancel-operation', operation: operation.id },
+  fields: [],
+});
+
+export function warningOffers({ uuid, type, status }: Warning): Offer[] {
+  const offer = (word: string, kind: 'acknowledge-warning' | 'delete-warning'): Offer => ({
+    word,
+    name: type,
+    unable: null,
+    given: { kind, warning: uuid },
+    fields: [],
+  });
+  return [
+    ...(status === 'new' ? [offer('Acknowledge', 'acknowledge-warning')] : []),
+    offer('Delete', 'delete-warning'),
+  ];
+}

@@ -1,0 +1,67 @@
+import { instanceLabel } from '~domain/instance.ts';
+import type { Instance } from '~wire/instance.ts';
+import { whyClusterReadOnly } from './availability.ts';
+import type { Field, Offer, OfferContext } from './offer.ts';
+
+/** Ready is a running instance that has reported the end of its boot. */
+const RUNNING = ['Running', 'Ready'];
+
+/** The limit of the `Action` schema. */
+const MAX_INSTANCES = 100;
+
+const FORCE: Field = {
+  type: 'checkbox',
+  name: 'force',
+  label: 'Force, without waiting for a clean shutdown',
+  initial: false,
+};
+
+const STATE_CHANGES = [
+  { word: 'Start', change: 'start', statuses: ['Stopped'], fields: [] },
+  { word: 'Stop', change: 'stop', statuses: [...RUNNING, 'Frozen', 'Error'], fields: [FORCE] },
+  { word: 'Restart', change: 'restart', statuses: RUNNING, fields: [FORCE] },
+  { word: 'Freeze', change: 'freeze', statuses: RUNNING, fields: [] },
+  { word: 'Unfreeze', change: 'unfreeze', statuses: ['Frozen'], fields: [] },
+];
+
+/** Each offer covers the selected instances whose status allows it. `others` disambiguates names in the title. */
+export function instanceOffers(
+  selected: readonly Instance[],
+  context: OfferContext,
+  others: readonly Instance[] = selected,
+): Offer[] {
+  const offer = (
+    word: string,
+    affected: readonly Instance[],
+    given: Offer['given'],
+    fields: readonly Field[],
+  ): Offer[] => {
+    const [first] = affected;
+    if (first === undefined) return [];
+    const tooMany = affected.length > MAX_INSTANCES ? `Select at most ${MAX_INSTANCES} instances.` : null;
+    return [
+      {
+        word,
+        name: affected.length === 1 ? instanceLabel(first, others) : `${affected.length} instances`,
+        unable: whyClusterReadOnly(context) ?? tooMany,
+        given: { ...given, instances: affected.map(({ project, name }) => ({ project, name })) },
+        fields,
+      },
+    ];
+  };
+  const targets = context.snapshot.members
+    .filter(({ server_name }) => selected.some(({ location }) => location !== server_name))
+    .map(({ server_name }) => ({ value: server_name, label: server_name }));
+  const target: Field = { type: 'choice', name: 'to', label: 'Target', initial: '', options: targets };
+  return [
+    ...STATE_CHANGES.flatMap(({ word, change, statuses, fields }) =>
+      offer(
+        word,
+        selected.filter(({ status }) => statuses.includes(status)),
+        { kind: 'change-instances', change, force: false },
+        fields,
+      ),
+    ),
+    ...(targets.length === 0 ? [] : offer('Move', selected, { kind: 'move-instances' }, [target])),
+  ];
+}

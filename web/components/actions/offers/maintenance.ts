@@ -1,0 +1,77 @@
+/** Evacuate, restore, and the recovery from a failed evacuation. */
+import type { Member } from '~wire/snapshot.ts';
+import { whyClusterReadOnly, whyMemberBusy, whyNotItself } from './availability.ts';
+import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
+import type { Field, FieldOption, Offer, OfferContext } from './offer.ts';
+
+const MODES: readonly (FieldOption & { value: EvacuationMode })[] = [
+  { value: 'auto', label: 'Auto', description: 'Follow each instance’s cluster.evacuate.' },
+  { value: 'migrate', label: 'Migrate', description: 'Stop, move and restart instances.' },
+  { value: 'live-migrate', label: 'Live-migrate', description: 'Move instances while they keep running.' },
+  { value: 'stop', label: 'Stop', description: 'Stop instances and leave them in place.' },
+];
+
+const modeField = (initial: EvacuationMode): Field => ({
+  type: 'choice',
+  name: 'mode',
+  label: 'Mode',
+  initial,
+  options: MODES,
+});
+
+const whyUnavailable = (member: Member, context: OfferContext): string | null =>
+  whyClusterReadOnly(context) ??
+  whyMemberBusy(member, context.snapshot) ??
+  whyNotItself(member, context.snapshot, context.nowMs);
+
+export function evacuateOrRestoreOffer(member: Member, context: OfferContext): Offer {
+  const { server_name: name, status } = member;
+  const unable = whyUnavailable(member, context);
+  if (status !== 'Evacuated' && status !== 'Restoring')
+    return {
+      word: 'Evacuate',
+      name,
+      unable,
+      given: { kind: 'evacuate', member: name },
+      fields: [modeField('auto')],
+    };
+  return {
+    word: 'Restore',
+    name,
+    unable,
+    given: { kind: 'restore', member: name },
+    fields: [{ type: 'checkbox', name: 'moveBack', label: 'Move its instances back', initial: true }],
+  };
+}
+
+/** Finishes or undoes an incomplete evacuation. Empty if there is none. */
+export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
+  const { server_name: name, status, vitals } = member;
+  // While an evacuation runs, LXD already reports Evacuated although instances are still running.
+  if (whyMemberBusy(member, context.snapshot) !== null) return [];
+  const isEvacuated = status === 'Evacuated';
+  const last = lastMaintenance(name, context.snapshot);
+  const hasFailed = last !== null && last.unsuccessful && last.kind !== 'restore';
+  const hasLeftovers = isEvacuated && (vitals.instances?.running ?? 0) > 0;
+  if (!hasFailed && !hasLeftovers) return [];
+  const unable = whyUnavailable(member, context);
+  const lastAction = last?.run?.action;
+  return [
+    {
+      word: 'Retry evacuation',
+      name: `of ${name}`,
+      unable,
+      given: { kind: 'evacuate', member: name, retry: true },
+      fields: [modeField(lastAction?.kind === 'evacuate' ? lastAction.mode : 'auto')],
+    },
+    {
+      word: 'Move instances back',
+      name: `to ${name}`,
+      unable,
+      given: isEvacuated
+        ? { kind: 'restore', member: name, moveBack: true }
+        : { kind: 'move-back', member: name },
+      fields: [],
+    },
+  ];
+}

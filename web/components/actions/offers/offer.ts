@@ -1,0 +1,32 @@
+import type { ActionKind } from '~wire/action.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { Verdict } from '~wire/verdict.ts';
+
+export type FieldOption = { value: string; label: string; description?: string };
+
+/** A form field. `name` is the property of the action that it sets. */
+export type Field = { name: string; label: string } & (
+  | { type: 'choice'; initial: string; options: readonly FieldOption[] }
+  | { type: 'checkbox'; initial: boolean }
+  | { type: 'text'; initial: string }
+  | { type: 'names'; initial: readonly string[]; options: readonly string[] }
+  | { type: 'config'; initial: string }
+);
+
+/** An action before the user has filled in its form. Plain data, because the palette compares offers as JSON. */
+export type Offer = {
+  /** The label of the menu item or button: `Evacuate`. */
+  word: string;
+  /** Follows `word` in the dialog title: `node-3`. */
+  name: string;
+  /** Defaults to `word`. */
+  submitLabel?: string;
+  /** Why the action is unavailable, or null. */
+  unable: string | null;
+  /** The properties of the action that the form does not set. */
+  given: { kind: ActionKind } & Readonly<Record<string, unknown>>;
+  /** Empty for edits, whose fields are built from the server's current settings. */
+  fields: readonly Field[];
+};
+
+export type OfferContext = { snapshot: ClusterSnapshot; verdict: Pick<Verdict, 'quorum'>; nowMs: number };

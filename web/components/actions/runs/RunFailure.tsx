@@ -1,0 +1,95 @@
+import { useState } from 'react';
+import { useParams } from 'react-router';
+import { memberOfAction } from '~domain/action.ts';
+import { lxdWord } from '~domain/witness.ts';
+import type { ActionRun } from '~wire/action.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Foreign } from '../../../ui/Foreign.tsx';
+import { useBoard } from '../../useBoard.ts';
+import { ActionButton } from '../ActionButton.tsx';
+import { lastMaintenance } from '../offers/maintenance-history.ts';
+import { recoveryOffers } from '../offers/maintenance.ts';
+import { useMayAct } from '../useMayAct.ts';
+import { type PlacementGroup, groupPlacements, powerOffRisk } from './placements.ts';
+
+const INITIAL_NAMES = 8;
+
+/** The error of an unsuccessful run, the state that it left, and the ways to recover. */
+export function RunFailure({ run }: { run: ActionRun }) {
+  const { cluster = '' } = useParams();
+  const { view, verdict, nowMs } = useBoard(cluster);
+  const mayAct = useMayAct(cluster);
+  const { snapshot } = view;
+  const { action, message, progress, placements = [] } = run;
+  const name = memberOfAction(action);
+  const member = snapshot.members.find(({ server_name }) => server_name === name);
+  // After a later attempt, the advice for this one no longer applies.
+  const isLatest = member !== undefined && lastMaintenance(member.server_name, snapshot)?.run?.id === run.id;
+  const risk = isLatest && action.kind === 'evacuate' ? powerOffRisk(run, member) : null;
+  const offers = isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
+  return (
+    <div className="flex flex-wrap items-end gap-x-6 gap-y-2 sm:pl-6">
+      <div className="flex min-w-0 grow basis-96 flex-col gap-1 break-words">
+        {risk !== null && (
+          <p className="text-attention">
+            <strong className="font-semibold">
+              Do not power off <Foreign text={name} />.
+            </strong>{' '}
+            {risk}
+          </p>
+        )}
+        <p className="text-soft">
+          {message !== null && <Foreign text={/[.!?]$/.test(message) ? message : `${message}.`} whole />}{' '}
+          {placements.length === 0 &&
+            progress !== null &&
+            progress.total > 0 &&
+            `${progress.done} of ${progress.total} instances were done. `}
+          {member !== undefined && (
+            <>
+              <Foreign text={name} /> is now <Foreign text={lxdWord(member, snapshot, nowMs).word} />.
+            </>
+          )}
+        </p>
+        {placements.length > 0 && (
+          <div role="group" aria-label="Instances when it ended" className="text-sm">
+            <p className="text-faint">Instances when it ended</p>
+            <dl className="grid grid-cols-[fit-content(50%)_minmax(0,1fr)] gap-x-4">
+              {groupPlacements(placements, name).map((group) => (
+                <PlacementRow key={`${group.location} ${group.status}`} group={group} />
+              ))}
+            </dl>
+          </div>
+        )}
+      </div>
+      {offers.length > 0 && (
+        <div className="flex flex-wrap gap-2">
+          {offers.map((offer) => (
+            <ActionButton key={offer.word} offer={offer} look="plain" />
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function PlacementRow({ group: { location, status, labels } }: { group: PlacementGroup }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = showsAll ? labels : labels.slice(0, INITIAL_NAMES);
+  return (
+    <>
+      <dt className="text-soft">
+        <Foreign text={status} /> on <Foreign text={location} />
+      </dt>
+      <dd>
+        {shown.map((label, index) => (
+          <Foreign key={label} text={label} after={index === 0 ? '' : ', '} />
+        ))}{' '}
+        {shown.length < labels.length && (
+          <Button look="link" onClick={() => setShowsAll(true)} className="underline underline-offset-3">
+            and {labels.length - shown.length} more
+          </Button>
+        )}
+      </dd>
+    </>
+  );
+}

@@ -1,0 +1,32 @@
+import type { ActionRun } from '~wire/action.ts';
+import { progressPieces, runPieces } from '../../../lib/action-run.ts';
+import { Foreign } from '../../../ui/Foreign.tsx';
+import { Meter } from '../../../ui/Meter.tsx';
+import { Moment } from '../../Moment.tsx';
+import { StatusShape } from '../../StatusShape.tsx';
+
+const SHAPES = { running: null, done: 'online', failed: 'offline', unknown: 'unknown' } as const;
+
+export function RunSummary({ run, nowMs }: { run: ActionRun; nowMs: number }) {
+  const { state, progress, startedAtMs, endedAtMs } = run;
+  const shape = SHAPES[state];
+  return (
+    <div className="flex min-w-0 gap-2.5">
+      {shape !== null && <StatusShape shape={shape} className="mt-[3px] size-3.5" />}
+      <p className="flex min-w-0 flex-wrap items-center gap-x-2.5 gap-y-1">
+        <span className="min-w-0 break-words">
+          {[...runPieces(run), ...progressPieces(run)].map((piece, index) =>
+            piece.name ? <Foreign key={index} text={piece.text} className="font-medium" /> : piece.text,
+          )}
+        </span>
+        {state === 'running' && progress !== null && progress.total > 0 && (
+          <Meter share={progress.done / progress.total} className="w-40 max-w-full" />
+        )}
+        <span className="text-sm text-faint">
+          {endedAtMs === null ? 'since ' : 'ended at '}
+          <Moment atMs={endedAtMs ?? startedAtMs} nowMs={nowMs} />
+        </span>
+      </p>
+    </div>
+  );
+}
