@@ -1,6 +1,7 @@
 import type { Guise } from './guise.ts';
 import { figuresOf } from './hardware/figures.ts';
 import { hostOf } from './hardware/host.ts';
+import { groupsOf } from './member.ts';
 import type { Member } from './member.ts';
 import { roleNames } from './roles.ts';
 import { statusOf } from './status.ts';
@@ -32,7 +33,7 @@ export function settingsOf(world: World, member: Member): ApiMemberSettings {
     failure_domain: member.failureDomain,
     description: member.description,
     config: member.config,
-    groups: ['default', ...member.groups],
+    groups: groupsOf(member),
   };
 }
 
@@ -93,12 +94,11 @@ const apiGroup = (world: World, name: string, description: string, members: read
   ...(world.guise.extensions.includes('clustering_groups_config') ? { config: {} } : {}),
 });
 
-/** All groups; `default`, which holds every member here, comes first. */
+/** All groups; `default` comes first. */
 export function apiGroups(world: World): ApiGroup[] {
   const members = world.members();
-  const named = [...world.groups].map(([name, description]) => {
-    const own = members.filter((member) => member.groups.includes(name));
+  return [...world.groups].map(([name, description]) => {
+    const own = members.filter((member) => groupsOf(member).includes(name));
     return apiGroup(world, name, description, own);
   });
-  return [apiGroup(world, 'default', 'Default cluster group', members), ...named];
 }

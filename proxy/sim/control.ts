@@ -3,13 +3,15 @@ import { z } from 'zod';
 import { apiMember } from './api-member.ts';
 import { sleep } from '../clock.ts';
 import { listenAgain } from './daemon.ts';
+import { rejectionOf } from './evacuation/rejection.ts';
+import type { MaintenanceAction } from './evacuation/rejection.ts';
 import { ControlError, fault, Name, Text } from './fault.ts';
 import { urlsOf } from './fleet.ts';
 import type { Fleet, Node } from './fleet.ts';
 import { maintain } from './maintenance.ts';
-import type { MaintenanceAction } from './maintenance.ts';
 import type { LoggedRequest } from './front.ts';
 import { garbageKinds } from './garbage.ts';
+import { placementControls } from './placement-control.ts';
 import type { Cluster } from './request.ts';
 import { quorumOf } from './roles.ts';
 import { workloadFaults } from './workload-control.ts';
@@ -88,6 +90,8 @@ export function controlOf({
   };
 
   const carryOut = async (action: MaintenanceAction, node: Node): Promise<void> => {
+    const rejection = rejectionOf(action, node.member, cluster);
+    if (rejection) throw new ControlError('not-possible', rejection.message);
     const { id } = maintain(action, node.member, cluster);
     const operation = await cluster.operations.ended(id);
     if (operation?.err) throw new ControlError('not-possible', operation.err);
@@ -208,6 +212,7 @@ export function controlOf({
         if (world.members().length === 1) throw new ControlError('not-possible', 'the last member stays');
         world.remove(node.member);
         cluster.instances.forget(node.member);
+        cluster.volumes.forget(node.member);
         await goAlone(node);
       },
     ),
@@ -285,7 +290,7 @@ export function controlOf({
       z.tuple([Name, z.array(Name).max(100).readonly()]),
       (member, groups) => {
         const own = [...new Set(groups)].filter((group) => group !== 'default');
-        world.configure(nodeNamed(member).member, { groups: own });
+        world.configure(nodeNamed(member).member, { groups: own, isInDefaultGroup: true });
       },
     ),
     setGroupDescription: fault(
@@ -313,6 +318,7 @@ export function controlOf({
     }),
 
     ...workloadFaults(cluster, (member) => nodeNamed(member).member),
+    ...placementControls(cluster, (member) => nodeNamed(member).member),
 
     world: async () => ({
       name: cluster.name,

@@ -1,3 +1,4 @@
+import { architecturesOf } from './evacuation/targets.ts';
 import type { Guise } from './guise.ts';
 import { kernelVersion } from './hardware/host.ts';
 import type { Member } from './member.ts';
@@ -35,7 +36,7 @@ export function environmentOf(member: Member, cluster: Cluster) {
   const drivers = cluster.pools.list().map(({ driver }) => driver);
   return {
     addresses: [new URL(member.clientUrl).host],
-    architectures: [member.architecture, 'i686'],
+    architectures: architecturesOf(member),
     certificate: cluster.serverCertPem,
     certificate_fingerprint: cluster.serverFingerprint,
     driver: 'lxc | qemu',

@@ -85,22 +85,23 @@ export const lxd521Extensions = words(`
   clustering_evacuation_mode instances_state_total internal_metrics cluster_member_state cluster_healing oidc auth_user
   operations_get_query_all_projects event_lifecycle_name_and_project server_version_lts explicit_trust_token
   access_management access_management_tls state_logical_cpus clustering_groups_used_by clustering_restore_skip_mode operation_requestor
+  instances_placement_scriptlet
 `);
 
 /** What LXD 6.9 adds to 5.21, cluster-related ones only. */
 export const lxd6Extensions = words(`
-  auth_bearer cluster_links replicators clustering_evacuation_force event_security
+  auth_bearer cluster_links replicators clustering_evacuation_force event_security clustering_control_plane
+  instance_placement_groups
 `);
 
 /** What Incus 6.0.4 adds to the shared list, cluster-related ones only. */
 export const incus6Extensions = words(`
   clustering_evacuation_mode instances_state_total internal_metrics cluster_member_state cluster_healing oidc auth_user
   operations_get_query_all_projects event_lifecycle_name_and_project certificate_description resources_load
-  resources_cpu_flags cluster_rebalance
+  resources_cpu_flags cluster_rebalance instances_placement_scriptlet clustering_evacuation_stop_options
 `);
 
 /** What Incus 7.3 adds to 6.0.4, cluster-related ones only. */
 export const incus7Extensions = words(`
   cluster_evacuating_restoring cluster_group_usedby clustering_groups_config
-  clustering_restore_skip_mode
 `);

@@ -13,6 +13,7 @@ export class ControlError extends Error {
 
 export const Name = z.string().min(1).max(253);
 export const Text = z.string().max(1000);
+export const Config = z.record(Name, Text);
 
 /** One thing that can be done to the cluster: a method for programs, which HTTP calls by `run`. `example`: the body of that as
  *  README shows it. `args`: what it takes, in the order of the example's fields. It resolves when the change is made, which

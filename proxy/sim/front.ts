@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { Server } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type net from 'node:net';
@@ -11,6 +10,7 @@ import { lookUpFailure } from './database-failure.ts';
 import { sleep } from '../clock.ts';
 import { bytesOf } from './envelope.ts';
 import type { Answer } from './envelope.ts';
+import { etagHash } from './etag.ts';
 import { refuseUpgrade } from './event-sockets.ts';
 import type { EventSockets } from './event-sockets.ts';
 import type { Fleet } from './fleet.ts';
@@ -85,11 +85,12 @@ export class Front {
     const { cluster, eventSockets } = options;
     const { method = 'GET' } = request;
     const body = await readJson(request);
+    const ifMatch = request.headers['if-match'];
     const reply =
       refusal ??
       (pathname === '/1.0/events'
         ? eventSockets.answer(method, query, client)
-        : await answer(method, pathname, { cluster, member: node.member, client, query, body }));
+        : await answer(method, pathname, { cluster, member: node.member, client, query, body, ifMatch }));
     if (node.daemon.slowMs > 0) await sleep(cluster.clock, node.daemon.slowMs);
     await node.daemon.whenRunning();
     const { clockAheadMs, pendingAnswers } = node.daemon;
@@ -141,9 +142,6 @@ const readJson = async (request: IncomingMessage): Promise<unknown> =>
 /** Go's server counts the length of short bodies and sends longer ones in chunks. */
 const chunkedFromBytes = 2048;
 
-const etag = (value: unknown): string =>
-  `"${createHash('sha256').update(JSON.stringify(value)).digest('hex')}"`;
-
 /** Puts an answer on the wire, in the daemons' way or as nonsense. */
 function respond(response: ServerResponse, reply: Answer, garbage: GarbageKind | null): void {
   if (response.destroyed) return;
@@ -156,7 +154,7 @@ function respond(response: ServerResponse, reply: Answer, garbage: GarbageKind |
   response.statusCode = reply.httpStatus;
   response.setHeader('Content-Type', isText ? 'text/plain; charset=utf-8' : 'application/json');
   if (reply.httpStatus >= 400) response.setHeader('X-Content-Type-Options', 'nosniff');
-  if (reply.etagOf !== undefined) response.setHeader('Etag', etag(reply.etagOf));
+  if (reply.etagOf !== undefined) response.setHeader('Etag', `"${etagHash(reply.etagOf)}"`);
   if (reply.location !== undefined) response.setHeader('Location', reply.location);
   if (body.length >= chunkedFromBytes) response.write(body);
   response.end(body.length >= chunkedFromBytes ? undefined : body);

@@ -48,6 +48,9 @@ const habits = {
   dropsAbsentVoters: false,
   /** A member that was upgraded answers nothing until all of them are, and all read Blocked meanwhile. */
   waitsForUpgrades: false,
+  /** `PATCH` of a cluster group fails unless the group ends up with exactly one member. */
+  patchesOnlyGroupsOfOne: false,
+  assignableRoles: ['event-hub', 'ovn-chassis'],
 };
 
 export type Guise = typeof habits & {
@@ -86,6 +89,7 @@ const lxd521: Guise = {
   restrictedError: 'Certificate is restricted',
   refusedEventsStatus: 403,
   forwardErrorStatus: 503,
+  patchesOnlyGroupsOfOne: true,
   groupsUsedBy: true,
 };
 
@@ -93,7 +97,10 @@ const lxd6: Guise = {
   ...lxd521,
   name: 'lxd-6',
   version: '6.9',
-  extensions: [...lxd521.extensions, ...lxd6Extensions],
+  extensions: [
+    ...lxd521.extensions.filter((name) => name !== 'instances_placement_scriptlet'),
+    ...lxd6Extensions,
+  ],
   voterRole: 'database-voter',
   tokenFields: ['trust_token'],
   saysClientCertificate: true,
@@ -104,6 +111,8 @@ const lxd6: Guise = {
   keepsHeartbeats: true,
   dropsAbsentVoters: true,
   waitsForUpgrades: true,
+  patchesOnlyGroupsOfOne: false,
+  assignableRoles: ['control-plane', 'ovn-chassis'],
   timings: { electionAfterFreezeMs: 15_000 },
 };
 
@@ -120,6 +129,7 @@ const incus6: Guise = {
   refusedEventsStatus: 403,
   databaseName: 'cowsql',
   waitAnswersError: true,
+  patchesOnlyGroupsOfOne: true,
 };
 
 const incus7: Guise = {

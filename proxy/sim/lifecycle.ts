@@ -29,7 +29,8 @@ type More = {
   project?: string | undefined;
   name?: string | undefined;
   context?: Record<string, unknown> | undefined;
-  requestor?: Requestor;
+  /** Null omits the field. */
+  requestor?: Requestor | null | undefined;
 };
 
 /** The client as events name it: with its port by LXD, without by Incus. */
@@ -67,7 +68,8 @@ export class EventBus {
     const namesSubject = this.#guise.extensions.includes('event_lifecycle_name_and_project');
     const subject = namesSubject && name !== undefined ? { name, project } : {};
     // LXD 5.0 tells of nobody who did something to an instance.
-    const actor = this.#guise.name === 'lxd-5.0' && action.startsWith('instance-') ? {} : { requestor };
+    const isAnonymous = this.#guise.name === 'lxd-5.0' && action.startsWith('instance-');
+    const actor = isAnonymous || requestor === null ? {} : { requestor };
     this.#publish({
       type: 'lifecycle',
       timestamp: goTimestamp(this.#clock.nowMs()),

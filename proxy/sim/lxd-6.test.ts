@@ -108,6 +108,7 @@ it('an evacuated member of LXD 6 has no vote until it is restored', () => {
     const [one, two] = seen.evacuated;
     maintain('evacuate', named(world, 'node-2'), stage);
     expect(listOf(stage)).toEqual(one);
+    clock.advance(5000);
     maintain('evacuate', named(world, 'node-3'), stage);
     expect(listOf(stage)).toEqual(two);
     clock.advance(5000);

@@ -1,129 +1,126 @@
-import { randomBytes } from 'node:crypto';
-
-import type { Clock } from '../clock.ts';
-import { pathOfInstance } from './instances/instance.ts';
+import { rulesOf } from './evacuation/context.ts';
+import type { Context } from './evacuation/context.ts';
+import { crashesDaemon } from './evacuation/mode.ts';
+import { reportProgress } from './evacuation/progress.ts';
+import { operationDescriptions } from './evacuation/rejection.ts';
+import type { MaintenanceAction } from './evacuation/rejection.ts';
+import { evacuationStep, instancesToEvacuate, instancesToRestore, restoreStep } from './evacuation/steps.ts';
+import type { Run } from './evacuation/steps.ts';
 import type { Instance } from './instances/instance.ts';
-import type { Instances } from './instances/instances.ts';
-import type { EventBus } from './lifecycle.ts';
+import type { Requestor } from './lifecycle.ts';
+import { isInMaintenance } from './member.ts';
 import type { Member } from './member.ts';
-import type { Operation, Operations } from './operations.ts';
-import type { World } from './world.ts';
+import type { Operation } from './operations.ts';
+import type { Evacuation } from './status.ts';
 
-export type MaintenanceAction = 'evacuate' | 'restore';
-
-type Options = {
-  world: World;
-  clock: Clock;
-  events: EventBus;
-  operations: Operations;
-  instances: Instances;
-};
-
-const words = {
-  evacuate: {
-    description: 'Evacuating cluster member',
-    past: 'evacuated',
-    under: 'evacuating',
-    after: 'evacuated',
-  },
-  restore: { description: 'Restoring cluster member', past: 'restored', under: 'restoring', after: 'none' },
+const phases = {
+  evacuate: { past: 'evacuated', during: 'evacuating', after: 'evacuated' },
+  restore: { past: 'restored', during: 'restoring', after: 'none' },
 } as const;
 
-/** May be given more to do. */
-const isFit = ({ responsive, evacuation }: Member): boolean => responsive && evacuation === 'none';
+type Request = { mode?: string; client?: Requestor };
 
-/** How, where it is not left to each instance; releases before that was possible pass over it. */
-const known = { evacuate: ['', 'stop', 'migrate', 'live-migrate'], restore: ['', 'skip'] };
-
-/** Begins to evacuate or restore a member: an operation that takes a while, in which its instances are seen to one after the
- *  other, and at the end of which the member is what was asked for. One that is so already gets an operation too, which then fails,
- *  as with the real ones. */
-export function maintain(action: MaintenanceAction, member: Member, options: Options, mode = ''): Operation {
-  const { world, clock, events, operations, instances } = options;
-  const { description, past, under, after } = words[action];
-  const operation = operations.start({ description, location: member.name });
-  if (member.evacuation !== (action === 'evacuate' ? 'none' : 'evacuated')) {
-    operations.finish(operation.id, `Cluster member is already ${past}`);
+/**
+ * Starts an operation that evacuates or restores the member, one instance at a time. Check `rejectionOf` first. As on real
+ * servers, a member that is already in the requested state gets an operation too, which fails.
+ */
+export function maintain(
+  action: MaintenanceAction,
+  member: Member,
+  context: Context,
+  { mode = '', client }: Request = {},
+): Operation {
+  const { world, clock, operations } = context;
+  const rules = rulesOf(context);
+  const isModeRead = action === 'evacuate' ? rules.modes !== null : rules.canSkipRestore;
+  const run: Run = { context, member, client, mode: isModeRead ? mode : '' };
+  const operation = operations.start({
+    description: operationDescriptions[action],
+    location: member.name,
+    ...(client ? { requestor: client } : {}),
+  });
+  const error = startError(action, run);
+  if (error !== '') {
+    operations.finish(operation.id, error);
     return operation;
   }
-  if (!known[action].includes(mode)) {
-    operations.finish(operation.id, `Invalid mode: "${mode}"`);
-    return operation;
-  }
-  member.evacuation = under;
+  member.evacuation = phases[action].during;
   world.reviewVotes();
-  const heirs = world.members().filter((heir) => heir !== member && isFit(heir));
-  const concerned =
-    action === 'evacuate'
-      ? instances.successionOf(member, heirs, mode)
-      : instances.evacuatedFrom(member).map((instance) => ({ instance, heir: member }));
-  const steps = mode === 'skip' ? [] : concerned;
-  const { evacuationMs } = world.timings;
-  const eachMs = evacuationMs / (steps.length + 1);
-  const begunMs = clock.nowMs();
-  // Each step begins when the one before has ended: of several timers that are late, the last may run first.
-  const goOnFrom = (index: number): void => {
-    const step = steps[index];
-    if (step && operations.goesOn(operation.id)) tellStep(operation, { ...step, member }, options, eachMs);
-    const untilMs = begunMs + ((index + 1) * evacuationMs) / (steps.length + 1);
-    clock.setTimeout(
-      () => {
-        if (!step) return end();
-        if (operations.goesOn(operation.id)) {
-          if (action === 'evacuate') instances.evacuate(step.instance, member, step.heir);
-          else instances.restore(step.instance, member);
-        }
-        goOnFrom(index + 1);
-      },
-      Math.max(0, untilMs - clock.nowMs()),
-    );
-  };
-  const end = (): void => {
-    // It ends with its member, which is left as it was found on the way.
-    const isDone = operations.goesOn(operation.id);
-    member.evacuation = isDone ? after : 'evacuated';
-    world.reviewVotes();
-    if (!isDone) return;
-    if (world.guise.name !== 'lxd-5.0') {
-      events.lifecycle(`cluster-member-${past}`, `/1.0/cluster/members/${member.name}`, member.name);
-    }
-    operations.finish(operation.id);
-  };
-  // Whoever began it has its answer first.
-  clock.setTimeout(() => goOnFrom(0), 0);
+  const queue = action === 'evacuate' ? instancesToEvacuate(run) : instancesToRestore(run);
+  const job: Job = { action, run, operationId: operation.id, queue, startedAtMs: clock.nowMs() };
+  // Deferred, so that the response precedes the first progress event.
+  clock.setTimeout(() => runStep(job, 0), 0);
   return operation;
 }
 
-/** `heir`: where the instance goes on; none: it stops. `member`: the one that is evacuated or restored. */
-type Step = { instance: Instance; heir: Member | undefined; member: Member };
-
-/**
- * What goes on now. LXD 6 names the instance that moves away, which is sent by one operation and made anew elsewhere by another; others
- * say it in words.
- */
-function tellStep({ id }: Operation, step: Step, { world, clock, operations }: Options, ms: number): void {
-  const { instance, heir, member } = step;
-  if (!world.guise.namesEntity) {
-    operations.progress(id, { evacuation_progress: inWords(step, world) });
-    return;
-  }
-  if (!heir || heir === member) return;
-  const about = { project: instance.project, resources: { instances: [pathOfInstance(instance)] } };
-  operations.progress(id, { entity_url: pathOfInstance(instance) });
-  const secrets = { control: randomBytes(32).toString('hex'), fs: randomBytes(32).toString('hex') };
-  const sending = { class: 'websocket', description: 'Migrating instance', metadata: secrets } as const;
-  const begun = [
-    { ...about, ...sending, location: member.name },
-    { ...about, description: 'Creating instance', location: heir.name },
-  ];
-  const ids = begun.map((operation) => operations.start(operation).id);
-  clock.setTimeout(() => ids.forEach((each) => operations.finish(each)), ms);
+function startError(action: MaintenanceAction, { context, member, mode }: Run): string {
+  const { hasTransitionalStates, modes } = rulesOf(context);
+  if (!hasTransitionalStates && isInMaintenance(member, context.world.guise) === (action === 'evacuate'))
+    return `Cluster member is already ${phases[action].past}`;
+  const validModes = action === 'evacuate' ? (modes ?? ['']) : ['', 'skip'];
+  return validModes.includes(mode) ? '' : `Invalid mode: "${mode}"`;
 }
 
-function inWords({ instance, heir, member }: Step, world: World): string {
-  const what = `"${instance.name}" in project "${instance.project}"`;
-  if (!heir) return `Stopping ${what}`;
-  if (heir !== member) return `Migrating ${what} to "${heir.name}"`;
-  const from = world.get(instance.memberId);
-  return !from || from === member ? `Starting ${what}` : `Migrating ${what} from "${from.name}"`;
+type Job = {
+  action: MaintenanceAction;
+  run: Run;
+  operationId: string;
+  queue: Instance[];
+  startedAtMs: number;
+};
+
+/** Each step schedules the next, because several late timers may run in any order. */
+function runStep(job: Job, index: number): void {
+  const { action, run, operationId, queue, startedAtMs } = job;
+  const { world, clock, operations, instances } = run.context;
+  const durationMs = world.timings.evacuationMs / (queue.length + 1);
+  const endsAtMs = startedAtMs + ((index + 1) * world.timings.evacuationMs) / (queue.length + 1);
+  const queued = queue[index];
+  const lookUp = (): Instance | undefined =>
+    queued && operations.goesOn(operationId) ? instances.find(queued.project, queued.name) : undefined;
+  const instance = lookUp();
+  const step = instance && (action === 'evacuate' ? evacuationStep(instance, run) : restoreStep(run));
+  if (instance && step) reportProgress({ operationId, instance, target: step.target, durationMs }, run);
+  clock.setTimeout(
+    () => {
+      if (!queued) return finish(job);
+      const current = lookUp();
+      if (current && action === 'evacuate' && crashesDaemon(current, run.context)) {
+        // The panic still runs the deferred rollback of the member's state.
+        settle(job, 'none');
+        return run.context.crash(run.member);
+      }
+      const error = current && step ? step.apply(current) : '';
+      return error === '' ? runStep(job, index + 1) : fail(job, error);
+    },
+    Math.max(0, endsAtMs - clock.nowMs()),
+  );
+}
+
+function finish(job: Job): void {
+  const { action, run, operationId } = job;
+  const { world, events, operations } = run.context;
+  // The operation was cancelled, or lost with its member.
+  if (!operations.goesOn(operationId)) return settle(job, 'evacuated');
+  settle(job, phases[action].after);
+  if (world.guise.name !== 'lxd-5.0') {
+    const { name } = run.member;
+    const source = `/1.0/cluster/members/${name}`;
+    events.lifecycle(`cluster-member-${phases[action].past}`, source, name, { requestor: run.client });
+  }
+  operations.finish(operationId);
+}
+
+function fail(job: Job, error: string): void {
+  const { context } = job.run;
+  const staysEvacuated = job.action === 'restore' || rulesOf(context).staysEvacuatedAfterFailure;
+  settle(job, staysEvacuated ? 'evacuated' : 'none');
+  context.operations.finish(job.operationId, error);
+}
+
+/** Without transitional states, the state is written at the start, so the later of two overlapping operations wins. */
+function settle({ action, run: { context, member } }: Job, state: Evacuation): void {
+  if (rulesOf(context).hasTransitionalStates || member.evacuation === phases[action].during)
+    member.evacuation = state;
+  context.world.reviewVotes();
 }

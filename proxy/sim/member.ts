@@ -1,5 +1,7 @@
+import type { Guise } from './guise.ts';
 import type { Random } from './random.ts';
 import type { DatabaseRole } from './roles.ts';
+import { evacuationStatus } from './status.ts';
 import type { Evacuation } from './status.ts';
 
 /** A member of the simulated cluster, as a record of facts; what follows from them is computed when asked. */
@@ -16,6 +18,7 @@ type State = {
   config: Record<string, string>;
   /** Names of the groups besides `default`. */
   groups: string[];
+  isInDefaultGroup: boolean;
   /** What the host is made to do; null: it does as it likes. Load to a thread of its processors, share of the memory in use. */
   forced: { load: number | null; memory: number | null };
 };
@@ -23,6 +26,13 @@ type State = {
 /** `url`: as the member list has it, where the members find each other. `clientUrl`: where clients find it, which is the same
  *  unless the members have a network of their own. */
 export type NewMember = { name: string; url: string; clientUrl?: string; failureDomain: string };
+
+export const groupsOf = ({ groups, isInDefaultGroup }: Member): string[] =>
+  isInDefaultGroup ? ['default', ...groups] : groups;
+
+/** Whether its status is Evacuated, Evacuating or Restoring. */
+export const isInMaintenance = ({ evacuation }: Member, guise: Guise): boolean =>
+  evacuationStatus(evacuation, guise) !== undefined;
 
 const dayMs = 86_400_000;
 
@@ -40,6 +50,7 @@ export function memberFrom(
     evacuation: 'none',
     config: {},
     groups: [],
+    isInDefaultGroup: true,
     forced: { load: null, memory: null },
   };
   return {

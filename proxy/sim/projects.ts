@@ -1,3 +1,4 @@
+import { mergeConfig } from './config.ts';
 import type { Product } from './guise.ts';
 import type { EventBus } from './lifecycle.ts';
 
@@ -38,6 +39,18 @@ export class Projects {
       project: name,
       name,
     });
+  }
+
+  /** Projects are numbered in the order of their creation. */
+  idOf(name: string): number {
+    return [...this.#all.keys()].indexOf(name) + 1;
+  }
+
+  /** Creates the project if it is missing. An empty value removes a key. */
+  configure(name: string, changes: Record<string, string>, location: string): void {
+    this.ensure(name, location);
+    const project = this.#all.get(name);
+    if (project) project.config = mergeConfig(project.config, changes);
   }
 
   #add(

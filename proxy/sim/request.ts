@@ -6,9 +6,12 @@ import type { Instances } from './instances/instances.ts';
 import type { ListCache } from './instances/list-cache.ts';
 import type { EventBus } from './lifecycle.ts';
 import type { Member } from './member.ts';
+import type { Networks } from './networks.ts';
 import type { Operations } from './operations.ts';
+import type { PlacementGroups } from './placement-groups.ts';
 import type { Projects } from './projects.ts';
 import type { Pools } from './storage/pools.ts';
+import type { Volumes } from './storage/volumes.ts';
 import type { Client, TrustStore } from './trust.ts';
 import type { Warnings } from './warnings.ts';
 import type { World } from './world.ts';
@@ -27,11 +30,18 @@ export type Cluster = {
   projects: Projects;
   instances: Instances;
   instanceLists: ListCache;
+  networks: Networks;
+  volumes: Volumes;
+  placementGroups: PlacementGroups;
   services: Services;
+  /** Cluster-wide config keys set through the control API. */
+  serverConfig: Record<string, string>;
   serverCertPem: string;
   serverFingerprint: string;
   /** Takes it out of the cluster; its daemon goes on alone. */
   removeMember: (member: Member) => Promise<void>;
+  /** Kills the member's daemon. */
+  crash: (member: Member) => void;
   /** Resolves while the member's process runs. */
   whenRunning: (member: Member) => Promise<void>;
 };
@@ -47,6 +57,7 @@ export type SimRequest = {
   query: URLSearchParams;
   /** The parsed body; undefined when there was none or it was not JSON. */
   body: unknown;
+  ifMatch: string | undefined;
 };
 
 /** `recursion=1` and more: objects in place of URLs. */

@@ -10,13 +10,17 @@ import {
 } from './handlers/certificates.ts';
 import * as changes from './handlers/changes.ts';
 import * as cluster from './handlers/cluster.ts';
+import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups.ts';
 import { getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
-import { getInstance, getInstances } from './handlers/instances.ts';
+import { patchInstance, postInstance, putInstanceState } from './handlers/instance-changes.ts';
+import { getInstance, getInstances, getInstanceState } from './handlers/instances.ts';
+import { getNetworks } from './handlers/networks.ts';
 import { deleteOperation, getOperation, getOperations, waitForOperation } from './handlers/operations.ts';
 import { getProject, getProjects } from './handlers/projects.ts';
 import { getResources, getRoot, getServer, getWarning, getWarnings } from './handlers/server.ts';
 import { getLinkState, getLinks, getPlacementGroups, getReplicators } from './handlers/services.ts';
 import { getStoragePool, getStoragePoolResources, getStoragePools } from './handlers/storage-pools.ts';
+import { getVolumes } from './handlers/storage-volumes.ts';
 import type { Guise } from './guise.ts';
 import type { SimRequest } from './request.ts';
 import type { Client } from './trust.ts';
@@ -82,21 +86,25 @@ const routes: readonly Route[] = [
     getNeeds: 'cluster_member_state',
     post: cluster.postMemberState,
   },
-  { path: '/1.0/cluster/groups', get: cluster.getGroups, post: changes.postGroups },
+  { path: '/1.0/cluster/groups', get: cluster.getGroups, post: postGroups },
   {
     path: '/1.0/cluster/groups/*',
     get: cluster.getGroup,
-    patch: changes.patchGroup,
-    delete: changes.deleteGroup,
+    put: putGroup,
+    patch: patchGroup,
+    delete: deleteGroup,
   },
   { path: '/1.0/cluster/links', needs: 'cluster_links', get: getLinks },
   { path: '/1.0/cluster/links/*/state', needs: 'cluster_links', get: getLinkState },
-  { path: '/1.0/placement-groups', needs: 'cluster_links', get: getPlacementGroups },
+  { path: '/1.0/placement-groups', needs: 'instance_placement_groups', get: getPlacementGroups },
   { path: '/1.0/replicators', needs: 'replicators', get: getReplicators },
   { path: '/1.0/resources', database: 'unread', get: getResources },
   { path: '/1.0/storage-pools', get: getStoragePools },
   { path: '/1.0/storage-pools/*', get: getStoragePool, delete: deleteNobody },
   { path: '/1.0/storage-pools/*/resources', get: getStoragePoolResources },
+  { path: '/1.0/storage-pools/*/volumes', get: getVolumes },
+  { path: '/1.0/storage-pools/*/volumes/*', get: getVolumes },
+  { path: '/1.0/networks', get: getNetworks },
   { path: '/1.0/projects', get: getProjects },
   { path: '/1.0/projects/*', get: getProject },
   { path: '/1.0/instances', get: getInstances },
@@ -104,10 +112,11 @@ const routes: readonly Route[] = [
     path: '/1.0/instances/*',
     isInProject: true,
     get: getInstance,
-    post: changes.postInstance,
+    post: postInstance,
+    patch: patchInstance,
     delete: deleteNobody,
   },
-  { path: '/1.0/instances/*/state', put: changes.putInstanceState },
+  { path: '/1.0/instances/*/state', get: getInstanceState, put: putInstanceState },
   { path: '/1.0/profiles/*', isInProject: true, delete: deleteNobody },
   { path: '/1.0/warnings', get: getWarnings },
   { path: '/1.0/warnings/*', get: getWarning, put: changes.putWarning, delete: changes.deleteWarning },

@@ -13,11 +13,14 @@ import { Instances } from './instances/instances.ts';
 import { ListCache } from './instances/list-cache.ts';
 import { EventBus } from './lifecycle.ts';
 import { controlOf } from './control.ts';
+import { Networks } from './networks.ts';
 import { Operations } from './operations.ts';
+import { PlacementGroups } from './placement-groups.ts';
 import { Projects } from './projects.ts';
 import { seededRandom } from './random.ts';
 import type { Cluster } from './request.ts';
 import { Pools } from './storage/pools.ts';
+import { Volumes } from './storage/volumes.ts';
 import { timingsAt } from './timings.ts';
 import { TrustStore, viewers } from './trust.ts';
 import type { Grant, Trusted } from './trust.ts';
@@ -154,6 +157,7 @@ export async function startSim(options: SimOptions = {}) {
   );
   const log: LoggedRequest[] = [];
   const pools = new Pools({ clock, seed, memberCount: members });
+  const projects = new Projects(events, guise.product);
   const cluster: Cluster = {
     name: options.name ?? 'sim',
     seed,
@@ -164,7 +168,11 @@ export async function startSim(options: SimOptions = {}) {
     pools,
     warnings,
     trust,
-    projects: new Projects(events, guise.product),
+    projects,
+    networks: new Networks(projects),
+    volumes: new Volumes(),
+    placementGroups: new PlacementGroups(options.services?.placementGroups),
+    serverConfig: {},
     instances: new Instances(
       { clock, events, guise, seed, count: instances, pools: pools.list(), memberOf: (id) => world.get(id) },
       world.members(),
@@ -174,6 +182,7 @@ export async function startSim(options: SimOptions = {}) {
     serverCertPem: server.certPem,
     serverFingerprint: server.fingerprint,
     removeMember: (member) => control.remove(member.name),
+    crash: (member) => void control.kill(member.name),
     async whenRunning(member) {
       await fleet.nodeOf(member)?.daemon.whenRunning();
       await world.upgrades.whenServing(member);

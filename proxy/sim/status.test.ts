@@ -43,7 +43,7 @@ describe('statusOf', () => {
 
   it.each([
     ['lxd-5.0', 'evacuating', 'Evacuated'],
-    ['incus-6', 'restoring', 'Evacuated'],
+    ['incus-6', 'restoring', 'Online'],
     ['incus-7', 'evacuating', 'Evacuating'],
     ['incus-7', 'restoring', 'Restoring'],
   ] as const)('of %s while %s is %s', (guise, evacuation, status) => {

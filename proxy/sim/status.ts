@@ -11,10 +11,12 @@ export type StatusSource = {
   versionGap?: VersionGap;
 };
 
-const evacuationStatus = (evacuation: Evacuation, guise: Guise): string | undefined => {
+/** Without transitional states, a member is Evacuated from the start of an evacuation and Online from the start of a restore. */
+export const evacuationStatus = (evacuation: Evacuation, guise: Guise): string | undefined => {
   if (evacuation === 'none') return undefined;
-  if (!guise.extensions.includes('cluster_evacuating_restoring') || evacuation === 'evacuated')
-    return 'Evacuated';
+  if (evacuation === 'evacuated') return 'Evacuated';
+  if (!guise.extensions.includes('cluster_evacuating_restoring'))
+    return evacuation === 'evacuating' ? 'Evacuated' : undefined;
   return evacuation === 'evacuating' ? 'Evacuating' : 'Restoring';
 };
 

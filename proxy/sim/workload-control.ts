@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { runInBackground } from './background.ts';
-import { ControlError, fault, faultWith, Name, Text } from './fault.ts';
+import { Config, ControlError, fault, faultWith, Name, Text } from './fault.ts';
 import { instanceTypes, pathOfInstance } from './instances/instance.ts';
 import type { Instance, InstanceStatus } from './instances/instance.ts';
 import type { Member } from './member.ts';
@@ -17,6 +17,19 @@ const share = z.number().min(0).max(1).nullable();
 /** In the project `default` unless another is named. */
 const Named = z.strictObject({ name: Name, project: Name.optional() });
 type Named = z.output<typeof Named>;
+
+const NewInstance = z.strictObject({
+  ...Named.shape,
+  member: Name,
+  type: z.enum(instanceTypes).optional(),
+  status: z.enum(['Running', 'Stopped', 'Frozen', 'Error']).optional(),
+  pool: Name.optional(),
+  architecture: Name.optional(),
+  ephemeral: z.boolean().optional(),
+  config: Config.optional(),
+  devices: z.record(Name, Config).optional(),
+  memoryUsage: z.int().min(0).optional(),
+});
 
 const gerunds: Record<InstanceStatus, string | undefined> = {
   Running: 'Starting',
@@ -65,7 +78,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       const instance = instanceNamed(named);
       if (instance.status === status) return;
       const gerund = gerunds[status];
-      const act = (): void => instances.become(instance, status);
+      const act = (): void => void instances.become(instance, status);
       if (gerund === undefined) act();
       else operate(gerund, instance, act);
     });
@@ -99,21 +112,34 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       },
     ),
     createInstance: faultWith(
-      'Makes a stopped instance on it, a container unless `type` says otherwise; a missing project too.',
+      'Creates an instance on the member, and its project if that is missing. Options: see [Instances](#instances).',
       { ...node, ...shop, type: 'virtual-machine' },
-      z.strictObject({ ...Named.shape, member: Name, type: z.enum(instanceTypes).optional() }),
-      ({ name, project = 'default', type = 'container', member: memberName }) => {
+      NewInstance,
+      ({ name, project = 'default', member: memberName, pool = 'local', status = 'Stopped', ...options }) => {
         const member = memberNamed(memberName);
         if (instances.find(project, name))
           throw new ControlError('not-possible', `there is an instance ${name} in ${project} already`);
+        if (!pools.find(pool)) throw new ControlError('not-possible', `there is no storage pool ${pool}`);
         projects.ensure(project, member.name);
         operate('Creating', { name, project, memberId: member.id }, () => {
-          instances.create({ name, project, type, member, pool: 'local' });
+          const instance = instances.create({
+            name,
+            project,
+            member,
+            pool,
+            type: options.type ?? 'container',
+            architecture: options.architecture ?? member.architecture,
+            config: options.config ?? {},
+            devices: options.devices ?? {},
+            ephemeral: options.ephemeral ?? false,
+            memoryUsage: options.memoryUsage ?? null,
+          });
+          instances.become(instance, status);
         });
       },
     ),
     startInstance: become('Starts an instance, or thaws it.', 'Running'),
-    stopInstance: become('Stops it.', 'Stopped'),
+    stopInstance: become('Stops it by force, which deletes an ephemeral instance.', 'Stopped'),
     freezeInstance: become('Freezes it.', 'Frozen'),
     breakInstance: become('Has it read Error, without an event.', 'Error'),
     deleteInstance: faultWith('Deletes it.', shop, Named, (named) => {

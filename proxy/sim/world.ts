@@ -37,8 +37,8 @@ export class World {
   /** When the next step of the heartbeats is due; never, while there is no leader. */
   #stepAtMs = Infinity;
   readonly #members = new Map<number, Member>();
-  /** Groups besides `default`: name -> description. */
-  readonly groups = new Map<string, string>();
+  /** Descriptions by group name. */
+  readonly groups = new Map([['default', 'Default cluster group']]);
   readonly upgrades = new Upgrades(() => this.members());
   #nextId = 1;
 
@@ -191,7 +191,9 @@ export class World {
   /** Changes what an operator may change; the event says that something changed and not what. */
   configure(
     member: Member,
-    change: Partial<Pick<Member, 'failureDomain' | 'description' | 'config' | 'groups' | 'givenRoles'>>,
+    change: Partial<
+      Pick<Member, 'failureDomain' | 'description' | 'config' | 'groups' | 'isInDefaultGroup' | 'givenRoles'>
+    >,
   ): void {
     Object.assign(member, change);
     for (const group of change.groups ?? []) this.describeGroup(group, this.groups.get(group) ?? '');
@@ -283,7 +285,13 @@ export class World {
     const dropsAbsent = this.guise.dropsAbsentVoters;
     const isThere = (member: Member): boolean =>
       dropsAbsent ? member.isHeard && member.evacuation === 'none' : !this.isOverdue(member);
-    const holders = this.members().map((member) => ({ ...member, online: isThere(member) }));
+    // Once three members have the role, the others hold no database role.
+    const controlPlane = this.members().filter(({ givenRoles }) => givenRoles.includes('control-plane'));
+    const mayHoldRole = (member: Member): boolean => controlPlane.length < 3 || controlPlane.includes(member);
+    const holders = this.members().map((member) => ({
+      ...member,
+      online: isThere(member) && mayHoldRole(member),
+    }));
     for (const [id, role] of rebalance(holders, leaderId, dropsAbsent)) {
       const member = this.#members.get(id);
       if (member) member.role = role;

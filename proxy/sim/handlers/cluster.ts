@@ -3,7 +3,9 @@ import { z } from 'zod';
 import { apiGroups, apiMember, memberState, settingsOf } from '../api-member.ts';
 import { accepted, failure, memberNotFound, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
+import { rejectionOf } from '../evacuation/rejection.ts';
 import { answerOf } from '../forwarding.ts';
+import { requestorOf } from '../lifecycle.ts';
 import { maintain } from '../maintenance.ts';
 import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
@@ -54,17 +56,25 @@ export async function getMemberState(request: SimRequest): Promise<Answer> {
   );
 }
 
-const Maintenance = z.object({ action: z.string().catch(''), mode: z.string().catch('') });
+const Maintenance = z.object({
+  action: z.string().catch(''),
+  mode: z.string().catch(''),
+  force: z.boolean().catch(false),
+});
 
 /** `POST /1.0/cluster/members/{name}/state` with `{"action": "evacuate" | "restore"}`: the member itself has to do it. */
 export async function postMemberState(request: SimRequest): Promise<Answer> {
   const { body, cluster } = request;
   const subject = subjectOf(request);
   if (!subject) return memberNotFound();
-  const { action, mode } = Maintenance.catch({ action: '', mode: '' }).parse(body);
+  const { action, mode, force } = Maintenance.catch({ action: '', mode: '', force: false }).parse(body);
   if (action !== 'evacuate' && action !== 'restore') return failure(400, `Unknown action "${action}"`);
-  const heard = cluster.world.guise.extensions.includes('clustering_evacuation_mode') ? mode : '';
-  return answerOf(subject, request, () => accepted(maintain(action, subject, cluster, heard)));
+  const client = requestorOf(request.client, cluster.world.guise);
+  return answerOf(subject, request, () => {
+    const rejection = rejectionOf(action, subject, cluster, force);
+    if (rejection) return failure(rejection.status, rejection.message);
+    return accepted(maintain(action, subject, cluster, { mode, client }));
+  });
 }
 
 function subjectOf({ cluster, params }: SimRequest): Member | undefined {

@@ -30,22 +30,13 @@ export async function getInstances(request: SimRequest): Promise<Answer> {
   );
 }
 
-/** `GET /1.0/instances/{name}`, of `?project=` or the default one: its member answers. */
-export async function getInstance(request: SimRequest): Promise<Answer> {
-  const { cluster, client, params, query } = request;
-  const { world, seed } = cluster;
-  const project = query.get('project') || 'default';
-  const refusal = refusalOf(client, project, world.guise);
-  if (refusal) return refusal;
-  const instance = cluster.instances.find(project, params[0] ?? '');
-  const subject = instance && world.get(instance.memberId);
-  if (!instance || !subject) return failure(404, 'Instance not found');
-  // One that is frozen is never given up, as it is elsewhere.
-  await cluster.whenRunning(subject);
-  return answerOf(subject, request, (member) => {
+/** `GET /1.0/instances/{name}`, of `?project=` or the default one. */
+export const getInstance = (request: SimRequest): Promise<Answer> =>
+  forwardToInstance(request, (instance, member) => {
+    const { seed } = request.cluster;
     const shown = apiInstance(instance, { seed, location: member.name });
     const { architecture, config, devices, ephemeral, profiles } = shown;
-    const isFull = recursionOf(query) > 0;
+    const isFull = recursionOf(request.query) > 0;
     return success(isFull ? { ...shown, ...fullParts(instance, seed) } : shown, {
       architecture,
       config,
@@ -54,6 +45,27 @@ export async function getInstance(request: SimRequest): Promise<Answer> {
       profiles,
     });
   });
+
+/** `GET /1.0/instances/{name}/state`. */
+export const getInstanceState = (request: SimRequest): Promise<Answer> =>
+  forwardToInstance(request, (instance) => success(fullParts(instance, request.cluster.seed).state));
+
+/** The instance's own member responds. */
+async function forwardToInstance(
+  request: SimRequest,
+  respond: (instance: Instance, member: Member) => Answer,
+): Promise<Answer> {
+  const { cluster, client, params, query } = request;
+  const { world } = cluster;
+  const project = query.get('project') || 'default';
+  const refusal = refusalOf(client, project, world.guise);
+  if (refusal) return refusal;
+  const instance = cluster.instances.find(project, params[0] ?? '');
+  const subject = instance && world.get(instance.memberId);
+  if (!instance || !subject) return failure(404, 'Instance not found');
+  // Unlike other forwarded requests, this one never gives up on a frozen member.
+  await cluster.whenRunning(subject);
+  return answerOf(subject, request, (member) => respond(instance, member));
 }
 
 function recursionOf(query: URLSearchParams): 0 | 1 | 2 {

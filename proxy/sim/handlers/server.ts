@@ -48,12 +48,12 @@ export async function getServer(request: SimRequest): Promise<Answer> {
 }
 
 /** The member's own keys, and the cluster's while the database can be read. */
-function serverConfig(member: Member, { world }: Cluster): Record<string, string> {
+function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): Record<string, string> {
   const own = {
     'cluster.https_address': new URL(member.url).host,
     'core.https_address': new URL(member.clientUrl).host,
   };
-  return world.databaseState() === 'ready' ? { ...own, ...clusterConfig } : own;
+  return world.databaseState() === 'ready' ? { ...own, ...clusterConfig, ...extra } : own;
 }
 
 /** `GET /1.0/resources`: of the member that is asked, or of `?target=`. Needs no database but for finding that one. */

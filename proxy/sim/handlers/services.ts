@@ -1,17 +1,14 @@
 import { maySeeAll } from '../access.ts';
 import { failure, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
+import { pathOfInstance } from '../instances/instance.ts';
+import type { PlacementGroup } from '../placement-groups.ts';
 import type { SimRequest } from '../request.ts';
 
 /** What LXD 6.9 has besides its members, with the API's own field names. */
 export type Services = {
   links?: readonly { name: string; description: string; type: string; isReachable: boolean }[];
-  placementGroups?: readonly {
-    name: string;
-    project: string;
-    config: { policy: 'spread' | 'compact'; rigor: 'strict' | 'permissive' };
-    used_by: readonly string[];
-  }[];
+  placementGroups?: readonly PlacementGroup[];
   replicators?: readonly {
     name: string;
     project: string;
@@ -39,10 +36,15 @@ export function getLinkState({ cluster, client, params }: SimRequest): Answer {
 }
 
 /** `GET /1.0/placement-groups`. */
-export const getPlacementGroups = ({ cluster, client }: SimRequest): Answer =>
-  maySeeAll(client)
-    ? success(cluster.services.placementGroups ?? [])
-    : failure(403, cluster.world.guise.restrictedError);
+export function getPlacementGroups({ cluster, client }: SimRequest): Answer {
+  if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
+  return success(
+    cluster.placementGroups.list().map((group) => {
+      const paths = cluster.instances.inPlacementGroup(group).map(pathOfInstance);
+      return { ...group, description: '', used_by: [...new Set([...(group.used_by ?? []), ...paths])] };
+    }),
+  );
+}
 
 /** `GET /1.0/replicators`. As with links, whoever may not see them is told that there are none. */
 export const getReplicators = ({ cluster, client }: SimRequest): Answer =>

@@ -17,12 +17,17 @@ export function getStoragePools(request: SimRequest): Answer {
   return listOf(request, '/1.0/storage-pools', cluster.pools.list(), (pool) => apiPool(pool, request));
 }
 
-/** `GET /1.0/storage-pools/{name}`. */
-export function getStoragePool(request: SimRequest): Answer {
-  const pool = request.cluster.pools.find(request.params[0] ?? '');
+/** `GET /1.0/storage-pools/{name}`. Only with `?target=` can the status be Unavailable. */
+export async function getStoragePool(request: SimRequest): Promise<Answer> {
+  const { pools } = request.cluster;
+  const pool = pools.find(request.params[0] ?? '');
   if (!pool) return failure(404, noPool);
   const { config, description } = pool;
-  return success(apiPool(pool, request), { name: pool.name, driver: pool.driver, config, description });
+  return answerOfTarget(request, (member) => {
+    const isUnavailable = request.query.has('target') && !pools.isAvailable(pool.name, member);
+    const shown = { ...apiPool(pool, request), ...(isUnavailable ? { status: 'Unavailable' } : {}) };
+    return success(shown, { name: pool.name, driver: pool.driver, config, description });
+  });
 }
 
 /** `GET /1.0/storage-pools/{name}/resources`: as the member sees it that is asked, or `?target=`. */

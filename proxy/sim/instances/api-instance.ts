@@ -1,7 +1,7 @@
 import { goTimestamp } from '../go-format.ts';
 import type { Guise } from '../guise.ts';
 import { hashOf, seededRandom } from '../random.ts';
-import { instanceStatusCodes } from './instance.ts';
+import { instanceStatusCodes, isUp } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';
 
@@ -17,7 +17,7 @@ export function apiInstance(instance: Instance, { seed, location }: Place) {
   const { config, devices, expanded_config, expanded_devices } = settingsOf(instance, seed);
   const { name, project, type, status, description, ephemeral, createdAtMs, lastUsedAtMs } = instance;
   return {
-    architecture: 'x86_64',
+    architecture: instance.architecture,
     config,
     devices,
     ephemeral,
@@ -59,12 +59,21 @@ export function absentInstance({ name, project, type }: Instance, location: stri
 }
 
 /** What `recursion=2` adds, cut down to what tells one that runs from others. */
-export function fullParts({ status, project, name }: Instance, seed: number) {
+export function fullParts({ status, project, name, memoryUsage }: Instance, seed: number) {
   const random = seededRandom(hashOf(`${seed}/${project}/${name}/state`));
-  const isUp = status === 'Running' || status === 'Frozen';
+  const runs = isUp({ status });
   const address = `10.10.0.${1 + Math.floor(random() * 250)}`;
   const eth0 = { addresses: [{ family: 'inet', address, netmask: '24', scope: 'global' }], state: 'up' };
-  const pid = isUp ? 2000 + Math.floor(random() * 60_000) : 0;
-  const state = { status, status_code: instanceStatusCodes[status], pid, network: isUp ? { eth0 } : null };
+  const pid = runs ? 2000 + Math.floor(random() * 60_000) : 0;
+  // Below the smallest generated limit, which is 1 GiB.
+  const usage = runs ? (memoryUsage ?? (64 + Math.floor(random() * 700)) * 2 ** 20) : 0;
+  const memory = { usage, usage_peak: usage, swap_usage: 0, swap_usage_peak: 0 };
+  const state = {
+    status,
+    status_code: instanceStatusCodes[status],
+    pid,
+    memory,
+    network: runs ? { eth0 } : null,
+  };
   return { backups: null, state, snapshots: null };
 }

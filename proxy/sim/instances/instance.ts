@@ -20,9 +20,22 @@ export type Instance = {
   createdAtMs: number;
   /** When it was last started; null: never. */
   lastUsedAtMs: number | null;
-  /** What the evacuation of a member did to it, to be undone when that is restored. `origin`: that member's name then. */
-  evacuation: { from: number; origin: string; wasRunning: boolean } | null;
+  architecture: string;
+  /** Overrides the generated config. An empty value removes a generated key. */
+  config: Readonly<Record<string, string>>;
+  /** Added to the generated root disk and NIC, or replacing them by name. */
+  devices: Readonly<Record<string, Device>>;
+  /** `volatile.last_state.power`. */
+  lastPower: 'RUNNING' | 'STOPPED';
+  /** Bytes in use while it is up. Null: a seeded value. */
+  memoryUsage: number | null;
 };
+
+export type Device = Record<string, string>;
+
+/** The servers treat a frozen instance as running, and one in the Error state as stopped. */
+export const isUp = ({ status }: Pick<Instance, 'status'>): boolean =>
+  status === 'Running' || status === 'Frozen';
 
 /** Its path, with the project unless that is the default one, as lists and events have it. */
 export function pathOfInstance({ name, project }: Pick<Instance, 'name' | 'project'>): string {

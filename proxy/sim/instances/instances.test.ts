@@ -12,6 +12,10 @@ import { secretMark } from './settings.ts';
 const on = ({ instances, world }: Scene, name: string): Instance[] =>
   instances.list().filter(({ memberId }) => memberId === named(world, name).id);
 
+/** A frozen instance is stopped like a running one, and is not frozen again. */
+const afterRestart = (status: Instance['status']): Instance['status'] =>
+  status === 'Frozen' ? 'Running' : status;
+
 const passEvacuation = ({ clock }: Scene): void => clock.advance(3000);
 
 describe('the instances at the start', () => {
@@ -76,15 +80,17 @@ describe('an evacuation', () => {
     expect(left.map(({ status }) => status)).not.toContain('Running');
     const moved = before.filter(({ pool }) => pool === 'remote');
     for (const { project, name, status } of moved) {
-      expect(stage.instances.find(project, name)).toMatchObject({ status });
+      expect(stage.instances.find(project, name)).toMatchObject({ status: afterRestart(status) });
     }
-    expect(actions).toContain('instance-stopped');
+    expect(actions).toContain('instance-shutdown');
     expect(actions).toContain('instance-migrated');
 
     maintain('restore', member, stage);
     passEvacuation(stage);
     const facts = ({ name, project, status, memberId }: Instance) => ({ name, project, status, memberId });
-    expect(on(stage, 'node-2').map(facts)).toEqual(before.map(facts));
+    expect(on(stage, 'node-2').map(facts)).toEqual(
+      before.map((each) => facts({ ...each, status: afterRestart(each.status) })),
+    );
   });
 
   it('sees to every instance before it ends, also where timers are late and run in any order', () => {
@@ -110,7 +116,7 @@ describe('an evacuation', () => {
     const member = named(stage.world, 'node-2');
     maintain('evacuate', member, stage);
     passEvacuation(stage);
-    const [stopped] = on(stage, 'node-2').filter(({ evacuation }) => evacuation?.wasRunning);
+    const [stopped] = on(stage, 'node-2').filter(({ lastPower }) => lastPower === 'RUNNING');
     if (!stopped) throw new Error('none was stopped');
     stage.instances.become(stopped, 'Running');
     stage.instances.become({ ...stopped, status: 'Running' }, 'Stopped');

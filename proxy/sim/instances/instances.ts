@@ -1,8 +1,9 @@
 import type { Clock } from '../../clock.ts';
 import type { Guise } from '../guise.ts';
-import type { EventBus } from '../lifecycle.ts';
+import type { EventBus, Requestor } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
-import { hashOf, seededRandom } from '../random.ts';
+import type { PlacementGroup } from '../placement-groups.ts';
+import { hashOf, seededRandom, seededUuid } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
 import { pathOfInstance } from './instance.ts';
 import type { Instance, InstanceStatus, InstanceType } from './instance.ts';
@@ -26,7 +27,10 @@ export type NewInstance = {
   type: InstanceType;
   member: Member;
   pool: string;
-};
+} & Partial<Pick<Instance, 'config' | 'devices' | 'ephemeral' | 'architecture' | 'memoryUsage'>>;
+
+/** `requestor`: null omits the field, and undefined stands for the control API. */
+type EventOptions = { requestor?: Requestor | null | undefined; context?: Record<string, string> };
 
 const actions: Partial<Record<InstanceStatus, string>> = {
   Running: 'started',
@@ -34,8 +38,7 @@ const actions: Partial<Record<InstanceStatus, string>> = {
   Frozen: 'paused',
 };
 
-/** As the real ones have it: one that is frozen is stopped by an evacuation, too. */
-const isUp = ({ status }: Pick<Instance, 'status'>): boolean => status === 'Running' || status === 'Frozen';
+const lastPowers = { Running: 'RUNNING', Frozen: 'RUNNING', Stopped: 'STOPPED' } as const;
 
 const keyOf = (project: string, name: string): string => `${project}/${name}`;
 
@@ -68,7 +71,7 @@ export class Instances {
   }
 
   /** One that was never started. There must be none of that name. */
-  create({ name, project, type, member, pool }: NewInstance): Instance {
+  create({ name, project, type, member, pool, ...settings }: NewInstance): Instance {
     const instance: Instance = {
       id: this.#nextId++,
       name,
@@ -81,68 +84,103 @@ export class Instances {
       ephemeral: false,
       createdAtMs: this.#options.clock.nowMs(),
       lastUsedAtMs: null,
-      evacuation: null,
+      architecture: member.architecture,
+      config: {},
+      devices: {},
+      lastPower: 'STOPPED',
+      memoryUsage: null,
+      ...settings,
     };
     this.#put(instance);
     const location = this.#options.guise.product === 'incus' ? { location: member.name } : {};
-    this.#tell('created', instance, { ...location, 'storage-pool': pool, type });
+    this.emit('created', instance, { context: { ...location, 'storage-pool': pool, type } });
     return instance;
   }
 
-  remove(instance: Instance): void {
+  remove(instance: Instance, options: EventOptions = {}): void {
     this.#all.delete(keyOf(instance.project, instance.name));
     this.#sorted = undefined;
-    this.#tell('deleted', instance);
+    this.emit('deleted', instance, options);
   }
 
-  /** Starts, stops or freezes it, or breaks it. Nothing happens to one that is so already. Whatever an evacuation has
-   *  stopped is nobody's to start again once somebody else has. */
-  become(instance: Instance, status: InstanceStatus): void {
-    const isElsewhere = instance.evacuation?.from !== instance.memberId;
-    this.#become(isElsewhere ? instance : { ...instance, evacuation: null }, status);
+  inPlacementGroup(group: PlacementGroup): Instance[] {
+    return this.list().filter(
+      ({ project, config }) => project === group.project && config['placement.group'] === group.name,
+    );
   }
 
-  /** What is on the member, and who takes it over: the disk of some is in a pool that all share, so they can go on
-   *  elsewhere, dealt to `heirs`. `mode`: whether all of them stop or move, where that is not left to each. */
-  successionOf(
+  /**
+   * Changes the status and emits the event. `isClean` makes a stop a shutdown. Returns undefined if the instance was
+   * ephemeral and the stop deleted it.
+   */
+  become(
+    instance: Instance,
+    status: InstanceStatus,
+    { isClean = false, ...options }: EventOptions & { isClean?: boolean } = {},
+  ): Instance | undefined {
+    if (instance.status === status) return instance;
+    const isStart = status === 'Running' && instance.status === 'Stopped';
+    const after = this.update(instance, {
+      status,
+      lastUsedAtMs: isStart ? this.#options.clock.nowMs() : instance.lastUsedAtMs,
+      lastPower: status === 'Error' ? instance.lastPower : lastPowers[status],
+    });
+    let action = actions[status];
+    if (instance.status === 'Frozen' && status === 'Running') action = 'resumed';
+    if (isClean && status === 'Stopped') action = 'shutdown';
+    if (action !== undefined) this.emit(action, after, options);
+    if (status !== 'Stopped' || !instance.ephemeral) return after;
+    this.remove(after, options);
+    return undefined;
+  }
+
+  /** Does not delete an ephemeral instance. */
+  restart(instance: Instance, options: EventOptions): void {
+    const lastUsedAtMs = this.#options.clock.nowMs();
+    this.emit(
+      'restarted',
+      this.update(instance, { status: 'Running', lastPower: 'RUNNING', lastUsedAtMs }),
+      options,
+    );
+  }
+
+  /** Emits no event. */
+  update(instance: Instance, change: Partial<Omit<Instance, 'id' | 'name' | 'project'>>): Instance {
+    const updated = { ...instance, ...change };
+    this.#put(updated);
+    return updated;
+  }
+
+  /** Merges config keys without an event. An empty value removes a key. */
+  configure(instance: Instance, changes: Record<string, string>): Instance {
+    return this.update(instance, { config: { ...instance.config, ...changes } });
+  }
+
+  /** `byCopy`: the events show a copy under a temporary name, the deletion of the original, and a rename. */
+  moveTo(
+    instance: Instance,
     member: Member,
-    heirs: readonly Member[],
-    mode = '',
-  ): { instance: Instance; heir: Member | undefined }[] {
-    const shared = new Set(this.#options.pools.filter(({ isShared }) => isShared).map(({ name }) => name));
-    const own = this.list().filter(({ memberId }) => memberId === member.id);
-    const moves = ({ pool }: Instance): boolean => (mode === '' ? shared.has(pool) : mode !== 'stop');
-    return own.map((instance, index) => ({
-      instance,
-      heir: moves(instance) ? heirs[index % heirs.length] : undefined,
-    }));
+    { byCopy, ...options }: EventOptions & { byCopy: boolean },
+  ): Instance {
+    const moved = this.update(instance, { memberId: member.id });
+    if (!byCopy) {
+      this.emit('migrated', instance, options);
+      return moved;
+    }
+    const name = `lxd-move-of-${seededUuid(seededRandom(hashOf(`${this.#options.seed}/move/${instance.id}`)))}`;
+    const context = { 'storage-pool': instance.pool, type: instance.type };
+    this.emit('created', { ...moved, name }, { ...options, context });
+    this.emit('deleted', instance, options);
+    this.emit('renamed', moved, { ...options, context: { old_name: name } });
+    return moved;
   }
 
-  /** One that is on the member goes on at its heir, and stops where it has none. */
-  evacuate({ project, name }: Instance, member: Member, heir: Member | undefined): void {
-    const instance = this.find(project, name);
-    if (instance?.memberId !== member.id) return;
-    const evacuation = { from: member.id, origin: member.name, wasRunning: isUp(instance) };
-    if (heir) this.#move(instance, heir, evacuation);
-    else if (evacuation.wasRunning) this.#become({ ...instance, evacuation }, 'Stopped');
-  }
-
-  /** Those that the evacuation of the member has moved or stopped. */
-  evacuatedFrom(member: Member): Instance[] {
-    return this.list().filter(({ evacuation }) => evacuation?.from === member.id);
-  }
-
-  /** Undoes what the evacuation of the member did to one. */
-  restore({ project, name }: Instance, member: Member): void {
-    const instance = this.find(project, name);
-    if (instance?.evacuation?.from !== member.id) return;
-    if (instance.memberId !== member.id) this.#move(instance, member, null);
-    else if (instance.evacuation.wasRunning) this.become({ ...instance, evacuation: null }, 'Running');
-  }
-
-  /** Somebody has it moved. */
-  moveTo(instance: Instance, member: Member): void {
-    this.#move(instance, member, null);
+  /** Sends the lifecycle event `instance-ACTION` from the instance's member. */
+  emit(action: string, instance: Instance, options: EventOptions): void {
+    const { events, memberOf } = this.#options;
+    const { name, project, memberId } = instance;
+    const location = memberOf(memberId)?.name ?? '';
+    events.lifecycle(`instance-${action}`, pathOfInstance(instance), location, { project, name, ...options });
   }
 
   /** Those of a member that has left the cluster are gone with it. */
@@ -153,33 +191,9 @@ export class Instances {
     this.#sorted = undefined;
   }
 
-  #become(instance: Instance, status: InstanceStatus): void {
-    if (instance.status === status) return;
-    const isStart = status === 'Running' && instance.status === 'Stopped';
-    const lastUsedAtMs = isStart ? this.#options.clock.nowMs() : instance.lastUsedAtMs;
-    const after = { ...instance, status, lastUsedAtMs };
-    this.#put(after);
-    const action = instance.status === 'Frozen' && status === 'Running' ? 'resumed' : actions[status];
-    if (action !== undefined) this.#tell(action, after);
-  }
-
-  #move(instance: Instance, member: Member, evacuation: Instance['evacuation']): void {
-    const moved = { ...instance, memberId: member.id, evacuation };
-    this.#put(moved);
-    // LXD has no word for it.
-    if (this.#options.guise.product === 'incus') this.#tell('migrated', moved);
-  }
-
   #put(instance: Instance): void {
     this.#all.set(keyOf(instance.project, instance.name), instance);
     this.#sorted = undefined;
-  }
-
-  #tell(action: string, instance: Instance, context?: Record<string, string>): void {
-    const { events, memberOf } = this.#options;
-    const { name, project, memberId } = instance;
-    const location = memberOf(memberId)?.name ?? '';
-    events.lifecycle(`instance-${action}`, pathOfInstance(instance), location, { project, name, context });
   }
 }
 

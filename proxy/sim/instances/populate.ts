@@ -1,8 +1,10 @@
 import type { Member } from '../member.ts';
-import { pick } from '../random.ts';
+import { hashOf, pick } from '../random.ts';
 import type { Random } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
+import { isUp } from './instance.ts';
 import type { Instance, InstanceStatus } from './instance.ts';
+import { secretMark } from './settings.ts';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
@@ -47,18 +49,37 @@ export function populate(count: number, { random, nowMs, members, pools }: Place
     taken.set(`${project}/${role}`, number);
     const status = statusOf(random);
     const createdAtMs = Math.round(nowMs - hourMs - random() * 700 * dayMs);
+    const name = `${role}-${number}`;
+    const type = random() < 0.25 ? 'virtual-machine' : 'container';
+    const member = pick(random, members);
+    const pool = (random() < 0.3 ? pools.at(-1) : pools[0])?.name ?? 'local';
+    const hash = hashOf(`${project}/${name}/data`);
+    const data = {
+      path: '/srv/data',
+      source: `/srv/tenants/${secretMark}${hash.toString(16)}`,
+      type: 'disk',
+    };
     return {
-      name: `${role}-${number}`,
+      name,
       project,
-      type: random() < 0.25 ? 'virtual-machine' : 'container',
+      type,
       status,
-      memberId: pick(random, members)?.id ?? 0,
-      pool: (random() < 0.3 ? pools.at(-1) : pools[0])?.name ?? 'local',
+      memberId: member?.id ?? 0,
+      pool,
       description: random() < 0.3 ? `The ${role} of ${project === 'default' ? 'everybody' : project}` : '',
-      ephemeral: project === 'batch' && random() < 0.5,
+      // An evacuation would delete an ephemeral instance.
+      ephemeral: false,
+      architecture: member?.architecture ?? 'x86_64',
+      config: {
+        // Always explicit: with `auto`, the host directory would crash LXD 5.
+        'cluster.evacuate': pool === 'local' ? 'stop' : 'migrate',
+        ...(project === 'batch' && random() < 0.5 ? { 'boot.autostart': 'false' } : {}),
+      },
+      devices: type === 'container' && pool === 'local' && hash % 2 === 0 ? { data } : {},
+      lastPower: isUp({ status }) ? 'RUNNING' : 'STOPPED',
+      memoryUsage: null,
       createdAtMs,
       lastUsedAtMs: lastUsed(random, nowMs, createdAtMs, status),
-      evacuation: null,
     };
   });
 }

@@ -1,11 +1,10 @@
+import { mergeConfig } from '../config.ts';
 import { hashOf, hexDigits, pick, seededRandom, seededUuid, serial } from '../random.ts';
 import type { Random } from '../random.ts';
-import type { Instance } from './instance.ts';
+import type { Device, Instance } from './instance.ts';
 
 /** Begins every secret in the configuration and the devices of simulated instances, so that a test can look for them. */
 export const secretMark = 'sim-secret-';
-
-type Device = Record<string, string>;
 
 /** What an instance is configured with: by itself, and together with its profile. */
 export type Settings = {
@@ -34,13 +33,12 @@ const userData = (name: string, random: Random): string =>
 const images = ['ubuntu 24.04', 'ubuntu 22.04', 'Debian bookworm', 'Alpine 3.20'];
 
 /** What the daemon writes down for itself. */
-const volatileConfig = ({ status, evacuation }: Instance, random: Random): Record<string, string> => ({
+const volatileConfig = ({ lastPower }: Instance, random: Random): Record<string, string> => ({
   'volatile.base_image': serial(random, 64, hexDigits),
   'volatile.cloud-init.instance-id': seededUuid(random),
   'volatile.eth0.hwaddr': `00:16:3e:${serial(random, 2, hexDigits)}:00:01`,
   'volatile.idmap.current': '[{"Isuid":true,"Isgid":false,"Hostid":1000000,"Nsid":0,"Maprange":1000000000}]',
-  'volatile.last_state.power': status === 'Stopped' && !evacuation?.wasRunning ? 'STOPPED' : 'RUNNING',
-  ...(evacuation ? { 'volatile.evacuate.origin': evacuation.origin } : {}),
+  'volatile.last_state.power': lastPower,
   'volatile.uuid': seededUuid(random),
   'volatile.uuid.generation': seededUuid(random),
 });
@@ -56,10 +54,7 @@ const staticNic = ({ project, name }: Instance): Device => {
 export function settingsOf(instance: Instance, seed: number): Settings {
   const random = seededRandom(hashOf(`${seed}/${instance.project}/${instance.name}`));
   const isContainer = instance.type === 'container';
-  const config = {
-    'boot.autostart': 'true',
-    // What is in a pool of the member's own stays there, for their disks are too big to be copied.
-    'cluster.evacuate': instance.pool === 'local' ? 'stop' : 'migrate',
+  const generated = {
     'cloud-init.user-data': userData(instance.name, random),
     'environment.API_TOKEN': `${secretMark}${serial(random, 24, hexDigits)}`,
     'image.description': `${pick(random, images)} amd64`,
@@ -70,18 +65,11 @@ export function settingsOf(instance: Instance, seed: number): Settings {
     'user.password': `${secretMark}${serial(random, 10, hexDigits)}`,
     ...volatileConfig(instance, random),
   };
+  const config = sorted(mergeConfig(generated, instance.config));
   const devices: Record<string, Device> = {
     ...(hashOf(instance.name) % 2 === 0 ? { eth0: staticNic(instance) } : {}),
     root: { path: '/', pool: instance.pool, size: `${10 * (1 + Math.floor(random() * 8))}GiB`, type: 'disk' },
-    ...(isContainer && random() < 0.4
-      ? {
-          data: {
-            path: '/srv/data',
-            source: `/srv/tenants/${secretMark}${serial(random, 8, hexDigits)}`,
-            type: 'disk',
-          },
-        }
-      : {}),
+    ...instance.devices,
   };
   return {
     config,

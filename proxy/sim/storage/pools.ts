@@ -41,6 +41,8 @@ export class Pools {
   readonly #pools: readonly Pool[];
   /** Shares that faults have set, 0 to 1; by pool and, where each member has its own, member. */
   readonly #filled = new Map<string, number>();
+  /** `POOL/MEMBER_ID` of the pools that failed to mount. */
+  readonly #unavailable = new Set<string>();
 
   constructor(options: Options) {
     this.#options = options;
@@ -62,7 +64,17 @@ export class Pools {
     else this.#filled.set(key, share);
   }
 
+  setAvailable({ name }: Pool, { id }: Member, available: boolean): void {
+    if (available) this.#unavailable.delete(`${name}/${id}`);
+    else this.#unavailable.add(`${name}/${id}`);
+  }
+
+  isAvailable(name: string, { id }: Member): boolean {
+    return !this.#unavailable.has(`${name}/${id}`);
+  }
+
   letBe(): void {
+    this.#unavailable.clear();
     this.#filled.clear();
   }
 

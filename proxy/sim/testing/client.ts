@@ -14,6 +14,7 @@ type Ask = {
   /** Sent as it is, in place of the URL's, which is normalised. */
   path?: string;
   body?: unknown;
+  headers?: Record<string, string>;
   agent?: https.Agent;
   timeoutMs?: number;
 };
@@ -22,13 +23,14 @@ type Ask = {
  *  with `code: 'ETIMEDOUT'` then and the system's code otherwise. `json` is undefined when the body is none. */
 export function ask(
   url: string,
-  { client, method = 'GET', path, body, agent, timeoutMs = HANGS_MS }: Ask = {},
+  { client, method = 'GET', path, body, headers = {}, agent, timeoutMs = HANGS_MS }: Ask = {},
 ): Promise<Reply> {
   return new Promise((resolve, reject) => {
     const request = https.request(
       url,
       {
         method,
+        headers,
         agent: agent ?? false,
         rejectUnauthorized: false,
         ...(path === undefined ? {} : { path }),

@@ -1,7 +1,11 @@
 import { fakeClock } from './fake-clock.ts';
 import type { FakeClock } from './fake-clock.ts';
+import type { Context } from '../evacuation/context.ts';
 import { guises } from '../guise.ts';
 import type { GuiseName } from '../guise.ts';
+import { Networks } from '../networks.ts';
+import { PlacementGroups } from '../placement-groups.ts';
+import { Projects } from '../projects.ts';
 import { Instances } from '../instances/instances.ts';
 import { EventBus } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
@@ -11,13 +15,7 @@ import { Pools } from '../storage/pools.ts';
 import { timingsAt } from '../timings.ts';
 import { World } from '../world.ts';
 
-export type Scene = {
-  clock: FakeClock;
-  world: World;
-  events: EventBus;
-  operations: Operations;
-  instances: Instances;
-};
+export type Scene = Context & { clock: FakeClock };
 
 /** A world of LXD 5.0, unless told, at speed 1 with no instances unless told, and with members `node-1`, `node-2`, ..., whose time stands still until told to pass. */
 export function scene(members: number, seed = 1, instanceCount = 0, guiseName: GuiseName = 'lxd-5.0'): Scene {
@@ -35,12 +33,36 @@ export function scene(members: number, seed = 1, instanceCount = 0, guiseName: G
     members: names.map((name) => ({ name, url: `https://${name}`, failureDomain: 'default' })),
   });
   const operations = new Operations({ clock, random, guise, keptMs: 5000, onChange: () => {} });
-  const pools = new Pools({ clock, seed, memberCount: members }).list();
+  const pools = new Pools({ clock, seed, memberCount: members });
   const instances = new Instances(
-    { clock, events, guise, seed, count: instanceCount, pools, memberOf: (id) => world.get(id) },
+    {
+      clock,
+      events,
+      guise,
+      seed,
+      count: instanceCount,
+      pools: pools.list(),
+      memberOf: (id) => world.get(id),
+    },
     world.members(),
   );
-  return { clock, world, events, operations, instances };
+  const projects = new Projects(events, guise.product);
+  return {
+    seed,
+    clock,
+    world,
+    events,
+    operations,
+    instances,
+    pools,
+    projects,
+    networks: new Networks(projects),
+    placementGroups: new PlacementGroups(),
+    crash(member) {
+      world.powerOff(member, 'kill');
+      operations.lose(member.name);
+    },
+  };
 }
 
 /** Throws when there is no such member. */

@@ -1,0 +1,39 @@
+import { createHash } from 'node:crypto';
+
+import type { Requestor } from '../lifecycle.ts';
+import type { Member } from '../member.ts';
+import type { Cluster } from '../request.ts';
+import { evacuationRules } from './rules.ts';
+import type { EvacuationRules, RequestorForm } from './rules.ts';
+
+/** The parts of the cluster that evacuations, restores and moves use. */
+export type Context = Pick<
+  Cluster,
+  | 'seed'
+  | 'world'
+  | 'clock'
+  | 'events'
+  | 'operations'
+  | 'instances'
+  | 'pools'
+  | 'projects'
+  | 'networks'
+  | 'placementGroups'
+  | 'crash'
+>;
+
+export const rulesOf = ({ world }: Pick<Cluster, 'world'>): EvacuationRules =>
+  evacuationRules[world.guise.name];
+
+/** The requestor of an event of an operation that runs on `member`. Undefined stands for the control API. */
+export function requestorIn(
+  form: RequestorForm,
+  member: Member,
+  client: Requestor | undefined,
+): Requestor | null | undefined {
+  if (form === 'client') return client;
+  if (form === 'missing') return null;
+  if (form === 'empty') return { username: '', protocol: '', address: '' };
+  const fingerprint = createHash('sha256').update(member.url).digest('hex');
+  return { username: fingerprint, protocol: 'cluster', address: `127.0.0.1:${32_900 + member.id}` };
+}

@@ -1,0 +1,60 @@
+import { isTrue } from '../access.ts';
+import type { Device, Instance } from '../instances/instance.ts';
+import { settingsOf } from '../instances/settings.ts';
+import { rulesOf } from './context.ts';
+import type { Context } from './context.ts';
+
+const isDiskWithoutPool = (device: Device): boolean =>
+  device['type'] === 'disk' && device['path'] !== '/' && !device['pool'];
+
+const ownMode = ({ config }: Instance): string => config['cluster.evacuate'] || 'auto';
+
+const devicesOf = (instance: Instance, { seed }: Context): Device[] =>
+  Object.values(settingsOf(instance, seed).expanded_devices);
+
+/** Older LXD dereferences the missing pool while it works out the instance's own mode, before it applies the request's. */
+export const crashesDaemon = (instance: Instance, context: Context): boolean =>
+  rulesOf(context).crashesOnDiskWithoutPool &&
+  ownMode(instance) === 'auto' &&
+  devicesOf(instance, context).some(isDiskWithoutPool);
+
+export const isStatefulVm = ({ type, config }: Instance): boolean =>
+  type === 'virtual-machine' && isTrue(config['migration.stateful'] ?? null);
+
+/** `migrate`, `live-migrate` or one of the stop modes. `requested` overrides the instance's `cluster.evacuate`. */
+export function modeOf(instance: Instance, requested: string, context: Context): string {
+  const mode = requested === '' || requested === 'auto' ? ownMode(instance) : requested;
+  if (mode !== 'auto') return mode;
+  if (!devicesOf(instance, context).every((device) => canMigrate(device, instance, context))) return 'stop';
+  return isStatefulVm(instance) ? 'live-migrate' : 'migrate';
+}
+
+function canMigrate(device: Device, { project }: Instance, context: Context): boolean {
+  if (device['type'] === 'disk') return canMigrateDisk(device, context);
+  if (device['type'] === 'nic') return canMigrateNic(device, project, context);
+  return device['type'] === 'tpm' || device['type'] === 'none';
+}
+
+function canMigrateDisk({ path, pool, source = '' }: Device, context: Context): boolean {
+  if (path === '/') return true;
+  if (pool) return context.pools.find(pool)?.isShared === true;
+  return rulesOf(context).portableDiskSources.some((prefix) => source.startsWith(prefix));
+}
+
+function canMigrateNic(
+  { network, nictype, parent = '' }: Device,
+  project: string,
+  context: Context,
+): boolean {
+  const rules = rulesOf(context);
+  if (network) {
+    const found = context.networks.find(project, network);
+    return found !== undefined && (found.type !== 'physical' || rules.migratesPhysicalNetwork);
+  }
+  if (nictype !== 'bridged' || !rules.migratesNicWithManagedParent) return false;
+  const bridge = context.networks.find('default', parent);
+  return bridge?.type === 'bridge' && bridge.managed;
+}
+
+export const shouldAutostart = ({ config, lastPower }: Instance): boolean =>
+  config['boot.autostart'] ? isTrue(config['boot.autostart']) : lastPower === 'RUNNING';

@@ -1,0 +1,63 @@
+import { isInMaintenance } from '../member.ts';
+import type { Member } from '../member.ts';
+import { rulesOf } from './context.ts';
+import type { Context } from './context.ts';
+
+export type MaintenanceAction = 'evacuate' | 'restore';
+
+export const operationDescriptions: Record<MaintenanceAction, string> = {
+  evacuate: 'Evacuating cluster member',
+  restore: 'Restoring cluster member',
+};
+
+export type Rejection = { status: number; message: string };
+
+/** The error response to a request that is rejected before an operation is created. */
+export function rejectionOf(
+  action: MaintenanceAction,
+  member: Member,
+  context: Context,
+  force = false,
+): Rejection | undefined {
+  const rules = rulesOf(context);
+  const { pools } = context;
+  if (rules.requiresReadyPools && pools.list().some(({ name }) => !pools.isAvailable(name, member))) {
+    const message = `Cannot ${action} "${member.name}" because some storage pools have not started yet`;
+    return { status: 400, message };
+  }
+  const conflict = rules.rejectsConcurrent ? conflictOf(action, member, context) : undefined;
+  if (conflict) return conflict;
+  if (action === 'evacuate' && rules.protectsLastVoter && !force && isLastVoter(member, context))
+    return { status: 400, message: 'Insufficient online voters to maintain quorum' };
+  return undefined;
+}
+
+function conflictOf(
+  action: MaintenanceAction,
+  { name }: Member,
+  { operations }: Context,
+): Rejection | undefined {
+  const locationsOf = (kind: MaintenanceAction): string[] =>
+    operations
+      .list()
+      .map(({ operation }) => operation)
+      .filter(({ id, description }) => description === operationDescriptions[kind] && operations.goesOn(id))
+      .map(({ location }) => location);
+  if (action === 'restore') {
+    return locationsOf('evacuate').includes(name)
+      ? { status: 400, message: `Cannot restore "${name}" while an evacuate operation is in progress` }
+      : undefined;
+  }
+  if (locationsOf('restore').includes(name))
+    return { status: 400, message: `Cannot evacuate "${name}" while a restore operation is in progress` };
+  return locationsOf('evacuate').length > 0
+    ? { status: 409, message: 'An operation with this conflict reference is already running' }
+    : undefined;
+}
+
+/** A dead member counts until it has lost its vote. */
+function isLastVoter(member: Member, { world }: Context): boolean {
+  const canVote = (other: Member): boolean =>
+    other.role === 'voter' || (other.responsive && !isInMaintenance(other, world.guise));
+  return member.role === 'voter' && !world.members().some((other) => other !== member && canVote(other));
+}

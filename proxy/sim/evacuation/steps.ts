@@ -1,0 +1,138 @@
+/** The effect of an evacuation, restore or move on one instance. */
+import { isUp } from '../instances/instance.ts';
+import type { Instance } from '../instances/instance.ts';
+import type { Requestor } from '../lifecycle.ts';
+import type { Member } from '../member.ts';
+import { requestorIn, rulesOf } from './context.ts';
+import type { Context } from './context.ts';
+import { isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
+import { chooseTarget } from './targets.ts';
+
+const ORIGIN = 'volatile.evacuate.origin';
+
+/** `member` is being evacuated or restored. `client` is undefined for the control API. */
+export type Run = { context: Context; member: Member; mode: string; client: Requestor | undefined };
+
+export type Step = {
+  /** Where the instance ends up. Undefined if an evacuation leaves it in place. */
+  target: Member | undefined;
+  /** Takes the instance as it is when the step ends. Returns the error of the operation, or '' on success. */
+  apply: (instance: Instance) => string;
+};
+
+export const describeInstance = ({ name, project }: Instance): string => `"${name}" in project "${project}"`;
+
+/** In the order of the servers' database query: by project ID, then by name. */
+function inDatabaseOrder(instances: readonly Instance[], { projects }: Context): Instance[] {
+  return instances.toSorted((one, other) => projects.idOf(one.project) - projects.idOf(other.project));
+}
+
+export function instancesToEvacuate({ context, member }: Run): Instance[] {
+  const local = context.instances.list().filter(({ memberId }) => memberId === member.id);
+  return inDatabaseOrder(local, context);
+}
+
+/** First the local instances to start, then those to move back. */
+export function instancesToRestore({ context, member, mode }: Run): Instance[] {
+  if (mode === 'skip') return [];
+  const all = inDatabaseOrder(context.instances.list(), context);
+  return [
+    ...all.filter((each) => each.memberId === member.id && each.lastPower === 'RUNNING' && !isUp(each)),
+    ...all.filter((each) => each.memberId !== member.id && each.config[ORIGIN] === member.name),
+  ];
+}
+
+export function evacuationStep(instance: Instance, run: Run): Step {
+  const mode = modeOf(instance, run.mode, run.context);
+  const moves = mode === 'migrate' || mode === 'live-migrate';
+  const target = moves ? chooseTarget(instance, run.context) : undefined;
+  return {
+    target,
+    apply(current) {
+      if (current.memberId !== run.member.id) return '';
+      if (target) return moveAway(current, target, mode === 'live-migrate', run);
+      const { withoutTarget } = rulesOf(run.context);
+      if (mode !== 'live-migrate' || withoutTarget === 'stop')
+        stopInPlace(current, run, mode === 'force-stop');
+      return moves && withoutTarget === 'fail'
+        ? `Couldn't find a cluster member for instance ${describeInstance(current)}`
+        : '';
+    },
+  };
+}
+
+/** Returns undefined if the instance was ephemeral and is gone. */
+function stopInPlace(
+  instance: Instance,
+  { context, member, client }: Run,
+  force = false,
+): Instance | undefined {
+  if (!isUp(instance)) return instance;
+  const requestor = requestorIn(rulesOf(context).requestors.evacuationStop, member, client);
+  const stopped = context.instances.become(instance, 'Stopped', { requestor, isClean: !force });
+  return stopped && context.instances.update(stopped, { lastPower: 'RUNNING' });
+}
+
+function moveAway(instance: Instance, target: Member, isLive: boolean, run: Run): string {
+  const { context, member, client } = run;
+  const { instances } = context;
+  const rules = rulesOf(context);
+  const failed = `Failed to migrate instance ${describeInstance(instance)}`;
+  const ready = isLive ? instance : stopInPlace(instance, run);
+  if (!ready) return `${failed}: Instance not found`;
+  // The servers set the origin before they try to migrate, so a failure leaves it behind.
+  const marked = instances.configure(ready, { [ORIGIN]: ready.config[ORIGIN] || member.name });
+  const error = migrationError(marked, target, context);
+  if (error !== '') return `${failed}: ${error}`;
+  const moved = migrate(marked, target, context);
+  const starts = isUp(instance) || shouldAutostart(instance);
+  if (starts && !isUp(moved) && (!isLive || rules.autostartsInLiveMode)) {
+    const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
+    instances.become(moved, 'Running', { requestor });
+  }
+  return '';
+}
+
+export function restoreStep(run: Run): Step {
+  return { target: run.member, apply: (current) => restore(current, run) };
+}
+
+function restore(instance: Instance, { context, member, client }: Run): string {
+  const { instances } = context;
+  const { requestors } = rulesOf(context);
+  const start = (stopped: Instance): void => {
+    const requestor = requestorIn(requestors.restoreStart, member, client);
+    instances.become(stopped, 'Running', { requestor });
+  };
+  if (instance.memberId === member.id) {
+    if (!isUp(instance)) start(instance);
+    return '';
+  }
+  if (!context.world.get(instance.memberId)?.responsive)
+    return `Failed to get instance "${instance.name}": connection refused`;
+  const restarts = isUp(instance) && modeOf(instance, '', context) !== 'live-migrate';
+  const requestor = requestorIn(requestors.restoreStop, member, client);
+  const ready = restarts ? instances.become(instance, 'Stopped', { requestor, isClean: true }) : instance;
+  if (!ready) return 'Migration API failure: Instance not found';
+  const error = migrationError(ready, member, context);
+  if (error !== '') return `Migration API failure: ${error}`;
+  const back = instances.configure(migrate(ready, member, context), { [ORIGIN]: '' });
+  if (restarts) start(back);
+  return '';
+}
+
+/** Why the instance cannot migrate in its current state, or ''. A running instance migrates live. */
+export function migrationError(instance: Instance, target: Member, context: Context): string {
+  if (isUp(instance) && instance.type === 'container') return rulesOf(context).containerLiveError;
+  if (isUp(instance) && !isStatefulVm(instance))
+    return 'Stateful migration requires migration.stateful to be set to true';
+  return context.pools.isAvailable(instance.pool, target)
+    ? ''
+    : `Storage pool "${instance.pool}" unavailable on this server`;
+}
+
+export function migrate(instance: Instance, target: Member, context: Context): Instance {
+  const { requestors, movesByCopy } = rulesOf(context);
+  const requestor = requestorIn(requestors.migration, target, undefined);
+  return context.instances.moveTo(instance, target, { requestor, byCopy: movesByCopy });
+}

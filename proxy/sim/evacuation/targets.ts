@@ -1,0 +1,74 @@
+import { isTrue } from '../access.ts';
+import type { Instance } from '../instances/instance.ts';
+import { groupsOf, isInMaintenance } from '../member.ts';
+import type { Member } from '../member.ts';
+import { rulesOf } from './context.ts';
+import type { Context } from './context.ts';
+
+/** The architectures that a host runs besides its own. */
+const personalities: Record<string, readonly string[]> = {
+  x86_64: ['i686'],
+  aarch64: ['armv6l', 'armv7l', 'armv8l'],
+};
+
+export const architecturesOf = ({ architecture }: Member): string[] => [
+  architecture,
+  ...(personalities[architecture] ?? []),
+];
+
+/** The eligible member with the fewest instances. A tie goes to the member that joined first. */
+export function chooseTarget(instance: Instance, context: Context): Member | undefined {
+  const eligible = context.world.members().filter((member) => isEligible(member, instance, context));
+  const counts = countByMember(context.instances.list());
+  return applyPlacementGroup(eligible, instance, context).toSorted(
+    (one, other) => (counts.get(one.id) ?? 0) - (counts.get(other.id) ?? 0),
+  )[0];
+}
+
+function isEligible(member: Member, instance: Instance, context: Context): boolean {
+  if (member.id === instance.memberId || !member.responsive || isInMaintenance(member, context.world.guise))
+    return false;
+  if (!architecturesOf(member).includes(instance.architecture)) return false;
+  const rules = rulesOf(context);
+  const groups = groupsOf(member);
+  const ownGroup = rules.instanceGroup === 'ignored' ? undefined : instance.config['volatile.cluster.group'];
+  if (ownGroup && !groups.includes(ownGroup)) return false;
+  const scheduler = member.config['scheduler.instance'];
+  if (scheduler === 'manual') return false;
+  if (scheduler === 'group' && !(ownGroup && rules.instanceGroup === 'scheduled')) return false;
+  const allowed = rules.honorsProjectGroups ? allowedGroups(instance, context) : [];
+  return allowed.length === 0 || allowed.some((group) => groups.includes(group));
+}
+
+/** Empty if the project allows all members. */
+function allowedGroups({ project }: Instance, { projects }: Context): string[] {
+  const config = projects.find(project)?.config ?? {};
+  if (!isTrue(config['restricted'] ?? null)) return [];
+  return (config['restricted.cluster.groups'] ?? '').split(',').flatMap((group) => group.trim() || []);
+}
+
+function applyPlacementGroup(eligible: Member[], instance: Instance, context: Context): Member[] {
+  const group = rulesOf(context).honorsPlacementGroups
+    ? context.placementGroups.find(instance.project, instance.config['placement.group'] ?? '')
+    : undefined;
+  if (!group) return eligible;
+  // Instances on the evacuated member do not count, or a compact group could never leave it.
+  const counts = countByMember(
+    context.instances.inPlacementGroup(group).filter(({ memberId }) => memberId !== instance.memberId),
+  );
+  const countOn = ({ id }: Member): number => counts.get(id) ?? 0;
+  const isStrict = group.config.rigor === 'strict';
+  if (group.config.policy === 'spread') {
+    const fewest = isStrict ? 0 : Math.min(...eligible.map(countOn));
+    return eligible.filter((member) => countOn(member) === fewest);
+  }
+  const most = Math.max(0, ...counts.values());
+  const preferred = eligible.filter((member) => countOn(member) === most);
+  return preferred.length > 0 || isStrict ? preferred : eligible;
+}
+
+function countByMember(instances: readonly Instance[]): Map<number, number> {
+  const counts = new Map<number, number>();
+  for (const { memberId } of instances) counts.set(memberId, (counts.get(memberId) ?? 0) + 1);
+  return counts;
+}

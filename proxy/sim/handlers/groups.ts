@@ -1,0 +1,84 @@
+/** Changes to cluster groups. */
+import { z } from 'zod';
+
+import { apiGroups } from '../api-member.ts';
+import { created, failure, memberNotFound, success } from '../envelope.ts';
+import type { Answer } from '../envelope.ts';
+import { etagMismatch } from '../etag.ts';
+import { groupsOf } from '../member.ts';
+import type { SimRequest } from '../request.ts';
+import type { World } from '../world.ts';
+
+const Group = z.object({ description: z.string().optional(), members: z.array(z.string()).nullish() });
+
+/** Makes `members` the exact members of the group. */
+function writeGroup(world: World, group: string, description: string, members: readonly string[]): Answer {
+  const known = world.members();
+  if (members.some((name) => !known.some((member) => member.name === name))) return memberNotFound();
+  const changes = known.flatMap((member) => {
+    const others = groupsOf(member).filter((each) => each !== group);
+    const groups = members.includes(member.name) ? [...others, group] : others;
+    return groups.length === groupsOf(member).length ? [] : [{ member, groups }];
+  });
+  const orphan = changes.find(({ groups }) => groups.length === 0)?.member;
+  if (orphan)
+    return failure(
+      500,
+      `Cannot remove ${orphan.name} from group as member needs to belong to at least one group`,
+    );
+  world.describeGroup(group, description);
+  for (const { member, groups } of changes) world.configure(member, membershipOf(groups));
+  return success({});
+}
+
+/** The member fields for a complete list of groups. */
+export const membershipOf = (groups: readonly string[]): { groups: string[]; isInDefaultGroup: boolean } => ({
+  groups: groups.filter((group) => group !== 'default'),
+  isInDefaultGroup: groups.includes('default'),
+});
+
+/** `POST /1.0/cluster/groups`. */
+export function postGroups({ cluster: { world }, body }: SimRequest): Answer {
+  const group = z.object({ ...Group.shape, name: z.string().min(1) }).safeParse(body).data;
+  if (group === undefined) return failure(400, 'No name provided');
+  if (world.groups.has(group.name)) return failure(409, 'The record already exists');
+  const written = writeGroup(world, group.name, group.description ?? '', group.members ?? []);
+  return written.httpStatus === 200
+    ? created(null, `/1.0/cluster/groups/${encodeURIComponent(group.name)}`)
+    : written;
+}
+
+/** `PUT /1.0/cluster/groups/{name}`: missing fields are cleared. */
+export const putGroup = (request: SimRequest): Answer => updateGroup(request, false);
+
+/** `PATCH /1.0/cluster/groups/{name}`: missing fields are kept. */
+export const patchGroup = (request: SimRequest): Answer => updateGroup(request, true);
+
+function updateGroup({ cluster: { world }, params, body, ifMatch }: SimRequest, isPatch: boolean): Answer {
+  const current = apiGroups(world).find(({ name }) => name === params[0]);
+  if (!current) return failure(404, world.guise.groupNotFoundError);
+  const mismatch = etagMismatch(ifMatch, current);
+  if (mismatch) return mismatch;
+  const given = Group.safeParse(body).data;
+  if (!given) return failure(400, 'json: cannot unmarshal');
+  const base = isPatch ? current : { description: '', members: [] };
+  const members = given.members ?? base.members;
+  if (isPatch && world.guise.patchesOnlyGroupsOfOne && members.length !== 1) {
+    const error =
+      members.length === 0 ? 'Cluster member not found' : 'UNIQUE constraint failed: nodes_cluster_groups';
+    return failure(500, error);
+  }
+  return writeGroup(world, current.name, given.description ?? base.description, members);
+}
+
+/** `DELETE /1.0/cluster/groups/{name}`: only an empty group. */
+export function deleteGroup({ cluster: { world, events }, params }: SimRequest): Answer {
+  const name = params[0] ?? '';
+  if (name === 'default') return failure(403, "The 'default' cluster group cannot be deleted");
+  if (!world.groups.has(name)) return failure(404, world.guise.groupNotFoundError);
+  if (world.members().some(({ groups }) => groups.includes(name)))
+    return failure(400, 'Only empty cluster groups can be removed');
+  world.groups.delete(name);
+  events.lifecycle('cluster-group-deleted', `/1.0/cluster/groups/${name}`, world.actor());
+  return success({});
+}

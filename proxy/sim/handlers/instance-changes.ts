@@ -1,0 +1,123 @@
+/** Changes to instances: state, location and config. */
+import { z } from 'zod';
+
+import { accepted, failure, memberNotFound, success } from '../envelope.ts';
+import type { Answer } from '../envelope.ts';
+import { rulesOf } from '../evacuation/context.ts';
+import { migrate, migrationError } from '../evacuation/steps.ts';
+import { answerOf } from '../forwarding.ts';
+import { isUp, pathOfInstance } from '../instances/instance.ts';
+import type { Instance } from '../instances/instance.ts';
+import { requestorOf } from '../lifecycle.ts';
+import { isInMaintenance } from '../member.ts';
+import type { SimRequest } from '../request.ts';
+
+const STATES = {
+  start: ['Starting', 'Running'],
+  stop: ['Stopping', 'Stopped'],
+  restart: ['Restarting', 'Running'],
+  freeze: ['Freezing', 'Frozen'],
+  unfreeze: ['Unfreezing', 'Running'],
+} as const;
+const Change = z.object({
+  action: z.enum(['start', 'stop', 'restart', 'freeze', 'unfreeze']),
+  force: z.boolean().catch(false),
+});
+
+const instanceNotFound = (): Answer => failure(404, 'Instance not found');
+
+const instanceOf = ({ cluster, params, query }: SimRequest): Instance | undefined =>
+  cluster.instances.find(query.get('project') || 'default', params[0] ?? '');
+
+/** `PUT /1.0/instances/{name}/state`. The operation fails if the instance is already in that state. */
+export function putInstanceState(request: SimRequest): Answer {
+  const { instances, world } = request.cluster;
+  const instance = instanceOf(request);
+  const change = Change.safeParse(request.body).data;
+  if (!instance) return instanceNotFound();
+  if (change === undefined) return failure(400, 'Unknown action');
+  const member = world.get(instance.memberId);
+  if (change.action !== 'stop' && member && isInMaintenance(member, world.guise))
+    return failure(403, 'Cluster member is evacuated');
+  const [verb, status] = STATES[change.action];
+  const requestor = requestorOf(request.client, world.guise);
+  return operate(request, instance, verb, (current) => {
+    if (change.action === 'restart') instances.restart(current, { requestor });
+    else if (current.status === status) return `The instance is already ${status.toLowerCase()}`;
+    else instances.become(current, status, { requestor, isClean: !change.force });
+    return '';
+  });
+}
+
+/** `POST /1.0/instances/{name}?target=MEMBER`. A running instance moves only live, which is the servers' default. */
+export function postInstance(request: SimRequest): Answer {
+  const { cluster, query, body } = request;
+  const { world, instances, pools } = cluster;
+  const instance = instanceOf(request);
+  const target = world.find(query.get('target') ?? '');
+  if (!instance) return instanceNotFound();
+  if (!target || target.removed) return memberNotFound();
+  if (target.id === instance.memberId)
+    return failure(400, "Target must be different than instance's current location");
+  if (world.isOverdue(target)) return failure(400, 'Target cluster member is offline');
+  if (rulesOf(cluster).rejectsMoveToEvacuated && isInMaintenance(target, world.guise))
+    return failure(400, 'Target cluster member is evacuated');
+  const isSourceUp = world.get(instance.memberId)?.responsive === true;
+  if (!isSourceUp && !pools.find(instance.pool)?.isShared)
+    return failure(400, "Instance's cluster member is offline and its storage is not remote");
+  const isLive = z.object({ live: z.boolean() }).safeParse(body).data?.live ?? true;
+  if (isSourceUp && isUp(instance) && !isLive)
+    return failure(400, 'Instance must be stopped to be moved statelessly');
+  const location = isSourceUp ? undefined : request.member.name;
+  const move = (current: Instance): string => {
+    // The server assumes that an instance on an offline member is not running.
+    const assumed: Instance = isSourceUp ? current : { ...current, status: 'Stopped' };
+    const error = migrationError(assumed, target, cluster);
+    if (error === '') migrate(instances.update(current, { status: assumed.status }), target, cluster);
+    return error;
+  };
+  return operate(request, instance, 'Migrating', move, location);
+}
+
+const Patch = z.object({ config: z.record(z.string(), z.string().nullable()).nullish() });
+
+/** `PATCH /1.0/instances/{name}`: only `config` is applied. An empty value removes a key. */
+export async function patchInstance(request: SimRequest): Promise<Answer> {
+  const { instances, world } = request.cluster;
+  const member = world.get(instanceOf(request)?.memberId ?? 0);
+  const patch = Patch.safeParse(request.body).data;
+  if (!member) return instanceNotFound();
+  if (!patch) return failure(400, 'json: cannot unmarshal');
+  const changes = Object.entries(patch.config ?? {}).map(([key, value]) => [key, value ?? '']);
+  return answerOf(member, request, () => {
+    const instance = instanceOf(request);
+    if (!instance) return instanceNotFound();
+    const updated = instances.configure(instance, Object.fromEntries(changes));
+    instances.emit('updated', updated, { requestor: requestorOf(request.client, world.guise) });
+    return success({});
+  });
+}
+
+/** `act` receives the instance as it is when the operation ends, and returns the error or ''. */
+function operate(
+  { cluster, client }: SimRequest,
+  instance: Instance,
+  verb: string,
+  act: (current: Instance) => string,
+  location = cluster.world.get(instance.memberId)?.name ?? '',
+): Answer {
+  const { clock, operations, world, instances } = cluster;
+  const operation = operations.start({
+    description: `${verb} instance`,
+    location,
+    project: instance.project,
+    resources: { instances: [pathOfInstance(instance)] },
+    requestor: requestorOf(client, world.guise),
+  });
+  clock.setTimeout(() => {
+    if (!operations.goesOn(operation.id)) return;
+    const current = instances.find(instance.project, instance.name);
+    operations.finish(operation.id, current ? act(current) : 'Instance not found');
+  }, world.timings.secondMs);
+  return accepted(operation);
+}

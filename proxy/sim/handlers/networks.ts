@@ -1,0 +1,25 @@
+import { refusalOf } from '../access.ts';
+import { failure } from '../envelope.ts';
+import type { Answer } from '../envelope.ts';
+import { listOf } from '../request.ts';
+import type { SimRequest } from '../request.ts';
+
+/** `GET /1.0/networks` of one project. */
+export function getNetworks(request: SimRequest): Answer {
+  const { cluster, client, query } = request;
+  const { world, projects, networks } = cluster;
+  const project = query.get('project') || 'default';
+  const refusal = refusalOf(client, project, world.guise);
+  if (refusal) return refusal;
+  if (!projects.find(project)) return failure(404, 'Project not found');
+  return listOf(request, '/1.0/networks', networks.list(project), ({ name, type, managed }) => ({
+    config: {},
+    description: '',
+    name,
+    type,
+    used_by: [],
+    managed,
+    status: managed ? 'Created' : '',
+    locations: managed ? world.members().map((member) => member.name) : null,
+  }));
+}

@@ -1,0 +1,41 @@
+import { instancesSeen } from '../access.ts';
+import { failure, success } from '../envelope.ts';
+import type { Answer } from '../envelope.ts';
+import { goTimestamp } from '../go-format.ts';
+import { isRecursive } from '../request.ts';
+import type { SimRequest } from '../request.ts';
+
+/** `GET /1.0/storage-pools/{pool}/volumes` and `.../volumes/{type}`: custom volumes and the root volumes of instances. */
+export function getVolumes({ cluster, client, params, query }: SimRequest): Answer {
+  const { world, pools, volumes, instances } = cluster;
+  const [poolName = '', wantedType] = params;
+  const pool = pools.find(poolName);
+  if (!pool) return failure(404, 'Storage pool not found');
+  const sight = instancesSeen(client, query, world.guise);
+  if (!sight.ok) return sight.answer;
+  const listed = [...instances.list(), ...volumes.list().map((volume) => ({ ...volume, type: 'custom' }))]
+    .filter((each) => each.pool === pool.name && sight.sees(each.project))
+    .filter(({ type }) => wantedType === undefined || type === wantedType)
+    .map(({ name, project, type, memberId, createdAtMs }) => ({
+      config: {},
+      description: '',
+      name,
+      type,
+      used_by: [],
+      location: pool.isShared ? '' : (world.get(memberId ?? 0)?.name ?? ''),
+      content_type: type === 'virtual-machine' ? 'block' : 'filesystem',
+      project,
+      created_at: goTimestamp(createdAtMs),
+    }));
+  if (isRecursive(query)) return success(listed);
+  const base = `/1.0/storage-pools/${encodeURIComponent(pool.name)}/volumes`;
+  return success(
+    listed.map(({ name, type, project, location }) => {
+      const search = new URLSearchParams({
+        ...(project === 'default' ? {} : { project }),
+        ...(location === '' ? {} : { target: location }),
+      });
+      return `${base}/${type}/${encodeURIComponent(name)}${search.size === 0 ? '' : `?${search.toString()}`}`;
+    }),
+  );
+}

@@ -1,0 +1,79 @@
+import { z } from 'zod';
+
+import { ControlError, fault, faultWith, Config, Name } from './fault.ts';
+import type { Member } from './member.ts';
+import { networkTypes } from './networks.ts';
+import type { Cluster } from './request.ts';
+import type { Pool } from './storage/pools.ts';
+
+const InProject = { name: Name, project: Name.optional() };
+
+/** Controls for the settings that decide where instances can run. `memberNamed` throws for an unknown member. */
+export function placementControls(cluster: Cluster, memberNamed: (name: string) => Member) {
+  const { world, clock, pools, projects, networks, volumes, placementGroups } = cluster;
+
+  const poolNamed = (name: string): Pool => {
+    const pool = pools.find(name);
+    if (!pool) throw new ControlError('not-possible', `there is no storage pool ${name}`);
+    return pool;
+  };
+
+  return {
+    setArchitecture: fault(
+      'Sets the architecture of the member. Its existing instances keep theirs.',
+      { member: 'node-2', architecture: 'x86_64' },
+      z.tuple([Name, Name]),
+      (member, architecture) => {
+        memberNamed(member).architecture = architecture;
+      },
+    ),
+    setProjectConfig: fault(
+      'Merges keys into the config of a project, which is created if missing. An empty value removes a key.',
+      { project: 'web', config: { restricted: 'true', 'restricted.cluster.groups': 'default' } },
+      z.tuple([Name, Config]),
+      (project, config) => projects.configure(project, config, world.actor()),
+    ),
+    setServerConfig: fault(
+      'Replaces the extra cluster-wide keys in `GET /1.0`. A scriptlet is shown but never run.',
+      { config: { 'instances.placement.scriptlet': 'def instance_placement(request, members): return' } },
+      z.tuple([Config]),
+      (config) => {
+        cluster.serverConfig = config;
+      },
+    ),
+    setPoolAvailable: fault(
+      'Makes a storage pool Unavailable on the member, or available again.',
+      { member: 'node-2', pool: 'local', available: false },
+      z.tuple([Name, Name, z.boolean()]),
+      (member, pool, available) => pools.setAvailable(poolNamed(pool), memberNamed(member), available),
+    ),
+    setNetwork: faultWith(
+      'Creates or replaces a network. Optional: `project`, `managed` (true by default).',
+      { name: 'uplink', type: 'physical' },
+      z.strictObject({ ...InProject, type: z.enum(networkTypes), managed: z.boolean().optional() }),
+      ({ name, type, project = 'default', managed = true }) => networks.put({ name, project, type, managed }),
+    ),
+    setPlacementGroup: faultWith(
+      'Creates or replaces a placement group (LXD 6). Instances join it with `placement.group`. Optional: `project`.',
+      { name: 'apart', policy: 'spread', rigor: 'strict' },
+      z.strictObject({
+        ...InProject,
+        policy: z.enum(['spread', 'compact']),
+        rigor: z.enum(['strict', 'permissive']),
+      }),
+      ({ name, project = 'default', policy, rigor }) =>
+        placementGroups.put({ name, project, config: { policy, rigor } }),
+    ),
+    createVolume: faultWith(
+      'Creates a custom volume. In a shared pool it belongs to no member. Optional: `project`.',
+      { member: 'node-2', pool: 'local', name: 'uploads' },
+      z.strictObject({ ...InProject, member: Name, pool: Name }),
+      ({ name, project = 'default', member, pool }) => {
+        const { id } = memberNamed(member);
+        const memberId = poolNamed(pool).isShared ? null : id;
+        projects.ensure(project, member);
+        volumes.add({ name, project, pool, memberId, createdAtMs: clock.nowMs() });
+      },
+    ),
+  };
+}
