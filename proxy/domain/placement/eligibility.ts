@@ -1,0 +1,73 @@
+/** Which members may receive an instance. Mirrors `GetCandidateMembers` in LXD and Incus. */
+import { isTrue } from './instance.ts';
+import type { PlacementRules } from './rules.ts';
+import type { PlacementInstance, PlacementMember, PlacementState } from './types.ts';
+
+/** The other architectures that a host can run. */
+const PERSONALITIES: ReadonlyMap<string, readonly string[]> = new Map([
+  ['x86_64', ['i686']],
+  ['aarch64', ['armv6l', 'armv7l', 'armv8l']],
+  ['armv8l', ['armv6l', 'armv7l']],
+  ['armv7l', ['armv6l']],
+  ['ppc64', ['ppc']],
+  ['mips64', ['mips']],
+]);
+
+export const canRunOn = ({ architecture }: PlacementInstance, member: PlacementMember): boolean =>
+  member.architecture === architecture ||
+  PERSONALITIES.get(member.architecture)?.includes(architecture) === true;
+
+export function projectAllows(
+  instance: PlacementInstance,
+  member: PlacementMember,
+  state: PlacementState,
+  rules: PlacementRules,
+): boolean {
+  const config = state.projects?.find(({ name }) => name === instance.project)?.config;
+  const allowed = config?.['restricted.cluster.groups'] ?? '';
+  if (rules.projectGroups === 'ignore' || !isTrue(config?.['restricted']) || allowed.trim() === '')
+    return true;
+  return allowed.split(',').some((group) => member.groups.includes(group.trim()));
+}
+
+export const clusterGroupOf = ({ config }: PlacementInstance): string =>
+  config['volatile.cluster.group'] ?? '';
+
+/** If `members` is empty, `reason` names the filter that removed the last of them. */
+export type Candidates = { members: PlacementMember[]; reason: string };
+
+export function candidatesFor(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): Candidates {
+  const group = rules.instanceGroup === 'ignore' ? '' : clusterGroupOf(instance);
+  const isScheduled = ({ config, groups }: PlacementMember): boolean => {
+    const scheduler = config['scheduler.instance'];
+    return scheduler === 'group'
+      ? rules.instanceGroup === 'target' && groups.includes(group)
+      : scheduler !== 'manual';
+  };
+  const filters: [accepts: (member: PlacementMember) => boolean, reason: string][] = [
+    [
+      ({ server_name, status }) => server_name !== instance.location && status === 'Online',
+      'No other member is online.',
+    ],
+    [(member) => canRunOn(instance, member), `No other online member can run ${instance.architecture}.`],
+    [
+      ({ groups }) => group === '' || groups.includes(group),
+      `Cluster group ${group} has no other suitable member.`,
+    ],
+    [
+      (member) => rules.projectGroups !== 'filter' || projectAllows(instance, member, state, rules),
+      `Project ${instance.project} is restricted to cluster groups with no other suitable member.`,
+    ],
+    [isScheduled, 'All other suitable members are excluded by scheduler.instance.'],
+  ];
+  let members = [...state.members];
+  for (const [accepts, reason] of filters) {
+    members = members.filter(accepts);
+    if (members.length === 0) return { members, reason };
+  }
+  return { members, reason: '' };
+}

@@ -1,0 +1,212 @@
+/** Predicts what evacuating a member does to each of its instances. */
+import { nameList } from '../reasons/words.ts';
+import { candidatesFor, clusterGroupOf } from './eligibility.ts';
+import { EPHEMERAL_REASON, isRunning, planned, plannedStop, shouldAutostart } from './instance.ts';
+import { checkMemory } from './memory.ts';
+import { type Method, crashesDaemon, methodOf } from './method.ts';
+import { hostDeviceCaveat, liveMigrationObstacle, sourceObstacle, targetObstacle } from './obstacles.ts';
+import { inServerOrder, interruptAtError, isOrderKnown, parallelMovesOn, skipAfterError } from './order.ts';
+import { applyPlacementGroup, placementGroupOf } from './placement-groups.ts';
+import { type PlacementRules, rulesFor } from './rules.ts';
+import { type TargetPredictor, createTargetPredictor } from './targets.ts';
+import type { EvacuationMode, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
+
+export function planEvacuation(state: PlacementState, member: string, mode: EvacuationMode): Plan {
+  const rules = rulesFor(state.server);
+  const instances = inServerOrder(state.instances.filter(({ location }) => location === member));
+  const parallelMoves = parallelMovesOn(
+    state.members.find(({ server_name }) => server_name === member),
+    rules,
+  );
+  const predictor = createTargetPredictor(state.instances, parallelMoves);
+  const methodFor = (instance: PlacementInstance): Method => methodOf(instance, mode, state, rules);
+  const leaving = instances.filter((instance) => methodFor(instance).kind !== 'stop');
+
+  const uninterrupted: PlannedInstance[] = [];
+  for (const instance of instances) {
+    const later = leaving.slice(leaving.indexOf(instance) + 1);
+    const laterMoves = later.filter(
+      (other, index) => index < parallelMoves - 1 || !isOrderKnown(instance, other),
+    ).length;
+    const context = { state, rules, predictor, laterMoves, earlier: uninterrupted };
+    uninterrupted.push(planInstance(instance, methodFor(instance), context));
+  }
+
+  const stopAfterError = (plan: PlannedInstance, reason: string): PlannedInstance => {
+    const { kind } = methodFor(plan.instance);
+    if (kind === 'stop') return plan;
+    return kind === 'live-migrate' ? skipAfterError(plan, reason) : plannedStop(plan.instance, reason);
+  };
+  const plans =
+    rules.afterEvacuationError === 'continue'
+      ? uninterrupted
+      : interruptAtError(uninterrupted, {
+          afterError: rules.afterEvacuationError === 'skip' ? skipAfterError : stopAfterError,
+          isParallel: parallelMoves > 1,
+          allInstances: state.instances,
+        });
+
+  const crashes = instances.filter((instance) => crashesDaemon(instance, rules));
+  const failing = plans.flatMap(({ instance, breaksOperation }) => (breaksOperation ? instance : []));
+  const { memoryShortfalls, limits } = checkMemory(plans, state, predictor.maxUncertainMoves);
+  return {
+    instances: plans,
+    crashes,
+    failure: failing.length === 0 ? null : { at: failing, memberStatus: rules.statusAfterFailedEvacuation },
+    memoryShortfalls,
+    limits: [...unreadInputs(leaving, state, rules), ...limits],
+  };
+}
+
+type Context = {
+  state: PlacementState;
+  rules: PlacementRules;
+  predictor: TargetPredictor;
+  laterMoves: number;
+  earlier: readonly PlannedInstance[];
+};
+
+function planInstance(instance: PlacementInstance, method: Method, context: Context): PlannedInstance {
+  const { state, rules, predictor, laterMoves, earlier } = context;
+  if (method.kind === 'stop') return plannedStop(instance, method.reason);
+  const isLive = method.kind === 'live-migrate' && isRunning(instance);
+  const isDeleted = instance.ephemeral && isRunning(instance) && !isLive;
+  if (method.kind === 'unknown')
+    return isDeleted
+      ? planned(instance, 'deleted', EPHEMERAL_REASON)
+      : planned(instance, 'unknown', method.reason);
+
+  const { members, reason } = candidatesFor(instance, state, rules);
+  if (members.length === 0) return planWithoutTarget(instance, isLive, reason, rules);
+  const names = members.map(({ server_name }) => server_name);
+  const grouped = rules.hasPlacementGroups
+    ? applyPlacementGroup(instance, names, state, earlier)
+    : { members: names, isForced: false };
+  if (grouped.members.length === 0)
+    return planWithoutTarget(
+      instance,
+      isLive,
+      `Placement group ${placementGroupOf(instance)} allows no other member.`,
+      rules,
+    );
+
+  if (isDeleted)
+    return planned(instance, 'deleted', `${EPHEMERAL_REASON} Moving it then fails.`, {
+      breaksOperation: true,
+    });
+  const obstacle =
+    (isLive ? liveMigrationObstacle(instance, rules) : null) ?? sourceObstacle(instance, state, rules);
+  if (obstacle !== null) return planFailure(instance, isLive, obstacle);
+
+  const choice = {
+    candidates: grouped.members,
+    laterMoves,
+    isForced: grouped.isForced || state.hasScriptlet !== false,
+  };
+  const possibleTargets = predictor.possibleTargets(choice);
+  // The server chooses a target without checking that the move to it can work.
+  const obstacles = new Map(
+    members.map((each) => [each.server_name, targetObstacle(instance, each, state, rules)]),
+  );
+  const eligible = grouped.members.filter((name) => obstacles.get(name) === null);
+  const failingTargets = possibleTargets.filter((name) => !eligible.includes(name));
+  const problem = `${nameList(failingTargets)}. ${obstacles.get(failingTargets[0] ?? '')}`;
+  if (failingTargets.length === possibleTargets.length)
+    return planFailure(instance, isLive, `The server chooses ${problem}`);
+  predictor.recordMove(choice, possibleTargets);
+  if (failingTargets.length > 0)
+    return planned(instance, 'unknown', `The evacuation fails if the server chooses ${problem}`, {
+      eligible,
+    });
+
+  const caveat = hostDeviceCaveat(instance, state, rules) ?? groupCaveat(instance, possibleTargets, state);
+  const move = { eligible, possibleTargets, caveat };
+  if (isRunning(instance))
+    return planned(instance, isLive ? 'live-migrates' : 'restarts', method.reason, move);
+  const autostarts =
+    rules.autostartsOnTarget === 'always' ||
+    (rules.autostartsOnTarget === 'unless-live' && method.kind === 'migrate');
+  return autostarts && shouldAutostart(instance)
+    ? planned(instance, 'starts', 'The server starts instances with autostart after moving them.', move)
+    : planned(instance, 'moves-stopped', method.reason, move);
+}
+
+function planWithoutTarget(
+  instance: PlacementInstance,
+  isLive: boolean,
+  reason: string,
+  { withoutTarget }: PlacementRules,
+): PlannedInstance {
+  if (withoutTarget === 'fail') {
+    const stopped = plannedStop(instance, reason);
+    return stopped.outcome === 'deleted' && !isLive
+      ? { ...stopped, breaksOperation: true }
+      : planFailure(instance, isLive, reason);
+  }
+  if (!isLive || withoutTarget === 'stop') return plannedStop(instance, reason);
+  const caveat = `Keeps running on ${instance.location}, although the evacuation succeeds.`;
+  return planned(instance, 'unchanged', reason, { caveat });
+}
+
+function planFailure(instance: PlacementInstance, isLive: boolean, reason: string): PlannedInstance {
+  if (!isRunning(instance)) return planned(instance, 'fails', reason);
+  const result = isLive ? 'The instance keeps running.' : 'The instance is left stopped.';
+  return planned(instance, 'fails', `${reason} ${result}`, { keepsRunning: isLive });
+}
+
+/** LXD stores the group without the `@` that its evacuation looks for. */
+function groupCaveat(
+  instance: PlacementInstance,
+  targets: readonly string[],
+  state: PlacementState,
+): string | null {
+  const group = clusterGroupOf(instance);
+  const mayLeave = state.members.some(
+    ({ server_name, groups }) => targets.includes(server_name) && !groups.includes(group),
+  );
+  return group !== '' && mayLeave
+    ? `May leave cluster group ${group}, which this server ignores in an evacuation.`
+    : null;
+}
+
+function unreadInputs(
+  leaving: readonly PlacementInstance[],
+  state: PlacementState,
+  rules: PlacementRules,
+): Plan['limits'] {
+  if (leaving.length === 0) return [];
+  const usesNetwork = ({ expanded_devices }: PlacementInstance): boolean =>
+    Object.values(expanded_devices).some(({ network }) => network !== undefined);
+  return [
+    state.hasScriptlet === true && {
+      kind: 'scriptlet',
+      text: 'A placement scriptlet chooses the targets. Rollcall cannot predict its choice, and it may reject an instance.',
+      major: true,
+    },
+    state.hasScriptlet === null && {
+      kind: 'scriptlet',
+      text: 'The server configuration could not be read, so it is unknown whether a placement scriptlet chooses the targets.',
+      major: true,
+    },
+    state.projects === null &&
+      rules.projectGroups !== 'ignore' && {
+        kind: 'projects',
+        text: 'The projects could not be read. Their restrictions may leave instances without a target.',
+        major: true,
+      },
+    state.placementGroups === null &&
+      rules.hasPlacementGroups &&
+      leaving.some((each) => placementGroupOf(each) !== '') && {
+        kind: 'placement-groups',
+        text: 'The placement groups could not be read. They may leave instances without a target.',
+        major: true,
+      },
+    state.networks === null &&
+      !rules.migratesPhysicalNetwork &&
+      leaving.some(usesNetwork) && {
+        kind: 'networks',
+        text: 'The networks could not be read. This preview assumes that none is of type physical, which cannot move.',
+        major: false,
+      },
+  ].filter((limit) => limit !== false);
+}

@@ -1,0 +1,67 @@
+/** Predicts what moving, starting, stopping or restarting single instances does. */
+import { isRunning, planned, plannedStop, toMember, unavailablePoolOf } from './instance.ts';
+import { checkMemory } from './memory.ts';
+import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
+import { rulesFor } from './rules.ts';
+import type { PlacementInstance, PlacementMember, PlacementState, Plan, PlannedInstance } from './types.ts';
+
+export function planMove(
+  state: PlacementState,
+  instances: readonly PlacementInstance[],
+  target: PlacementMember,
+): Plan {
+  const rules = rulesFor(state.server);
+  const to = target.server_name;
+  return toPlan(state, instances, (instance) => {
+    if (instance.status === 'Error') {
+      const reason = `The instance may still be running on ${instance.location}. With remote storage it could then run twice and corrupt its disk. With local storage the move fails.`;
+      return planned(instance, 'unknown', reason, toMember(to));
+    }
+    const obstacle = targetObstacle(instance, target, state, rules) ?? sourceObstacle(instance, state, rules);
+    if (obstacle !== null) return planned(instance, 'fails', obstacle);
+    const caveat = hostDeviceCaveat(instance, state, rules);
+    return planned(instance, 'moves-stopped', 'Stays stopped after the move.', { ...toMember(to), caveat });
+  });
+}
+
+export function planStateChange(
+  state: PlacementState,
+  instances: readonly PlacementInstance[],
+  change: 'start' | 'stop' | 'restart',
+): Plan {
+  return toPlan(state, instances, (instance) => {
+    const member = state.members.find(({ server_name }) => server_name === instance.location);
+    if (member?.status === 'Offline') return planned(instance, 'fails', `${instance.location} is offline.`);
+    if (instance.status === 'Error')
+      return planned(instance, 'unknown', 'The server reports the instance as Error.');
+    if (change === 'stop') return plannedStop(instance, 'Stays stopped until it is started again.');
+    if (change === 'restart')
+      return isRunning(instance)
+        ? planned(instance, 'restarts', 'Is unavailable while it restarts.')
+        : planned(instance, 'fails', 'Is not running.');
+    if (isRunning(instance)) return planned(instance, 'fails', 'Is already running.');
+    if (member?.status === 'Evacuated')
+      return planned(instance, 'fails', `${instance.location} is evacuated.`);
+    const pool = unavailablePoolOf(instance, member);
+    return pool === undefined
+      ? planned(instance, 'starts', `Starts on ${instance.location}.`)
+      : planned(instance, 'fails', `Pool ${pool} is unavailable on ${instance.location}.`);
+  });
+}
+
+/** Rollcall sends one request per instance, in the given order, and ends at the first error. */
+function toPlan(
+  state: PlacementState,
+  instances: readonly PlacementInstance[],
+  planOne: (instance: PlacementInstance) => PlannedInstance,
+): Plan {
+  const all = instances.map(planOne);
+  const firstError = all.findIndex(({ breaksOperation }) => breaksOperation);
+  const plans = all.map((plan, index) =>
+    firstError !== -1 && index > firstError && plan.outcome !== 'deleted'
+      ? planned(plan.instance, 'unchanged', 'The action fails at an earlier instance.')
+      : plan,
+  );
+  const { memoryShortfalls } = checkMemory(plans, state);
+  return { instances: plans, crashes: [], failure: null, memoryShortfalls, limits: [] };
+}

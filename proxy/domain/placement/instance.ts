@@ -1,0 +1,63 @@
+/** Facts about one instance that several plans need, and the building blocks of a plan. */
+import type { InstanceOutcome } from '../../wire/instance-plan.ts';
+import type { PlacementInstance, PlacementMember, PlannedInstance, StringMap } from './types.ts';
+
+export const isTrue = (value: string | undefined): boolean =>
+  ['true', '1', 'yes', 'on'].includes(value?.toLowerCase() ?? '');
+
+/** As the servers see it: a Frozen or Ready instance is running, too. */
+export const isRunning = ({ status }: Pick<PlacementInstance, 'status'>): boolean =>
+  !['Stopped', 'Error', ''].includes(status);
+
+export const isVirtualMachine = ({ type }: PlacementInstance): boolean => type === 'virtual-machine';
+
+/** Stopped by an evacuation or a host shutdown rather than by a user. */
+export const wasRunning = (instance: PlacementInstance): boolean =>
+  !isRunning(instance) && instance.config['volatile.last_state.power'] === 'RUNNING';
+
+export function shouldAutostart(instance: PlacementInstance): boolean {
+  const autostart = instance.expanded_config['boot.autostart'] ?? '';
+  return isTrue(autostart) || (['', 'last-state'].includes(autostart) && wasRunning(instance));
+}
+
+export const isRootDisk = ({ type, path }: StringMap): boolean => type === 'disk' && path === '/';
+
+export const poolsOf = ({ expanded_devices }: PlacementInstance): string[] =>
+  Object.values(expanded_devices).flatMap(({ type, pool }) => (type === 'disk' && pool ? pool : []));
+
+export const unavailablePoolOf = (
+  instance: PlacementInstance,
+  member: PlacementMember | undefined,
+): string | undefined => poolsOf(instance).find((pool) => member?.unavailablePools.includes(pool));
+
+export const EPHEMERAL_REASON = 'An ephemeral instance is deleted when it stops.';
+
+export const planned = (
+  instance: PlacementInstance,
+  outcome: InstanceOutcome,
+  reason: string,
+  details: Partial<PlannedInstance> = {},
+): PlannedInstance => ({
+  instance,
+  outcome,
+  reason,
+  eligible: [],
+  possibleTargets: [],
+  breaksOperation: outcome === 'fails',
+  keepsRunning: false,
+  caveat: null,
+  ...details,
+});
+
+/** The instance is stopped if it is running, and does not move. */
+export function plannedStop(instance: PlacementInstance, reason: string): PlannedInstance {
+  if (!isRunning(instance)) return planned(instance, 'unchanged', `Already stopped. ${reason}`);
+  return instance.ephemeral
+    ? planned(instance, 'deleted', EPHEMERAL_REASON)
+    : planned(instance, 'stops', reason);
+}
+
+export const toMember = (member: string): Pick<PlannedInstance, 'eligible' | 'possibleTargets'> => ({
+  eligible: [member],
+  possibleTargets: [member],
+});

@@ -1,0 +1,76 @@
+/** Compares the memory that arriving instances need with the free memory of each target. The servers never do. */
+import { instanceLabel } from '../instance.ts';
+import { nameList } from '../reasons/words.ts';
+import { isVirtualMachine } from './instance.ts';
+import type { MemoryShortfall, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
+
+const VM_DEFAULT_BYTES = 1024 ** 3;
+
+const UNITS: ReadonlyMap<string, number> = new Map([
+  ['', 1],
+  ['B', 1],
+  ...['kB', 'MB', 'GB', 'TB', 'PB', 'EB'].map((unit, index) => [unit, 1000 ** (index + 1)] as const),
+  ...['KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'].map((unit, index) => [unit, 1024 ** (index + 1)] as const),
+]);
+
+/** The limit, or else the VM default or the current usage. A percentage refers to the host that the instance runs on. */
+export function memoryNeededBy(instance: PlacementInstance, hostBytes: number): number | null {
+  const [, amount, unit = ''] =
+    /^([\d.]+)\s*(\S*)$/.exec(instance.expanded_config['limits.memory'] ?? '') ?? [];
+  const factor = unit === '%' ? hostBytes / 100 : UNITS.get(unit);
+  if (amount !== undefined && factor !== undefined) return Number(amount) * factor;
+  return isVirtualMachine(instance) ? VM_DEFAULT_BYTES : (instance.memoryUsageBytes ?? null);
+}
+
+export const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
+  ['restarts', 'starts', 'live-migrates'].includes(outcome);
+
+/** An instance that is started in place arrives on its own member. */
+const destinationsOf = ({ possibleTargets, outcome, instance }: PlannedInstance): readonly string[] =>
+  possibleTargets.length === 0 && outcome === 'starts' ? [instance.location] : possibleTargets;
+
+export function checkMemory(
+  plans: readonly PlannedInstance[],
+  state: PlacementState,
+  maxUncertainMoves: (member: string) => number = () => 0,
+): Pick<Plan, 'memoryShortfalls' | 'limits'> {
+  const running = plans.filter((plan) => runsAfterwards(plan) && destinationsOf(plan).length > 0);
+  const memoryShortfalls: MemoryShortfall[] = [];
+  const unread: string[] = [];
+  for (const { server_name: member, memory } of state.members) {
+    const arriving = running.filter((plan) => destinationsOf(plan).includes(member));
+    if (arriving.length === 0) continue;
+    if (memory === null) {
+      unread.push(member);
+      continue;
+    }
+    const sizesOf = (isCertain: boolean): number[] =>
+      arriving
+        .filter((plan) => (destinationsOf(plan).length === 1) === isCertain)
+        .map(({ instance }) => memoryNeededBy(instance, memory.totalBytes) ?? 0);
+    const certainBytes = sum(sizesOf(true));
+    const largest = sizesOf(false).toSorted((a, b) => b - a);
+    const neededBytes = certainBytes + sum(largest.slice(0, maxUncertainMoves(member)));
+    const freeBytes = memory.totalBytes - memory.usedBytes;
+    if (neededBytes > freeBytes)
+      memoryShortfalls.push({ member, neededBytes, freeBytes, isCertain: neededBytes === certainBytes });
+  }
+
+  const unsized = running.flatMap(({ instance }) =>
+    memoryNeededBy(instance, 0) === null ? instanceLabel(instance, state.instances) : [],
+  );
+  const limits: Plan['limits'] = [];
+  if (unread.length > 0)
+    limits.push({
+      kind: 'free-memory',
+      text: `The capacity of ${nameList(unread)} could not be read.`,
+      major: false,
+    });
+  if (unsized.length > 0) {
+    const text = `The capacity check leaves out ${nameList(unsized)}: no limit is set and no usage is known.`;
+    limits.push({ kind: 'memory-usage', text, major: false });
+  }
+  return { memoryShortfalls, limits };
+}
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

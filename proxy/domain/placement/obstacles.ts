@@ -1,0 +1,58 @@
+/** Why moving an instance fails although the server attempts it. */
+import { canRunOn, projectAllows } from './eligibility.ts';
+import { isRunning, isTrue, isVirtualMachine, unavailablePoolOf } from './instance.ts';
+import { checkDevices } from './method.ts';
+import type { PlacementRules } from './rules.ts';
+import type { PlacementInstance, PlacementMember, PlacementState } from './types.ts';
+
+export function liveMigrationObstacle(instance: PlacementInstance, rules: PlacementRules): string | null {
+  if (!isRunning(instance)) return null;
+  if (isVirtualMachine(instance))
+    return isTrue(instance.expanded_config['migration.stateful'])
+      ? null
+      : 'A VM needs migration.stateful to be live-migrated.';
+  return rules.supportsCriu
+    ? 'A container cannot be live-migrated, unless CRIU is set up for it.'
+    : 'A container cannot be live-migrated.';
+}
+
+/** An obstacle on the instance's own member, whatever the target is. */
+export function sourceObstacle(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
+  const source = state.members.find(({ server_name }) => server_name === instance.location);
+  const pool = unavailablePoolOf(instance, source);
+  if (pool !== undefined) return `Pool ${pool} is unavailable on ${instance.location}.`;
+  const volume = checkDevices(instance, state, rules).find(
+    ({ device, canMigrate }) => canMigrate === false && device['type'] === 'disk' && device['pool'],
+  );
+  return volume === undefined ? null : `Device ${volume.label} exists only on ${instance.location}.`;
+}
+
+export function targetObstacle(
+  instance: PlacementInstance,
+  target: PlacementMember,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
+  const name = target.server_name;
+  if (!canRunOn(instance, target)) return `${name} cannot run ${instance.architecture}.`;
+  if (!projectAllows(instance, target, state, rules))
+    return `Project ${instance.project} is restricted to cluster groups without ${name}.`;
+  const pool = unavailablePoolOf(instance, target);
+  return pool === undefined ? null : `Pool ${pool} is unavailable on ${name}.`;
+}
+
+/** For a migration that is forced although a device refers to the host. */
+export function hostDeviceCaveat(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
+  const bound = checkDevices(instance, state, rules).find(({ canMigrate }) => canMigrate === false);
+  return bound === undefined
+    ? null
+    : `Device ${bound.label} must also work on the target, or the move or start fails.`;
+}

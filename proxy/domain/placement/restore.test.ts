@@ -1,0 +1,58 @@
+import { expect, it } from 'vitest';
+import { planMoveBack, planRestore } from './restore.ts';
+import { instance, outcomesOf, stateOf } from './testing/state.ts';
+
+const away = (name: string, { config = {}, ...options }: Parameters<typeof instance>[1] = {}) =>
+  instance(name, {
+    location: 'node-1',
+    config: { 'volatile.evacuate.origin': 'node-3', ...config },
+    ...options,
+  });
+const stoppedWith = (name: string, power: string) =>
+  instance(name, { status: 'Stopped', config: { 'volatile.last_state.power': power } });
+
+const INSTANCES = [
+  away('web'),
+  away('autostarted', { config: { 'boot.autostart': 'true' } }),
+  away('parked', { status: 'Stopped' }),
+  away('vm', { type: 'virtual-machine', config: { 'migration.stateful': 'true' } }),
+  away('from-elsewhere', { config: { 'volatile.evacuate.origin': 'node-2' } }),
+  stoppedWith('db', 'RUNNING'),
+  stoppedWith('off', 'STOPPED'),
+];
+const RESTORED = {
+  web: 'restarts',
+  autostarted: 'restarts',
+  parked: 'moves-stopped',
+  vm: 'live-migrates',
+  db: 'starts',
+};
+
+it.each(['LXD 5.0', 'LXD 5.21', 'LXD 6.9', 'Incus 6', 'Incus 7'] as const)(
+  'a restore on %s returns instances to their origin and starts those that were running',
+  (server) => {
+    expect(outcomesOf(planRestore(stateOf(server, INSTANCES), 'node-3'))).toEqual(RESTORED);
+  },
+);
+
+it('a restore deletes a running ephemeral instance and fails there', () => {
+  const plan = planRestore(stateOf('LXD 6.9', [away('runner', { ephemeral: true }), away('web')]), 'node-3');
+  expect(outcomesOf(plan)).toEqual({ runner: 'deleted', web: 'unchanged' });
+  expect(plan.failure?.memberStatus).toBe('Evacuated');
+});
+
+it('a restore reports that the instances of an offline member cannot be read', () => {
+  const plan = planRestore(
+    stateOf('LXD 6.9', [instance('web', { location: 'node-1', status: 'Error' })]),
+    'node-3',
+  );
+  expect(plan.limits).toMatchObject([{ kind: 'unreadable-instances', major: true }]);
+});
+
+it('a move-back restarts a stateful VM and leaves an ephemeral instance where it is', () => {
+  const plan = planMoveBack(
+    stateOf('LXD 5.21', [...INSTANCES, away('runner', { ephemeral: true })]),
+    'node-3',
+  );
+  expect(outcomesOf(plan)).toEqual({ ...RESTORED, vm: 'restarts', runner: 'unchanged' });
+});

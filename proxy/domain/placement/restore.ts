@@ -1,0 +1,120 @@
+/** Predicts what happens to the instances that an evacuation moved or stopped when they are brought back. */
+import { nameList } from '../reasons/words.ts';
+import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
+import { checkMemory } from './memory.ts';
+import { crashesDaemon, methodOf } from './method.ts';
+import { liveMigrationObstacle, sourceObstacle, targetObstacle } from './obstacles.ts';
+import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
+import { type PlacementRules, rulesFor } from './rules.ts';
+import type { PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
+
+export function planRestore(state: PlacementState, member: string): Plan {
+  const rules = rulesFor(state.server);
+  const displaced = displacedFrom(state, member);
+  const moves = displaced.map((instance) => planReturn(instance, member, state, rules));
+  const returns =
+    rules.afterRestoreError === 'continue'
+      ? moves
+      : interruptAtError(moves, {
+          afterError: skipAfterError,
+          isParallel: false,
+          allInstances: state.instances,
+        });
+  const failing = returns.flatMap(({ instance, breaksOperation }) => (breaksOperation ? instance : []));
+  return {
+    ...withLocalStarts(returns, state, member),
+    crashes: displaced.filter((instance) => crashesDaemon(instance, rules)),
+    failure: failing.length === 0 ? null : { at: failing, memberStatus: 'Evacuated' },
+  };
+}
+
+/** Rollcall's own substitute for a restore: it stops, moves and starts the instances one by one. */
+export function planMoveBack(state: PlacementState, member: string): Plan {
+  const rules = rulesFor(state.server);
+  const returns = displacedFrom(state, member).map((instance) => {
+    const isDeleted = instance.ephemeral && isRunning(instance);
+    const obstacle = isDeleted ? EPHEMERAL_REASON : returnObstacle(instance, member, state, rules);
+    return obstacle === null
+      ? planColdReturn(instance, member)
+      : planned(instance, 'unchanged', obstacle, { caveat: `Stays on ${instance.location}.` });
+  });
+  return { ...withLocalStarts(returns, state, member), crashes: [], failure: null };
+}
+
+const displacedFrom = ({ instances }: PlacementState, member: string): PlacementInstance[] =>
+  inServerOrder(
+    instances.filter(
+      ({ location, config }) => location !== member && config['volatile.evacuate.origin'] === member,
+    ),
+  );
+
+function returnObstacle(
+  instance: PlacementInstance,
+  member: string,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
+  const origin = state.members.find(({ server_name }) => server_name === member);
+  return (
+    sourceObstacle(instance, state, rules) ?? (origin ? targetObstacle(instance, origin, state, rules) : null)
+  );
+}
+
+const planColdReturn = (instance: PlacementInstance, member: string): PlannedInstance =>
+  planned(
+    instance,
+    isRunning(instance) ? 'restarts' : 'moves-stopped',
+    `Evacuated from ${member}.`,
+    toMember(member),
+  );
+
+function planReturn(
+  instance: PlacementInstance,
+  member: string,
+  state: PlacementState,
+  rules: PlacementRules,
+): PlannedInstance {
+  const method = methodOf(instance, 'auto', state, rules);
+  const isLive = method.kind === 'live-migrate' && isRunning(instance);
+  if (instance.status === 'Frozen' && !rules.restoresFrozen)
+    return planned(
+      instance,
+      'unknown',
+      'This server does not expect a frozen instance in a restore. Unfreeze it first.',
+    );
+  if (instance.ephemeral && isRunning(instance) && !isLive)
+    return planned(instance, 'deleted', `${EPHEMERAL_REASON} Moving it then fails.`, {
+      breaksOperation: true,
+    });
+  const obstacle =
+    (isLive ? liveMigrationObstacle(instance, rules) : null) ??
+    returnObstacle(instance, member, state, rules);
+  if (obstacle !== null) return planned(instance, 'fails', obstacle);
+  return isLive
+    ? planned(instance, 'live-migrates', method.reason, toMember(member))
+    : planColdReturn(instance, member);
+}
+
+/** The stopped instances on the member are started first, so an error in a move does not affect them. */
+function withLocalStarts(
+  returns: readonly PlannedInstance[],
+  state: PlacementState,
+  member: string,
+): Pick<Plan, 'instances' | 'memoryShortfalls' | 'limits'> {
+  const starts = inServerOrder(
+    state.instances.filter((each) => each.location === member && wasRunning(each)),
+  ).map((instance) => planned(instance, 'starts', 'Was running before the evacuation.'));
+  const instances = [...starts, ...returns];
+  const { memoryShortfalls, limits } = checkMemory(instances, state);
+  // The server lists the instances of an unreachable member as Error, without their configuration.
+  const unreadable = state.instances.filter(
+    ({ location, status, config }) =>
+      location !== member && status === 'Error' && Object.keys(config).length === 0,
+  );
+  if (unreadable.length > 0) {
+    const members = nameList([...new Set(unreadable.map(({ location }) => location))]);
+    const text = `The instances on ${members} could not be read. Any of them that came from ${member} cannot be moved back now.`;
+    limits.unshift({ kind: 'unreadable-instances', text, major: true });
+  }
+  return { instances, memoryShortfalls, limits };
+}

@@ -1,0 +1,81 @@
+/** Input and output of the placement model. Fields that the server reports keep the server's names. */
+import type { InstancePlan } from '../../wire/instance-plan.ts';
+import type { LxdMember } from '../../wire/snapshot.ts';
+
+export type StringMap = Readonly<Record<string, string>>;
+
+export type ServerVersion = { product: 'lxd' | 'incus'; version: string };
+
+export type PlacementInstance = {
+  project: string;
+  name: string;
+  type: string;
+  status: string;
+  location: string;
+  architecture: string;
+  ephemeral: boolean;
+  config: StringMap;
+  expanded_config: StringMap;
+  expanded_devices: Readonly<Record<string, StringMap>>;
+  /** Only needed for a running container without a memory limit. */
+  memoryUsageBytes?: number;
+};
+
+export type PlacementMember = Pick<
+  LxdMember,
+  'server_name' | 'status' | 'architecture' | 'config' | 'groups'
+> & {
+  cpuThreads: number | null;
+  memory: { totalBytes: number; usedBytes: number } | null;
+  unavailablePools: readonly string[];
+};
+
+export type PlacementGroup = { project: string; name: string; config: StringMap };
+
+/** Null means that the value could not be read. */
+export type PlacementState = {
+  server: ServerVersion;
+  members: readonly PlacementMember[];
+  /** The instances of all members and projects. */
+  instances: readonly PlacementInstance[];
+  pools: readonly { name: string; remote: boolean | null }[];
+  /** The networks of the default project. */
+  networks: readonly { name: string; type: string; managed: boolean }[] | null;
+  projects: readonly { name: string; config: StringMap }[] | null;
+  placementGroups: readonly PlacementGroup[] | null;
+  hasScriptlet: boolean | null;
+};
+
+export type EvacuationMode = 'auto' | 'stop' | 'migrate' | 'live-migrate';
+
+export type PlannedInstance = Pick<InstancePlan, 'outcome' | 'reason' | 'eligible'> & {
+  instance: PlacementInstance;
+  /** The members among `eligible` that the server may actually choose. */
+  possibleTargets: readonly string[];
+  /** Whether the whole operation fails because of this instance. */
+  breaksOperation: boolean;
+  /** For the outcome `fails`: the instance was not stopped before the error. */
+  keepsRunning: boolean;
+  /** A risk that does not change the predicted outcome. */
+  caveat: string | null;
+};
+
+export type MemoryShortfall = {
+  member: string;
+  neededBytes: number;
+  freeBytes: number;
+  /** False: `neededBytes` is the worst case, because the choice of targets is unpredictable. */
+  isCertain: boolean;
+};
+
+export type Plan = {
+  /** In the order in which the server handles them. */
+  instances: PlannedInstance[];
+  /** The instances that crash the daemon when the operation reaches them. */
+  crashes: PlacementInstance[];
+  /** Set if the operation is certain to fail. It fails at the first of `at` that the server reaches. */
+  failure: { at: PlacementInstance[]; memberStatus: 'Online' | 'Evacuated' } | null;
+  memoryShortfalls: MemoryShortfall[];
+  /** What the prediction could not take into account. `major`: the outcomes themselves may be wrong. */
+  limits: { kind: string; text: string; major: boolean }[];
+};
