@@ -158,7 +158,14 @@ export const ActionPreview = z.object({
   /** Why the cluster would refuse it; null: it would not. */
   refusal: z.nullable(z.string()),
   /** `loss`: something stops or can't be undone; `warning`: allowed, but unwise; `plain`: what happens. The worst first. */
-  effects: z.array(z.object({ weight: z.enum(['loss', 'warning', 'plain']), text: z.string() })),
+  effects: z.array(
+    z.object({
+      weight: z.enum(['loss', 'warning', 'plain']),
+      text: z.string(),
+      /** The text only repeats rows of `instances`. */
+      summary: z.exactOptional(z.boolean()),
+    }),
+  ),
   /** One row per affected instance, worst first. It is also filled when `refusal` is caused by instances. */
   instances: z._default(z.array(InstancePlan), []),
   risks: z._default(Risks, {}),

@@ -106,7 +106,7 @@ const REMOTE_DRIVERS: ReadonlySet<string> = new Set([
   'truenas',
 ]);
 
-const isRemote = (driver: string, listed: ServerFacts['storage_supported_drivers']): boolean =>
+export const isRemote = (driver: string, listed: ServerFacts['storage_supported_drivers']): boolean =>
   listed.find(({ Name }) => Name === driver)?.Remote ?? REMOTE_DRIVERS.has(driver);
 
 /** Used space of each pool as a share of its total. */

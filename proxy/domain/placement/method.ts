@@ -62,7 +62,7 @@ export const checkDevices = (
   Object.entries(instance.expanded_devices).map(([name, device]) => ({
     label: `${name} (${describeDevice(device)})`,
     device,
-    canMigrate: canMigrate(device, instance, state, rules),
+    canMigrate: deviceCanMigrate(device, instance, state, rules),
   }));
 
 function describeDevice({ type = 'unknown type', pool }: StringMap): string {
@@ -70,7 +70,7 @@ function describeDevice({ type = 'unknown type', pool }: StringMap): string {
   return pool ? `volume in pool ${pool}` : 'disk without a pool';
 }
 
-function canMigrate(
+function deviceCanMigrate(
   device: StringMap,
   instance: PlacementInstance,
   state: PlacementState,

@@ -1,0 +1,161 @@
+/** Previews an evacuation, a restore or a move-back. */
+import { instanceLabel } from '../../../domain/instance.ts';
+import { planEvacuation } from '../../../domain/placement/evacuation.ts';
+import { isRunning, planned } from '../../../domain/placement/instance.ts';
+import { planMoveBack, planRestore } from '../../../domain/placement/restore.ts';
+import { rulesFor } from '../../../domain/placement/rules.ts';
+import type { PlacementInstance, Plan } from '../../../domain/placement/types.ts';
+import { nameList } from '../../../domain/reasons/words.ts';
+import { productName, shapeOf } from '../../../domain/witness.ts';
+import type { Action } from '../../../wire/action.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import { describeMaintenance, runningMaintenance } from './conflicts.ts';
+import {
+  type Context,
+  type Effect,
+  type Findings,
+  findMember,
+  listNames,
+  loss,
+  noSuchMember,
+  plain,
+  visibilityEffects,
+  warning,
+} from './findings.ts';
+import { evacuationQuorum, isLastVoter } from './quorum.ts';
+
+type MaintenanceAction = Extract<Action, { kind: 'evacuate' | 'restore' | 'move-back' }>;
+
+export function previewMaintenance(action: MaintenanceAction, context: Context): Findings {
+  const member = findMember(context, action.member);
+  if (member === undefined) return noSuchMember(action.member);
+  const findings = findingsOf(action, member, context);
+  // The crash check comes first: a caller may ignore any other refusal and have the server decide.
+  const crash = findings.plan === undefined ? null : crashGuard(action, findings.plan, context);
+  if (crash !== null) return crash;
+  const refusal = refusalOf(action, member, context);
+  return refusal === null ? findings : { refusal };
+}
+
+function findingsOf(action: MaintenanceAction, member: Member, context: Context): Findings {
+  const { state } = context;
+  const name = member.server_name;
+  if (action.kind === 'restore' && !action.moveBack)
+    return { effects: [plain('No instance is moved or started. Stopped instances stay stopped.')] };
+  const plan =
+    action.kind === 'evacuate'
+      ? planEvacuation(state, name, action.mode)
+      : (action.kind === 'restore' ? planRestore : planMoveBack)(state, name);
+  const isEmpty = plan.instances.length === 0 && context.visibility === 'all';
+  const nothing =
+    action.kind === 'evacuate' ? `${name} has no instances.` : 'No instance is moved or started.';
+  return {
+    plan,
+    effects: [
+      ...failureEffects(action, plan, context),
+      ...visibilityEffects(context),
+      ...(isEmpty ? [plain(nothing)] : []),
+      ...(action.kind === 'evacuate' ? evacuationEffects(member, plan, context) : []),
+    ],
+  };
+}
+
+function refusalOf(action: MaintenanceAction, member: Member, context: Context): string | null {
+  const { server_name: name, status, probe } = member;
+  const isEvacuated = shapeOf(status) === 'evacuated';
+  if (action.kind === 'evacuate' && isEvacuated && action.retry !== true)
+    return `${name} is already evacuated.`;
+  if (action.kind === 'restore' && !isEvacuated) return `${name} is not evacuated.`;
+  if (action.kind === 'move-back' && isEvacuated) return `${name} is evacuated. Restore it instead.`;
+  // The status Evacuated hides Offline.
+  if (status === 'Offline' || (isEvacuated && probe.state === 'silent'))
+    return `${name} is down. It must be running for this action.`;
+  if (action.kind === 'move-back') return null;
+
+  const rules = rulesFor(context.server);
+  const product = productName(context.server);
+  const [pool] =
+    context.state.members.find(({ server_name }) => server_name === name)?.unavailablePools ?? [];
+  if (rules.requiresReadyPools && pool !== undefined)
+    return `Pool ${pool} is unavailable on ${name}. ${product} rejects this action until the pool is ready.`;
+  if (action.kind === 'restore') return null;
+  if (isLastVoter(member, context)) return `${name} is the last voter. ${product} does not evacuate it.`;
+  const other = runningMaintenance(context).find(({ kind }) => kind === 'evacuate');
+  return other !== undefined && rules.rejectsConcurrentEvacuations
+    ? `${describeMaintenance(other)}, and ${product} evacuates only one member at a time.`
+    : null;
+}
+
+function crashGuard(action: MaintenanceAction, plan: Plan, context: Context): Findings | null {
+  const { server, visibility } = context;
+  const release = `${productName(server)} ${server.version}`;
+  const operation = action.kind === 'evacuate' ? 'evacuation' : 'restore';
+  if (
+    action.kind === 'evacuate' &&
+    visibility === 'unreadable' &&
+    rulesFor(server).crashesOnDiskWithoutPool
+  ) {
+    const refusal = `The instances could not be read, and one with a host directory would crash the daemon of ${release}. Try again.`;
+    return { refusal, blocker: 'daemon-crash' };
+  }
+  const [first] = plan.crashes;
+  if (first === undefined) return null;
+  const key = `cluster.evacuate=${action.kind === 'evacuate' ? 'stop' : 'migrate'}`;
+  const isOne = plan.crashes.length === 1;
+  const project = first.project === 'default' ? '' : ` --project ${first.project}`;
+  const refusal =
+    `This ${operation} would crash the daemon on ${action.member}: ${labelsOf(plan.crashes, context)} ${isOne ? 'has' : 'have'} ` +
+    `a disk without a pool, such as a host directory, which ${release} cannot handle. ` +
+    `Set ${key} on ${isOne ? 'it' : 'each of them'} first: lxc config set ${first.name} ${key}${project}`;
+  const reason = `A disk without a pool crashes the daemon. Set ${key}.`;
+  const instances = plan.crashes.map((instance) => planned(instance, 'fails', reason));
+  return { refusal, blocker: 'daemon-crash', plan: { ...plan, instances } };
+}
+
+const labelsOf = (instances: readonly PlacementInstance[], { state }: Context): string =>
+  listNames(instances.map((instance) => instanceLabel(instance, state.instances)));
+
+function failureEffects(action: MaintenanceAction, { failure, instances }: Plan, context: Context): Effect[] {
+  if (failure === null) return [];
+  const { member } = action;
+  const at = `will fail at ${labelsOf(failure.at, context)}`;
+  if (action.kind !== 'evacuate')
+    return [
+      loss(
+        'failure',
+        `The restore ${at}. ${member} is then Evacuated again, also if some instances have returned.`,
+      ),
+    ];
+  const running = instances.flatMap(({ instance, outcome, keepsRunning }) =>
+    isRunning(instance) && (outcome === 'unchanged' || keepsRunning) ? instance : [],
+  );
+  const status = failure.memberStatus === 'Online' ? 'goes back to Online' : 'stays Evacuated';
+  const left = running.length === 0 ? '' : `, with ${labelsOf(running, context)} still running on it`;
+  const hasMoves = instances.some(({ possibleTargets }) => possibleTargets.length > 0);
+  const moved = hasMoves ? ' Instances that have moved stay on their targets.' : '';
+  return [loss('failure', `The evacuation ${at}. ${member} ${status}${left}.${moved}`)];
+}
+
+function evacuationEffects(member: Member, plan: Plan, context: Context): Effect[] {
+  const targets = new Set(plan.instances.flatMap(({ possibleTargets }) => possibleTargets));
+  const unreachable = context.snapshot.members.flatMap(({ server_name, probe }) =>
+    targets.has(server_name) && probe.state === 'silent' ? server_name : [],
+  );
+  return [
+    ...runningMaintenance(context).map((other) =>
+      warning(
+        `maintenance ${other.member}`,
+        `${describeMaintenance(other)}, so the targets may differ from this preview.`,
+      ),
+    ),
+    ...(unreachable.length === 0
+      ? []
+      : [
+          warning(
+            'unreachable-target',
+            `Rollcall cannot reach ${nameList(unreachable)}. The evacuation fails if the server chooses a target that is down.`,
+          ),
+        ]),
+    ...evacuationQuorum(member, context),
+  ];
+}

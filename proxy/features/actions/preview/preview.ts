@@ -1,0 +1,71 @@
+/** Predicts what an action will do, from data that is read for this request. */
+import type { Cluster } from '../../../cluster/cluster.ts';
+import { withMembers } from '../../../cluster/state/snapshot.ts';
+import { rulesFor } from '../../../domain/placement/rules.ts';
+import { productName } from '../../../domain/witness.ts';
+import { type Result, err, ok } from '../../../result.ts';
+import type { Action, ActionPreview } from '../../../wire/action.ts';
+import type { Failure } from '../../../wire/snapshot.ts';
+import { NO_CERTIFICATE, actAs } from '../acting.ts';
+import { readCurrentSettings } from '../current-settings.ts';
+import { fixedIn, notOffered } from '../requests.ts';
+import { type Assessment, assess } from './assess.ts';
+import { readContext } from './read-context.ts';
+
+export type { Assessment };
+
+export const refusedPreview = (refusal: string, observedAtMs: number): ActionPreview => ({
+  fixed: [],
+  refusal,
+  effects: [],
+  instances: [],
+  risks: {},
+  current: null,
+  toType: null,
+  observedAtMs,
+});
+
+export async function assessAction(
+  cluster: Cluster,
+  action: Action,
+  now: () => number,
+): Promise<Result<Assessment, Failure>> {
+  const calls = cluster.actor();
+  if (calls === null) return err(NO_CERTIFICATE);
+  const acting = actAs(calls);
+  const info = await acting.server();
+  if (!info.ok) return info;
+  const server = info.value;
+  const fixed = fixedIn(action, server);
+  const refused = (refusal: string, blocker: Assessment['blocker'] = null): Result<Assessment, Failure> =>
+    ok({ preview: { ...refusedPreview(refusal, now()), fixed }, blocker });
+
+  const unsupported = notOffered(action, server);
+  if (unsupported !== null) return refused(unsupported);
+  const changesCluster = 'member' in action || 'group' in action || 'warning' in action;
+  const [members, forbidden] = await Promise.all([
+    acting.members(),
+    changesCluster ? acting.refusal(server, productName(server)) : null,
+  ]);
+  if (!members.ok) {
+    // Without the member list the crash check cannot run, and the database may be back by the time the request arrives.
+    const mayCrash = action.kind === 'evacuate' && rulesFor(server).crashesOnDiskWithoutPool;
+    return refused(
+      `The cluster database is not responding: ${members.error.message}`,
+      mayCrash ? 'daemon-crash' : null,
+    );
+  }
+  if (forbidden !== null) return refused(forbidden);
+
+  const polled = cluster.view().snapshot;
+  const snapshot = withMembers(polled, members.value, polled.cluster.answeringMember, now());
+  const isEdit = action.kind === 'edit-member' || action.kind === 'edit-group';
+  const [context, current] = await Promise.all([
+    readContext(acting, action, { snapshot, server, nowMs: now() }),
+    isEdit ? readCurrentSettings(acting, action, server) : ok(null),
+  ]);
+  const { preview, blocker } = assess(action, context);
+  if (!current.ok && preview.refusal === null)
+    return refused(`The current settings could not be read: ${current.error.message}`);
+  return ok({ preview: { ...preview, fixed, current: current.ok ? current.value : null }, blocker });
+}

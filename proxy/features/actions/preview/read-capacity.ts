@@ -1,0 +1,98 @@
+/** Reads the inputs of a preview that cost one request per member or instance. */
+import { z } from 'zod';
+import { isReadingFresh } from '../../../domain/freshness.ts';
+import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
+import { memoryNeededBy } from '../../../domain/placement/memory.ts';
+import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
+import { createTurns } from '../../../lxd/turns.ts';
+import type { Action } from '../../../wire/action.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import { at } from '../requests.ts';
+import type { Context } from './findings.ts';
+
+/** Resolves to null if the request fails. */
+export type Read = <T>(path: string, schema: z.core.$ZodType<T>) => Promise<T | null>;
+
+const MAX_CONCURRENT_READS = 4;
+/** Beyond this, the preview names the instances that it left out of the memory check. */
+const MAX_USAGE_READS = 200;
+
+const Pool = z.object({ status: z.string() });
+const Resources = z.object({
+  cpu: z.object({ total: z.number() }),
+  memory: z.object({ total: z.number(), used: z.number() }),
+});
+const InstanceState = z.object({ memory: z.object({ usage: z.number().positive() }) });
+
+function limitConcurrency(read: Read): Read {
+  const turns = createTurns(MAX_CONCURRENT_READS);
+  return async (path, schema) => {
+    await turns.enter();
+    return read(path, schema).finally(() => turns.leave());
+  };
+}
+
+export function readMembers(
+  unlimited: Read,
+  action: Action,
+  affected: readonly PlacementInstance[],
+  { snapshot, nowMs }: Pick<Context, 'snapshot' | 'nowMs'>,
+): Promise<PlacementMember[]> {
+  const read = limitConcurrency(unlimited);
+  const subject = 'member' in action ? action.member : 'to' in action ? action.to : null;
+  const usedPools = [...new Set(affected.flatMap(poolsOf))];
+  const isInvolved = ({ server_name: name }: Member): boolean =>
+    name === subject || action.kind === 'evacuate' || affected.some(({ location }) => location === name);
+
+  return Promise.all(
+    snapshot.members.map(async (member): Promise<PlacementMember> => {
+      const { server_name: name, status, probe, vitals } = member;
+      // A request for a member that is down takes 10 s to fail.
+      const isReadable =
+        affected.length > 0 && isInvolved(member) && status !== 'Offline' && probe.state !== 'silent';
+      const isFresh = isReadingFresh(vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
+      const { totalBytes, usedBytes = null } = (isFresh ? vitals.memory : null) ?? {};
+      const polled = totalBytes === undefined || usedBytes === null ? null : { totalBytes, usedBytes };
+      const [resources, ...pools] = await Promise.all([
+        isReadable && polled === null ? read(at`resources?target=${name}`, Resources) : null,
+        ...usedPools.map((pool) =>
+          isReadable ? read(at`storage-pools/${pool}?target=${name}`, Pool) : null,
+        ),
+      ]);
+      return {
+        ...member,
+        cpuThreads: resources?.cpu.total ?? vitals.cpuThreads,
+        memory:
+          resources === null
+            ? polled
+            : { totalBytes: resources.memory.total, usedBytes: resources.memory.used },
+        unavailablePools: usedPools.filter((_pool, index) => pools[index]?.status === 'Unavailable'),
+      };
+    }),
+  );
+}
+
+/** Adds the current usage to the running instances that will move and have no memory limit. */
+export function withMemoryUsage(
+  unlimited: Read,
+  action: Action,
+  instances: readonly PlacementInstance[],
+  affected: ReadonlySet<PlacementInstance>,
+): Promise<PlacementInstance[]> {
+  const read = limitConcurrency(unlimited);
+  const staysInPlace = 'instances' in action || (action.kind === 'evacuate' && action.mode === 'stop');
+  const unsized = [...affected].filter(
+    (each) => !staysInPlace && isRunning(each) && memoryNeededBy(each, 0) === null,
+  );
+  const measured = new Set(unsized.slice(0, MAX_USAGE_READS));
+  return Promise.all(
+    instances.map(async (instance) => {
+      if (!measured.has(instance)) return instance;
+      const state = await read(
+        at`instances/${instance.name}/state?project=${instance.project}`,
+        InstanceState,
+      );
+      return state === null ? instance : { ...instance, memoryUsageBytes: state.memory.usage };
+    }),
+  );
+}
