@@ -6,6 +6,7 @@ import { type Endpoints, silentOrigins } from '../lxd/endpoints.ts';
 import { parseEnvelope } from '../lxd/envelope.ts';
 import type { Answer, ChangingMethod } from '../lxd/exchange.ts';
 import { type HedgeOptions, hedge } from '../lxd/hedge.ts';
+import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, Member } from '../wire/snapshot.ts';
 
@@ -17,19 +18,19 @@ export type ClusterCalls = {
   /** `GET path` at whichever member answers first, or at the one of this name alone. */
   get(path: string, member?: string | null): Promise<Result<Answer, Failure>>;
   /** Has the cluster do something, by one of its servers. Never tried twice: it may have been done without an answer. */
-  send(order: Order): Promise<Result<Answer, Failure>>;
+  send(request: WriteRequest): Promise<Result<Answer, Failure>>;
 };
 
-/**
- * What a cluster is to do. `etag`: only if what it is about is still as that one says. `notBy`: the member that is not to be asked
- * unless there is no other, as it will be gone.
- */
-export type Order = {
+export type WriteRequest = {
   method: ChangingMethod;
   path: string;
   json?: object;
+  /** Sent as `If-Match`. */
   etag?: string | null;
+  /** A member that is about to leave. It receives the request only if there is no other. */
   notBy?: string;
+  /** For requests that take longer than the default of 30 s. */
+  timeoutMs?: number;
 };
 
 export type ClusterCallsDeps = { client: LxdClient; endpoints: Endpoints; members(): readonly Member[] };
@@ -61,11 +62,12 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
       const answer = await hedge(origins, attempt, GET);
       return answer.ok || serverError === null ? answer : ok(serverError);
     },
-    async send({ method, path, json = null, etag = null, notBy }) {
+    async send({ method, path, json = null, etag = null, notBy, timeoutMs }) {
       const origins = originsFor(null);
       const [leaving] = notBy === undefined ? [] : originsFor(notBy);
       const origin = origins.find((each) => each !== leaving) ?? origins[0];
-      return origin === undefined ? err(unknownAddress(null)) : client.send(origin, method, path, json, etag);
+      if (origin === undefined) return err(unknownAddress(null));
+      return client.send(origin, method, path, json, etag, timeoutMs);
     },
   };
 }
@@ -102,8 +104,28 @@ export function createActor(config: ClusterConfig, around: Omit<ClusterCallsDeps
     const identity = { ...pair, serverFingerprint };
     const client = acting?.client ?? createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
     if (acting !== null) client.use(identity);
-    acting = { client, calls: { ...createClusterCalls({ ...around, client }), withoutLogIn } };
+    const pooled = createClusterCalls({ ...around, client });
+    const send: ClusterCalls['send'] = (request) =>
+      request.timeoutMs === undefined ? pooled.send(request) : sendDetached(request, identity, around);
+    acting = { client, calls: { ...pooled, send, withoutLogIn } };
   };
   use(config);
   return { calls: () => acting?.calls ?? null, use, close };
+}
+
+/**
+ * Sends a long request on its own connection. A configuration reload closes the pooled connections, and the server aborts a request
+ * whose client has disconnected.
+ */
+async function sendDetached(
+  request: WriteRequest,
+  identity: PinnedIdentity,
+  around: Omit<ClusterCallsDeps, 'client'>,
+): Promise<Result<Answer, Failure>> {
+  const client = createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
+  try {
+    return await createClusterCalls({ ...around, client }).send(request);
+  } finally {
+    await client.close();
+  }
 }

@@ -33,7 +33,8 @@ export type LxdClient = {
   get(origin: string, path: string, options: GetOptions): Promise<Result<Answer, Failure>>;
   /**
    * Has the server do something. Tried once, as it may have been done where no answer comes. `json` null: without a body.
-   * `etag`: only if what it is about is still as that one says. Ends after 30 s.
+   * `etag`: only if what it is about is still as that one says. `timeoutMs` defaults to 30 s; a request with a longer one does
+   * not keep the process alive.
    */
   send(
     origin: string,
@@ -41,6 +42,7 @@ export type LxdClient = {
     path: string,
     json?: object | null,
     etag?: string | null,
+    timeoutMs?: number,
   ): Promise<Result<Answer, Failure>>;
   /** A websocket to `origin + path`. Whoever opens it ends it. */
   openEvents(origin: string, path: string): EventSocket;
@@ -143,8 +145,12 @@ export function createLxdClient(
         return first;
       return ask(origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
     },
-    send: (origin, method, path, json = null, etag = null) =>
-      ask(origin, { method, path, json, etag }, { deadlineMs: SEND_DEADLINE_MS }),
+    send: (origin, method, path, json = null, etag = null, timeoutMs = SEND_DEADLINE_MS) =>
+      ask(
+        origin,
+        { method, path, json, etag },
+        { deadlineMs: timeoutMs, unref: timeoutMs > SEND_DEADLINE_MS },
+      ),
     requests: () => requests,
     async close() {
       ours.close();

@@ -27,6 +27,8 @@ export type Question = {
 
 export type ExchangeOptions = {
   deadlineMs: number;
+  /** The request does not keep the process alive, so a long deadline cannot delay a shutdown. */
+  unref?: boolean;
   signal?: AbortSignal;
   /** What the body may have at most; more is a failure of kind `garbage`. 32 MiB unless told. */
   maxBytes?: number;
@@ -46,7 +48,7 @@ export function exchange(
   connections: Connections,
   origin: string,
   question: Question,
-  { deadlineMs, signal, maxBytes = MAX_BODY_BYTES, shortener, likely }: ExchangeOptions,
+  { deadlineMs, unref = false, signal, maxBytes = MAX_BODY_BYTES, shortener, likely }: ExchangeOptions,
 ): Promise<Result<Answer, Failure>> {
   const startedMs = performance.now();
   const { promise, resolve } = Promise.withResolvers<Result<Answer, Failure>>();
@@ -87,7 +89,7 @@ export function exchange(
       else end(err({ kind: 'reset', message: 'other side closed' }));
     },
   };
-  const cancelDeadline = atDeadline(deadlineMs, () =>
+  const cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
     giveUp('timeout', `no answer within ${Math.round(deadlineMs)} ms`),
   );
 
@@ -99,6 +101,11 @@ export function exchange(
     connections.lend(origin, borrower);
   }
   return promise;
+}
+
+function setUnrefTimeout(ms: number, run: () => void): () => void {
+  const timer = setTimeout(run, ms).unref();
+  return () => clearTimeout(timer);
 }
 
 /** One letter for each byte. */

@@ -1,31 +1,36 @@
 // All of Rollcall on a simulated cluster; on real ones in e2e/contract.
 import { randomUUID } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { ClusterConfig, Config } from '../../config/config.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { Config } from '../../config/config.ts';
 import { cheapHash } from '../access/testing/cheap-hash.ts';
-import { openSqlite } from '../../history/sqlite.ts';
-import type { Service } from '../../server/serve.ts';
-import { type PemPair, type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
+import type { SimOptions } from '../../sim/sim.ts';
 import { type HoldableClock, holdableClock } from '../../sim/testing/holdable-clock.ts';
-import { clusterOf, startService } from '../../testing/service.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import {
-  type Action,
-  ActionPreview,
-  type ActionRun,
-  ActionStarted,
-  ActionsAnswer,
-} from '../../wire/action.ts';
+import { type Action, type ActionRun, ActionStarted, ActionsAnswer } from '../../wire/action.ts';
 import { AuditAnswer } from '../../wire/audit.ts';
 import { EventsAnswer } from '../../wire/history.ts';
+import {
+  BASE,
+  EVACUATE,
+  HEADERS,
+  RESTORE,
+  begin,
+  carryOut,
+  ended,
+  listActions,
+  post,
+  previewOf,
+  serve,
+  service,
+  sim,
+  snapshot,
+  start,
+  startCluster,
+  statusOf,
+  useHarness,
+  writes,
+} from './testing/harness.ts';
 
-const BASE = '/api/clusters/prod/actions';
-const OURS = { 'x-rollcall': '1', 'content-type': 'application/json' };
-const EVACUATE: Action = { kind: 'evacuate', member: 'node-2', mode: 'auto' };
-const RESTORE: Action = { kind: 'restore', member: 'node-2', moveBack: true };
 const MOVE_ALL: Action = { ...EVACUATE, mode: 'migrate' };
 
 /** As a reverse proxy tells who it is. */
@@ -46,73 +51,9 @@ const NAMED: Config['access'] = {
 };
 const PASSWORD = 'correct horse';
 const LEA = { name: 'lea', password: cheapHash(PASSWORD), role: 'operator' } as const;
-const as = (name: string) => ({ ...OURS, 'x-user': name });
+const as = (name: string) => ({ ...HEADERS, 'x-user': name });
 
-let dataDir: string;
-let sim: Sim;
-let service: Service;
-
-const serve = async (
-  actions: object | null = { withoutLogIn: true },
-  access: Config['access'] = null,
-  reading: PemPair = sim.restricted,
-): Promise<void> => {
-  const { certPem: clientCertPem, keyPem: clientKeyPem } = sim.admin;
-  const cluster = clusterOf(sim, 'prod', reading);
-  const pair = { clientCertPem, clientKeyPem, clientCertNotAfterMs: cluster.clientCertNotAfterMs };
-  const acting: ClusterConfig =
-    actions === null ? cluster : { ...cluster, actions: { ...pair, withoutLogIn: false, ...actions } };
-  service = await startService(
-    { dataDir, clusters: [acting], access },
-    {
-      async openStore() {
-        const store = await openSqlite(join(dataDir, 'rollcall.db'));
-        if (!store.ok) throw new Error(store.error.message);
-        return store.value;
-      },
-    },
-  );
-  await waitFor(async () => expect(await statusOf('node-2')).toBeTypeOf('string'));
-};
-const start = async (options: SimOptions = {}, actions?: object | null): Promise<void> => {
-  sim = await startSim({ members: 3, speed: 5, instances: 18, ...options });
-  await serve(actions);
-};
-beforeEach(async () => {
-  dataDir = await mkdtemp(join(tmpdir(), 'rollcall-actions-'));
-});
-afterEach(async () => {
-  await service.close();
-  await sim.close();
-  await rm(dataDir, { recursive: true });
-});
-
-const snapshot = async () =>
-  (await service.app.inject({ url: '/api/clusters/prod', headers: { 'x-user': 'ana' } })).json().snapshot;
-const statusOf = async (name: string): Promise<string | undefined> =>
-  (await snapshot()).members.find((each: { server_name: string }) => each.server_name === name)?.status;
-const post = (path: string, payload: object, headers: object = OURS) =>
-  service.app.inject({
-    method: 'POST',
-    url: BASE + path,
-    headers: { ...headers },
-    payload: JSON.stringify(payload),
-  });
-const begin = (action: Action, id: string = randomUUID()) => post('', { id, action });
-const told = async (): Promise<ActionsAnswer> => ActionsAnswer.parse((await service.app.inject(BASE)).json());
-const ended = async (id: string): Promise<ActionRun> =>
-  waitFor(async () => {
-    const run = (await told()).runs.find((each) => each.id === id);
-    if (run === undefined || run.endedAtMs === null) throw new Error(`${id} goes on`);
-    return run;
-  });
-const carryOut = async (action: Action): Promise<ActionRun> =>
-  ended(ActionStarted.parse((await begin(action)).json()).id);
-/** Requests that changed something. */
-const changes = async (): Promise<string[]> =>
-  (await sim.control.requests())
-    .filter(({ method }) => method !== 'GET')
-    .map(({ method, path }) => `${method} ${path}`);
+useHarness();
 
 describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
   'at the simulated %s',
@@ -134,7 +75,7 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
       const restored = await carryOut(RESTORE);
       expect(restored).toMatchObject({ state: 'done', instances: { moved, started: stopped } });
       await waitFor(async () => expect(await statusOf('node-2')).toBe('Online'));
-      expect(await changes()).toEqual(Array(2).fill('POST /1.0/cluster/members/node-2/state'));
+      expect(await writes()).toEqual(Array(2).fill('POST /1.0/cluster/members/node-2/state'));
 
       await waitFor(async () => {
         const events = await service.app.inject('/api/clusters/prod/events?kind=action');
@@ -174,7 +115,7 @@ it('begins an action once, however often it is asked for', async () => {
   expect((await begin(RESTORE, id)).json().code).toBe('id-taken');
   await ended(id);
   expect((await begin(EVACUATE, id)).json()).toMatchObject({ id, state: 'done' });
-  expect(await changes()).toHaveLength(1);
+  expect(await writes()).toHaveLength(1);
 });
 
 it('tells a failure in the words of the server, and leaves it at that', async () => {
@@ -183,7 +124,7 @@ it('tells a failure in the words of the server, and leaves it at that', async ()
     state: 'failed',
     message: 'Cluster member is already restored',
   });
-  expect(await changes()).toHaveLength(1);
+  expect(await writes()).toHaveLength(1);
 });
 
 describe('what happens meanwhile', () => {
@@ -204,22 +145,22 @@ describe('what happens meanwhile', () => {
   };
   const underWay = async (id: string): Promise<ActionRun> =>
     waitFor(async () => {
-      const run = (await told()).runs.find((each) => each.id === id);
+      const run = (await listActions()).runs.find((each) => each.id === id);
       if (run?.state !== 'running' || run.progress === null || run.progress.done === 0)
         throw new Error(`${id} is not in the middle`);
       return run;
     });
 
   it.each(['lxd-5.21', 'lxd-6', 'incus-7'] as const)('%s tells which instance moves where', async (guise) => {
-    sim = await startSim({ ...held, guise });
+    await startCluster({ ...held, guise });
     await serve(undefined, null, sim.admin);
     await createRunning(NAMES);
     clock.hold();
     const { id } = (await begin(MOVE_ALL)).json();
     clock.pass(EVACUATION_MS / 2);
     const moving = await waitFor(async () => {
-      const run = (await snapshot()).actions.find((each: ActionRun) => each.id === id);
-      expect(run.moving).not.toBe(null);
+      const run = (await snapshot()).actions?.find((each) => each.id === id);
+      if (!run?.moving) throw new Error('no instance is moving');
       return run.moving;
     });
     expect(NAMES).toContain(moving.instance);
@@ -246,7 +187,7 @@ describe('what happens meanwhile', () => {
       instances: { moved: elsewhere, stopped: 0 },
       progress: { done: elsewhere, total: 8 },
     });
-    expect(await changes()).toHaveLength(1);
+    expect(await writes()).toHaveLength(1);
   });
 
   it('what had stopped on a member before it died has been done all the same', async () => {
@@ -268,7 +209,7 @@ describe('what happens meanwhile', () => {
   });
 
   it('it is counted soon, by asking for a few of those instances at a time', async () => {
-    sim = await startSim(held);
+    await startCluster(held);
     // Sees all instances, and lists them seldom.
     await serve(undefined, null, sim.restrictedWithProjects);
     const many = Array.from({ length: 30 }, (_, index) => `many-${index}`);
@@ -307,7 +248,7 @@ describe('what happens meanwhile', () => {
     expect((await underWay(id)).progress).toMatchObject({ total: 8 });
     clock.pass(EVACUATION_MS);
     expect(await ended(id)).toMatchObject({ state: 'done', instances: { moved: 8 } });
-    expect(await changes()).toHaveLength(1);
+    expect(await writes()).toHaveLength(1);
   });
 
   it('what ended unseen is known by how things are now, as far as they tell', async () => {
@@ -354,7 +295,7 @@ describe('what happens meanwhile', () => {
   });
 
   it('two operators who ask for the same get it once, and see each other', async () => {
-    sim = await startSim({ ...held, members: 4 });
+    await startCluster({ ...held, members: 4 });
     await serve({}, NAMED);
     clock.hold();
     const evacuate = (who: string, member: string) =>
@@ -367,16 +308,16 @@ describe('what happens meanwhile', () => {
       refusal: 'ana is evacuating node-2. Wait until that has ended.',
     });
     expect((await evacuate('carl', 'node-3')).statusCode).toBe(202);
-    const { actions } = await snapshot();
+    const { actions = [] } = await snapshot();
     expect(actions.map(({ by, state }: ActionRun) => `${by} ${state}`).toSorted()).toEqual([
       'ana running',
       'carl running',
     ]);
-    expect(await changes()).toHaveLength(2);
+    expect(await writes()).toHaveLength(2);
   });
 
   it('what another operator cancels is told as that, and what was to follow is not begun', async () => {
-    sim = await startSim(held);
+    await startCluster(held);
     await serve({}, NAMED);
     await createRunning(['a', 'b']);
     clock.hold();
@@ -391,7 +332,7 @@ describe('what happens meanwhile', () => {
     // As by LXD's own client, on a member.
     await sim.control.cancelOperation(operation);
     await waitFor(async () => {
-      const { actions } = await snapshot();
+      const { actions = [] } = await snapshot();
       expect(actions.find((each: ActionRun) => each.id === id)).toMatchObject({
         state: 'failed',
         message: 'It was cancelled.',
@@ -404,27 +345,27 @@ describe('what happens meanwhile', () => {
 
 it('acts for nobody unless the settings say as whom, and without log-in only if they say that, too', async () => {
   await start({}, null);
-  expect((await told()).refusal).toMatch(/^Actions are off for this cluster/);
+  expect((await listActions()).refusal).toMatch(/^Actions are off for this cluster/);
   expect((await begin(EVACUATE)).statusCode).toBe(403);
   await service.close();
   await serve({});
-  expect((await told()).refusal).toMatch(/^Actions need a log-in/);
+  expect((await listActions()).refusal).toMatch(/^Actions need a log-in/);
   expect((await post('/preview', { action: EVACUATE })).statusCode).toBe(403);
   await service.close();
   await serve();
-  expect((await told()).refusal).toBe(null);
+  expect((await listActions()).refusal).toBe(null);
   const foreign = await post(
     '',
     { id: randomUUID(), action: EVACUATE },
-    { ...OURS, origin: 'https://evil.example' },
+    { ...HEADERS, origin: 'https://evil.example' },
   );
   expect(foreign.statusCode).toBe(403);
   expect((await post('', { id: randomUUID(), action: { kind: 'delete-everything' } })).statusCode).toBe(400);
-  expect(await changes()).toEqual([]);
+  expect(await writes()).toEqual([]);
 });
 
 it('is for operators, whose names everybody sees', async () => {
-  sim = await startSim({ members: 3, speed: 20, instances: 0 });
+  await startCluster({ members: 3, speed: 20, instances: 0 });
   await serve({}, NAMED);
   const request = { id: randomUUID(), action: EVACUATE };
   expect((await post('', request, as('ben'))).statusCode).toBe(403);
@@ -443,7 +384,7 @@ it('is for operators, whose names everybody sees', async () => {
 });
 
 it('is in the clusters that an operator may see, and in no other', async () => {
-  sim = await startSim({ members: 3, instances: 0 });
+  await startCluster({ members: 3, instances: 0 });
   await serve(
     {},
     {
@@ -458,14 +399,14 @@ it('is in the clusters that an operator may see, and in no other', async () => {
     const session = await service.app.inject({
       method: 'POST',
       url: '/api/session',
-      headers: OURS,
+      headers: HEADERS,
       payload: { name, password: PASSWORD },
     });
     const cookie = String(session.headers['set-cookie']).split(';', 1)[0];
-    return (await post('', { id: randomUUID(), action: EVACUATE }, { ...OURS, cookie })).statusCode;
+    return (await post('', { id: randomUUID(), action: EVACUATE }, { ...HEADERS, cookie })).statusCode;
   };
   expect(await actsAs('lea')).toBe(404);
-  expect(await changes()).toEqual([]);
+  expect(await writes()).toEqual([]);
   expect(await actsAs('mia')).toBe(202);
 });
 
@@ -481,10 +422,10 @@ it.each([
 ] as const)(
   'says before and after what %s does not allow a certificate',
   async (guise, who, before, after) => {
-    sim = await startSim({ members: 3, guise, instances: 0 });
+    await startCluster({ members: 3, guise, instances: 0 });
     const { certPem, keyPem } = sim[who];
     await serve({ withoutLogIn: true, clientCertPem: certPem, clientKeyPem: keyPem });
-    const preview = ActionPreview.parse((await post('/preview', { action: EVACUATE })).json());
+    const preview = await previewOf(EVACUATE);
     expect(preview).toMatchObject({ refusal: before, effects: [] });
     expect(await carryOut(EVACUATE)).toMatchObject({ state: 'failed', message: after });
     expect(await statusOf('node-2')).toBe('Online');
@@ -514,7 +455,7 @@ it('makes a token for a new member, tells it once and takes it back', async () =
   const begun = ActionStarted.parse((await begin({ kind: 'add-member', member: 'node-9' })).json());
   const token = JSON.parse(Buffer.from(begun.joinToken ?? '', 'base64').toString());
   expect(token).toMatchObject({ server_name: 'node-9', fingerprint: sim.serverFingerprint });
-  const { runs } = await told();
+  const { runs } = await listActions();
   expect(runs).toMatchObject([{ id: begun.id, state: 'done', operation: begun.operation }]);
   expect(JSON.stringify([runs, await snapshot()])).not.toContain(token.secret);
   const open = async (): Promise<unknown> => (await service.app.inject(`${BASE}/join-tokens`)).json();
@@ -552,14 +493,12 @@ it('removes a dead member by force alone', async () => {
   await sim.control.kill('node-3');
   await waitFor(async () => expect(await statusOf('node-3')).toBe('Offline'));
   const remove = { kind: 'remove-member', member: 'node-3' } as const;
-  const previewOf = async (force: boolean) =>
-    ActionPreview.parse((await post('/preview', { action: { ...remove, force } })).json());
-  expect((await previewOf(false)).refusal).toMatch(/^node-3 still has instances: /);
+  expect((await previewOf({ ...remove, force: false })).refusal).toMatch(/^node-3 still has instances: /);
   expect(await carryOut({ ...remove, force: false })).toMatchObject({
     state: 'failed',
     message: expect.stringContaining('Node still has the following instances'),
   });
-  const { refusal, toType, effects } = await previewOf(true);
+  const { refusal, toType, effects } = await previewOf({ ...remove, force: true });
   expect([refusal, toType]).toEqual([null, 'node-3']);
   expect(effects.map(({ text }) => text)).toContainEqual(
     expect.stringMatching(/^The cluster forgets its instances: /),
@@ -569,7 +508,7 @@ it('removes a dead member by force alone', async () => {
 });
 
 it('acknowledges a warning, and deletes it', async () => {
-  sim = await startSim({ members: 3, instances: 0 });
+  await startCluster({ members: 3, instances: 0 });
   const warning = await sim.control.raiseWarning({
     member: 'node-1',
     type: 'No network',
@@ -601,7 +540,7 @@ it('stops and moves instances one after the other', async () => {
   });
   expect(await carryOut(change('start'))).toMatchObject({ state: 'done', progress: { done: 2, total: 2 } });
   const move: Action = { kind: 'move-instances', instances, to: 'node-2' };
-  const preview = ActionPreview.parse((await post('/preview', { action: move })).json());
+  const preview = await previewOf(move);
   expect(preview.refusal).toBe('a and b are running, and only what is stopped can be moved from here.');
   expect((await carryOut(change('stop'))).state).toBe('done');
   expect((await carryOut(move)).state).toBe('done');
@@ -610,9 +549,6 @@ it('stops and moves instances one after the other', async () => {
 });
 
 describe('what it says before', () => {
-  const previewOf = async (action: Action): Promise<ActionPreview> =>
-    ActionPreview.parse((await post('/preview', { action })).json());
-
   it('which instances move and which stop, and how quorum stands then', async () => {
     await start({ instances: 0 });
     await sim.control.createInstance({ name: 'db-1', member: 'node-2' });
@@ -623,7 +559,7 @@ describe('what it says before', () => {
       { weight: 'loss', text: 'db-1 stops until node-2 is restored, as it is set to.' },
       { weight: 'warning', text: 'Quorum without node-2: 2 of 3 voters, none may fail.' },
     ]);
-    expect(await changes()).toEqual([]);
+    expect(await writes()).toEqual([]);
     await carryOut(EVACUATE);
     expect((await previewOf(EVACUATE)).refusal).toBe('node-2 is evacuated already.');
     expect((await previewOf(RESTORE)).effects).toEqual([{ weight: 'plain', text: 'db-1 starts again.' }]);

@@ -1,46 +1,57 @@
-/** Counts the instances of an action that have arrived, or are stopped: a few of the others are asked for at a time, in turn. */
+/** Counts the instances that have reached their planned outcome, by polling a few of the remaining ones at a time. */
 import type { Acting } from './acting.ts';
-import { type Fated, type Placed, type Places, isDone, placesOf } from './fates.ts';
+import {
+  type InstanceState,
+  type InstanceStates,
+  type TrackedInstance,
+  countedInstances,
+  hasReachedOutcome,
+  indexStates,
+} from './tracked-instances.ts';
 
-/** With each look the cluster is asked for so many of them. */
-const ASKED_AT_ONCE = 10;
-/** Of the time, that may take one part in so many. */
-const SPARING = 4;
+const BATCH_SIZE = 10;
+/** Polling takes at most this share of the time. */
+const DUTY_CYCLE = 0.25;
 
 type CounterDeps = {
-  fated: readonly Fated<Placed>[];
-  /** Null: the settings no longer name whom to ask as. */
-  acting(): Acting | null;
+  plan: readonly TrackedInstance[];
+  acting(): Pick<Acting, 'instance'> | null;
   now(): number;
   onCount(done: number, total: number): void;
 };
 
-/** `seen`: as those were last that it asked for. `beat`: looks again, unless that would be too often. */
-export function createCounter({ fated, acting, now, onCount }: CounterDeps): { seen: Places; beat(): void } {
-  const seen = new Map<string, Placed>();
-  let awaited = fated;
-  let nextMs = 0;
-  const count = async (by: Acting): Promise<void> => {
-    const startedMs = now();
-    nextMs = Number.POSITIVE_INFINITY;
-    for (const each of awaited.slice(0, ASKED_AT_ONCE)) {
-      const found = await by.instance(each.instance);
-      const isKnown = found.ok || found.error.kind === 'not-found';
-      const places = placesOf(found.ok ? [found.value] : []);
-      for (const [name, place] of places) seen.set(name, place);
-      const isOver = isKnown && isDone(each, places);
-      awaited = [...awaited.filter((other) => other !== each), ...(isOver ? [] : [each])];
-      // Of one on a member that is away the answer takes 10 s, and of the next one there, too.
+export type Counter = {
+  lastSeen: InstanceStates;
+  /** Polls the next batch, unless one is in flight or the last one was too recent. */
+  poll(): void;
+};
+
+export function createCounter({ plan, acting, now, onCount }: CounterDeps): Counter {
+  const lastSeen = new Map<string, InstanceState>();
+  let remaining = countedInstances(plan);
+  const total = remaining.length;
+  let nextPollAtMs = 0;
+  const pollBatch = async (client: Pick<Acting, 'instance'>): Promise<void> => {
+    const startedAtMs = now();
+    nextPollAtMs = Number.POSITIVE_INFINITY;
+    for (const planned of remaining.slice(0, BATCH_SIZE)) {
+      const response = await client.instance(planned);
+      const isKnown = response.ok || response.error.kind === 'not-found';
+      const states = indexStates(response.ok ? [response.value] : []);
+      for (const [key, state] of states) lastSeen.set(key, state);
+      remaining = remaining.filter((other) => other !== planned);
+      if (!isKnown || !hasReachedOutcome(planned, states)) remaining.push(planned);
+      // Each request for an instance on an unreachable member takes 10 s.
       if (!isKnown) break;
     }
-    nextMs = startedMs + SPARING * (now() - startedMs);
-    onCount(fated.length - awaited.length, fated.length);
+    nextPollAtMs = startedAtMs + (now() - startedAtMs) / DUTY_CYCLE;
+    onCount(total - remaining.length, total);
   };
   return {
-    seen,
-    beat() {
-      const by = acting();
-      if (awaited.length > 0 && by !== null && now() >= nextMs) void count(by);
+    lastSeen,
+    poll() {
+      const client = acting();
+      if (remaining.length > 0 && client !== null && now() >= nextPollAtMs) void pollBatch(client);
     },
   };
 }

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Action } from '../../wire/action.ts';
 import { isDoneByNow } from './done-by-now.ts';
-import { type Placed, placesOf } from './fates.ts';
+import { type InstanceState, type TrackedInstance, indexStates } from './tracked-instances.ts';
 
 const EVACUATE: Action = { kind: 'evacuate', member: 'node-3', mode: 'auto' };
 const RESTORE: Action = { kind: 'restore', member: 'node-3', moveBack: true };
-const at = (location: string, status = 'Running'): Placed => ({
+const at = (location: string, status = 'Running'): InstanceState => ({
   project: 'default',
   name: 'db-1',
   location,
@@ -35,9 +35,9 @@ it.each([
   ['evacuated still', RESTORE, 'Evacuated', at('node-1'), false],
   ['gone', EVACUATE, null, at('node-1'), null],
 ])('a member that is %s', (_how, action, status, instance, done) => {
-  const fated = [{ fate: 'restarts' as const, instance: at('node-3') }];
+  const plan: TrackedInstance[] = [{ ...at('node-3'), outcome: 'restarts', moves: true }];
   const members = status === null ? [] : [{ server_name: 'node-3', status }];
-  expect(isDoneByNow(action, { step: 0, fated, members, places: placesOf([instance]) })).toBe(done);
+  expect(isDoneByNow(action, { step: 0, plan, members, states: indexStates([instance]) })).toBe(done);
 });
 
 it.each([
@@ -50,6 +50,15 @@ it.each([
   ['where it was', MOVE, at('node-3', 'Stopped'), false],
 ])('an instance that is %s', (_how, action, instance, done) => {
   const step = action.kind === 'change-instances' ? 1 : 0;
-  const places = placesOf(instance === undefined ? [] : [instance]);
-  expect(isDoneByNow(action, { step, fated: [], members: [], places })).toBe(done);
+  const states = indexStates(instance === undefined ? [] : [instance]);
+  expect(isDoneByNow(action, { step, plan: [], members: [], states })).toBe(done);
+});
+
+it('does not infer success from the status of a member that LXD 6 left Evacuated after a failure', () => {
+  const plan: TrackedInstance[] = [
+    { ...at('node-3'), name: 'build', outcome: 'deleted', moves: false },
+    { ...at('node-3'), outcome: 'unchanged', moves: false },
+  ];
+  const members = [{ server_name: 'node-3', status: 'Evacuated' }];
+  expect(isDoneByNow(EVACUATE, { step: 0, plan, members, states: indexStates([at('node-3')]) })).toBe(false);
 });

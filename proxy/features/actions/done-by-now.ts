@@ -1,22 +1,29 @@
-/** Whether what an action asked for is so by now, for when nobody saw how its operation ended. Pure. */
+/** Infers from the cluster's state whether an action succeeded, when the end of its operation was not observed. Pure. */
 import { shapeOf } from '../../domain/witness.ts';
 import type { Action } from '../../wire/action.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
-import { type Fated, type Placed, type Places, isDone, placeOf } from './fates.ts';
+import {
+  type InstanceStates,
+  type TrackedInstance,
+  countedInstances,
+  hasReachedOutcome,
+  instanceKey,
+} from './tracked-instances.ts';
 
-/** `step`: which of its instances the operation was about, where it sees to one after the other. */
-export type Since = {
+export type Evidence = {
+  /** For actions with one operation per instance: the index of the current instance. */
   step: number;
-  fated: readonly Fated<Placed>[];
+  plan: readonly TrackedInstance[];
   members: readonly Pick<LxdMember, 'server_name' | 'status'>[];
-  places: Places;
+  states: InstanceStates;
 };
 
-const UP = ['Running', 'Ready'];
-const BECOMES = { start: UP, stop: ['Stopped'], freeze: ['Frozen'], unfreeze: UP };
+const RUNNING = ['Running', 'Ready'];
+const STATUS_AFTER = { start: RUNNING, stop: ['Stopped'], freeze: ['Frozen'], unfreeze: RUNNING };
 
-/** Null: that does not tell. */
-export function isDoneByNow(action: Action, { step, fated, members, places }: Since): boolean | null {
+/** Null if the state is inconclusive. */
+export function isDoneByNow(action: Action, { step, plan, members, states }: Evidence): boolean | null {
+  const isPlanComplete = countedInstances(plan).every((each) => hasReachedOutcome(each, states));
   switch (action.kind) {
     case 'evacuate':
     case 'restore': {
@@ -24,28 +31,30 @@ export function isDoneByNow(action: Action, { step, fated, members, places }: Si
       if (member === undefined) return null;
       const isEvacuated = shapeOf(member.status) === 'evacuated';
       if (isEvacuated !== (action.kind === 'evacuate')) return false;
-      if (fated.every((each) => isDone(each, places))) return true;
-      // Most releases say Evacuated from the beginning on. What stands still there may have been meant to.
-      const isLeftBehind = fated.some(({ instance }) => {
-        const now = placeOf(instance, places);
-        return now?.location === action.member && now.status !== 'Stopped';
+      // LXD reports Evacuated from the start, and LXD 6 also after a failure.
+      const isLeftRunning = plan.some((each) => {
+        const current = states.get(instanceKey(each));
+        return current?.location === action.member && current.status !== 'Stopped';
       });
-      return isEvacuated && isLeftBehind ? false : null;
+      if (isEvacuated && isLeftRunning) return false;
+      return isPlanComplete ? true : null;
     }
+    case 'move-back':
+      return isPlanComplete;
     case 'change-instances': {
-      const [instance] = action.instances.slice(step);
-      const now = instance && placeOf(instance, places);
-      // One that is ephemeral is gone once it has stopped.
-      if (now === undefined) return action.change === 'stop' ? true : null;
-      // One that runs may be about to be restarted; one whose member is away reads Error.
-      return action.change === 'restart' || now.status === 'Error'
+      const instance = action.instances[step];
+      const current = instance && states.get(instanceKey(instance));
+      // Stopping an ephemeral instance deletes it.
+      if (current === undefined) return action.change === 'stop' ? true : null;
+      // A running instance may not have restarted yet, and Error means that its member is unreachable.
+      return action.change === 'restart' || current.status === 'Error'
         ? null
-        : BECOMES[action.change].includes(now.status);
+        : STATUS_AFTER[action.change].includes(current.status);
     }
     case 'move-instances': {
-      const [instance] = action.instances.slice(step);
-      const now = instance && placeOf(instance, places);
-      return now === undefined ? null : now.location === action.to;
+      const instance = action.instances[step];
+      const current = instance && states.get(instanceKey(instance));
+      return current === undefined ? null : current.location === action.to;
     }
     default:
       return null;

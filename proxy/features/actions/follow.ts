@@ -3,12 +3,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isFinal } from '../../domain/operation.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { Result } from '../../result.ts';
-import type { ActionRun } from '../../wire/action.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';
-
-export type Outcome = Pick<ActionRun, 'message'> & { state: 'done' | 'failed' | 'unknown' };
+import type { Outcome } from './outcome.ts';
 
 /** Longer than an election, and than a member takes to start again. */
 const PATIENCE_MS = 2 * MINUTE_MS;

@@ -1,49 +1,124 @@
-/** What is to be sent for an action, and which instances it concerns. */
-import type { Order } from '../../cluster/calls.ts';
+/** Checks an action against the current state of the cluster and builds its steps. Changes nothing. */
 import type { Cluster } from '../../cluster/cluster.ts';
+import { shapeOf } from '../../domain/witness.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { apiError } from '../../server/plugins/errors.ts';
-import type { Action } from '../../wire/action.ts';
+import type { ActionRequest, Risks } from '../../wire/action.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import { type PlacedInstance, actAs } from './acting.ts';
-import { type Fated, evacuated, restored } from './fates.ts';
-import { notOffered, ordersOf } from './requests.ts';
+import { type Acting, NO_CERTIFICATE, actAs } from './acting.ts';
+import { readCurrentSettings } from './current-settings.ts';
+import { type Assessment, assessAction } from './preview/preview.ts';
+import { isWorse } from './preview/risks.ts';
+import { type ServerVersion, notOffered } from './requests.ts';
+import { type Step, stepsOf } from './steps.ts';
+import { type TrackedInstance, isMaintenance, trackInstance } from './tracked-instances.ts';
 
-/** `status`: of HTTP. */
-export type NotBegun = { status: 400 | 409 | 503; error: ApiError };
+/** The HTTP response for an action that was not started. */
+export type Rejection = { status: 400 | 409 | 503; error: ApiError };
 
-export const NOBODY: Failure = { kind: 'unreachable', message: 'the settings name nobody to act as' };
+export type PreparedAction = {
+  steps: Step[];
+  plan: TrackedInstance[];
+  /** The run is recorded and fails at once with this error. */
+  failure?: Failure;
+};
 
-type Prepared = { orders: Order[]; fated: Fated[] | null };
+type Preparation = Result<PreparedAction, Rejection>;
 
-/** As far as it can be read. Nothing has been begun by then. */
-export async function prepare(cluster: Cluster, action: Action): Promise<Result<Prepared, NotBegun>> {
+export async function prepare(
+  cluster: Cluster,
+  request: ActionRequest,
+  now: () => number,
+): Promise<Preparation> {
   const calls = cluster.actor();
-  const acting = calls === null ? null : actAs(calls);
-  const server = (await acting?.server()) ?? err(NOBODY);
-  if (acting === null || !server.ok) return err(unreachable(server.ok ? NOBODY : server.error));
-  const reason = notOffered(action, server.value);
-  if (reason !== null) return err({ status: 400, error: apiError('not-offered', reason) });
-  const settings = action.kind === 'edit-member' ? await acting.settingsOf(action.member) : ok(null);
-  if (!settings.ok) return err(unreachable(settings.error));
-  const orders = ordersOf(action, settings.value);
-  if (action.kind !== 'evacuate' && action.kind !== 'restore') return ok({ orders, fated: null });
-  const instances = await acting.instances();
-  return ok({ orders, fated: instances.ok ? fatedBy(action, instances.value, cluster) : null });
+  if (calls === null) return err(unreachable(NO_CERTIFICATE));
+  const acting = actAs(calls);
+  const server = await acting.server();
+  if (!server.ok) return err(unreachable(server.error));
+  const reason = notOffered(request.action, server.value);
+  if (reason !== null) return err(unsupported(reason));
+  const assessment = await assessAction(cluster, request.action, now);
+  if (!assessment.ok) return err(unreachable(assessment.error));
+  const rejection = checkAssessment(assessment.value, request.acceptedRisks);
+  return rejection === null ? buildSteps(acting, server.value, request, assessment.value) : err(rejection);
 }
 
-/** The instances that an evacuation or a restore concerns. */
-function fatedBy(
-  action: Extract<Action, { kind: 'evacuate' | 'restore' }>,
-  instances: readonly PlacedInstance[],
-  cluster: Pick<Cluster, 'view'>,
-): Fated[] {
-  if (action.kind === 'evacuate') return evacuated(instances, action, cluster.view().snapshot.pools);
-  return action.moveBack ? restored(instances, action.member) : [];
+function checkAssessment(
+  { preview, blocker }: Assessment,
+  acceptedRisks: Risks | undefined,
+): Rejection | null {
+  if (blocker !== null) {
+    const code = blocker === 'busy' ? 'busy' : 'would-crash-daemon';
+    return { status: 409, error: apiError(code, preview.refusal ?? 'The action was not started.') };
+  }
+  if (acceptedRisks === undefined) return null;
+  if (preview.refusal === null && !isWorse(preview.risks, acceptedRisks)) return null;
+  const message = 'The action was not started because the cluster has changed since the preview.';
+  return {
+    status: 409,
+    error: apiError(
+      'preview-changed',
+      message,
+      preview.refusal ?? 'Review the new preview and confirm again.',
+    ),
+  };
 }
 
-const unreachable = ({ message }: Failure): NotBegun => ({
+async function buildSteps(
+  acting: Acting,
+  server: ServerVersion,
+  { action, etag }: ActionRequest,
+  { preview }: Assessment,
+): Promise<Preparation> {
+  const plan = isMaintenance(action) ? preview.instances.map(trackInstance) : [];
+  if (action.kind === 'edit-member' || action.kind === 'edit-group') {
+    const current = await readCurrentSettings(acting, action, server);
+    if (!current.ok) {
+      // As for every other action on a group, a missing group gives a failed run.
+      const isMissingGroup = action.kind === 'edit-group' && current.error.kind === 'not-found';
+      return isMissingGroup
+        ? ok({ steps: [], plan, failure: current.error })
+        : err(unreachable(current.error));
+    }
+    // Not every server checks If-Match on groups.
+    if (etag !== undefined && etag !== current.value.etag)
+      return err(editConflict(action.kind === 'edit-member' ? action.member : `The group ${action.group}`));
+    return ok({ steps: stepsOf(action, { current: current.value }), plan });
+  }
+  if (action.kind === 'evacuate' && action.retry === true) {
+    const members = await acting.members();
+    if (!members.ok) return err(unreachable(members.error));
+    const member = members.value.find(({ server_name }) => server_name === action.member);
+    // A server that cannot restore without instances gets a plain evacuation.
+    const restoreFirst =
+      member !== undefined &&
+      shapeOf(member.status) === 'evacuated' &&
+      notOffered({ kind: 'restore', member: action.member, moveBack: false }, server) === null;
+    return ok({ steps: stepsOf(action, { restoreFirst }), plan });
+  }
+  if (action.kind === 'move-back') {
+    // The steps come from the preview, and the server has no equivalent request that it could reject.
+    if (preview.refusal !== null) return err(unsupported(preview.refusal));
+    const instances = await acting.instances();
+    if (!instances.ok) return err(unreachable(instances.error));
+    return ok({ steps: stepsOf(action, { plan: preview.instances, instances: instances.value }), plan });
+  }
+  return ok({ steps: stepsOf(action), plan });
+}
+
+const unsupported = (reason: string): Rejection => ({ status: 400, error: apiError('not-offered', reason) });
+
+const editConflict = (subject: string): Rejection => ({
+  status: 409,
+  error: apiError(
+    'edit-conflict',
+    `${subject} has changed since its settings were read.`,
+    'Review the current settings and apply the edit again.',
+  ),
+});
+
+const unreachable = ({ message }: Failure): Rejection => ({
   status: 503,
-  error: apiError('cluster-unreachable', `Nothing was begun: ${message}`, 'Try again.'),
+  error: apiError('cluster-unreachable', `The action was not started: ${message}`, 'Try again.'),
 });

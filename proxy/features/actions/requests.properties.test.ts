@@ -1,11 +1,13 @@
 import { expect, it } from 'vitest';
-import type { Order } from '../../cluster/calls.ts';
+import type { WriteRequest } from '../../cluster/calls.ts';
 import { pick, seededRandom } from '../../sim/random.ts';
-import { Action, type ActionKind, ActionRequest } from '../../wire/action.ts';
-import { ALLOWED, type MemberSettings, fixedIn, notOffered, ordersOf } from './requests.ts';
+import { Action, type ActionKind, ActionRequest, type CurrentSettings } from '../../wire/action.ts';
+import { INSTANCE_OUTCOMES } from '../../wire/instance-plan.ts';
+import { ALLOWED, ORIGIN_KEY, fixedIn, notOffered } from './requests.ts';
+import { type StepInputs, stepsOf } from './steps.ts';
 
 const ID = '31ad97bf-92b0-432f-b5cb-88faada719fb';
-const SETTINGS: MemberSettings = {
+const SETTINGS: CurrentSettings = {
   roles: ['database', 'ovn-chassis'],
   failure_domain: 'default',
   description: '',
@@ -32,7 +34,8 @@ const SMUGGLED = 'smuggled';
 const NAME = String.raw`(?!\.{1,2}(?![^/?&]))(?:[A-Za-z0-9._~!'()*-]|%(?!2F|5C|25|00|0A|0D)[0-9A-F]{2})+`;
 const UUID = '[0-9a-fA-F-]{36}';
 /** By kind, said here once more: method, path, and the fields that the body may have. */
-const EXPECTED: Record<ActionKind, [method: Order['method'], path: string, fields: string[]]> = {
+type Shape = [method: WriteRequest['method'], path: string, fields: string[]];
+const EXPECTED: Record<Exclude<ActionKind, 'move-back'>, Shape> = {
   evacuate: ['POST', `cluster/members/${NAME}/state`, ['action', 'mode']],
   restore: ['POST', `cluster/members/${NAME}/state`, ['action', 'mode']],
   'edit-member': [
@@ -44,7 +47,7 @@ const EXPECTED: Record<ActionKind, [method: Order['method'], path: string, field
   'remove-member': ['DELETE', `cluster/members/${NAME}(?:\\?force=1)?`, []],
   'add-member': ['POST', 'cluster/members', ['server_name']],
   'create-group': ['POST', 'cluster/groups', ['name', 'description', 'members']],
-  'edit-group': ['PATCH', `cluster/groups/${NAME}`, ['description', 'members']],
+  'edit-group': ['PUT', `cluster/groups/${NAME}`, ['description', 'members', 'config']],
   'remove-group': ['DELETE', `cluster/groups/${NAME}`, []],
   'cancel-operation': ['DELETE', `operations/${UUID}`, []],
   'acknowledge-warning': ['PUT', `warnings/${UUID}`, ['status']],
@@ -52,9 +55,29 @@ const EXPECTED: Record<ActionKind, [method: Order['method'], path: string, field
   'change-instances': ['PUT', `instances/${NAME}/state\\?project=${NAME}`, ['action', 'timeout', 'force']],
   'move-instances': ['POST', `instances/${NAME}\\?project=${NAME}&target=${NAME}`, ['name', 'migration']],
 };
-const PATHS = new Map(
-  Object.entries(EXPECTED).map(([kind, [, path]]) => [kind, new RegExp(`^/1\\.0/${path}$`)]),
+const MOVE_BACK: Shape[] = [
+  EXPECTED['change-instances'],
+  EXPECTED['move-instances'],
+  ['PATCH', `instances/${NAME}\\?project=${NAME}`, ['description', 'config']],
+];
+const compile = ([method, path, fields]: Shape) => ({ method, path: new RegExp(`^/1\\.0/${path}$`), fields });
+const SHAPES = new Map(Object.entries(EXPECTED).map(([kind, shape]) => [kind, [compile(shape)]])).set(
+  'move-back',
+  MOVE_BACK.map(compile),
 );
+
+const DISPLACED = { project: 'a&target=b', name: 'a?b=c', location: 'node-3', status: 'Running' };
+const INPUTS: StepInputs = {
+  current: SETTINGS,
+  plan: INSTANCE_OUTCOMES.map((outcome) => ({
+    ...DISPLACED,
+    outcome,
+    reason: '',
+    target: null,
+    eligible: [],
+  })),
+  instances: [{ ...DISPLACED, description: '', config: { [ORIGIN_KEY]: 'node-1', 'user.note': SMUGGLED } }],
+};
 
 const NAMES = [
   ...[
@@ -74,7 +97,7 @@ const NAMES = [
   ...['.', '..', 'a/b', '../../instances', 'a%2Fb', '%2e%2e', 'a\\b', '\u0000', 'a\r\nX-Y: 1', '\ud800', ''],
   ...['constructor', 'x'.repeat(300)],
 ];
-const KINDS = [...Object.keys(EXPECTED), 'delete-everything', '__proto__', 'toString', 7];
+const KINDS = [...SHAPES.keys(), 'delete-everything', '__proto__', 'toString', 7];
 const UUIDS = [ID, ID.toUpperCase(), `${ID}/../x`, '..', 7];
 const TRUTHS = [true, true, false, false, 'true', 1, null];
 const MODES = ['auto', 'stop', 'migrate', 'live-migrate', 'heal', SMUGGLED];
@@ -108,7 +131,7 @@ const ROWS = Object.entries(ALLOWED).map(([title, row]) => {
   return { ...row, title, path: new RegExp(`^/1\\.0/${path}$`) };
 });
 /** The rows of the table that a request is in. */
-const rowsOf = ({ method, path, json }: Order): string[] =>
+const rowsOf = ({ method, path, json }: WriteRequest): string[] =>
   ROWS.flatMap((row) =>
     row.method === method && row.path.test(path) && row.body.safeParse(json).success ? [row.title] : [],
   );
@@ -122,25 +145,27 @@ it('sends a cluster nothing but what the table has, whatever is asked for', () =
     const request = ActionRequest.safeParse(JSON.parse(json));
     if (!request.success || notOffered(request.data.action, EVERYTHING) !== null) continue;
     const { action } = request.data;
-    const [method, , fields] = EXPECTED[action.kind];
-    for (const order of ordersOf(action, SETTINGS)) {
+    for (const order of stepsOf(action, { ...INPUTS, restoreFirst: random() < 0.5 })) {
       const body = JSON.stringify(order.json ?? {});
       const { pathname, search, hash } = new URL(order.path, 'https://node-1:8443');
       const rows = rowsOf(order);
       for (const row of rows) used.add(row);
       const isRight =
         rows.length === 1 &&
-        order.method === method &&
-        PATHS.get(action.kind)?.test(order.path) === true &&
+        SHAPES.get(action.kind)?.some(
+          ({ method, path, fields }) =>
+            order.method === method &&
+            path.test(order.path) &&
+            Object.keys(order.json ?? {}).every((field) => fields.includes(field)),
+        ) === true &&
         // No client or server reads it as another path.
         pathname + search + hash === order.path &&
-        Object.keys(order.json ?? {}).every((field) => fields.includes(field)) &&
         !body.includes(SMUGGLED);
       if (!isRight) throw new Error(`${json} became ${order.method} ${order.path} ${body}`);
     }
     sent.add(action.kind);
   }
-  expect([...sent].toSorted()).toEqual(Object.keys(EXPECTED).toSorted());
+  expect([...sent].toSorted()).toEqual([...SHAPES.keys()].toSorted());
   expect([...used].toSorted()).toEqual(Object.keys(ALLOWED).toSorted());
 });
 
@@ -151,7 +176,7 @@ it('keeps what is not to change of a member, and the roles that the cluster deal
     roles: ['event-hub'],
     config: { 'scheduler.instance': null, 'user.rack': '7' },
   });
-  expect(ordersOf(action, SETTINGS)).toEqual([
+  expect(stepsOf(action, { current: SETTINGS })).toEqual([
     {
       method: 'PUT',
       path: '/1.0/cluster/members/node-1',
@@ -187,4 +212,29 @@ it('offers what the server has, and says what it has not', () => {
   expect([fixed(evacuate, old), fixed(evacuate, EVERYTHING)]).toEqual([['mode'], []]);
   const restore = { kind: 'restore', member: 'node-1', moveBack: true };
   expect([fixed(restore, old), fixed(restore, EVERYTHING)]).toEqual([['moveBack'], []]);
+});
+
+it('offers restore without instances on Incus 7, which has no API extension for it', () => {
+  const restore: Action = { kind: 'restore', member: 'node-1', moveBack: false };
+  const incus = { product: 'incus', apiExtensions: new Set(['clustering_evacuation']) } as const;
+  expect(notOffered(restore, { ...incus, version: '7.0.2' })).toBe(null);
+  expect(fixedIn(restore, { ...incus, version: '7.0.2' })).toEqual([]);
+  expect(fixedIn(restore, { ...incus, version: '6.0.4' })).toEqual(['moveBack']);
+});
+
+it('preserves the fields of a group that the edit does not name', () => {
+  const current = {
+    etag: 'abc',
+    description: '',
+    members: ['node-1', 'node-2'],
+    config: { 'user.rack': '7' },
+  };
+  expect(stepsOf({ kind: 'edit-group', group: 'gpu', description: 'Graphics' }, { current })).toEqual([
+    {
+      method: 'PUT',
+      path: '/1.0/cluster/groups/gpu',
+      etag: 'abc',
+      json: { description: 'Graphics', members: current.members, config: current.config },
+    },
+  ]);
 });

@@ -1,9 +1,8 @@
-/** `/api/clusters/:cluster/actions`: what operators have a cluster do. */
+/** The routes under `/api/clusters/:cluster/actions`. */
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { HistoryStore } from '../../history/store.ts';
-import { ok } from '../../result.ts';
 import type { Access } from '../../server/access.ts';
 import type { Audit } from '../../server/audit.ts';
 import { viewerOf } from '../../server/plugins/access.ts';
@@ -24,7 +23,7 @@ import { ApiError } from '../../wire/api.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { actAs } from './acting.ts';
 import { type Peers, startActions } from './actions.ts';
-import { previewOf } from './preview.ts';
+import { assessAction, refusedPreview } from './preview/preview.ts';
 
 export type ActionRoutesDeps = {
   clusters: Clusters;
@@ -38,8 +37,10 @@ export type ActionRoutesDeps = {
 
 /** Room for the names of 100 instances, and for the settings of a member. */
 const BODY_LIMIT = 128 * 1024;
+/** A start request also carries `acceptedRisks`, with a few entries per instance. */
+const START_BODY_LIMIT = 2 * 1024 * 1024;
 const WRITES =
-  ' Body: JSON. Pages of Rollcall prove themselves by their Origin; a program sends the header X-Rollcall: 1.';
+  ' The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
 const REFUSED = { 400: ApiError, 403: ApiError, 404: ApiError, 413: ApiError, 415: ApiError, 503: ApiError };
 
 export async function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): Promise<void> {
@@ -55,8 +56,10 @@ export async function registerActions(app: FastifyInstance, deps: ActionRoutesDe
       config: { access: 'viewer' },
       schema: {
         tags: ['actions'],
-        summary: 'Whether whoever asks can act, and the actions of the last day',
-        description: 'The latest first. refusal: why they can not; null: they can.',
+        summary: 'List the actions of the last 24 hours',
+        description:
+          'Newest first. refusal is the reason why the caller cannot start actions, or null. After an evacuation, restore or ' +
+          'move-back that did not succeed, placements lists where each affected instance was when it ended.',
         params: ClusterParams,
         response: { 200: ActionsAnswer, 404: ApiError },
       },
@@ -77,8 +80,8 @@ export async function registerActions(app: FastifyInstance, deps: ActionRoutesDe
       config: { access: 'operator' },
       schema: {
         tags: ['actions'],
-        summary: 'The tokens by which a machine can still join',
-        description: 'For operators. Without their secrets. operation: what is cancelled to take one back.',
+        summary: 'List the valid join tokens',
+        description: 'For operators. Secrets are not included. To revoke a token, cancel its operation.',
         params: ClusterParams,
         response: { 200: JoinTokens, 403: ApiError, 404: ApiError, 503: ApiError },
       },
@@ -101,8 +104,11 @@ export async function registerActions(app: FastifyInstance, deps: ActionRoutesDe
       config: { access: 'operator' },
       schema: {
         tags: ['actions'],
-        summary: 'What an action would do, from data that are read for this answer',
-        description: `For operators. Nothing is changed.${WRITES}`,
+        summary: 'Preview an action',
+        description:
+          'For operators. Reads the current state of the cluster and changes nothing. instances has the predicted outcome for each ' +
+          'affected instance. To guard the start of the action, pass risks as acceptedRisks and, for edits, current.etag as ' +
+          `etag.${WRITES}`,
         params: ClusterParams,
         body: PreviewRequest,
         response: { 200: ActionPreview, ...REFUSED },
@@ -115,11 +121,14 @@ export async function registerActions(app: FastifyInstance, deps: ActionRoutesDe
       const refusal = refusalFor(viewerOf(request), cluster.value);
       if (refusal !== null) return reply.code(403).send(notOffered(refusal));
       const { action } = PreviewRequest.parse(request.body);
-      const other = actions.underWay(cluster.value.key, action);
-      const preview =
-        other === null ? await previewOf(cluster.value, action, now) : ok(refusedFor(other, now()));
-      if (preview.ok) return reply.header('cache-control', 'no-store').send(preview.value);
-      return reply.code(503).send(unreachable(preview.error));
+      const conflict = actions.conflictWith(cluster.value.key, action);
+      if (conflict !== null) {
+        const reason = [conflict.message, conflict.remedy].filter((text) => text !== null).join(' ');
+        return reply.header('cache-control', 'no-store').send(refusedPreview(reason, now()));
+      }
+      const assessment = await assessAction(cluster.value, action, now);
+      if (!assessment.ok) return reply.code(503).send(unreachable(assessment.error));
+      return reply.header('cache-control', 'no-store').send(assessment.value.preview);
     },
   );
 
@@ -129,15 +138,18 @@ export async function registerActions(app: FastifyInstance, deps: ActionRoutesDe
       config: { access: 'operator' },
       schema: {
         tags: ['actions'],
-        summary: 'Has the cluster do something',
+        summary: 'Start an action',
         description:
-          'For operators. id: a UUID of your own; sent again, it gives what was begun by it. 409: something else is under way ' +
-          `with the same member. joinToken is told this once.${WRITES}`,
+          'For operators. id is a UUID that you choose; repeating a request returns the existing run. The run may still be running ' +
+          'when it is returned. joinToken is returned only once. A 409 means that nothing was started, and its code is busy (a ' +
+          'conflicting operation is running), would-crash-daemon, preview-changed (the preview is now a refusal or worse than ' +
+          `acceptedRisks), edit-conflict (etag is out of date) or id-taken.${WRITES}`,
         params: ClusterParams,
         body: ActionRequest,
         response: { 202: ActionStarted, 409: ApiError, ...REFUSED },
       },
       ...writing,
+      bodyLimit: START_BODY_LIMIT,
     },
     async (request, reply) => {
       const cluster = clusterAsked(request, clusters);
@@ -146,11 +158,11 @@ export async function registerActions(app: FastifyInstance, deps: ActionRoutesDe
       const refusal = refusalFor(viewer, cluster.value);
       if (refusal !== null) return reply.code(403).send(notOffered(refusal));
       const { name, by } = viewer;
-      const asker = { name, by, address: access.clientOf(request.raw).address };
-      const begun = await actions.begin(cluster.value, ActionRequest.parse(request.body), asker);
-      return begun.ok
-        ? reply.code(202).header('cache-control', 'no-store').send(begun.value)
-        : reply.code(begun.error.status).send(begun.error.error);
+      const requester = { name, by, address: access.clientOf(request.raw).address };
+      const started = await actions.start(cluster.value, ActionRequest.parse(request.body), requester);
+      return started.ok
+        ? reply.code(202).header('cache-control', 'no-store').send(started.value)
+        : reply.code(started.error.status).send(started.error.error);
     },
   );
 }
@@ -168,13 +180,5 @@ function refusalFor({ role, by }: Viewer, cluster: Cluster): string | null {
 
 const unreachable = ({ message }: Failure): ApiError =>
   apiError('cluster-unreachable', `The cluster can't be asked: ${message}`, 'Try again.');
-
-const refusedFor = ({ message, remedy }: ApiError, observedAtMs: number): ActionPreview => ({
-  fixed: [],
-  refusal: [message, remedy].filter((text) => text !== null).join(' '),
-  effects: [],
-  toType: null,
-  observedAtMs,
-});
 
 const notOffered = (refusal: string): ApiError => apiError('actions-refused', refusal);

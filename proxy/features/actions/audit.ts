@@ -1,0 +1,18 @@
+/** The audit log entries for the start and the end of a run. */
+import { partsOfAction } from '../../domain/action.ts';
+import type { Audit } from '../../server/audit.ts';
+import type { StoredRun } from './stored-run.ts';
+
+/** The audit page pairs the two entries of a run by this prefix of its id. */
+const ID_PREFIX_LENGTH = 8;
+
+export function writeAudit(audit: Audit, { cluster, run, requester }: StoredRun): void {
+  const { verb, what } = partsOfAction(run.action);
+  const summary = `${run.id.slice(0, ID_PREFIX_LENGTH)} ${cluster}: ${verb} ${what}`;
+  if (run.endedAtMs === null) {
+    audit.add('action-begun', requester, requester.address, summary);
+    return;
+  }
+  const result = run.message === null ? run.state : `${run.state}, ${run.message}`;
+  audit.add('action-ended', requester, requester.address, `${summary}: ${result}`);
+}

@@ -1,0 +1,200 @@
+/** Executes the steps of one run and follows their operations. No request is ever retried. */
+import { isDeepStrictEqual } from 'node:util';
+import type { FastifyBaseLogger } from 'fastify';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { memberOfAction } from '../../domain/action.ts';
+import { movesNow } from '../../domain/operation.ts';
+import { type Result, err } from '../../result.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { Failure, Member } from '../../wire/snapshot.ts';
+import { type Acting, NO_CERTIFICATE, type StartedOperation, actAs } from './acting.ts';
+import { type Counter, createCounter } from './counter.ts';
+import { followOperation } from './follow.ts';
+import { DONE, type Outcome, outcomeOfFailure } from './outcome.ts';
+import { awaitRemoval, trackRemoval } from './removal.ts';
+import { inferSuccess, readResult } from './run-result.ts';
+import { type Step, hasStepPerInstance } from './steps.ts';
+import type { StoredRun } from './stored-run.ts';
+
+export type ExecutionDeps = {
+  /** Looked up on each use, because a configuration reload can replace or remove the cluster. */
+  cluster(): Cluster | undefined;
+  /** False once another Rollcall has taken the run over. */
+  isOwner(): boolean;
+  onChange(): void;
+  onEnd(): void;
+  save(): Promise<void>;
+  log: Pick<FastifyBaseLogger, 'info'>;
+  now(): number;
+  pollIntervalMs: number;
+  /** Aborted when Rollcall stops. The run then stays unfinished, and the next start resumes it. */
+  signal: AbortSignal;
+};
+
+export class Execution {
+  readonly #stored: StoredRun;
+  readonly #deps: ExecutionDeps;
+  readonly #counter: Counter;
+
+  constructor(stored: StoredRun, deps: ExecutionDeps) {
+    this.#stored = stored;
+    this.#deps = deps;
+    this.#counter = createCounter({
+      plan: stored.plan,
+      acting: () => this.#acting(),
+      now: deps.now,
+      onCount: (done, total) => {
+        // After a restart the counter starts from zero again.
+        const isHigher = done > (stored.run.progress?.done ?? 0);
+        if (stored.run.endedAtMs === null && isHigher) this.#update({ progress: { done, total } });
+      },
+    });
+  }
+
+  /** Resolves with the response to the first step. The run continues in the background. */
+  async start([first, ...rest]: readonly Step[]): Promise<StartedOperation> {
+    const { id, action } = this.#stored.run;
+    if (first === undefined) {
+      await this.finish(DONE);
+    } else if (action.kind === 'remove-member') {
+      trackRemoval(id, this.#write(first));
+      await this.#finishRemoval(action.member);
+    } else {
+      const response = await this.#send(first, rest);
+      if (response.ok) {
+        void this.#continueAfter(response.value?.id ?? null, rest);
+        return response.value;
+      }
+      await this.finish(outcomeOfFailure(response.error));
+    }
+    return null;
+  }
+
+  /** Follows a run that an earlier process or another Rollcall started. Its remaining steps are not sent. */
+  async resume(): Promise<void> {
+    const { action, operation } = this.#stored.run;
+    if (action.kind === 'remove-member') return this.#finishRemoval(action.member);
+    if (operation !== null) return this.#continueAfter(operation, []);
+    return this.finish({ state: 'unknown', message: 'Rollcall was stopped before the cluster responded.' });
+  }
+
+  async finish(outcome: Outcome): Promise<void> {
+    const { now, signal, onEnd, save } = this.#deps;
+    const stored = this.#stored;
+    const endedAtMs = now();
+    const acting = this.#acting();
+    const { memberStatus = null, ...result } =
+      acting === null ? {} : await readResult(acting, stored, outcome, this.#counter.lastSeen);
+    // The reads may have been cut short by the shutdown.
+    if (signal.aborted && stored.plan.length > 0) return;
+    const total = stored.run.progress?.total;
+    const completed = outcome.state === 'done' && total !== undefined && { progress: { done: total, total } };
+    stored.plan = [];
+    stored.memberStatus = memberStatus;
+    this.#update({ ...completed, ...result, ...outcome, endedAtMs, moving: null });
+    onEnd();
+    await save();
+  }
+
+  async #continueAfter(operation: string | null, steps: readonly Step[]): Promise<void> {
+    const { log, signal, isOwner } = this.#deps;
+    let outcome = await this.#awaitOperation(operation);
+    for (const [index, step] of steps.entries()) {
+      if (outcome?.state !== 'done') break;
+      if (signal.aborted || !isOwner()) return;
+      this.#countStep();
+      const response = await this.#send(step, steps.slice(index + 1));
+      outcome = response.ok
+        ? await this.#awaitOperation(response.value?.id ?? null)
+        : outcomeOfFailure(response.error);
+      if (step.optional === true && outcome !== null && outcome.state !== 'done') {
+        log.info({ path: step.path, reason: outcome.message }, 'an optional step of an action failed');
+        outcome = DONE;
+      }
+    }
+    if (outcome === null) return;
+    const isAbandoned = outcome.state === 'done' && this.#stored.stepsLeft > 0;
+    await this.finish(isAbandoned ? this.#abandon() : outcome);
+  }
+
+  #abandon(): Outcome {
+    this.#countStep();
+    const { stepsLeft } = this.#stored;
+    const steps = stepsLeft === 1 ? '1 remaining step was' : `${stepsLeft} remaining steps were`;
+    return { state: 'failed', message: `Rollcall was restarted, so ${steps} not started.` };
+  }
+
+  #countStep(): void {
+    const { action, progress } = this.#stored.run;
+    if (hasStepPerInstance(action) && progress !== null)
+      this.#update({ progress: { ...progress, done: progress.total - this.#stored.stepsLeft } });
+  }
+
+  async #finishRemoval(member: string): Promise<void> {
+    const deps = { ...this.#deps, acting: () => this.#acting() };
+    const outcome = await awaitRemoval(this.#stored.run.id, member, deps);
+    if (outcome !== null) await this.finish(outcome);
+  }
+
+  async #send(step: Step, laterSteps: readonly Step[]): Promise<Result<StartedOperation, Failure>> {
+    const response = await this.#write(step);
+    // The result of an optional step must not decide the run after a restart, so its operation is not recorded.
+    if (response.ok && step.optional !== true) {
+      this.#stored.stepsLeft = laterSteps.filter(({ optional }) => optional !== true).length;
+      this.#update({ operation: response.value?.id ?? this.#stored.run.operation });
+      await this.#deps.save();
+    }
+    return response;
+  }
+
+  async #write(step: Step): Promise<Result<StartedOperation, Failure>> {
+    const product = this.#deps.cluster()?.view().snapshot.cluster.product === 'incus' ? 'Incus' : 'LXD';
+    return (await this.#acting()?.write(step, product)) ?? err(NO_CERTIFICATE);
+  }
+
+  /** Null if Rollcall stops first. */
+  async #awaitOperation(id: string | null): Promise<Outcome | null> {
+    const stored = this.#stored;
+    const { cluster, now, pollIntervalMs, signal } = this.#deps;
+    // The operation of a join token runs until the token is used.
+    if (id === null || stored.run.action.kind === 'add-member') return DONE;
+    const listed = (): Operation[] => cluster()?.view().snapshot.operations ?? [];
+    return followOperation(id, {
+      acting: () => this.#acting(),
+      heard: () => listed().find((operation) => operation.id === id),
+      wentDown(last) {
+        const name = last?.location || memberOfAction(stored.run.action);
+        const members = cluster()?.view().snapshot.members;
+        const member = members?.find(({ server_name }) => server_name === name);
+        return member !== undefined && wentDownSince(member, stored.run.startedAtMs) ? name : null;
+      },
+      isDoneByNow: async () => {
+        const acting = this.#acting();
+        return acting === null ? err(NO_CERTIFICATE) : inferSuccess(acting, stored);
+      },
+      onBeat: (operation) => {
+        const moving = operation === undefined ? null : movesNow(operation, listed());
+        if (!isDeepStrictEqual(moving, stored.run.moving)) this.#update({ moving });
+        this.#counter.poll();
+      },
+      now,
+      everyMs: pollIntervalMs,
+      signal,
+    });
+  }
+
+  #update(changes: Partial<ActionRun>): void {
+    this.#stored.run = { ...this.#stored.run, ...changes };
+    this.#deps.onChange();
+  }
+
+  #acting(): Acting | null {
+    const calls = this.#deps.cluster()?.actor() ?? null;
+    return calls === null ? null : actAs(calls);
+  }
+}
+
+/** A port that was already refusing connections may just be on a network that Rollcall cannot reach. */
+const wentDownSince = ({ probe }: Pick<Member, 'probe'>, sinceMs: number): boolean =>
+  probe.state === 'silent' && probe.failure?.kind === 'refused' && probe.since.atMs >= sinceMs;

@@ -1,0 +1,26 @@
+/** How a run ends. */
+import type { Failure, FailureKind } from '../../wire/snapshot.ts';
+
+export type Outcome = { state: 'done' | 'failed' | 'unknown'; message: string | null };
+
+export const DONE: Outcome = { state: 'done', message: null };
+
+/** The request never reached the server. */
+const NOT_DELIVERED: ReadonlySet<FailureKind> = new Set([
+  'refused',
+  'unreachable',
+  'dns',
+  'pin-mismatch',
+  'tls-timeout',
+]);
+/** The server may have received and executed the request. */
+const NO_RESPONSE: ReadonlySet<FailureKind> = new Set(['timeout', 'reset', 'garbage']);
+
+export function outcomeOfFailure({ kind, message }: Failure): Outcome {
+  if (NO_RESPONSE.has(kind))
+    return { state: 'unknown', message: `The server did not respond, so the result is unknown: ${message}` };
+  return {
+    state: 'failed',
+    message: NOT_DELIVERED.has(kind) ? `The cluster can't be reached: ${message}` : message,
+  };
+}

@@ -1,0 +1,137 @@
+// The preview and the simulator implement the servers' rules independently, so a mismatch is a bug in one of them.
+import { describe, expect, it } from 'vitest';
+import type { InstanceView } from '../../sim/control.ts';
+import { guiseNames } from '../../sim/guise.ts';
+import { pick, type Random, seededRandom } from '../../sim/random.ts';
+import type { Action } from '../../wire/action.ts';
+import type { InstancePlan } from '../../wire/instance-plan.ts';
+import { EVACUATE, RESTORE, previewOf, serve, sim, startCluster, useHarness } from './testing/harness.ts';
+
+type Config = Record<string, string>;
+type NewInstance = Parameters<typeof sim.control.createInstance>[0];
+
+const SEEDS = [1, 2];
+const INSTANCES_PER_SEED = 24;
+
+const DEVICES: readonly Config[] = [
+  { type: 'tpm' },
+  { type: 'gpu' },
+  { type: 'disk', pool: 'remote', source: 'shared', path: '/shared' },
+  { type: 'disk', pool: 'local', source: 'scratch', path: '/scratch' },
+  { type: 'nic', nictype: 'bridged', parent: 'br0' },
+  { type: 'nic', nictype: 'bridged', parent: 'br-host' },
+  { type: 'nic', network: 'uplink' },
+];
+const DISKS_WITHOUT_POOL: readonly Config[] = [
+  { type: 'disk', source: '/srv/share', path: '/share' },
+  { type: 'disk', source: 'cloud-init:config' },
+];
+
+useHarness();
+
+/** An instance that neither fails an evacuation nor crashes the daemon, so that the later ones are reached. */
+function randomInstance(name: string, random: Random, version: string): NewInstance {
+  const sometimes = (config: Config, share = 0.25): Config => (random() < share ? config : {});
+  const isVm = random() < 0.4;
+  const isStateful = isVm && random() < 0.5;
+  const devices = version.startsWith('lxd-5') ? DEVICES : [...DEVICES, ...DISKS_WITHOUT_POOL];
+  const device = random() < 0.5 ? pick(random, devices) : undefined;
+  const modes = ['auto', 'stop', 'migrate', ...(isStateful ? ['live-migrate'] : [])];
+  return {
+    name,
+    member: random() < 0.8 ? 'node-2' : `node-${pick(random, [1, 3, 4])}`,
+    project: random() < 0.3 ? 'web' : 'default',
+    type: isVm ? 'virtual-machine' : 'container',
+    status: pick(random, ['Running', 'Running', 'Running', 'Stopped', 'Stopped', 'Frozen'] as const),
+    pool: pick(random, ['local', 'remote']),
+    devices: device ? { extra: device } : {},
+    config: {
+      ...(isStateful ? { 'migration.stateful': 'true' } : {}),
+      ...sometimes({ 'cluster.evacuate': pick(random, modes) ?? 'auto' }, 0.4),
+      ...sometimes({ 'boot.autostart': pick(random, ['true', 'on', 'false']) ?? '' }, 0.4),
+      ...sometimes({ 'volatile.cluster.group': 'gpu' }),
+      ...(version === 'lxd-6' ? sometimes({ 'placement.group': 'apart' }) : {}),
+    },
+  };
+}
+
+async function populate(version: (typeof guiseNames)[number], seed: number, count: number): Promise<void> {
+  await startCluster({ guise: version, members: 5, instances: 0, speed: 10, seed });
+  const { control } = sim;
+  const random = seededRandom(seed);
+  await control.setNetwork({ name: 'uplink', type: 'physical' });
+  await control.setArchitecture('node-5', 'aarch64');
+  for (const member of ['node-2', 'node-3', 'node-4']) await control.setGroups(member, ['gpu']);
+  await control.setConfig('node-4', { 'scheduler.instance': seed % 2 === 0 ? 'manual' : 'group' });
+  await control.setProjectConfig('web', { restricted: 'true', 'restricted.cluster.groups': 'gpu' });
+  await control.setPlacementGroup({ name: 'apart', policy: 'spread', rigor: 'strict' });
+  await control.setPlacementGroup({ name: 'apart', project: 'web', policy: 'compact', rigor: 'permissive' });
+  for (let index = 0; index < count; index++)
+    await control.createInstance(randomInstance(`i${String(index).padStart(2, '0')}`, random, version));
+  await serve();
+}
+
+/** Whether the instance's state after the operation agrees with its plan. */
+function agrees(
+  plan: InstancePlan | undefined,
+  before: InstanceView,
+  after: InstanceView | undefined,
+): boolean {
+  if (after === undefined) return plan?.outcome === 'deleted';
+  const hasMoved = after.member !== before.member;
+  if (plan === undefined || plan.outcome === 'unchanged') return !hasMoved && after.status === before.status;
+  const targets = plan.target === null ? plan.eligible : [plan.target];
+  if (hasMoved ? !targets.includes(after.member) : targets.length > 0) return false;
+  const wasUp = before.status !== 'Stopped';
+  return {
+    deleted: false,
+    unknown: false,
+    fails: !hasMoved,
+    stops: wasUp && after.status === 'Stopped',
+    restarts: wasUp && after.status === 'Running',
+    starts: !wasUp && after.status === 'Running',
+    'live-migrates': wasUp && hasMoved && after.status === before.status,
+    'moves-stopped': !wasUp && hasMoved && after.status === 'Stopped',
+  }[plan.outcome];
+}
+
+/** Previews through Rollcall and acts directly on the simulator, so that no guard rail prevents a failure. */
+async function mismatchesOf(action: Extract<Action, { kind: 'evacuate' | 'restore' }>): Promise<string[]> {
+  const { instances: plans } = await previewOf(action);
+  expect(plans.length).toBeGreaterThan(0);
+  const before = await sim.control.instances();
+  // A failure shows in the states of the instances.
+  await Promise.allSettled([sim.control[action.kind](action.member)]);
+  const after = await sim.control.instances();
+  return before.flatMap((instance) => {
+    const plan = plans.find(({ name }) => name === instance.name);
+    const result = after.find(({ name }) => name === instance.name);
+    if (agrees(plan, instance, result)) return [];
+    const actual = result ? `${result.status} on ${result.member}` : 'deleted';
+    return `${instance.project}/${instance.name}: ${actual}, but the plan was ${JSON.stringify(plan)}`;
+  });
+}
+
+describe.each(guiseNames)('on the simulated %s', (version) => {
+  it.each(SEEDS)('predicts an evacuation and a restore (seed %i)', async (seed) => {
+    await populate(version, seed, INSTANCES_PER_SEED);
+    expect(await mismatchesOf(EVACUATE)).toEqual([]);
+    expect(await mismatchesOf(RESTORE)).toEqual([]);
+  });
+
+  // Incus handles instances in parallel, so the state after a failure there has no prediction to compare.
+  it.runIf(version.startsWith('lxd')).each<[string, Partial<NewInstance>]>([
+    ['an ephemeral instance', { ephemeral: true }],
+    ['an impossible live migration', { config: { 'cluster.evacuate': 'live-migrate' } }],
+  ])('predicts where %s fails the evacuation', async (_title, options) => {
+    await populate(version, 3, 0);
+    for (const name of ['a', 'b', 'c'])
+      await sim.control.createInstance({
+        name,
+        member: 'node-2',
+        status: 'Running',
+        ...(name === 'b' ? options : {}),
+      });
+    expect(await mismatchesOf(EVACUATE)).toEqual([]);
+  });
+});

@@ -1,0 +1,71 @@
+/** Reads the state in which a run has left the cluster. */
+import { memberOfAction } from '../../domain/action.ts';
+import { type Result, ok } from '../../result.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import type { Failure } from '../../wire/snapshot.ts';
+import type { Acting } from './acting.ts';
+import { isDoneByNow } from './done-by-now.ts';
+import type { Outcome } from './outcome.ts';
+import type { StoredRun } from './stored-run.ts';
+import {
+  type InstanceStates,
+  countChanges,
+  countedInstances,
+  hasReachedOutcome,
+  indexStates,
+  isMaintenance,
+  placementsAfter,
+  stoppedInstances,
+  withLastSeen,
+} from './tracked-instances.ts';
+
+const MAX_STOPPED_NAMES = 20;
+
+export type RunResult = Partial<Pick<ActionRun, 'instances' | 'stopped' | 'progress' | 'placements'>> & {
+  memberStatus?: string;
+};
+
+/** Fields that could not be read are omitted. */
+export async function readResult(
+  acting: Acting,
+  { run, plan }: StoredRun,
+  { state }: Outcome,
+  lastSeen: InstanceStates,
+): Promise<RunResult> {
+  const { action } = run;
+  const succeeded = state === 'done';
+  if (!isMaintenance(action) || (succeeded && plan.length === 0)) return {};
+  const [listed, members] = await Promise.all([acting.instances(), succeeded ? null : acting.members()]);
+  const member =
+    members?.ok === true && members.value.find(({ server_name }) => server_name === action.member);
+  const result: RunResult = member ? { memberStatus: member.status } : {};
+  if (!listed.ok) return result;
+  if (!succeeded) result.placements = placementsAfter(action, plan, listed.value);
+  const counted = countedInstances(plan);
+  if (run.operation === null || plan.length === 0) return result;
+  const states = withLastSeen(indexStates(listed.value), lastSeen);
+  const changes = countChanges(plan, states);
+  if (counted.length > 0 || Object.values(changes).some((count) => count > 0)) result.instances = changes;
+  result.stopped = stoppedInstances(plan, states).slice(0, MAX_STOPPED_NAMES);
+  // The count from polling may be slightly out of date.
+  if (!succeeded)
+    result.progress = {
+      done: counted.filter((each) => hasReachedOutcome(each, states)).length,
+      total: counted.length,
+    };
+  return result;
+}
+
+/** Whether the run's current operation succeeded, judging by the cluster's state. Null if that is inconclusive. */
+export async function inferSuccess(
+  acting: Acting,
+  { run, plan }: StoredRun,
+): Promise<Result<boolean | null, Failure>> {
+  const members = await acting.members();
+  if (!members.ok) return members;
+  const needsInstances = memberOfAction(run.action) === null || plan.length > 0;
+  const instances = needsInstances ? await acting.instances() : ok([]);
+  if (!instances.ok) return instances;
+  const states = indexStates(instances.value);
+  return ok(isDoneByNow(run.action, { step: run.progress?.done ?? 0, plan, members: members.value, states }));
+}

@@ -1,0 +1,66 @@
+/** The runs of all clusters, in memory and in the history store. */
+import type { FastifyBaseLogger } from 'fastify';
+import type { HistoryStore } from '../../history/store.ts';
+import { type Result, err, ok } from '../../result.ts';
+import { RECORD_KIND, RETENTION_MS, type StoredRun, fromRecord, toRecord } from './stored-run.ts';
+
+export type RunStore = {
+  get(id: string): StoredRun | undefined;
+  /** Adds or replaces a run in memory only. */
+  set(stored: StoredRun): void;
+  /** The runs of the last day, newest first. */
+  list(): StoredRun[];
+  /** Returns false, and logs the reason, if the write failed. */
+  saveRun(stored: StoredRun): Promise<boolean>;
+  /** Reads the stored runs without changing those in memory. */
+  loadRuns(): Promise<Result<StoredRun[], string>>;
+};
+
+export type RunStoreDeps = {
+  store: Pick<HistoryStore, 'records' | 'putRecords'>;
+  log: Pick<FastifyBaseLogger, 'error'>;
+  now(): number;
+};
+
+export function createRunStore({ store, log, now }: RunStoreDeps): RunStore {
+  const byId = new Map<string, StoredRun>();
+  const unreadable = new Set<string>();
+  let lastWrite: Promise<unknown> = Promise.resolve();
+  return {
+    get: (id) => byId.get(id),
+    set: (stored) => void byId.set(stored.run.id, stored),
+    list() {
+      for (const [id, { run }] of byId) {
+        if (run.endedAtMs !== null && now() - run.endedAtMs >= RETENTION_MS) byId.delete(id);
+      }
+      return [...byId.values()].toSorted((a, b) => b.run.startedAtMs - a.run.startedAtMs);
+    },
+    async saveRun(stored) {
+      const record = toRecord(stored);
+      // Serialized, so that an older state cannot overwrite a newer one.
+      const write = lastWrite.then(() => store.putRecords([record], now()));
+      lastWrite = write;
+      const written = await write;
+      if (!written.ok)
+        log.error(
+          { cluster: stored.cluster, reason: written.error.message },
+          'an action could not be recorded',
+        );
+      return written.ok;
+    },
+    async loadRuns() {
+      const records = await store.records();
+      if (!records.ok) return err(records.error.message);
+      const runs: StoredRun[] = [];
+      for (const record of records.value.filter(({ kind }) => kind === RECORD_KIND)) {
+        const stored = fromRecord(record);
+        if (stored !== null) runs.push(stored);
+        else if (!unreadable.has(record.id)) {
+          unreadable.add(record.id);
+          log.error({ id: record.id, count: unreadable.size }, 'a stored action is unreadable');
+        }
+      }
+      return ok(runs);
+    },
+  };
+}

@@ -1,0 +1,85 @@
+/** The stored form of a run: a record of kind `action`. */
+import * as z from 'zod/mini';
+import { DAY_MS } from '../../domain/time.ts';
+import type { KeptRecord } from '../../history/store.ts';
+import { ActionRun } from '../../wire/action.ts';
+import { INSTANCE_OUTCOMES } from '../../wire/instance-plan.ts';
+import { Way } from '../../wire/session.ts';
+import { hasStepPerInstance } from './steps.ts';
+import type { TrackedInstance } from './tracked-instances.ts';
+
+export const RECORD_KIND = 'action';
+/** How long a run is stored and listed after it has ended. */
+export const RETENTION_MS = DAY_MS;
+
+export type Requester = z.infer<typeof Requester>;
+const Requester = z.object({ name: z.nullable(z.string()), by: Way, address: z.string() });
+
+export type StoredRun = {
+  cluster: string;
+  run: ActionRun;
+  requester: Requester;
+  /** Emptied when the run ends. */
+  plan: TrackedInstance[];
+  /** The required steps after the current one. The steps themselves are not stored, so a restart abandons them. */
+  stepsLeft: number;
+  /** The member's status after an unsuccessful evacuation, restore or move-back. Null if it is not known. */
+  memberStatus: string | null;
+};
+
+const InstanceState = z.object({
+  project: z.string(),
+  name: z.string(),
+  location: z.string(),
+  status: z.string(),
+});
+
+const RecordBody = z.object({
+  cluster: z.string(),
+  run: ActionRun,
+  asker: Requester,
+  plan: z.optional(
+    z.array(z.extend(InstanceState, { outcome: z.enum(INSTANCE_OUTCOMES), moves: z.boolean() })),
+  ),
+  /** Earlier versions wrote this instead of `plan`. */
+  fated: z._default(
+    z.array(z.object({ fate: z.enum(['moves', 'restarts', 'stops', 'starts']), instance: InstanceState })),
+    [],
+  ),
+  stepsLeft: z.optional(z.number()),
+  memberStatus: z._default(z.nullable(z.string()), null),
+});
+type RecordBody = z.infer<typeof RecordBody>;
+
+export function toRecord({ requester, ...stored }: StoredRun): KeptRecord {
+  const { id, startedAtMs, endedAtMs } = stored.run;
+  const untilMs = endedAtMs === null ? null : endedAtMs + RETENTION_MS;
+  return { kind: RECORD_KIND, id, atMs: startedAtMs, untilMs, body: { ...stored, asker: requester } };
+}
+
+/** Null if the body is unreadable. */
+export function fromRecord({ body }: KeptRecord): StoredRun | null {
+  const parsed = RecordBody.safeParse(body);
+  if (!parsed.success) return null;
+  const { cluster, run, asker, plan, fated, stepsLeft, memberStatus } = parsed.data;
+  return {
+    cluster,
+    run,
+    requester: asker,
+    plan: plan ?? fated.map(fromFated),
+    stepsLeft: stepsLeft ?? stepsLeftByProgress(run),
+    memberStatus,
+  };
+}
+
+function fromFated({ fate, instance }: RecordBody['fated'][number]): TrackedInstance {
+  if (fate !== 'moves') return { ...instance, outcome: fate, moves: fate === 'restarts' };
+  return {
+    ...instance,
+    outcome: instance.status === 'Stopped' ? 'moves-stopped' : 'live-migrates',
+    moves: true,
+  };
+}
+
+const stepsLeftByProgress = ({ action, progress }: ActionRun): number =>
+  hasStepPerInstance(action) && progress !== null ? Math.max(0, progress.total - progress.done - 1) : 0;

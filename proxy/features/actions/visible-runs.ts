@@ -1,0 +1,66 @@
+/** Selects the runs that appear in `snapshot.actions`. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { memberOfAction } from '../../domain/action.ts';
+import { HOUR_MS, SECOND_MS } from '../../domain/time.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { StoredRun } from './stored-run.ts';
+
+const RESULT_VISIBLE_MS = 30 * SECOND_MS;
+const FAILURE_VISIBLE_MS = HOUR_MS;
+
+/** The server rejected the first request, so the run changed nothing. */
+const wasRejected = ({ state, operation }: ActionRun): boolean => state === 'failed' && operation === null;
+
+/** The member may be half evacuated. */
+const needsRecovery = (run: ActionRun): boolean =>
+  (run.action.kind === 'evacuate' || run.action.kind === 'move-back') &&
+  run.state !== 'done' &&
+  !wasRejected(run);
+
+/** `runs` are those of the given cluster, newest first. */
+export type PublishRuns = (
+  cluster: Pick<Cluster, 'view' | 'showActions'>,
+  runs: readonly StoredRun[],
+) => void;
+
+/** The returned function updates the snapshot only if the selection has changed. */
+export function createRunPublisher(now: () => number): PublishRuns {
+  const createdAtMs = now();
+  const published = new WeakMap<object, readonly ActionRun[]>();
+  /** Failures stay hidden even if the member returns to the status that it had after them. */
+  const outdated = new WeakSet<StoredRun>();
+
+  const isVisible = (stored: StoredRun, all: readonly StoredRun[], snapshot: ClusterSnapshot): boolean => {
+    const { run } = stored;
+    if (run.endedAtMs === null) return true;
+    const ageMs = now() - run.endedAtMs;
+    if (ageMs < RESULT_VISIBLE_MS && run.endedAtMs >= createdAtMs) return true;
+    if (!needsRecovery(run) || ageMs >= FAILURE_VISIBLE_MS) return false;
+    if (hasStatusChanged(stored, snapshot)) outdated.add(stored);
+    return !outdated.has(stored) && !all.some((other) => supersedes(other.run, run));
+  };
+
+  return (cluster, runs) => {
+    const { snapshot } = cluster.view();
+    const visible = runs.filter((stored) => isVisible(stored, runs, snapshot)).map(({ run }) => run);
+    const previous = published.get(cluster) ?? [];
+    if (isDeepStrictEqual(visible, previous)) return;
+    published.set(cluster, visible);
+    cluster.showActions(visible);
+  };
+}
+
+/** A later run counts once the server has accepted it. */
+const supersedes = (later: ActionRun, run: ActionRun): boolean =>
+  later.startedAtMs > run.startedAtMs &&
+  memberOfAction(later.action) === memberOfAction(run.action) &&
+  (later.operation !== null || later.state === 'done');
+
+function hasStatusChanged({ run, memberStatus }: StoredRun, { members, parts }: ClusterSnapshot): boolean {
+  // A member list from before the end of the run still has the status from during the evacuation.
+  if (memberStatus === null || (parts.members.observedAtMs ?? 0) <= (run.endedAtMs ?? 0)) return false;
+  const name = memberOfAction(run.action);
+  return members.find(({ server_name }) => server_name === name)?.status !== memberStatus;
+}
