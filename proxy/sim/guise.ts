@@ -48,7 +48,7 @@ const habits = {
   dropsAbsentVoters: false,
   /** A member that was upgraded answers nothing until all of them are, and all read Blocked meanwhile. */
   waitsForUpgrades: false,
-  /** `PATCH` of a cluster group fails unless the group ends up with exactly one member. */
+  /** `PATCH` of a cluster group fails unless the group has exactly one member. */
   patchesOnlyGroupsOfOne: false,
   assignableRoles: ['event-hub', 'ovn-chassis'],
 };

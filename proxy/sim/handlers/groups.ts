@@ -63,10 +63,11 @@ function updateGroup({ cluster: { world }, params, body, ifMatch }: SimRequest, 
   if (!given) return failure(400, 'json: cannot unmarshal');
   const base = isPatch ? current : { description: '', members: [] };
   const members = given.members ?? base.members;
-  if (isPatch && world.guise.patchesOnlyGroupsOfOne && members.length !== 1) {
-    const error =
-      members.length === 0 ? 'Cluster member not found' : 'UNIQUE constraint failed: nodes_cluster_groups';
-    return failure(500, error);
+  const count = current.members.length;
+  if (isPatch && world.guise.patchesOnlyGroupsOfOne && count !== 1) {
+    return count === 0
+      ? failure(404, 'NodeClusterGroup not found')
+      : failure(500, `Query deleted ${count} NodeClusterGroup rows instead of 1`);
   }
   return writeGroup(world, current.name, given.description ?? base.description, members);
 }

@@ -1,0 +1,68 @@
+import type { MaintenanceAction } from '../evacuation/rejection.ts';
+import type { GuiseName } from '../guise.ts';
+import { guiseNames } from '../guise.ts';
+import type { Instance, InstanceStatus } from '../instances/instance.ts';
+import type { NewInstance } from '../instances/instances.ts';
+import type { Requestor } from '../lifecycle.ts';
+import { maintain } from '../maintenance.ts';
+import type { Operation } from '../operations.ts';
+import { statusOf } from '../status.ts';
+import { named, scene } from './scene.ts';
+import type { Scene } from './scene.ts';
+
+export type InstanceSpec = Partial<Omit<NewInstance, 'name' | 'member'>> & {
+  on?: string;
+  status?: InstanceStatus;
+};
+
+export const CLIENT: Requestor = { username: 'root', protocol: 'unix', address: '@' };
+
+/** One row for each version: `usual`, unless `exceptions` has another value. */
+export const perVersion = <Value>(
+  usual: Value,
+  exceptions: Partial<Record<GuiseName, Value>> = {},
+): [GuiseName, Value][] => guiseNames.map((version) => [version, exceptions[version] ?? usual]);
+
+/** Three members on a fake clock. Instances are running containers on node-2 by default. */
+export class TestCluster {
+  readonly scene: Scene;
+
+  constructor(version: GuiseName, instances: Record<string, InstanceSpec> = {}) {
+    this.scene = scene(3, 1, 0, version);
+    for (const [name, { on = 'node-2', status = 'Running', ...spec }] of Object.entries(instances)) {
+      const member = named(this.scene.world, on);
+      const defaults = { project: 'default', type: 'container', pool: 'local' } as const;
+      this.scene.instances.become(
+        this.scene.instances.create({ ...defaults, ...spec, name, member }),
+        status,
+      );
+    }
+  }
+
+  /** Starts the operation without advancing the clock. */
+  start(action: MaintenanceAction, mode = '', member = 'node-2'): Operation {
+    return maintain(action, named(this.scene.world, member), this.scene, { mode, client: CLIENT });
+  }
+
+  /** Returns the final status of the operation, or `Lost` if its daemon died. */
+  run(action: MaintenanceAction, mode = '', member = 'node-2'): string {
+    const { id } = this.start(action, mode, member);
+    this.scene.clock.advance(this.scene.world.timings.evacuationMs);
+    return this.scene.operations.get(id)?.operation.status ?? 'Lost';
+  }
+
+  instance(name: string): Instance | undefined {
+    return this.scene.instances.list().find((each) => each.name === name);
+  }
+
+  /** For example `Running on node-1`, or `deleted`. */
+  stateOf(name: string): string {
+    const instance = this.instance(name);
+    return instance ? `${instance.status} on ${this.scene.world.get(instance.memberId)?.name}` : 'deleted';
+  }
+
+  memberStatus(name = 'node-2'): string {
+    const { world, clock } = this.scene;
+    return statusOf(named(world, name), clock.nowMs(), world.timings.offlineThresholdMs, world.guise).status;
+  }
+}
