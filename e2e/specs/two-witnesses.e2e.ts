@@ -1,6 +1,6 @@
 import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
 
-test('a member that LXD blocks asks for attention, and one in maintenance does not, until it dies', async ({
+test('a member that LXD blocks asks for attention, and one in maintenance does not, even when it is powered off', async ({
   board,
   sim,
 }) => {
@@ -23,9 +23,12 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
   await sim.control.kill('node-3');
   await expect(board.weSee('node-3')).toContainText('connection refused');
   await expect(board.lxdSays('node-3')).toContainText('Evacuated');
-  await expect(board.title).toContainText('node-3 unreachable for');
-  await expect(board.title).toContainText('it is evacuated, so LXD does not show it as Offline');
-  await expect(board.page).toHaveTitle('▲ Degraded · prod · Rollcall');
+  await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
+  await expect(board.page.getByRole('region', { name: 'What to do' })).toHaveCount(0);
+  await expect(board.page.getByRole('list', { name: 'Activity, newest first' })).toContainText(
+    'node-3 evacuation finished',
+  );
+  await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
 });
 
 test(

@@ -186,6 +186,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
         serverNotAfterMs: config.serverCertNotAfterMs,
       }),
       details: members,
+      runs: () => actions,
       publish,
       onFrame: events.publish,
       onLearned: (found) => void addresses?.remember(key, found),

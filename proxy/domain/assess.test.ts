@@ -146,7 +146,10 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SceneDiffers> 
   'offline-yet-answering': { members: [one, two, { ...offlineFor, probe: answering() }] },
   silent: { members: [one, two, { ...three, probe: silentFor }] },
   'wrong-answer': { members: [one, two, { ...three, probe: wrong('other-member', { forMs: FOR_MS }) }] },
-  'evacuated-silent': { members: [one, two, evacuated('node-3', DAY, { probe: silentFor })] },
+  'evacuated-silent': {
+    members: [one, two, evacuated('node-3', DAY, { probe: silentFor, evacuatedBy: 'cluster' })],
+  },
+  'evacuation-incomplete': { members: [one, two, evacuated('node-3', FOR_MS, { leftRunning: 2 })] },
   'probe-stale': { members: [one, two, { ...three, probe: answering({ ageMs: FOR_MS }) }] },
   blocked: {
     members: [
@@ -174,6 +177,9 @@ type NoticeCode =
   | 'failure-domain'
   | 'slow'
   | 'evacuated'
+  | 'evacuating'
+  | 'restoring'
+  | 'down-for-maintenance'
   | 'out-of-reach'
   | 'mixed-versions'
   | 'leader-changed'

@@ -4,7 +4,7 @@ import { findReasons } from './reasons/rules.ts';
 import { type Situation, membersWhere } from './reasons/situation.ts';
 import { andOthers, theyAre, theyHave } from './reasons/words.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import type { Level, Reason, Verdict } from '../wire/verdict.ts';
+import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
 import { isOutOfReach } from './witness.ts';
 
 /**
@@ -28,9 +28,31 @@ export function assess(
   const reasons = found
     .map((reason) => withBeginning(reason, snapshot))
     .toSorted((a, b) => LEVEL_RANK[levelOf(b)] - LEVEL_RANK[levelOf(a)]);
-  const [worst, ...others] = reasons.filter((reason) => reason.level !== 'notice');
-  if (worst === undefined) return { level: 'ok', sentence: wellSentence(scene), quorum, reasons };
-  return { level: levelOf(worst), sentence: worst.text + andOthers(worst, others), quorum, reasons };
+  const [worst] = reasons;
+  const level = worst === undefined ? 'ok' : levelOf(worst);
+  return { level, sentence: headline(reasons) ?? wellSentence(scene), quorum, reasons };
+}
+
+/** Notices that take the place of "all members are online". */
+const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
+  'evacuating',
+  'restoring',
+  'down-for-maintenance',
+]);
+
+export const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
+
+/** Null if there is neither a problem nor maintenance to report. */
+function headline(reasons: readonly Reason[]): string | null {
+  const problems = reasons.filter(({ level }) => level !== 'notice');
+  const [worst, ...others] = problems;
+  const [notice, ...otherNotices] = reasons.filter(isMaintenanceNotice);
+  const problemText = worst === undefined ? null : worst.text + andOthers(worst, others);
+  if (notice === undefined) return problemText;
+  if (problemText === null) return notice.text + andOthers(notice, otherNotices.slice(0, 1));
+  // On LXD 6 an evacuated member loses its vote. That follows from the maintenance, which therefore comes first.
+  if (problems.every(({ code }) => code === 'few-voters')) return `${notice.text} ${problemText}`;
+  return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
 }
 
 export type Dated = Pick<Reason, 'sinceMs' | 'witnessed'>;

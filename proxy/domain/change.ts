@@ -21,6 +21,8 @@ export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'b
       return `renamed from ${or(before, '?')}`;
     case 'status':
       return step;
+    case 'maintenance':
+      return or(after, 'maintenance');
     case 'message':
       return `message: ${plainMessage(or(after, 'none'))}`;
     case 'answering':

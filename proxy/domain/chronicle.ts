@@ -2,6 +2,9 @@
 import type { RecordedChange } from '../wire/change.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
+import { instanceLabel } from './instance.ts';
+import { MIGRATED, describeMove, foldMoveOccurrences, instanceOf, instancesIn } from './instance-events.ts';
+import type { Instance } from '../wire/instance.ts';
 import type { Note } from '../wire/history.ts';
 import { BLIND_CAUSE_WORDS, type BlindSpot } from '../wire/moment.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
@@ -34,10 +37,11 @@ export function chronicle(
   fromMs: number,
   toMs: number,
 ): Entry[] {
+  const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
   const entries = [
     ...trails.blind.map(ofBlind),
     ...changes.map(ofChange),
-    ...occurrences.map(ofOccurrence),
+    ...foldMoveOccurrences(occurrences).map((item) => ofOccurrence(item, instances)),
     ...notes.filter((note) => !note.deleted).map(ofNote),
   ];
   return entries
@@ -70,7 +74,7 @@ const ofChange = (item: RecordedChange): Entry => ({
   evidence: item.note,
 });
 
-function ofOccurrence(item: Occurrence): Entry {
+function ofOccurrence(item: Occurrence, instances: readonly Pick<Instance, 'project' | 'name'>[]): Entry {
   const common = {
     source: 'event',
     item,
@@ -83,7 +87,10 @@ function ofOccurrence(item: Occurrence): Entry {
     const { action, subject, project, requestor } = item.event;
     const where = project === null ? '' : ` in project ${project}`;
     const who = requestor === null ? null : `asked for by ${requestor.username} (${requestor.protocol})`;
-    return { ...common, text: `${action} ${subject}${where}`, evidence: who };
+    const instance = instanceOf(item.event);
+    const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
+    const text = action === MIGRATED ? `${name} ${describeMove(item.event)}` : `${action} ${name}`;
+    return { ...common, text, evidence: who };
   }
   if (item.kind === 'operation') {
     const { description, status, err } = item.operation;

@@ -2,6 +2,7 @@
 import { assess } from './assess.ts';
 import type { Change, ChangeKind } from '../wire/change.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from './freshness.ts';
+import { MAINTENANCE_PHASES } from './maintenance.ts';
 import { predecessorsOf } from './predecessors.ts';
 import { rolesWithoutLeading } from './roles.ts';
 import { isListedAlike, same } from './same-listing.ts';
@@ -140,6 +141,15 @@ function diffMember([before, old]: Seen, [after, member]: Seen, tell: Tell): voi
     const [was, is] = [of(old), of(member)];
     if (same(was, is)) continue;
     tell(kind, name, inWords(was), inWords(is), { note: kind === 'status' ? member.message : null, sinceMs });
+  }
+  const { maintenance } = member;
+  if (
+    maintenance !== undefined &&
+    (maintenance.id !== old.maintenance?.id || maintenance.state !== old.maintenance.state)
+  ) {
+    const { kind, state, by, error } = maintenance;
+    const note = state === 'running' && by !== null ? `by ${by}` : error;
+    tell('maintenance', name, null, MAINTENANCE_PHASES[kind][state], { note, sinceMs });
   }
   // A new status brings a message of its own.
   if (

@@ -37,10 +37,11 @@ it.each<[string, SceneDiffers, string[]]>([
     ['node-3'],
   ],
   [
-    'silent and in maintenance',
-    { members: [one, two, evacuated('node-3', DAY, { probe: silent() })] },
+    'silent and evacuated by healing',
+    { members: [one, two, evacuated('node-3', DAY, { probe: silent(), evacuatedBy: 'cluster' })] },
     ['node-3'],
   ],
+  ['powered off for maintenance', { members: [one, two, evacuated('node-3', DAY, { probe: silent() })] }, []],
   ['silent while quorum is lost', listFailing('lxd-error', 1, 30 * SECOND), ['node-2', 'node-3']],
   ['silent, though LXD calls it Online', { members: [one, two, { ...three, probe: silent() }] }, []],
   ['silent for an upgrade', { members: [one, two, blocked('node-3', 'Newer', { probe: silent() })] }, []],

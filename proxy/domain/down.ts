@@ -1,5 +1,6 @@
 /** Which members are down, as far as that can be told from here: one that does not answer us alone may be well. Pure. */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
+import { isDownForMaintenance } from './maintenance.ts';
 import { everyoneOffline } from './quorum.ts';
 import { somebodyAnswers } from './reachability.ts';
 import { MINUTE_MS } from './time.ts';
@@ -9,7 +10,7 @@ import { lxdWord, ourWord, shapeOf } from './witness.ts';
 export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { shape } = lxdWord(member, snapshot, nowMs);
   const ours = ourWord(member.probe, snapshot, nowMs).state;
-  if (ours === 'answering') return false;
+  if (ours === 'answering' || (shape === 'evacuated' && isDownForMaintenance(member))) return false;
   if (shape === 'offline' && !everyoneOffline(snapshot.members)) return true;
   return ours === 'silent' && shape !== 'online' && shape !== 'attention' && somebodyAnswers(snapshot, nowMs);
 }

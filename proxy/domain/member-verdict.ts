@@ -1,5 +1,5 @@
 /** The answer to "is this member all right?": the cluster's rules, asked of one member alone. Pure, as `assess` is. */
-import { LEVEL_RANK } from './assess.ts';
+import { LEVEL_RANK, isMaintenanceNotice } from './assess.ts';
 import { formatDuration } from './duration.ts';
 import { isReadingFresh } from './freshness.ts';
 import { everyoneOffline } from './quorum.ts';
@@ -81,6 +81,8 @@ function wellSentence(
   ours: OurWord,
   nowMs: number,
 ): string {
+  const maintenance = reasons.find(isMaintenanceNotice);
+  if (maintenance !== undefined) return maintenance.text;
   const away = reasons.find(({ code }) => code === 'evacuated');
   const state = away === undefined ? `${member.server_name} is online` : away.text.replace(/\.$/, '');
   const answer =

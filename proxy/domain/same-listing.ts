@@ -16,6 +16,8 @@ const LISTED: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ Object.
   groups: (member) => member.groups,
   statusSince: (member) => member.statusSince,
   evacuatedBy: (member) => member.evacuatedBy,
+  maintenance: (member) => member.maintenance,
+  leftRunning: (member) => member.leftRunning,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
 const withoutOurs = (member: Member) => ({ ...member, probe: null, vitals: null });
 

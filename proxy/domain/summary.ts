@@ -3,6 +3,8 @@ import type { ChangeKind, RecordedChange } from '../wire/change.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
 import { formatMeasured } from './duration.ts';
+import { instanceLabel } from './instance.ts';
+import { MIGRATED, foldMoveOccurrences, instancesIn } from './instance-events.ts';
 import type { Note } from '../wire/history.ts';
 import { BLIND_CAUSE_WORDS } from '../wire/moment.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
@@ -63,7 +65,7 @@ export function summarise(
   const within = <T extends { atMs: number }>(items: readonly T[]): T[] =>
     items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
   const changed = within(changes).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
-  const occurred = within(occurrences);
+  const occurred = within(foldMoveOccurrences(occurrences));
   const members = memberLines(trails, fromMs, toMs);
   const levels = levelLines(trails, changes, fromMs, toMs);
   return [
@@ -79,6 +81,7 @@ export function summarise(
     ...members.evacuated,
     ...actionLines(occurred),
     ...evacuationLines(changed),
+    ...moveLines(occurred),
     ...membershipLines(changed),
     ...operationLines(occurred),
     ...warningLines(occurred),
@@ -324,6 +327,14 @@ function evacuationLines(changes: readonly RecordedChange[]): Line[] {
   ];
 }
 
+function moveLines(occurrences: readonly Occurrence[]): Line[] {
+  const events = occurrences.filter((each) => each.kind === 'lifecycle');
+  const moves = events.filter(({ event }) => event.action === MIGRATED);
+  const all = instancesIn(events.map(({ event }) => event));
+  const labels = instancesIn(moves.map(({ event }) => event)).map((each) => instanceLabel(each, all));
+  return momentLine('events', moves, (count) => counted(count, 'instance move') + colon(listed(labels)));
+}
+
 function membershipLines(changes: readonly RecordedChange[]): Line[] {
   const of = (wanted: ChangeKind): RecordedChange[] => changes.filter(({ kind }) => kind === wanted);
   return [
@@ -402,7 +413,7 @@ function warningLines(occurrences: readonly Occurrence[]): Line[] {
 const eventLines = (occurrences: readonly Occurrence[]): Line[] =>
   momentLine(
     'events',
-    occurrences.filter(({ kind }) => kind === 'lifecycle'),
+    occurrences.filter((each) => each.kind === 'lifecycle' && each.event.action !== MIGRATED),
     (count) => counted(count, 'lifecycle event'),
   );
 

@@ -5,7 +5,7 @@ import { memberOfLane, VIEW_KINDS, instanceKind } from './facts.ts';
 import type { Fact, HistoryStore, Last, StoreFailure } from './store.ts';
 
 /**
- * Null: nothing has been recorded. `ended`: ids of operations whose end was recorded of late, and which LXD may list still.
+ * Null: nothing has been recorded. `ended`: ids of operations and actions whose end was recorded recently, and which may still be listed.
  * `latestMs`: the latest time that anything was written for, which is after `last` where a clock was ahead.
  */
 export type Holding = { last: Last; latestMs: number; facts: Fact[]; ended: string[] } | null;
@@ -36,6 +36,10 @@ export async function readHolding(
   const late = { fromMs: atMs - LISTED_WITHIN_MS, toMs: Number.MAX_SAFE_INTEGER };
   const ends = await store.occurrences({ cluster, ...late, kinds: ['operation'], limit: MAX_OPERATIONS });
   if (!ends.ok) return ends;
-  const ended = ends.value.items.flatMap((each) => (each.kind === 'operation' ? [each.operation.id] : []));
+  const actions = await store.occurrences({ cluster, ...late, kinds: ['action'], limit: MAX_OPERATIONS });
+  if (!actions.ok) return actions;
+  const ended = [...ends.value.items, ...actions.value.items].flatMap((each) =>
+    each.kind === 'operation' ? each.operation.id : each.kind === 'action' ? each.action.id : [],
+  );
   return ok({ last: last.value, latestMs, facts: [...facts.value, ...instances.value], ended });
 }

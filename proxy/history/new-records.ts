@@ -51,7 +51,7 @@ export type NewRecords = { facts: Fact[]; occurrences: NewOccurrence[] };
 
 export type Chronicle = {
   /**
-   * Facts that hold in the store, so that they are not written again; everything is looked at with the next view. `ended`: operations
+   * Facts that hold in the store, so that they are not written again; everything is looked at with the next view. `ended`: operations and actions
    * whose end is in the store.
    */
   restore(facts: readonly Fact[], ended?: readonly string[]): void;
@@ -84,7 +84,8 @@ export function createRecordWriter(depth: Depth): Chronicle {
   const ofMembers = [members, hosts, pools, counts, servers, hardware];
   const all = [...ofMembers, frames, rings, warnings, lanes];
   const operations = createOperationWatch();
-  const endedActions = createActionWatch();
+  const recordedActions = new Set<string>();
+  const endedActions = createActionWatch(recordedActions);
 
   let isFirst = true;
   let knowsWarnings = false;
@@ -174,6 +175,7 @@ export function createRecordWriter(depth: Depth): Chronicle {
   return {
     restore(holding, ended = []) {
       operations.recorded(ended);
+      for (const id of ended) recordedActions.add(id);
       for (const ledger of all) ledger.clear();
       const byKind = new Map(all.map((ledger) => [ledger.kind, ledger]));
       for (const fact of holding) byKind.get(fact.kind)?.restore(fact);

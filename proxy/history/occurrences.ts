@@ -57,15 +57,14 @@ export function createOperationWatch(): OperationWatch {
   };
 }
 
-/** Gives actions of operators as they end. */
-export function createActionWatch(): (runs: readonly ActionRun[]) => NewOccurrence[] {
-  let told = new Set<string>();
+/** Returns each action once, when it has ended. Adds its id to `recorded`: a finished run may be listed for an hour. */
+export function createActionWatch(recorded: Set<string>): (runs: readonly ActionRun[]) => NewOccurrence[] {
   return (runs) => {
     const over = runs.flatMap(({ state, endedAtMs, ...run }) =>
       state === 'running' || endedAtMs === null ? [] : [{ ...run, state, endedAtMs }],
     );
-    const ended = over.filter(({ id }) => !told.has(id));
-    told = new Set(over.map(({ id }) => id));
+    const ended = over.filter(({ id }) => !recorded.has(id));
+    for (const { id } of ended) recorded.add(id);
     return ended.map(({ id, action, by, startedAtMs, endedAtMs, state, message, instances, stopped }) => ({
       kind: 'action',
       atMs: endedAtMs,

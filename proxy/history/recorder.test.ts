@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createMemberDetails, type MemberDetails } from '../cluster/state/member-details.ts';
 import { ok } from '../result.ts';
 import { serverFacts } from '../testing/server-facts.ts';
+import type { ActionRun } from '../wire/action.ts';
 import type { MemberState } from '../wire/detail.ts';
 import { Hardware } from '../wire/hardware.ts';
 import type { Instance } from '../wire/instance.ts';
@@ -514,4 +515,28 @@ describe('a recorder', () => {
     const last = await of(store.last('prod'));
     expect(last?.atMs).toBe(NOW_MS);
   });
+});
+
+it('records the end of a run once, although it is still listed after a restart', async () => {
+  const run: ActionRun = {
+    id: 'run',
+    action: { kind: 'evacuate', member: 'node-3', mode: 'auto' },
+    by: 'ana',
+    startedAtMs: NOW_MS,
+    endedAtMs: NOW_MS,
+    state: 'failed',
+    operation: null,
+    progress: null,
+    moving: null,
+    instances: null,
+    stopped: [],
+    message: 'No space left',
+  };
+  await watchFor(4000, { actions: [run] });
+  await recorder.stop();
+  begin({ holding: await of(readHolding(store, 'prod')) });
+  await watchFor(2000);
+  await watchFor(4000, { actions: [run] });
+  const { items } = await of(past.occurrences({ fromMs: 0, toMs: Date.now(), kinds: ['action'], limit: 10 }));
+  expect(items).toHaveLength(1);
 });

@@ -22,6 +22,7 @@ export const ChangeKind = z.enum([
   'certificate',
   'pin',
   'verdict',
+  'maintenance',
 ]);
 export type ChangeKind = z.infer<typeof ChangeKind>;
 

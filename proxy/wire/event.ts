@@ -15,6 +15,12 @@ export const LifecycleEvent = z.object({
   location: z.nullable(z.string()),
   /** Who asked for it, by name and protocol; null: nobody, or LXD does not say. */
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
+  /** For `instance-renamed`: the old name. */
+  previousName: z.exactOptional(z.string()),
+  /** For `instance-migrated`: the member on which Rollcall found the instance afterwards. */
+  movedTo: z.exactOptional(z.string()),
+  /** The member whose evacuation or restore this event is part of. */
+  maintenanceOf: z.exactOptional(z.string()),
 });
 export type LifecycleEvent = z.infer<typeof LifecycleEvent>;
 

@@ -1,4 +1,4 @@
-/** An instance as the page of its member lists it. Nothing of its config is here, and of its devices the addresses alone. */
+/** An instance as the page of its member lists it. Of its config and devices, only the addresses and the evacuation origin are included. */
 import * as z from 'zod/mini';
 
 /** Source: `GET /1.0/instances?recursion=1`, API extension `instances`. */
@@ -21,5 +21,7 @@ export const Instance = z.object({
   lastUsedAtMs: z.nullable(z.number()),
   /** Those that its devices give it; one that it got by itself is not known. */
   addresses: z.exactOptional(z.array(z.string())),
+  /** The member that a restore will move it back to (`volatile.evacuate.origin`). */
+  evacuatedFrom: z.exactOptional(z.string()),
 });
 export type Instance = z.infer<typeof Instance>;

@@ -5,6 +5,7 @@
  */
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
+import { Maintenance } from './maintenance.ts';
 import { Recording } from './moment.ts';
 import { Operation } from './operation.ts';
 import { Trust } from './trust.ts';
@@ -108,6 +109,10 @@ export const Member = z.extend(LxdMember, {
   vitals: Vitals,
   /** It was no operator who evacuated it: the cluster did, since it was away for too long (`cluster.healing_threshold`). */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
+  /** Removed shortly after the member is back in service. */
+  maintenance: z.exactOptional(Maintenance),
+  /** For an Evacuated member: instances still running on it, counted after the evacuation ended. Missing if not counted. */
+  leftRunning: z.exactOptional(z.number()),
 });
 export type Member = z.infer<typeof Member>;
 

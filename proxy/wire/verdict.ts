@@ -36,6 +36,10 @@ export const ReasonCode = z.enum([
   'mixed-versions',
   'leader-changed',
   'groups-failing',
+  'evacuating',
+  'restoring',
+  'evacuation-incomplete',
+  'down-for-maintenance',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -1,18 +1,21 @@
 import { memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
+import { concerns } from '~domain/event.ts';
+import { MIGRATED, foldMoves, instancesIn } from '~domain/instance-events.ts';
 import { nameList } from '~domain/reasons/words.ts';
 import { type Activity, mergeActivity, readsTheSame } from '../lib/activity.ts';
-import { actorOf, describeEvents, nameOf } from '../lib/event-words.ts';
+import { type NearbyInstances, actorOf, describeEvents, nameOf } from '../lib/event-words.ts';
 import { Foreign } from '../ui/Foreign.tsx';
 import { ActivityLine, ActivityLines, ChangeWords } from './ActivityList.tsx';
+import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
 type ActivityFeedProps = {
   changes: readonly RecordedChange[];
   events?: readonly RecordedEvent[];
   nowMs: number;
-  /** On the page of this member, which need not be named in each line. */
+  /** On the page of this member: only its events are shown, and it is not named in each line. */
   member?: string;
   className?: string;
 };
@@ -21,46 +24,58 @@ const NONE: readonly RecordedEvent[] = [];
 
 /** What changed and what the cluster told of itself, newest first. */
 export function ActivityFeed({ changes, events = NONE, nowMs, member, className = '' }: ActivityFeedProps) {
-  const lines = useShortAtFirst(useMemo(() => mergeActivity(changes, events), [changes, events]));
+  // Fold before filtering: the events of one move come from two members.
+  const shown = useMemo(
+    () => foldMoves(events).filter((event) => member === undefined || concerns(event, member)),
+    [events, member],
+  );
+  const nearby = useMemo(() => instancesIn(shown), [shown]);
+  const lines = useShortAtFirst(useMemo(() => mergeActivity(changes, shown), [changes, shown]));
   if (lines.length === 0) return <p className="px-5 py-4 text-soft">Nothing has happened so far.</p>;
   return (
     <ActivityLines className={className}>
       {lines.map((line) => (
-        <Line key={line.key} line={line} nowMs={nowMs} member={member} />
+        <Line key={line.key} line={line} nowMs={nowMs} member={member} nearby={nearby} />
       ))}
     </ActivityLines>
   );
 }
 
-type LineProps = { line: Activity; nowMs: number; member: string | undefined };
+type LineProps = { line: Activity; nowMs: number; member: string | undefined; nearby: NearbyInstances };
 
 /** There are hundreds, and few of them change from one second to the next. */
 const Line = memo(
-  function Line({ line, nowMs, member }: LineProps) {
+  function Line({ line, nowMs, member, nearby }: LineProps) {
     return (
       <ActivityLine atMs={line.atMs} nowMs={nowMs}>
         {line.kind === 'changes' ? (
           <ChangeWords change={line.change} unnamed={line.change.member === member} />
+        ) : line.kind === 'maintenance' ? (
+          <MaintenanceEntry group={line} member={member} nearby={nearby} />
         ) : (
-          <Events events={line.events} member={member} />
+          <Events events={line.events} member={member} nearby={nearby} />
         )}
       </ActivityLine>
     );
   },
-  (before, after) => before.member === after.member && readsTheSame(before, after),
+  (before, after) =>
+    before.member === after.member &&
+    before.nearby.length === after.nearby.length &&
+    readsTheSame(before, after),
 );
 
-type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> & { member: string | undefined };
+type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
+  Pick<LineProps, 'member' | 'nearby'>;
 
 /** What was done, and below it by whom and where. */
-function Events({ events, member }: EventsProps) {
-  const { before, name, after } = describeEvents(events);
+function Events({ events, member, nearby }: EventsProps) {
+  const { before, name, after } = describeEvents(events, nearby);
   const [newest] = events;
-  const names = [...new Set(events.toReversed().map(nameOf))];
+  const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
   return (
     <>
       <p className="line-clamp-3 text-pretty">
-        {before} {name !== '' && <Foreign text={name} className="font-medium" />} {after}
+        {before} {name !== '' && <Foreign text={name} className="font-medium" />} <Foreign text={after} />
       </p>
       {name === '' && names.length > 1 && (
         <p className="line-clamp-2 text-sm text-soft">
@@ -73,10 +88,11 @@ function Events({ events, member }: EventsProps) {
 }
 
 function Where({ event, member }: { event: RecordedEvent; member: string | undefined }) {
-  const { location, project, requestor } = event;
+  const { action, source, location, project, requestor, movedTo } = event;
   const actor = actorOf(event);
-  const foreignProject = project === null || project === 'default' ? null : project;
-  const elsewhere = location === null || location === member ? null : location;
+  // The label of an instance includes its project.
+  const foreignProject = project === 'default' || source.startsWith('/1.0/instances/') ? null : project;
+  const elsewhere = location === member || (action === MIGRATED && movedTo === undefined) ? null : location;
   if (actor === null && foreignProject === null && elsewhere === null) return null;
   return (
     <p className="flex flex-wrap gap-x-2.5 text-sm text-faint">
@@ -87,7 +103,7 @@ function Where({ event, member }: { event: RecordedEvent; member: string | undef
       )}
       {elsewhere !== null && (
         <span>
-          on <MemberLink name={elsewhere} />
+          {action === MIGRATED ? 'from' : 'on'} <MemberLink name={elsewhere} />
         </span>
       )}
       {foreignProject !== null && (

@@ -1,7 +1,7 @@
 import { formatDuration } from '~domain/duration.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal, movesTo } from '~domain/operation.ts';
-import { progressShare, subjectName } from '../lib/progress.ts';
+import { progressShare, subjectLabels } from '../lib/progress.ts';
 import { Foreign } from '../ui/Foreign.tsx';
 import { Meter } from '../ui/Meter.tsx';
 import { ActionButton } from './actions/ActionButton.tsx';
@@ -25,7 +25,7 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
   return (
     <ul aria-label="Operations">
       {operations.map((operation) => {
-        const { id, description, status, location, progress, subjects, err, may_cancel } = operation;
+        const { id, description, status, location, progress, err, may_cancel } = operation;
         const share = isFinal(operation) ? null : progressShare(progress);
         const target = movesTo(operation, operations);
         return (
@@ -35,7 +35,7 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
                 <OperationShape operation={operation} />
                 <Foreign text={description} className="min-w-0 font-medium" />
               </span>
-              <Foreign text={[...new Set(subjects.map(subjectName))].join(', ')} className="min-w-0" />
+              <Foreign text={subjectLabels(operation).join(', ')} className="min-w-0" />
               {target !== null && (
                 <span>
                   to <MemberLink name={target} />

@@ -2,19 +2,29 @@
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { formatDuration } from '~domain/duration.ts';
+import { MIGRATED } from '~domain/instance-events.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.ts';
 
 /** A line of the list. `events`: at least one, the newest first; more where the same was done again and again. */
 export type Activity =
   | { kind: 'changes'; key: string; atMs: number; change: RecordedChange }
+  | ({ kind: 'maintenance'; key: string; atMs: number } & MaintenanceGroup)
   | { kind: 'events'; key: string; atMs: number; events: readonly [RecordedEvent, ...RecordedEvent[]] };
 
 /** For how long (ms) the same action by the same actor on the same member is one line. */
 export const FOLDED_WITHIN_MS = 60_000;
 
-/** Events are told apart by what was done, by whom and where; not by what it was done to. */
-const foldKey = ({ action, requestor, location }: RecordedEvent): string =>
-  JSON.stringify([action, requestor?.username, requestor?.protocol, location]);
+/** A line shows one actor, member and project, so its events must share them. Each move has its own line. */
+const foldKey = ({ id, action, requestor, location, project }: RecordedEvent): string =>
+  JSON.stringify([
+    action,
+    requestor?.username,
+    requestor?.protocol,
+    location,
+    project,
+    action === MIGRATED && id,
+  ]);
 
 type Fold = { firstAtMs: number; events: [RecordedEvent, ...RecordedEvent[]] };
 
@@ -41,19 +51,28 @@ export function mergeActivity(
   changes: readonly RecordedChange[],
   events: readonly RecordedEvent[],
 ): Activity[] {
-  const changed = changes.map((change): Activity => ({
-    kind: 'changes',
-    key: `change-${change.id}`,
-    atMs: change.atMs,
-    change,
+  const { groups, ungrouped } = groupMaintenance(changes, events);
+  const maintenance = groups.map((group): Activity => ({
+    kind: 'maintenance',
+    key: `change-${group.first.id}`,
+    atMs: Math.max(group.last.atMs, group.events.at(-1)?.atMs ?? 0),
+    ...group,
   }));
-  const told = fold(events)
+  const changed = changes
+    .filter(({ kind }) => kind !== 'maintenance')
+    .map((change): Activity => ({
+      kind: 'changes',
+      key: `change-${change.id}`,
+      atMs: change.atMs,
+      change,
+    }));
+  const told = fold(ungrouped)
     .toReversed()
     .map(({ events: those }): Activity => {
       const oldest = those.at(-1) ?? those[0];
       return { kind: 'events', key: `event-${oldest.id}`, atMs: those[0].atMs, events: those };
     });
-  return [...changed, ...told].toSorted((a, b) => b.atMs - a.atMs);
+  return [...maintenance, ...changed, ...told].toSorted((a, b) => b.atMs - a.atMs);
 }
 
 type Shown = { line: Activity; nowMs: number };
@@ -72,5 +91,7 @@ export function readsTheSame(before: Shown, after: Shown): boolean {
   );
 }
 
-const sourcesOf = (line: Activity): readonly object[] =>
-  line.kind === 'changes' ? [line.change] : line.events;
+function sourcesOf(line: Activity): readonly object[] {
+  if (line.kind === 'changes') return [line.change];
+  return line.kind === 'events' ? line.events : [line.first, line.last, ...line.events];
+}

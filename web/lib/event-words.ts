@@ -1,9 +1,15 @@
 /** LXD's lifecycle events in readable words. An action that is not known is told in LXD's own. Pure. */
 import type { LifecycleEvent } from '~wire/event.ts';
+import { instanceLabel } from '~domain/instance.ts';
+import { MIGRATED, describeMove } from '~domain/instance-events.ts';
+import type { Instance } from '~wire/instance.ts';
 import { decoded } from './foreign.ts';
 
 /** `before` and `after` are ours; `name` comes from the cluster, and is empty where none helps. */
 export type EventWords = { before: string; name: string; after: string };
+
+/** The instances that are listed nearby. A name that several of them share is shown with its project. */
+export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
 
 /** Told as LXD does, but for a few. */
 const VERBS: ReadonlyMap<string, string> = new Map([
@@ -83,32 +89,47 @@ function parsed(action: string): { verb: string; noun: string } | null {
   return verb === undefined || noun === undefined ? null : { verb, noun };
 }
 
-/** What an event is about, by the name that LXD's own commands use: `web-1`, and of its snapshot `web-1/daily`. */
-export function nameOf({ action, source, subject }: LifecycleEvent): string {
+/** What an event is about, by the name that LXD's own commands use: `web-1`, `shop/db`, and of a snapshot `web-1/daily`. */
+export function nameOf(
+  { action, source, subject, project }: LifecycleEvent,
+  nearby: NearbyInstances = [],
+): string {
   const [, , collection, name = '', part] = source.split('/');
   if (collection !== 'instances' || name === '') return shortName(subject);
   const ofPart = part !== undefined && !INSIDE.has(action) && subject !== decoded(name);
-  return ofPart ? `${decoded(name)}/${subject}` : decoded(name);
+  const label = instanceLabel({ project: project ?? 'default', name: decoded(name) }, nearby);
+  return ofPart ? `${label}/${subject}` : label;
 }
 
 /** Events of one action, as one line: `started web-1`, `started 12 instances`. */
-export function describeEvents(events: readonly [LifecycleEvent, ...LifecycleEvent[]]): EventWords {
+export function describeEvents(
+  events: readonly [LifecycleEvent, ...LifecycleEvent[]],
+  nearby: NearbyInstances = [],
+): EventWords {
   const [{ action }] = events;
   const count = events.length;
+  if (action === MIGRATED && count === 1)
+    return { before: '', name: nameOf(events[0], nearby), after: describeMove(events[0]) };
   const phrase = PHRASES.get(action);
   if (phrase !== undefined) return { before: phrase[count === 1 ? 0 : 1], name: '', after: times(count) };
   const inside = INSIDE.get(action);
   const known = inside === undefined ? parsed(action) : { verb: inside, noun: '' };
   if (known === null) {
-    return { before: '', name: count === 1 ? `${action} ${nameOf(events[0])}` : action, after: times(count) };
+    return {
+      before: '',
+      name: count === 1 ? `${action} ${nameOf(events[0], nearby)}` : action,
+      after: times(count),
+    };
   }
   const { verb, noun } = known;
   // One thing that the same is done to again and again is still one thing.
-  const names = new Map(events.map((event) => [inside === undefined ? event.source : nameOf(event), event]));
+  const names = new Map(
+    events.map((event) => [inside === undefined ? `${event.project} ${event.source}` : nameOf(event), event]),
+  );
   if (names.size > 1) return { before: `${verb} ${names.size} ${manyOf(noun)}`, name: '', after: '' };
   return {
     before: noun === '' ? verb : `${verb} ${noun}`,
-    name: nameOf(events[0]),
+    name: nameOf(events[0], nearby),
     after: times(count),
   };
 }

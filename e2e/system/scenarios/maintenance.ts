@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../contract/eventually.ts';
 import type { Scene } from '../scene.ts';
-import { hasStatus, memberIn, reasonIn } from '../sightings.ts';
+import { memberIn, reasonIn } from '../sightings.ts';
 
 export function maintenanceScenario(scene: () => Scene): void {
   describe('a member in maintenance', () => {
-    it('is Evacuated, told from a dead one by our own word, and restored', async () => {
+    it('is Evacuated, stays in maintenance when powered off, and is restored', async () => {
       const { cluster, live, settled, followers } = scene();
       await settled();
       const [name = ''] = await followers();
       const askedAtMs = Date.now();
       await cluster.evacuate(name);
       try {
-        const evacuated = await live.until(hasStatus(name, 'Evacuated'), {
+        const evacuated = await live.until((sighting) => reasonIn(sighting, 'evacuated') !== undefined, {
           what: `${name} Evacuated`,
           sinceMs: askedAtMs,
         });
@@ -22,12 +22,15 @@ export function maintenanceScenario(scene: () => Scene): void {
 
         const killedAtMs = Date.now();
         await cluster.kill(name);
-        const dead = await live.until((sighting) => reasonIn(sighting, 'evacuated-silent') !== undefined, {
-          what: `${name} evacuated and silent`,
-          sinceMs: killedAtMs,
-        });
-        expect(dead.verdict.level).toBe('degraded');
-        expect(reasonIn(dead, 'evacuated-silent')?.members).toEqual([name]);
+        const dead = await live.until(
+          (sighting) => reasonIn(sighting, 'down-for-maintenance') !== undefined,
+          {
+            what: `${name} evacuated and silent`,
+            sinceMs: killedAtMs,
+          },
+        );
+        expect(dead.verdict.level).toBe('ok');
+        expect(reasonIn(dead, 'down-for-maintenance')?.members).toEqual([name]);
         expect(memberIn(dead, name)?.status).toBe('Evacuated');
       } finally {
         await cluster.start(name);

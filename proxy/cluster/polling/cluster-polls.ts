@@ -21,6 +21,8 @@ import { withRing } from '../state/snapshot.ts';
 
 /** Thousands of instances take seconds to be put together. */
 const DEADLINE_MS = 20_000;
+/** The server sends `instance-migrated` before it stores the new location. */
+const RECHECK_MOVE_MS = 1000;
 
 /**
  * The usual pauses, and the shares of one core that the answers may take: less than a half of the one per cent that we may
@@ -59,6 +61,9 @@ export type ClusterPolls = {
   membersTurned(): void;
   /** Nothing was heard for a while, so all of it may be old. */
   refreshSoon(): void;
+  refreshOperations(): void;
+  /** When the latest complete instance list was requested. Null before the first response. */
+  instancesRequestedAtMs(): number | null;
   poolNames(): readonly string[];
 };
 
@@ -68,6 +73,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const now = clock.nowMs;
   const options = { deadlineMs: DEADLINE_MS, signal };
   let poolNames: readonly string[] = [];
+  let instancesRequestedAtMs: number | null = null;
   const offers = (extension: string): boolean => extensions()?.has(extension) === true;
 
   /** At one server; at the next only where that one can't answer: a slow answer is no reason to have it made twice. */
@@ -117,8 +123,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       'instances',
       'instances',
       (origin) => fetchAllInstances(client, origin, options),
-      (list) => {
+      (list, askedAtMs) => {
         details.instances.replace(list);
+        instancesRequestedAtMs = askedAtMs;
         return (before) => before;
       },
     ),
@@ -166,8 +173,15 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       if (action.startsWith('warning-')) rings.warnings.refreshSoon();
       if (MOVES_INSTANCES.test(action)) rings.instances.refreshSoon();
       // Where there is no list, there is nothing to keep up to date.
-      if (snapshot().rings.instances.status === 'ok') follower.heard(event);
+      if (snapshot().rings.instances.status !== 'ok') return;
+      follower.heard(event);
+      if (action !== 'instance-migrated') return;
+      clock.setTimeout(() => {
+        if (!signal.aborted) follower.heard(event);
+      }, RECHECK_MOVE_MS);
     },
+    refreshOperations: () => rings.operations.refreshSoon(),
+    instancesRequestedAtMs: () => instancesRequestedAtMs,
     membersTurned: () => rings.instances.refreshSoon(),
     refreshSoon() {
       for (const name of ['instances', 'operations', 'warnings'] satisfies (keyof Rings)[])

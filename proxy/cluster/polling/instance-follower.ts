@@ -55,12 +55,15 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
   };
 
   return {
-    heard({ action, subject, project }) {
-      // Only one of its two names is told, and it would be there by both.
-      if (RENAMED.test(action)) return onTooMuch();
-      if (!ACTION.test(action)) return;
-      const name = { project: project ?? 'default', name: subject };
-      due.set(JSON.stringify(name), name);
+    heard({ action, subject, project, previousName }) {
+      const isRenamed = RENAMED.test(action);
+      // Without the old name, the instance would be listed under both.
+      if (isRenamed && previousName === undefined) return onTooMuch();
+      if (!isRenamed && !ACTION.test(action)) return;
+      for (const each of previousName === undefined ? [subject] : [previousName, subject]) {
+        const name = { project: project ?? 'default', name: each };
+        due.set(JSON.stringify(name), name);
+      }
       if (due.size <= MAX_DUE) {
         void askDue();
         return;

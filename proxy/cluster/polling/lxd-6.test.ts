@@ -160,7 +160,14 @@ it('members of LXD 6 that are evacuated do not vote, and what that means is told
       await pass(10);
     }
   });
-  expect(sentences).toEqual([
+  const inProgress = /^(?:Evacuating|Restoring) node-\d/;
+  expect([...new Set(sentences.flatMap((sentence) => inProgress.exec(sentence) ?? []))]).toEqual([
+    'Evacuating node-2',
+    'Evacuating node-3',
+    'Restoring node-2',
+    'Restoring node-3',
+  ]);
+  expect(sentences.filter((sentence) => !inProgress.test(sentence))).toEqual([
     WELL,
     'node-2 is evacuated and does not vote: losing one more voter stops the cluster database.',
     'node-2 and node-3 are evacuated and do not vote: losing the only voter stops the cluster database.',

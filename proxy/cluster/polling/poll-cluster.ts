@@ -4,17 +4,20 @@ import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, Listed } from '../../lxd/endpoints.ts';
 import { toEvent } from '../../lxd/read/events.ts';
+import type { ActionRun } from '../../wire/action.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
 import type { Recording } from '../../wire/moment.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../wire/snapshot.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
-import { isFinal } from '../../domain/operation.ts';
+import { isFinal, maintenanceOf } from '../../domain/operation.ts';
 import { somebodyAnswers } from '../../domain/reachability.ts';
 import { shapeOf } from '../../domain/witness.ts';
 import { startClusterPolls, withRefusals } from './cluster-polls.ts';
 import { listenToEvents } from './event-socket.ts';
 import { createMemberPolls, withOffers } from './member-polls.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
+import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
+import { createMoveBuffer } from '../state/move-buffer.ts';
 import { createOperations } from '../state/operations.ts';
 import { nextPauseMs, onGrid, probePauseMs } from './next-pause.ts';
 import { failedAt, heardAt } from '../state/part.ts';
@@ -55,6 +58,8 @@ export type ClusterPollingDeps = {
   publish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
   /** How the recording of all this goes. */
   recording(): Recording;
+  /** Actions that were started from Rollcall. */
+  runs?: () => readonly ActionRun[];
   /** Takes what the members tell of themselves. */
   details: MemberDetails;
   /** A frame of LXD's event socket as it came; anything may be in it. */
@@ -105,6 +110,13 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
 
   const unexplained = createUnexplained(clock, () => publishWithin(PUBLISH_AFTER_MS));
 
+  const moves = createMoveBuffer();
+  const maintenance = createMaintenanceTracker({
+    members: deps.first.members,
+    refreshMembers: () => refreshSoon(),
+    refreshInstances: () => clusterPolls.membersTurned(),
+  });
+
   let cancelPublish = (): void => {};
   let publishAtMs = Number.POSITIVE_INFINITY;
   let publishedThisBeat = false;
@@ -128,9 +140,15 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     };
     const offering = withOffers(latest, extensionsOf, now());
     current.set(details.mergeInto(withRefusals(offering, memberPoll.extensions(), now())));
-    const events = heard;
+    const instances = details.instances.list();
+    const shown = maintenance.apply({
+      snapshot: unexplained.shown(snapshot()),
+      runs: deps.runs?.() ?? [],
+      instances,
+      instancesRequestedAtMs: clusterPolls.instancesRequestedAtMs(),
+    });
+    const events = moves.pass(heard.map(maintenance.attribute), instances, now());
     heard = [];
-    const shown = unexplained.shown(snapshot());
     deps.publish(shown, events);
     details.record(shown);
     // Pages see by themselves when the list gets too old: the record has to turn at the same moment.
@@ -244,6 +262,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     for (const gone of known.keys()) memberPolls.forget(gone);
     if (turned.length === 0) return;
     if (!isFirstList) clusterPolls.membersTurned();
+    // Only the operation shows whether the evacuation is still running, and its event may have been missed.
+    if (!isFirstList && turned.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
     void prober.probe(turned.filter((member) => !ways.isSought(member)));
   };
 
@@ -348,7 +368,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     operations.hear(operation, now());
     // What ends at a member in maintenance has put instances elsewhere; of that LXD sends no event, or only later versions do.
     const place = snapshot().members.find(({ server_name }) => server_name === operation.location);
-    if (isFinal(operation) && place !== undefined && shapeOf(place.status) === 'evacuated')
+    const isUntracked = maintenanceOf(operation) === null && place !== undefined;
+    if (isFinal(operation) && isUntracked && shapeOf(place.status) === 'evacuated')
       clusterPolls.membersTurned();
     publishWithin(PUBLISH_EVENTS_AFTER_MS);
   };

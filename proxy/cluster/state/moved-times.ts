@@ -38,6 +38,13 @@ export function withTimesMoved(snapshot: ClusterSnapshot, byMs: number, nowMs: n
     members: snapshot.members.map((member) => ({
       ...member,
       statusSince: moveSince(member.statusSince),
+      ...(member.maintenance && {
+        maintenance: {
+          ...member.maintenance,
+          startedAtMs: move(member.maintenance.startedAtMs),
+          endedAtMs: moveAny(member.maintenance.endedAtMs),
+        },
+      }),
       probe: {
         ...member.probe,
         observedAtMs: moveAny(member.probe.observedAtMs),

@@ -37,6 +37,8 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
     const nowhere = told.location === NOWHERE && !isMember(NOWHERE);
     const operation = {
       ...told,
+      // On LXD 5.0 only events name the project.
+      ...(was?.project !== undefined && { project: was.project }),
       location: nowhere ? '' : told.location,
       // The clock of its member may be ahead.
       createdAtMs: was?.createdAtMs ?? notAfter(heardAtMs, told.createdAtMs),

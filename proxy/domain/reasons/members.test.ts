@@ -148,15 +148,20 @@ testReasons(
     'evacuated-silent': [
       [
         'one member',
-        { members: [one, two, three, evacuated('node-4', DAY, silentNow)] },
+        { members: [one, two, three, evacuated('node-4', DAY, { ...silentNow, evacuatedBy: 'cluster' })] },
         'degraded',
-        'node-4 unreachable for 12 s; it is evacuated, so LXD does not show it as Offline.',
+        'node-4 unreachable for 12 s; it is evacuated by the cluster itself, so LXD does not show it as Offline.',
         ['node-4'],
       ],
       [
-        'two members',
+        'two members that were unreachable before they were evacuated',
         {
-          members: [one, two, three, ...['node-4', 'node-5'].map((name) => evacuated(name, DAY, silentNow))],
+          members: [
+            one,
+            two,
+            three,
+            ...['node-4', 'node-5'].map((name) => evacuated(name, SECOND, silentNow)),
+          ],
         },
         'degraded',
         'node-4 and node-5 unreachable for 12 s; they are evacuated, so LXD does not show them as Offline.',
@@ -270,17 +275,12 @@ testReasons(
         ['node-3'],
       ],
       [
-        'two members under way',
+        'two members',
         {
-          members: [
-            one,
-            two,
-            three,
-            ...['node-4', 'node-5'].map((name) => evacuated(name, 9 * SECOND, { status: 'Evacuating' })),
-          ],
+          members: [one, two, three, ...['node-4', 'node-5'].map((name) => evacuated(name, 9 * SECOND))],
         },
         'notice',
-        'node-4 and node-5 have been evacuating for 9 s.',
+        'node-4 and node-5 have been evacuated for 9 s.',
         ['node-4', 'node-5'],
       ],
     ],

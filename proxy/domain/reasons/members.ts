@@ -1,5 +1,6 @@
 /** Rules about single members: what LXD says of them, what we see of them, and where the two differ. */
 import { isProbeFresh } from '../freshness.ts';
+import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
 import { everyoneOffline } from '../quorum.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import { somebodyAnswers } from '../reachability.ts';
@@ -78,7 +79,9 @@ export const silentThoughListed: Rule = (scene) => {
 
 /** LXD reports a member in maintenance as such whether it lives or not, so only our probe can tell that it is dead. */
 export const silentInMaintenance: Rule = (scene) => {
-  const quiet = silentWhere(scene, (lxd) => lxd.shape === 'evacuated');
+  const quiet = silentWhere(scene, (lxd) => lxd.shape === 'evacuated').filter(
+    (member) => !isDownForMaintenance(member),
+  );
   return perWord(quiet, evacuationOf, (members, status) => {
     const why = `${agree(members, 'it is', 'they are')} ${status}`;
     const hidden = `so ${scene.product} does not show ${agree(members, 'it', 'them')} as Offline`;
@@ -173,9 +176,15 @@ export const slow: Rule = (scene) =>
   );
 
 export const inMaintenance: Rule = (scene) => {
-  const away = membersWhere(scene, (lxd, ours) => lxd.shape === 'evacuated' && ours.state !== 'silent');
+  const away = membersWhere(
+    scene,
+    (lxd, ours) => lxd.shape === 'evacuated' && ours.state !== 'silent',
+  ).filter((member) => runningMaintenance(member) === null && !isEvacuationIncomplete(member));
+  const isBlind = scene.snapshot.rings.instances.status === 'refused';
   return perWord(away, evacuationOf, (members, status) => {
-    const text = `${theyHave(members)} been ${status}${lasting(members, statusSince, scene.nowMs)}.`;
+    const isUnconfirmed = isBlind && members.some(({ maintenance }) => maintenance?.state !== 'done');
+    const caveat = isUnconfirmed ? '; Rollcall cannot see whether instances still run there' : '';
+    const text = `${theyHave(members)} been ${status}${lasting(members, statusSince, scene.nowMs)}${caveat}.`;
     return about('evacuated', 'notice', members, text, firstOf(members, statusSince));
   });
 };

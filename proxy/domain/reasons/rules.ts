@@ -1,6 +1,7 @@
 /** All rules behind a verdict, in the order in which their reasons stand. */
 import { certificates, changedUnderneath, groupsFailing, outOfReach } from './cluster.ts';
 import { allOffline, databaseDown, failureDomain, fewVoters, leaderChanged, noLeader } from './database.ts';
+import { downForMaintenance, evacuationIncomplete, maintenanceRunning } from './maintenance.ts';
 import {
   attention,
   inMaintenance,
@@ -24,6 +25,8 @@ import { upgrading } from './upgrade.ts';
 
 /** Within a level, a reason of an earlier rule is the worse one. */
 export const RULES: readonly Rule[] = [
+  maintenanceRunning,
+  downForMaintenance,
   databaseDown,
   outOfReach,
   changedUnderneath,
@@ -37,6 +40,7 @@ export const RULES: readonly Rule[] = [
   wrongAnswer,
   unprobed,
   attention,
+  evacuationIncomplete,
   noLeader,
   fewVoters,
   fullPools,

@@ -1,4 +1,5 @@
 /** The worst outage of a range: what was so, from when to when, with whom, and what came just before. */
+import { MIGRATED } from '../../domain/instance-events.ts';
 import { type Entry, chronicle } from '../../domain/chronicle.ts';
 import { criticalWords, sentencesOf } from '../../domain/level-sentences.ts';
 import { sawNothing } from '../../domain/recording-gap.ts';
@@ -78,6 +79,7 @@ export const isChange = (entry: Entry): boolean =>
   entry.source === 'blind' ||
   (entry.source === 'event' &&
     (entry.item.kind === 'action' ||
+      (entry.item.kind === 'lifecycle' && entry.item.event.action === MIGRATED) ||
       (entry.item.kind === 'operation' && entry.item.operation.status_code === FAILED)));
 
 const SIGNS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'message', 'part']);
@@ -113,6 +115,8 @@ function worstOf(trails: Trails, happenings: Happenings, range: Range): Found | 
     .map(([member, spans]) => ({
       member,
       periods: periodsIn(spans, isAway),
+      isEvacuated:
+        periodsIn(spans, (span) => isAway(span) === true && span.status !== 'Evacuated').length === 0,
       isSilent: periodsIn(spans, ({ ours }) => ours === 'silent').length > 0,
     }))
     .filter(({ periods }) => periods.length > 0);
@@ -142,11 +146,11 @@ function worstOf(trails: Trails, happenings: Happenings, range: Range): Found | 
 
   const [worst] = away.toSorted((a, b) => compareAway(a.periods, b.periods, range));
   if (worst !== undefined) {
-    const { member, periods, isSilent } = worst;
+    const { member, periods, isSilent, isEvacuated } = worst;
     // Within weeks everybody is away at some time: those count who were while it was for longest.
     const affected = awayIn([longestOf(periods)]);
     const others = affected.filter((name) => name !== member);
-    const what = `${member} ${isSilent ? 'did not answer' : 'was offline'}`;
+    const what = `${member} ${isEvacuated ? 'was evacuated and ' : ''}${isSilent ? 'did not answer' : 'was offline'}`;
     return { what, why: null, others, periods, affected };
   }
 

@@ -1,4 +1,5 @@
 /** `/api/clusters/:cluster/export`: all that was recorded of a stretch of time, in one file to be kept. */
+import { foldMoveOccurrences } from '../../domain/instance-events.ts';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { HistoryStore } from '../../history/store.ts';
@@ -122,7 +123,7 @@ function answerOf({ happenings, cluster, fromMs, toMs, madeAtMs, cut, start, end
     summary: summarise(happenings, fromMs, toMs).map(({ text }) => text),
     trails,
     changes: [...changes],
-    events: [...occurrences],
+    events: foldMoveOccurrences(occurrences),
     notes: [...notes],
   };
 }

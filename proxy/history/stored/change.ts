@@ -22,6 +22,7 @@ export const StoredChangeKind = z.enum([
   'certificate',
   'pin',
   'verdict',
+  'maintenance',
 ]);
 
 export const StoredChange = z.object({

@@ -9,4 +9,7 @@ export const StoredEvent = z.object({
   project: z.nullable(z.string()),
   location: z.nullable(z.string()),
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
+  previousName: z.exactOptional(z.string()),
+  movedTo: z.exactOptional(z.string()),
+  maintenanceOf: z.exactOptional(z.string()),
 });

@@ -15,4 +15,5 @@ export const InstanceFact = z.object({
   createdAtMs: z.nullable(z.number()),
   lastUsedAtMs: z.nullable(z.number()),
   addresses: z.exactOptional(z.array(z.string())),
+  evacuatedFrom: z.exactOptional(z.string()),
 });

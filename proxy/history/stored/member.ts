@@ -23,6 +23,20 @@ export const MemberFact = z.object({
   statusSince: StoredSince,
   /** Otherwise an operator did. */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
+  maintenance: z.exactOptional(
+    z.object({
+      id: text,
+      kind: z.enum(['evacuate', 'restore']),
+      state: z.enum(['running', 'done', 'failed', 'unknown']),
+      operation: z.nullable(text),
+      by: z.nullable(text),
+      startedAtMs: number,
+      endedAtMs: numberOrNull,
+      progress: z.nullable(z.object({ total: number, moved: number, stopped: number })),
+      error: z.nullable(text),
+    }),
+  ),
+  leftRunning: z.exactOptional(number),
   probe: z.object({
     state: z.enum(['pending', 'answering', 'silent', 'wrong']),
     version: z.nullable(text),

@@ -20,6 +20,7 @@ const StoredOperation = z.object({
   updatedAtMs: numberOrNull,
   progress: textOrNull,
   subjects: z.array(text),
+  project: z.exactOptional(text),
   requestor: textOrNull,
 });
 

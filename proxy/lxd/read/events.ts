@@ -25,11 +25,13 @@ const LifecycleFrame = z.object({
     source: short,
     project: z.string().nullish(),
     requestor: Requestor.nullish().catch(null),
+    context: z.object({ old_name: short }).nullish().catch(null),
   }),
 });
 const OperationFrame = z.object({
   type: z.literal('operation'),
   timestamp: instant,
+  project: short,
   metadata: OperationAnswer,
 });
 const Frame = z.discriminatedUnion('type', [LifecycleFrame, OperationFrame]);
@@ -52,10 +54,17 @@ export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
     const { createdAtMs, updatedAtMs, ...operation } = frame.metadata;
     const moved = (time: number | null): number | null => (time === null ? null : time - skewMs);
     const times = { createdAtMs: moved(createdAtMs), updatedAtMs: moved(updatedAtMs) };
-    return { type: 'operation', operation: { ...operation, ...times }, atMs };
+    // LXD 5.0 omits the project from the URLs of instances.
+    const project = orNull(frame.project) ?? 'default';
+    return {
+      type: 'operation',
+      operation: { ...(project !== 'default' && { project }), ...operation, ...times },
+      atMs,
+    };
   }
   const { location, project, metadata } = frame;
   const [source = ''] = metadata.source.split('?', 1);
+  const previousName = metadata.action === 'instance-renamed' ? orNull(metadata.context?.old_name) : null;
   return {
     type: 'lifecycle',
     event: {
@@ -67,6 +76,7 @@ export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
       project: orNull(metadata.project ?? projectOf(metadata.source) ?? project),
       location: orNull(location),
       requestor: metadata.requestor ?? null,
+      ...(previousName !== null && { previousName }),
     },
   };
 }

@@ -27,13 +27,13 @@ const addresses = z
  * source (lxd/device/nic_ovn.go), not seen on a server. It stays when the instance stops, and is nobody's then.
  */
 const GIVEN = /^volatile\..+\.last_state\.ip_addresses$/;
-const given = z
-  .unknown()
-  .transform((config) =>
-    Object.entries(Object(config)).flatMap(([key, value]) =>
-      GIVEN.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
-    ),
-  );
+const ORIGIN_KEY = 'volatile.evacuate.origin';
+const volatileConfig = z.unknown().transform((config) => ({
+  leases: Object.entries(Object(config)).flatMap(([key, value]) =>
+    GIVEN.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
+  ),
+  origin: z.string().catch('').parse(Object(config)[ORIGIN_KEY]),
+}));
 
 const InstanceAnswer = z
   .object({
@@ -50,15 +50,16 @@ const InstanceAnswer = z
     created_at: instant,
     last_used_at: instant,
     expanded_devices: addresses,
-    config: given,
+    config: volatileConfig,
   })
   .transform(({ created_at, last_used_at, expanded_devices, config, ...instance }): Instance => {
-    const all = new Set([...expanded_devices, ...(instance.status === 'Running' ? config : [])]);
+    const all = new Set([...expanded_devices, ...(instance.status === 'Running' ? config.leases : [])]);
     return {
       ...instance,
       createdAtMs: created_at,
       lastUsedAtMs: last_used_at,
       ...(all.size === 0 ? {} : { addresses: [...all] }),
+      ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
     };
   });
 const InstancesAnswer = answerOf(InstanceAnswer);
@@ -68,7 +69,7 @@ const lastInstances = keepLastAnswers<Instance[]>('cluster');
 /** Nearly all of an instance is configuration, told twice. */
 const withoutConfiguration = (instance: unknown): object => {
   const { config, devices: _devices, expanded_config: _expanded, ...rest } = Object(instance);
-  const kept = Object.entries(Object(config)).filter(([key]) => GIVEN.test(key));
+  const kept = Object.entries(Object(config)).filter(([key]) => key === ORIGIN_KEY || GIVEN.test(key));
   return { ...rest, config: Object.fromEntries(kept) };
 };
 

@@ -24,7 +24,8 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
   const [filter, setFilter] = useParam(ACTIVITY);
   const { snapshot } = view;
   const { key } = snapshot.cluster;
-  const changes = filter === 'events' ? [] : view.changes;
+  const changes =
+    filter === 'events' ? view.changes.filter(({ kind }) => kind === 'maintenance') : view.changes;
   const events = filter === 'changes' ? [] : view.events;
   const choosable = view.events.length > 0 || filter !== 'all';
   return (

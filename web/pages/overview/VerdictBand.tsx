@@ -17,9 +17,8 @@ const TINTS = {
 /** The answer, in the largest letters of the page. */
 export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: number }) {
   const look = LEVEL_LOOKS[verdict.level];
-  const [worst, ...others] = verdict.reasons;
-  const told = worst !== undefined && verdict.sentence.startsWith(worst.text);
-  const reasons = told ? others : verdict.reasons;
+  const leading = verdict.reasons.find(({ text }) => verdict.sentence.startsWith(text));
+  const reasons = verdict.reasons.filter((reason) => reason !== leading);
   // Alone, the sentence may be longer than beside its reasons.
   const [columns, measure] =
     reasons.length === 0
@@ -39,7 +38,10 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
           </span>
         </p>
         <h1 className={`line-clamp-5 ${measure} text-verdict font-medium tracking-[-0.012em] text-pretty`}>
-          <Sentence text={told ? worst.text : verdict.sentence} members={worst?.members ?? []} />
+          <Sentence
+            text={leading?.text ?? verdict.sentence}
+            members={(leading ?? verdict.reasons[0])?.members ?? []}
+          />
         </h1>
         <p className="mt-0.5 text-lg text-soft">{quorumBeyond(verdict)}</p>
       </div>

@@ -1,5 +1,7 @@
 import { Link } from 'react-router';
 import { isDown } from '~domain/down.ts';
+import { isEvacuationIncomplete } from '~domain/maintenance.ts';
+import { lxdWord } from '~domain/witness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
 import { WentDown } from '../../components/WentDown.tsx';
@@ -13,13 +15,17 @@ const MOST = 3;
 
 type WhatToDoProps = { snapshot: ClusterSnapshot; quorum: Quorum; nowMs: number };
 
-/** What was lost, and what helps now; nothing where no member is down. */
+/** What was lost, and what helps now; nothing unless a member is down or partly evacuated. */
 export function WhatToDo({ snapshot, quorum, nowMs }: WhatToDoProps) {
   const paths = usePaths();
   const { cluster, members } = snapshot;
   const down = members.filter((member) => isDown(member, snapshot, nowMs));
   const isLost = quorum.state === 'lost';
-  if (!isLost && down.length === 0) return null;
+  const incomplete = members.filter(
+    (member) =>
+      isEvacuationIncomplete(member) && !lxdWord(member, snapshot, nowMs).stale && !down.includes(member),
+  );
+  if (!isLost && down.length === 0 && incomplete.length === 0) return null;
   return (
     <section aria-label="What to do" className="rounded-md border border-line bg-surface px-5 py-3">
       {isLost && <QuorumHelp cluster={cluster} quorum={quorum} />}
@@ -48,6 +54,16 @@ export function WhatToDo({ snapshot, quorum, nowMs }: WhatToDoProps) {
           </code>
         </p>
       )}
+      {incomplete.slice(0, MOST).map(({ server_name: name, maintenance }) => (
+        <p key={name} className="break-words">
+          Retry the evacuation of{' '}
+          <Link to={paths.member(cluster.key, name)} className="font-semibold underline underline-offset-3">
+            <Foreign text={name} />
+          </Link>
+          , or restore the member to bring its instances back.
+          <Foreign text={maintenance?.error ?? null} after=" The server reported: " />
+        </p>
+      ))}
     </section>
   );
 }

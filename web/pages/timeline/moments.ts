@@ -6,7 +6,8 @@ import type { ClusterView } from '~wire/delta.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { actorOf, describeEvents } from '../../lib/event-words.ts';
+import { foldMoves, instancesIn } from '~domain/instance-events.ts';
+import { type NearbyInstances, actorOf, describeEvents } from '../../lib/event-words.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type Happening, happening } from './happening.ts';
 import { actionSpans, operationSpans } from './operations.ts';
@@ -44,6 +45,7 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   certificate: 'answers',
   pin: 'config',
   verdict: 'verdict',
+  maintenance: 'operations',
 };
 
 /** These are drawn as stretches. */
@@ -63,15 +65,16 @@ const fromChange = (change: RecordedChange): Happening =>
   });
 
 /** An event has one number in the record and another in the view: it is what it says. */
-const eventKey = ({ atMs, action, source }: LifecycleEvent): string => `event-${atMs} ${action} ${source}`;
+const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
+  `event-${atMs} ${action} ${project} ${source}`;
 
-function fromEvent(event: LifecycleEvent): Happening {
-  const { before, name, after } = describeEvents([event]);
+function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): Happening {
+  const { before, name, after } = describeEvents([event], nearby);
   return happening({
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
-    member: event.source.startsWith(MEMBERS) ? event.subject : event.location,
+    member: event.source.startsWith(MEMBERS) ? event.subject : (event.location ?? event.movedTo ?? null),
     text: [before, name, after].filter((word) => word !== '').join(' '),
     by: actorOf(event),
   });
@@ -91,12 +94,15 @@ function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): H
 
 /** Everything that happened and is not drawn otherwise, each once, by when it began, oldest first. */
 export function happeningsOf({ changes, occurrences, alerts, present }: RecordAndPresent): Happening[] {
+  const heard = [
+    ...(present?.events ?? []),
+    ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
+  ];
+  const events = foldMoves([...new Map(heard.map((event) => [eventKey(event), event])).values()]);
+  const nearby = instancesIn(events);
   const all = [
     ...[...(present?.changes ?? []), ...changes].filter(({ kind }) => !DRAWN.has(kind)).map(fromChange),
-    ...(present?.events ?? []).map(fromEvent),
-    ...occurrences.flatMap((occurrence) =>
-      occurrence.kind === 'lifecycle' ? [fromEvent(occurrence.event)] : [],
-    ),
+    ...events.map((event) => fromEvent(event, nearby)),
     ...operationSpans(occurrences, present?.operations ?? []),
     ...actionSpans(occurrences, present?.actions ?? []),
     ...warningSpans(occurrences, present?.warnings ?? [], present?.members ?? []),

@@ -4,7 +4,7 @@ import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal } from '~domain/operation.ts';
-import { subjectName } from '../../lib/progress.ts';
+import { subjectLabels } from '../../lib/progress.ts';
 import { type Happening, happening } from './happening.ts';
 
 const FAILURE = 400;
@@ -46,8 +46,9 @@ function toSpan(operation: Operation, endMs: number | null, member: string | nul
 }
 
 /** `Creating instance web-1: Failure, no space left`. How it went is said where it did not go well. */
-function words({ description, subjects, status, status_code: code, err }: Operation): string {
-  const what = [description, ...subjects.map(subjectName)].join(' ');
+function words(operation: Operation): string {
+  const { description, status, status_code: code, err } = operation;
+  const what = [description, ...subjectLabels(operation)].join(' ');
   if (code < SUCCESS) return `${what} (under way)`;
   return code === SUCCESS ? what : `${what}: ${[status, err].filter((part) => part !== '').join(', ')}`;
 }

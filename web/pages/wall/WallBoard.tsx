@@ -12,6 +12,7 @@ import type { Piece } from '../../lib/foreign.ts';
 import { FittingText } from './FittingText.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { isDimmed } from './night.ts';
+import { wallRuns } from './wall-runs.ts';
 import { useWallDisplay } from './wall-display.ts';
 
 /** How a cluster stands, to be read from across a room. It fills what holds it. */
@@ -32,7 +33,7 @@ export function WallBoard({ cluster }: { cluster: string }) {
           {`Cluster ${name}: ${LEVEL_LOOKS[verdict.level].word}`}
         </p>
         <WallVerdict board={board} />
-        <WallActions runs={view.snapshot.actions ?? []} />
+        <WallActions runs={wallRuns(view.snapshot.actions ?? [], board.nowMs)} />
         <WallMembers board={board} />
         <WallFoot board={board} />
         {stale && <div aria-hidden="true" className="wall-hatched pointer-events-none absolute inset-0" />}

@@ -44,7 +44,8 @@ function wordsOf({ verdict, view }: Board): { sentence: string; below: string | 
   const { quorum } = verdict;
   const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
   // What there is one more of is named: nobody can ask a wall.
-  const names = worst !== undefined && other !== undefined && others.length === 0;
+  const isEvacuating = verdict.reasons.some(({ code }) => code === 'evacuating');
+  const names = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
   return {
     // There is always room for the beginning of the sentence.
     sentence: keepUnits(

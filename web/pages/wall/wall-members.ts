@@ -1,6 +1,7 @@
 /** Members as a wall shows them, in few words. Pure. */
 import { formatDuration } from '~domain/duration.ts';
 import { flapCount } from '~domain/flapping.ts';
+import { isDownForMaintenance, isEvacuationIncomplete } from '~domain/maintenance.ts';
 import { isLeader } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member, Probe } from '~wire/snapshot.ts';
 import {
@@ -98,10 +99,18 @@ function toWallMember(
   // That somebody does not answer us can be known while the list is old.
   const past = lxd.stale && (stale || unrestOf(state) === null);
   const seen = seenWord(member, state, unrest);
+  const worse =
+    isEvacuationIncomplete(member) && unrest === null
+      ? 'attention'
+      : worseOf(
+          shape,
+          isDownForMaintenance(member) && !lxd.stale ? null : unrest,
+          flaps || isFull || ours.slow === true,
+        );
   return {
     name: member.server_name,
     lxd: drawn(shape, lxd.stale),
-    worse: drawn(worseOf(shape, unrest, flaps || isFull || ours.slow === true), past),
+    worse: drawn(worse, past),
     status: lxd.stale ? `was ${member.status}` : statusWords(member, lxd.word, mark, nowMs),
     word: lxd.stale ? `was ${member.status}` : lxd.word,
     seen,

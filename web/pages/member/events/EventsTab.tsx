@@ -1,5 +1,4 @@
 import { Link } from 'react-router';
-import { concerns } from '~domain/event.ts';
 import { ActivityFeed } from '../../../components/ActivityFeed.tsx';
 import { OperationList } from '../../../components/OperationList.tsx';
 import { RecordedSince } from '../../../components/RecordedSince.tsx';
@@ -32,7 +31,7 @@ export function EventsTab() {
       <Panel title="Activity">
         <ActivityFeed
           changes={changesOf(view.changes, name)}
-          events={view.events.filter((event) => concerns(event, name))}
+          events={view.events}
           nowMs={nowMs}
           member={name}
           className="max-h-[75dvh]"

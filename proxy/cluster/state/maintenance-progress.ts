@@ -1,0 +1,37 @@
+/** Counts what an evacuation or restore has done to its instances so far. */
+import { instanceKey, isMoveCopy } from '../../domain/instance-events.ts';
+import type { MaintenanceKind } from '../../domain/operation.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { MaintenanceProgress } from '../../wire/maintenance.ts';
+
+/** The instances that are to move, as they were at the start, by `instanceKey`. */
+export type Baseline = ReadonlyMap<string, Instance>;
+
+export const isActive = ({ status }: Instance): boolean => status === 'Running' || status === 'Frozen';
+
+export function baselineOf(kind: MaintenanceKind, member: string, instances: readonly Instance[]): Baseline {
+  const affected = instances.filter(({ name, location, evacuatedFrom }) =>
+    kind === 'evacuate'
+      ? location === member && !isMoveCopy(name)
+      : location !== member && evacuatedFrom === member,
+  );
+  return new Map(affected.map((instance) => [instanceKey(instance), instance]));
+}
+
+export function progressOf(
+  kind: MaintenanceKind,
+  member: string,
+  baseline: Baseline,
+  instances: readonly Instance[],
+): MaintenanceProgress {
+  const progress = { total: baseline.size, moved: 0, stopped: 0 };
+  for (const instance of instances) {
+    const before = baseline.get(instanceKey(instance));
+    if (before === undefined) continue;
+    const isOnMember = instance.location === member;
+    if (kind === 'restore') progress.moved += Number(isOnMember);
+    else if (!isOnMember) progress.moved += 1;
+    else if (isActive(before) && instance.status === 'Stopped') progress.stopped += 1;
+  }
+  return progress;
+}

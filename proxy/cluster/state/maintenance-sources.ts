@@ -1,0 +1,67 @@
+/** The three sources that reveal an evacuation or restore: Rollcall's own run, the operation, and the status on Incus 7. */
+import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/operation.ts';
+import { shortFingerprint } from '../../domain/trust.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import type { Maintenance } from '../../wire/maintenance.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { Member } from '../../wire/snapshot.ts';
+
+/** What one source reports. `id` is unique among all sources. */
+export type MaintenanceReport = Omit<Maintenance, 'progress'> & { member: string };
+
+const SUCCESS = 200;
+
+export function reportOfOperation(operation: Operation, nowMs: number): MaintenanceReport | null {
+  const target = maintenanceOf(operation);
+  if (target === null) return null;
+  const { id, status, status_code: code, err, requestor, createdAtMs, updatedAtMs } = operation;
+  const state = !isFinal(operation) ? 'running' : code === SUCCESS ? 'done' : 'failed';
+  return {
+    ...target,
+    id,
+    state,
+    operation: id,
+    by: requestor !== null && /^[0-9a-f]{64}$/.test(requestor) ? shortFingerprint(requestor) : requestor,
+    startedAtMs: createdAtMs ?? nowMs,
+    endedAtMs: state === 'running' ? null : updatedAtMs,
+    error: state === 'failed' ? err || status : null,
+  };
+}
+
+export function reportOfRun(run: ActionRun): MaintenanceReport | null {
+  const { id, action, state, operation, by, startedAtMs, endedAtMs, message } = run;
+  if (action.kind !== 'evacuate' && action.kind !== 'restore') return null;
+  const error = state === 'failed' ? message : null;
+  return {
+    member: action.member,
+    kind: action.kind,
+    id,
+    state,
+    operation,
+    by,
+    startedAtMs,
+    endedAtMs,
+    error,
+  };
+}
+
+const TRANSITIONAL_STATUSES: ReadonlyMap<string, MaintenanceKind> = new Map([
+  ['Evacuating', 'evacuate'],
+  ['Restoring', 'restore'],
+]);
+
+export function reportOfStatus({ server_name, status, statusSince }: Member): MaintenanceReport | null {
+  const kind = TRANSITIONAL_STATUSES.get(status);
+  if (kind === undefined) return null;
+  return {
+    member: server_name,
+    kind,
+    id: `${status}-${statusSince.atMs}`,
+    state: 'running',
+    operation: null,
+    by: null,
+    startedAtMs: statusSince.atMs,
+    endedAtMs: null,
+    error: null,
+  };
+}

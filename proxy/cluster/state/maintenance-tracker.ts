@@ -1,0 +1,240 @@
+/**
+ * Follows each member's evacuation or restore and adds it to the member. History stores members, so `?at=` and a restarted
+ * Rollcall show the same state as the live view did.
+ */
+import { instanceKey, instanceOf } from '../../domain/instance-events.ts';
+import { same } from '../../domain/same-listing.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Maintenance } from '../../wire/maintenance.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { type Baseline, baselineOf, isActive, progressOf } from './maintenance-progress.ts';
+import {
+  type MaintenanceReport,
+  reportOfOperation,
+  reportOfRun,
+  reportOfStatus,
+} from './maintenance-sources.ts';
+
+/** An operation's start time comes from the member's clock, a run's from ours. */
+const CLOCK_SKEW_MS = 60_000;
+/** How long a finished record stays on a member that is Online. */
+const RETENTION_MS = 10_000;
+
+const STEP_EVENT = /^instance-(?:started|stopped|shutdown|restarted|migrated|deleted|renamed)$/;
+const END_EVENT = /^cluster-member-(?:evacuated|restored)$/;
+
+export type MaintenanceInput = {
+  snapshot: ClusterSnapshot;
+  runs: readonly ActionRun[];
+  instances: readonly Instance[] | null;
+  instancesRequestedAtMs: number | null;
+};
+
+export type MaintenanceTracker = {
+  /** Returns the snapshot with `maintenance` and `leftRunning` set on its members. */
+  apply(input: MaintenanceInput): ClusterSnapshot;
+  /** Sets `maintenanceOf` on an event that belongs to an evacuation or restore. Call it after `apply`. */
+  attribute(event: LifecycleEvent): LifecycleEvent;
+};
+
+export type MaintenanceTrackerDeps = {
+  /** The members as history last recorded them. */
+  members: readonly Member[];
+  refreshMembers(): void;
+  refreshInstances(): void;
+};
+
+type Tracked = {
+  name: string;
+  record?: Maintenance | undefined;
+  baseline?: Baseline | undefined;
+  /** When the sources stopped reporting it as running. An operation's `updated_at` can be earlier than its end. */
+  idleSinceMs?: number | undefined;
+  leftRunning?: number | undefined;
+};
+
+export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): MaintenanceTracker {
+  /** By member URL, which survives a rename. */
+  let tracked = new Map<string, Tracked>(
+    deps.members.map(({ url, server_name: name, maintenance: record, leftRunning }) => [
+      url,
+      { name, record, leftRunning },
+    ]),
+  );
+  /** Ids of the reports that already belong to a record. */
+  let handled = new Set<string>();
+  /** From the previous call: by the time an operation is first seen, it may have moved an instance. */
+  let earlierInstances: readonly Instance[] | null = null;
+
+  const start = (entry: Tracked, reports: readonly MaintenanceReport[], snapshot: ClusterSnapshot): void => {
+    const report = reports.find(
+      ({ id, state, endedAtMs }) =>
+        !handled.has(id) && (state === 'running' || (endedAtMs ?? 0) >= snapshot.watchedSinceMs),
+    );
+    if (report === undefined) return;
+    const { member, ...record } = report;
+    entry.record = { ...record, state: 'running', endedAtMs: null, error: null, progress: null };
+    const instances = record.startedAtMs >= snapshot.watchedSinceMs ? earlierInstances : null;
+    entry.baseline = instances === null ? undefined : baselineOf(record.kind, member, instances);
+  };
+
+  const advance = (
+    entry: Tracked,
+    record: Maintenance,
+    member: Member,
+    reports: readonly MaintenanceReport[],
+    { snapshot, instances }: MaintenanceInput,
+  ): Maintenance => {
+    const { rings, parts, observedAtMs: nowMs } = snapshot;
+    const own = reportsFor(record, reports, handled);
+    for (const { id } of own) handled.add(id);
+    const isLive = rings.instances.status === 'ok' && rings.events.status === 'ok';
+    const next: Maintenance = {
+      ...record,
+      operation: own.find((each) => each.operation !== null)?.operation ?? record.operation,
+      by: record.by ?? own.find((each) => each.by !== null)?.by ?? null,
+      progress:
+        isLive && instances !== null && entry.baseline !== undefined
+          ? progressOf(record.kind, member.server_name, entry.baseline, instances)
+          : null,
+    };
+    // After a restart, the operation may be running although it has not been read yet.
+    if (
+      own.some(({ state }) => state === 'running') ||
+      (own.length === 0 && rings.operations.status === 'pending')
+    ) {
+      entry.idleSinceMs = undefined;
+      return next;
+    }
+    if (entry.idleSinceMs === undefined) deps.refreshMembers();
+    entry.idleSinceMs ??= nowMs;
+    // Wait for the status that the operation left. A failed evacuation may have set the member Online again.
+    if ((parts.members.observedAtMs ?? 0) <= entry.idleSinceMs) return next;
+    deps.refreshInstances();
+    const result = own.find(({ state }) => state !== 'unknown');
+    const endedAtMs = entry.idleSinceMs;
+    entry.idleSinceMs = undefined;
+    return { ...next, state: result?.state ?? 'unknown', error: result?.error ?? null, endedAtMs };
+  };
+
+  const update = (
+    entry: Tracked,
+    member: Member,
+    reports: readonly MaintenanceReport[],
+    input: MaintenanceInput,
+  ): void => {
+    const { snapshot } = input;
+    if (entry.record?.state !== 'running') start(entry, reports, snapshot);
+    const { record } = entry;
+    if (record?.state === 'running') {
+      const next = advance(entry, record, member, reports, input);
+      if (!same(next, record)) entry.record = next;
+    } else if (
+      member.status === 'Online' &&
+      snapshot.observedAtMs - (record?.endedAtMs ?? 0) > RETENTION_MS
+    ) {
+      entry.record = undefined;
+    }
+    entry.leftRunning = countLeftRunning(entry, member, input);
+  };
+
+  return {
+    apply(input) {
+      const { snapshot, runs } = input;
+      const reports = [
+        ...runs.map(reportOfRun),
+        ...snapshot.operations.map((operation) => reportOfOperation(operation, snapshot.observedAtMs)),
+        ...snapshot.members.map(reportOfStatus),
+      ].filter((report) => report !== null);
+      const byMember = Map.groupBy(reports, ({ member }) => member);
+      const before = tracked;
+      tracked = new Map();
+      const members = snapshot.members.map((member) => {
+        const { url, server_name: name, status } = member;
+        const own = byMember.get(name);
+        if (own === undefined && status !== 'Evacuated' && !before.has(url)) return withTracked(member);
+        const entry = { ...before.get(url), name };
+        if (snapshot.parts.members.status !== 'pending') update(entry, member, own ?? [], input);
+        if (entry.record !== undefined || entry.leftRunning !== undefined) tracked.set(url, entry);
+        return withTracked(member, entry);
+      });
+      handled = new Set(reports.map(({ id }) => id).filter((id) => handled.has(id)));
+      earlierInstances = input.instances;
+      return { ...snapshot, members };
+    },
+    attribute(event) {
+      const owner = [...tracked.values()].find((entry) => isPartOf(entry, event));
+      return owner === undefined ? event : { ...event, maintenanceOf: owner.name };
+    },
+  };
+}
+
+/** The reports that describe the running `record`, the most reliable first. */
+function reportsFor(
+  record: Maintenance,
+  reports: readonly MaintenanceReport[],
+  handled: ReadonlySet<string>,
+): MaintenanceReport[] {
+  const run = reports.find(({ id, operation }) => id === record.id && id !== operation);
+  const own = reports.filter(({ id, kind, state, operation, startedAtMs }) => {
+    if (id === record.id || (operation !== null && operation === record.operation)) return true;
+    const isNew = !handled.has(id) && startedAtMs >= record.startedAtMs - CLOCK_SKEW_MS;
+    // A retry is one run that consists of a restore and an evacuation.
+    if (run?.state === 'running') return isNew || state === 'running';
+    if (kind !== record.kind) return false;
+    return operation === null
+      ? state === 'running'
+      : record.operation === null && (isNew || state === 'running');
+  });
+  // If the event for the end of an operation was lost, the run knows better.
+  const isRunOver = run?.state === 'done' || run?.state === 'failed';
+  return own.map((report) =>
+    isRunOver && report.state === 'running' ? { ...report, state: 'unknown' } : report,
+  );
+}
+
+/** Undefined unless the instances were listed after the evacuation ended. */
+function countLeftRunning(
+  { record, leftRunning }: Tracked,
+  { server_name: name, status, statusSince, probe }: Member,
+  { snapshot, instances, instancesRequestedAtMs }: MaintenanceInput,
+): number | undefined {
+  if (status !== 'Evacuated' || record?.state === 'running') return undefined;
+  const { rings, watchedSinceMs } = snapshot;
+  if (rings.instances.status === 'refused') return undefined;
+  const endedAtMs = Math.max(
+    record?.endedAtMs ?? 0,
+    statusSince.witnessed ? statusSince.atMs : watchedSinceMs,
+  );
+  const isListed = instances !== null && (instancesRequestedAtMs ?? -1) >= endedAtMs;
+  // An operation may be running that has not been read yet.
+  const isUnchecked =
+    record === undefined &&
+    (rings.operations.status === 'pending' ||
+      (rings.operations.status === 'ok' && (rings.operations.observedAtMs ?? 0) < endedAtMs));
+  if (!isListed || isUnchecked) return leftRunning;
+  const remaining = instances.filter(({ location }) => location === name);
+  const running = remaining.filter(isActive).length;
+  // Instances of an unreachable member are listed as Error, whatever they did before.
+  return probe.state !== 'answering' && running === 0 && remaining.length > 0 ? leftRunning : running;
+}
+
+function isPartOf({ name, record, baseline }: Tracked, event: LifecycleEvent): boolean {
+  if (record === undefined || event.atMs < record.startedAtMs) return false;
+  if (record.endedAtMs !== null && event.atMs > record.endedAtMs) return false;
+  if (END_EVENT.test(event.action)) return event.subject === name;
+  const instance = STEP_EVENT.test(event.action) ? instanceOf(event) : null;
+  return instance !== null && (event.location === name || baseline?.has(instanceKey(instance)) === true);
+}
+
+function withTracked(member: Member, { record, leftRunning }: Omit<Tracked, 'name'> = {}): Member {
+  if (member.maintenance === record && member.leftRunning === leftRunning) return member;
+  const { maintenance: _maintenance, leftRunning: _leftRunning, ...rest } = member;
+  return {
+    ...rest,
+    ...(record !== undefined && { maintenance: record }),
+    ...(leftRunning !== undefined && { leftRunning }),
+  };
+}

@@ -1,0 +1,52 @@
+/** Delays the events of a move briefly, until the move can be reported as a whole. */
+import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instance-events.ts';
+import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
+import type { Instance } from '../../wire/instance.ts';
+
+const MAX_DELAY_MS = 3000;
+
+export type MoveBuffer = {
+  /** Takes the new events, oldest first, and returns those that are ready to publish. */
+  pass(
+    events: readonly LifecycleEvent[],
+    instances: readonly Instance[] | null,
+    nowMs: number,
+  ): LifecycleEvent[];
+};
+
+export function createMoveBuffer(): MoveBuffer {
+  let waiting: { event: LifecycleEvent; sinceMs: number }[] = [];
+  /** Names of the copies that LXD 5.0 is transferring. */
+  const copies = new Set<string>();
+
+  const trackCopies = ({ action, subject, previousName }: LifecycleEvent): void => {
+    if (action === 'instance-created' && isMoveCopy(subject)) copies.add(subject);
+    if (action === 'instance-deleted') copies.delete(subject);
+    if (previousName !== undefined) copies.delete(previousName);
+  };
+
+  return {
+    pass(events, instances, nowMs) {
+      events.forEach(trackCopies);
+      const queue = [...waiting, ...events.map((event) => ({ event, sinceMs: nowMs }))];
+      const hasMoves = queue.some(({ event }) => event.action === MIGRATED);
+      const locations = new Map(
+        (hasMoves ? (instances ?? []) : []).map((each) => [instanceKey(each), each.location]),
+      );
+      waiting = [];
+      return queue.flatMap(({ event, sinceMs }) => {
+        const instance = instanceOf(event);
+        if (instance === null) return event;
+        // The event names only the source. The target shows up in the instance list a moment later.
+        const location = event.action === MIGRATED ? locations.get(instanceKey(instance)) : undefined;
+        if (location !== undefined && location !== event.location) return { ...event, movedTo: location };
+        // This deletion is part of a move if a copy is renamed next.
+        const mayBeMove = event.action === 'instance-deleted' && copies.size > 0;
+        const canWait = nowMs - sinceMs < MAX_DELAY_MS && waiting.length < MAX_EVENTS;
+        if (!canWait || (location === undefined && !mayBeMove)) return event;
+        waiting.push({ event, sinceMs });
+        return [];
+      });
+    },
+  };
+}

@@ -1,0 +1,95 @@
+/** Interprets lifecycle events of instances. Each server version reports a move differently. */
+import type { LifecycleEvent } from '../wire/event.ts';
+import type { Instance } from '../wire/instance.ts';
+import type { Occurrence } from '../wire/occurrence.ts';
+import { MINUTE_MS } from './time.ts';
+
+type InstanceName = Pick<Instance, 'project' | 'name'>;
+
+export const MIGRATED = 'instance-migrated';
+
+/** LXD 5.0 moves an instance by copying it under such a name, deleting the original and renaming the copy. */
+export const isMoveCopy = (name: string): boolean => /^(?:lxd-)?move-of-[0-9a-f-]{36}$/.test(name);
+
+export const instanceKey = ({ project, name }: InstanceName): string => JSON.stringify([project, name]);
+
+/** The instance that an event is about. Null for other entities, including an instance's snapshots and files. */
+export const instanceOf = ({ source, subject, project }: LifecycleEvent): InstanceName | null =>
+  /^\/1\.0\/instances\/[^/]+$/.test(source) ? { project: project ?? 'default', name: subject } : null;
+
+/** The distinct instances that some events are about, for `instanceLabel`. */
+export function instancesIn(events: readonly LifecycleEvent[]): InstanceName[] {
+  const instances = events.flatMap((event) => instanceOf(event) ?? []);
+  return [...new Map(instances.map((instance) => [instanceKey(instance), instance])).values()];
+}
+
+/** The longest gap between two events of the same move. */
+const SAME_MOVE_MS = MINUTE_MS;
+
+/**
+ * Replaces the events of each move with one `instance-migrated` event whose `location` is the source and whose `movedTo` is
+ * the target, as far as they are known. Other events are returned as they are, in the same order.
+ */
+export function foldMoves<T extends LifecycleEvent>(events: readonly T[]): T[] {
+  const replacements = findMoves(events);
+  return events.flatMap((event) => (replacements.has(event) ? (replacements.get(event) ?? []) : event));
+}
+
+/** `foldMoves` for stored history. */
+export function foldMoveOccurrences(occurrences: readonly Occurrence[]): Occurrence[] {
+  const replacements = findMoves(
+    occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])),
+  );
+  return occurrences.flatMap((each): Occurrence[] => {
+    if (each.kind !== 'lifecycle' || !replacements.has(each.event)) return [each];
+    const event = replacements.get(each.event) ?? null;
+    return event === null ? [] : [{ ...each, member: event.location ?? each.member, event }];
+  });
+}
+
+/** Maps each event of a move to its replacement, or to null if it is dropped. */
+function findMoves<T extends LifecycleEvent>(events: readonly T[]): Map<T, T | null> {
+  const replacements = new Map<T, T | null>();
+  const latestByInstance = new Map<string, T>();
+  /** Project and member of each copy in transfer. Events stored by earlier versions have no `previousName`. */
+  const transfers = new Set<string>();
+  for (const event of events.toSorted((a, b) => a.atMs - b.atMs)) {
+    const instance = instanceOf(event);
+    if (instance === null) continue;
+    const { action, location, previousName } = event;
+    const transfer = JSON.stringify([instance.project, location]);
+    if (isMoveCopy(instance.name)) {
+      replacements.set(event, null);
+      if (action === 'instance-created') transfers.add(transfer);
+      if (action === 'instance-deleted') transfers.delete(transfer);
+      continue;
+    }
+    const latest = latestByInstance.get(instanceKey(instance));
+    const before = latest !== undefined && event.atMs - latest.atMs <= SAME_MOVE_MS ? latest : null;
+    latestByInstance.set(instanceKey(instance), event);
+    if (location === null) continue;
+    if (action === 'instance-started' && before?.action === MIGRATED && before.movedTo === undefined) {
+      if (before.location !== location) replacements.set(before, { ...before, movedTo: location });
+    } else if (action === 'instance-renamed') {
+      const deletion = before?.action === 'instance-deleted' ? before : null;
+      const isMove =
+        previousName === undefined ? deletion !== null && transfers.has(transfer) : isMoveCopy(previousName);
+      if (!isMove) continue;
+      transfers.delete(transfer);
+      if (deletion !== null) replacements.set(deletion, null);
+      const source = deletion?.location ?? null;
+      replacements.set(event, {
+        ...deletion,
+        ...event,
+        action: MIGRATED,
+        location: source,
+        movedTo: location,
+      });
+    }
+  }
+  return replacements;
+}
+
+/** `moved to node-3`: the words that follow the name of the instance. */
+export const describeMove = ({ movedTo, location }: LifecycleEvent): string =>
+  movedTo !== undefined ? `moved to ${movedTo}` : location === null ? 'moved' : `moved from ${location}`;

@@ -1,0 +1,61 @@
+import { describeChange } from '~domain/change.ts';
+import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance.ts';
+import { type NearbyInstances, actorOf } from '../lib/event-words.ts';
+import { type InstanceStep, type MaintenanceGroup, instanceSteps } from '../lib/maintenance-activity.ts';
+import { Foreign } from '../ui/Foreign.tsx';
+import { MemberLink } from './MemberLink.tsx';
+
+const MAX_VISIBLE_STEPS = 8;
+
+type MaintenanceEntryProps = {
+  group: MaintenanceGroup;
+  nearby: NearbyInstances;
+  /** The member whose page this is. Its name is omitted. */
+  member: string | undefined;
+};
+
+/** An evacuation or restore in the activity feed, with one line per instance. */
+export function MaintenanceEntry({ group: { first, last, events }, nearby, member }: MaintenanceEntryProps) {
+  const steps = instanceSteps(events, nearby);
+  const endEvent = events.find(({ action }) => action.startsWith('cluster-member-'));
+  const actor = endEvent === undefined ? null : actorOf(endEvent);
+  const startedBy =
+    (isMaintenanceStart(first) ? first.note : null) ?? (actor === null ? null : `by ${actor}`);
+  return (
+    <>
+      <p className="text-pretty">
+        {last.member !== null && last.member !== member && (
+          <>
+            <MemberLink name={last.member} className="font-medium" />{' '}
+          </>
+        )}
+        <Foreign text={describeChange(last)} />
+      </p>
+      {startedBy !== null && (
+        <p className="text-sm text-faint">
+          <Foreign text={startedBy} />
+        </p>
+      )}
+      {isMaintenanceFailure(last) && (
+        <p className="text-sm break-words">
+          <Foreign text={last.note} whole />
+        </p>
+      )}
+      <Steps steps={steps.slice(0, MAX_VISIBLE_STEPS)} />
+      {steps.length > MAX_VISIBLE_STEPS && (
+        <details className="text-sm text-soft">
+          <summary className="cursor-pointer">{steps.length - MAX_VISIBLE_STEPS} more</summary>
+          <Steps steps={steps.slice(MAX_VISIBLE_STEPS)} />
+        </details>
+      )}
+    </>
+  );
+}
+
+function Steps({ steps }: { steps: readonly InstanceStep[] }) {
+  return steps.map(({ key, label, outcome }) => (
+    <p key={key} className="border-l border-edge pl-2.5 text-sm break-words text-soft">
+      <Foreign text={label} className="font-medium" /> <Foreign text={outcome} />
+    </p>
+  ));
+}
