@@ -1,6 +1,5 @@
 /** What operators have a cluster do from the page: what it says before, who sees it meanwhile, and what is left of it. */
 import { randomUUID } from 'node:crypto';
-import type { Page } from '@playwright/test';
 import {
   type Board,
   awaitKeyboard,
@@ -12,18 +11,9 @@ import {
   accessSettings,
   test,
 } from '../fixtures.ts';
+import { actionDialog } from '../fixtures/action-dialog.ts';
 
 test.use({ acting: true, certificate: 'viewer' });
-
-const dialogOf = (page: Page, name: string) => {
-  const dialog = page.getByRole('dialog', { name, exact: true });
-  return {
-    dialog,
-    effects: dialog.getByRole('region', { name: 'What it will do' }),
-    typed: dialog.getByRole('textbox', { name: /^To go on, type/ }),
-    begin: dialog.getByRole('button', { name: name.split(' ')[0] ?? '', exact: true }),
-  };
-};
 
 test('a member is evacuated by mouse and restored by keyboard, and everybody sees who does it', async ({
   board,
@@ -44,16 +34,16 @@ test('a member is evacuated by mouse and restored by keyboard, and everybody see
     .getByRole('group', { name: 'Actions on node-2' })
     .getByRole('button', { name: /^Evacuate/ })
     .click();
-  const evacuation = dialogOf(page, 'Evacuate node-2');
-  await expect(evacuation.effects).toContainText('db-1');
-  await expect(evacuation.effects).toContainText(/As of \d\d:\d\d:\d\d/);
+  const evacuation = actionDialog(page, 'Evacuate node-2');
+  await expect(evacuation.preview).toContainText('db-1');
+  await expect(evacuation.preview).toContainText(/As of \d\d:\d\d:\d\d/);
   await expect(evacuation.dialog).toContainText('lxc cluster evacuate node-2');
   await expectAccessible(page, 'what an evacuation will do');
   if (await evacuation.typed.isVisible()) {
-    await expect(evacuation.begin).toBeDisabled();
+    await expect(evacuation.submit).toBeDisabled();
     await evacuation.typed.fill('node-2');
   }
-  await evacuation.begin.click();
+  await evacuation.submit.click();
   await expect(evacuation.dialog).toBeHidden();
   const told = /An operator (?:is evacuating|evacuated) node-2/;
   await expect(page.getByRole('region', { name: 'Actions' })).toContainText(told);
@@ -67,13 +57,13 @@ test('a member is evacuated by mouse and restored by keyboard, and everybody see
   await page.keyboard.type('restore node-2');
   await expect(page.locator('[role=option][data-highlighted]')).toHaveText('Restore node-2');
   await page.keyboard.press('Enter');
-  const restoring = dialogOf(page, 'Restore node-2');
-  await expect(restoring.effects).toBeVisible();
+  const restoring = actionDialog(page, 'Restore node-2');
+  await expect(restoring.preview).toBeVisible();
   if (await restoring.typed.isVisible()) {
     await restoring.typed.focus();
     await page.keyboard.type('node-2');
   } else {
-    await restoring.begin.focus();
+    await restoring.submit.focus();
   }
   await page.keyboard.press('Enter');
   await expect(restoring.dialog).toBeHidden();
@@ -137,16 +127,16 @@ test(
     await expect(board.verdict).toContainText('node-3 has been offline');
     await page.getByRole('button', { name: 'Actions on node-3' }).click();
     const menu = page.getByRole('group', { name: 'Actions on node-3' });
-    await expect(menu).toContainText('would have to do this itself');
+    await expect(menu).toContainText('This action runs on the member itself');
     await expect(menu.getByRole('button', { name: /^Evacuate/ })).toHaveCount(0);
     await expect(menu.getByRole('button', { name: /^Remove/ })).toBeVisible();
     await expectAccessible(page, 'the menu of a dead member');
 
     await menu.getByRole('button', { name: /^Remove/ }).press('Enter');
-    const { dialog, typed, begin } = dialogOf(page, 'Remove node-3');
-    await expect(dialog.getByRole('checkbox', { name: /^By force/ })).toBeChecked();
+    const { dialog, typed, submit } = actionDialog(page, 'Remove node-3');
+    await expect(dialog.getByRole('checkbox', { name: /^Force removal/ })).toBeChecked();
     await typed.fill('node-2');
-    await expect(begin).toBeDisabled();
+    await expect(submit).toBeDisabled();
     await page.keyboard.press('Escape');
     await expect(dialog).toBeHidden();
     await expect(page.getByRole('button', { name: 'Actions on node-3' })).toBeFocused();
@@ -169,9 +159,9 @@ test(
     await control.raiseWarning({ member: 'node-1', type: 'No network', message: 'no carrier' });
     await board.open('/clusters/prod');
     const carryOut = async (name: string): Promise<void> => {
-      const { dialog, effects, begin } = dialogOf(page, name);
-      await expect(effects).toBeVisible();
-      await begin.click();
+      const { dialog, preview, submit } = actionDialog(page, name);
+      await expect(preview).toBeVisible();
+      await submit.click();
       await expect(dialog).toBeHidden();
     };
     const told = page.getByRole('region', { name: 'Actions' });
@@ -182,22 +172,22 @@ test(
     await expect(told).toContainText('An operator cancelled an operation');
 
     await page.getByRole('button', { name: 'Actions on the cluster' }).click();
-    await expect(page.getByRole('link', { name: /^LXD’s own page/ })).toHaveAttribute(
+    await expect(page.getByRole('link', { name: /^Open the LXD UI/ })).toHaveAttribute(
       'href',
       /^https:.*\/ui\/$/,
     );
     await page.getByRole('button', { name: 'Add a member …' }).click();
-    const adding = dialogOf(page, 'Add a member');
-    await adding.dialog.getByRole('textbox', { name: 'Its name' }).fill('node-4');
-    await adding.dialog.getByRole('button', { name: 'Add a member' }).click();
-    await expect(adding.dialog).toContainText('It is shown this once.');
+    const adding = actionDialog(page, 'Add a member');
+    await adding.dialog.getByRole('textbox', { name: 'Name' }).fill('node-4');
+    await adding.submit.click();
+    await expect(adding.dialog).toContainText('It is shown only once.');
     await expect(adding.dialog).toContainText('sudo lxd init');
     await page.keyboard.press('Escape');
     await expect(operation.getByRole('button', { name: 'Revoke' })).toBeVisible();
     await page.getByRole('button', { name: 'Actions on the cluster' }).click();
     await page.getByRole('button', { name: 'Add a member …' }).click();
     await adding.dialog.getByRole('button', { name: 'Revoke the token of node-4' }).click();
-    await expect(adding.dialog.getByRole('region', { name: 'Open tokens' })).toHaveCount(0);
+    await expect(adding.dialog.getByRole('region', { name: 'Unused join tokens' })).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(operation.getByRole('button', { name: 'Revoke' })).toHaveCount(0);
 
@@ -257,14 +247,14 @@ test.describe('two operators', () => {
       };
       const ask = async (who: Board, member: string) => {
         await (await menuOf(who, member)).getByRole('button', { name: /^Evacuate/ }).click();
-        const asked = dialogOf(who.page, `Evacuate ${member}`);
+        const asked = actionDialog(who.page, `Evacuate ${member}`);
         await asked.typed.fill(member);
-        await expect(asked.begin).toBeEnabled();
+        await expect(asked.submit).toBeEnabled();
         return asked;
       };
       const asked = { ana: await ask(boards.ana, 'node-2'), ben: await ask(boards.ben, 'node-2') };
       clock.hold();
-      await Promise.all([asked.ana.begin.click(), asked.ben.begin.click()]);
+      await Promise.all([asked.ana.submit.click(), asked.ben.submit.click()]);
 
       const toldOn = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
       // Whoever gets it has no dialog any more.
@@ -285,7 +275,7 @@ test.describe('two operators', () => {
       await boards[second].page.keyboard.press('Escape');
 
       clock.go();
-      await (await ask(boards[second], 'node-3')).begin.click();
+      await (await ask(boards[second], 'node-3')).submit.click();
       for (const each of Object.values(boards))
         await expect(toldOn(each)).toContainText(`${second} evacuated node-3`);
       await board.page.goto('/clusters/prod/timeline?as=table');
@@ -312,13 +302,13 @@ test.describe('an answer that is lost', () => {
     });
     await page.getByRole('button', { name: 'Actions on node-2' }).click();
     await page.getByRole('button', { name: /^Evacuate/ }).click();
-    const { dialog, typed, begin, effects } = dialogOf(page, 'Evacuate node-2');
-    await expect(effects).toBeVisible();
+    const { dialog, typed, submit, preview } = actionDialog(page, 'Evacuate node-2');
+    await expect(preview).toBeVisible();
     await expectNoSidewaysScroll(page, 'a dialog on a phone');
     if (await typed.isVisible()) await typed.fill('node-2');
-    await begin.click();
-    await expect(dialog.getByRole('alert')).toContainText('it never begins twice');
-    await begin.click();
+    await submit.click();
+    await expect(dialog.getByRole('alert')).toContainText('It is safe to retry');
+    await submit.click();
     await expect(dialog).toBeHidden();
     expect(ids[1]).toBe(ids[0]);
     await expect(page.getByRole('region', { name: 'Actions' }).getByRole('listitem')).toHaveCount(1);

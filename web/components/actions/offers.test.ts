@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { assess } from '~domain/assess.ts';
-import { NO_INSTANCES } from '~domain/instance.ts';
 import { one, two } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
@@ -12,7 +11,6 @@ import {
   online,
   operation,
   snapshotOf,
-  vitals,
 } from '~domain/testing/scenes.ts';
 import type { Action, ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
@@ -49,7 +47,7 @@ const evacuation = (state: ActionRun['state']): ActionRun => ({
   startedAtMs: NOW_MS - 5 * MINUTE,
   endedAtMs: state === 'running' ? null : NOW_MS - 4 * MINUTE,
   state,
-  operation: null,
+  operation: 'own',
   progress: null,
   moving: null,
   instances: null,
@@ -65,9 +63,7 @@ const cliOperation = (verb: 'Evacuating' | 'Restoring', status_code: number): Op
     createdAtMs: NOW_MS - MINUTE,
   });
 
-const withRunningInstances = {
-  vitals: vitals({ instances: { ...NO_INSTANCES, running: 2, containers: 2 } }),
-};
+const withRunningInstances = { leftRunning: 2 };
 
 describe('member offers', () => {
   it('evacuates an online member and restores an evacuated one', () => {

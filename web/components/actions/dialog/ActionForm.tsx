@@ -116,7 +116,14 @@ export function ActionForm({
           Loading preview…
         </p>
       )}
-      {preview !== undefined && <Preview preview={preview} isOutdated={form.isOutdated} nowMs={nowMs} />}
+      {preview !== undefined && (
+        <Preview
+          preview={preview}
+          isOutdated={form.isOutdated}
+          worsened={form.confirmation.worsened}
+          nowMs={nowMs}
+        />
+      )}
       {command !== undefined && <CommandLine what="Equivalent command" command={command} />}
     </FormLayout>
   );

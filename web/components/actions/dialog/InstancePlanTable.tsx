@@ -52,7 +52,7 @@ export function InstancePlanTable({ plans }: { plans: readonly InstancePlan[] })
               ))}
             </tr>
           </thead>
-          <tbody className="border-b border-line max-md:block">
+          <tbody className="max-md:block">
             {rows.map((plan) => (
               <PlanRow key={`${plan.project}/${plan.name}`} plan={plan} />
             ))}

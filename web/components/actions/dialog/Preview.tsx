@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
 import { Foreign } from '../../../ui/Foreign.tsx';
 import { Moment } from '../../Moment.tsx';
@@ -9,18 +10,25 @@ const WEIGHTS = {
   warning: { shape: 'attention', prefix: 'Warning: ' },
 } as const;
 
-type PreviewProps = { preview: ActionPreview; isOutdated: boolean; nowMs: number };
+type PreviewProps = { preview: ActionPreview; isOutdated: boolean; worsened: boolean; nowMs: number };
 
-export function Preview({ preview, isOutdated, nowMs }: PreviewProps) {
+export function Preview({ preview, isOutdated, worsened, nowMs }: PreviewProps) {
   const { instances, observedAtMs } = preview;
+  const section = useRef<HTMLElement>(null);
+  const newRisks = worsened ? JSON.stringify(preview.risks) : null;
+  // The worst rows are at the top, which may be scrolled out of view.
+  useEffect(() => {
+    if (newRisks !== null) section.current?.scrollIntoView({ block: 'start' });
+  }, [newRisks]);
   // Summaries repeat the table in sentences, for API clients.
   const effects = preview.effects.filter(({ summary }) => summary !== true || instances.length === 0);
   if (effects.length === 0 && instances.length === 0) return null;
   return (
     <section
+      ref={section}
       aria-label="Preview"
       aria-busy={isOutdated}
-      className={`flex flex-col gap-2.5 ${isOutdated ? 'opacity-60' : ''}`}
+      className={`flex scroll-mt-3 flex-col gap-2.5 ${isOutdated ? 'opacity-60' : ''}`}
     >
       <div className="flex items-baseline justify-between gap-3">
         <h3 className="font-medium">Preview</h3>

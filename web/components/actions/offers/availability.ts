@@ -1,5 +1,6 @@
 /** Reasons why actions are unavailable. Each function returns null if its reason does not apply. */
 import { describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
+import { runningMaintenance } from '~domain/maintenance.ts';
 import { isFinal } from '~domain/operation.ts';
 import { lxdWord, ourWord } from '~domain/witness.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
@@ -10,19 +11,18 @@ export const whyClusterReadOnly = ({ verdict }: OfferContext): string | null =>
   verdict.quorum.state === 'lost' ? 'The cluster has lost quorum and accepts no changes.' : null;
 
 /** Also detects an evacuation or restore that was started outside Rollcall. */
-export function whyMemberBusy(
-  { server_name: name, status }: Member,
-  snapshot: ClusterSnapshot,
-): string | null {
+export function whyMemberBusy(member: Member, snapshot: ClusterSnapshot): string | null {
+  const name = member.server_name;
   const run = snapshot.actions?.find(
     ({ action, state }) => state === 'running' && memberOfAction(action) === name,
   );
   if (run !== undefined)
     return `${describeAction({ ...partsOfAction(run.action), by: run.by, state: 'running' })}.`;
-  const running = maintenanceOperations(name, snapshot).find(({ operation }) => !isFinal(operation));
-  if (running?.kind === 'evacuate' || status === 'Evacuating') return `${name} is being evacuated.`;
-  if (running?.kind === 'restore' || status === 'Restoring') return `${name} is being restored.`;
-  return null;
+  const running =
+    runningMaintenance(member) ??
+    maintenanceOperations(name, snapshot).find(({ operation }) => !isFinal(operation))?.kind;
+  if (running === undefined) return null;
+  return `${name} is being ${running === 'evacuate' ? 'evacuated' : 'restored'}.`;
 }
 
 /** For actions that the member's own daemon performs, such as an evacuation. */

@@ -31,6 +31,8 @@ export type MaintenanceAttempt = {
 
 export function lastMaintenance(member: string, snapshot: ClusterSnapshot): MaintenanceAttempt | null {
   const [latestRun] = (snapshot.actions ?? [])
+    // Without an operation, the server rejected the request and nothing changed.
+    .filter(({ state, operation }) => state !== 'failed' || operation !== null)
     .flatMap((run) =>
       isMaintenance(run.action) && run.action.member === member ? [{ run, kind: run.action.kind }] : [],
     )

@@ -1,4 +1,5 @@
 /** Evacuate, restore, and the recovery from a failed evacuation. */
+import { isEvacuationIncomplete } from '~domain/maintenance.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { whyClusterReadOnly, whyMemberBusy, whyNotItself } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
@@ -46,14 +47,13 @@ export function evacuateOrRestoreOffer(member: Member, context: OfferContext): O
 
 /** Finishes or undoes an incomplete evacuation. Empty if there is none. */
 export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
-  const { server_name: name, status, vitals } = member;
+  const { server_name: name, status } = member;
   // While an evacuation runs, LXD already reports Evacuated although instances are still running.
   if (whyMemberBusy(member, context.snapshot) !== null) return [];
   const isEvacuated = status === 'Evacuated';
   const last = lastMaintenance(name, context.snapshot);
   const hasFailed = last !== null && last.unsuccessful && last.kind !== 'restore';
-  const hasLeftovers = isEvacuated && (vitals.instances?.running ?? 0) > 0;
-  if (!hasFailed && !hasLeftovers) return [];
+  if (!hasFailed && !isEvacuationIncomplete(member)) return [];
   const unable = whyUnavailable(member, context);
   const lastAction = last?.run?.action;
   return [

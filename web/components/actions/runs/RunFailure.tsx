@@ -28,7 +28,7 @@ export function RunFailure({ run }: { run: ActionRun }) {
   const risk = isLatest && action.kind === 'evacuate' ? powerOffRisk(run, member) : null;
   const offers = isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];
   return (
-    <div className="flex flex-wrap items-end gap-x-6 gap-y-2 sm:pl-6">
+    <div className="mt-1 flex flex-wrap items-end gap-x-6 gap-y-3 pb-1 sm:pl-6">
       <div className="flex min-w-0 grow basis-96 flex-col gap-1 break-words">
         {risk !== null && (
           <p className="text-attention">
@@ -51,7 +51,7 @@ export function RunFailure({ run }: { run: ActionRun }) {
           )}
         </p>
         {placements.length > 0 && (
-          <div role="group" aria-label="Instances when it ended" className="text-sm">
+          <div role="group" aria-label="Instances when it ended" className="mt-1 text-sm">
             <p className="text-faint">Instances when it ended</p>
             <dl className="grid grid-cols-[fit-content(50%)_minmax(0,1fr)] gap-x-4">
               {groupPlacements(placements, name).map((group) => (

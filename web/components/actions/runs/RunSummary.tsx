@@ -16,7 +16,11 @@ export function RunSummary({ run, nowMs }: { run: ActionRun; nowMs: number }) {
       <p className="flex min-w-0 flex-wrap items-center gap-x-2.5 gap-y-1">
         <span className="min-w-0 break-words">
           {[...runPieces(run), ...progressPieces(run)].map((piece, index) =>
-            piece.name ? <Foreign key={index} text={piece.text} className="font-medium" /> : piece.text,
+            piece.name ? (
+              <Foreign key={index} text={piece.text} className="inline-block max-w-full font-medium" />
+            ) : (
+              piece.text
+            ),
           )}
         </span>
         {state === 'running' && progress !== null && progress.total > 0 && (

@@ -1,24 +1,31 @@
-import { useState } from 'react';
+import { useState, useSyncExternalStore } from 'react';
 
 const STORAGE_KEY = 'rollcall.dismissed-runs';
 const MAX_STORED_IDS = 50;
 
-function load(): string[] {
+function readStored(): string {
   try {
-    return localStorage.getItem(STORAGE_KEY)?.split(' ') ?? [];
+    return localStorage.getItem(STORAGE_KEY) ?? '';
   } catch {
-    return [];
+    return '';
   }
+}
+
+function subscribe(onChange: () => void): () => void {
+  window.addEventListener('storage', onChange);
+  return () => window.removeEventListener('storage', onChange);
 }
 
 /** The IDs of the failed runs that were dismissed in this browser. Other users still see them. */
 export function useDismissedRuns(): { dismissed: readonly string[]; dismiss(id: string): void } {
-  const [dismissed, setDismissed] = useState(load);
+  // The server renders without storage, and hydration must match it.
+  const stored = useSyncExternalStore(subscribe, readStored, () => '');
+  const [dismissedHere, setDismissedHere] = useState<readonly string[]>([]);
+  const dismissed = [...new Set([...dismissedHere, ...stored.split(' ')])];
   const dismiss = (id: string): void => {
-    const ids = [...new Set([id, ...dismissed, ...load()])].slice(0, MAX_STORED_IDS);
-    setDismissed(ids);
+    setDismissedHere([id, ...dismissedHere]);
     try {
-      localStorage.setItem(STORAGE_KEY, ids.join(' '));
+      localStorage.setItem(STORAGE_KEY, [id, ...dismissed].slice(0, MAX_STORED_IDS).join(' '));
     } catch {
       // Storage is blocked or full. The run reappears after a reload.
     }
