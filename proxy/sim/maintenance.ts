@@ -47,7 +47,7 @@ export function maintain(
   member.evacuation = phases[action].during;
   world.reviewVotes();
   const queue = action === 'evacuate' ? instancesToEvacuate(run) : instancesToRestore(run);
-  const job: Job = { action, run, operationId: operation.id, queue, startedAtMs: clock.nowMs() };
+  const job: Job = { action, run, operationId: operation.id, queue, startedAtMs: clock.nowMs(), errors: [] };
   // Deferred, so that the response precedes the first progress event.
   clock.setTimeout(() => runStep(job, 0), 0);
   return operation;
@@ -67,11 +67,12 @@ type Job = {
   operationId: string;
   queue: Instance[];
   startedAtMs: number;
+  errors: string[];
 };
 
 /** Each step schedules the next, because several late timers may run in any order. */
 function runStep(job: Job, index: number): void {
-  const { action, run, operationId, queue, startedAtMs } = job;
+  const { action, run, operationId, queue, startedAtMs, errors } = job;
   const { world, clock, operations, instances } = run.context;
   const durationMs = world.timings.evacuationMs / (queue.length + 1);
   const endsAtMs = startedAtMs + ((index + 1) * world.timings.evacuationMs) / (queue.length + 1);
@@ -79,11 +80,12 @@ function runStep(job: Job, index: number): void {
   const lookUp = (): Instance | undefined =>
     queued && operations.goesOn(operationId) ? instances.find(queued.project, queued.name) : undefined;
   const instance = lookUp();
-  const step = instance && (action === 'evacuate' ? evacuationStep(instance, run) : restoreStep(run));
+  const step =
+    instance && (action === 'evacuate' ? evacuationStep(instance, run, errors.length > 0) : restoreStep(run));
   if (instance && step) reportProgress({ operationId, instance, target: step.target, durationMs }, run);
   clock.setTimeout(
     () => {
-      if (!queued) return finish(job);
+      if (!queued) return errors.length > 0 ? fail(job) : finish(job);
       const current = lookUp();
       if (current && action === 'evacuate' && crashesDaemon(current, run.context)) {
         // The panic still runs the deferred rollback of the member's state.
@@ -91,7 +93,8 @@ function runStep(job: Job, index: number): void {
         return run.context.crash(run.member);
       }
       const error = current && step ? step.apply(current) : '';
-      return error === '' ? runStep(job, index + 1) : fail(job, error);
+      if (error !== '') errors.push(error);
+      return error !== '' && rulesOf(run.context).afterError === 'skip' ? fail(job) : runStep(job, index + 1);
     },
     Math.max(0, endsAtMs - clock.nowMs()),
   );
@@ -111,11 +114,11 @@ function finish(job: Job): void {
   operations.finish(operationId);
 }
 
-function fail(job: Job, error: string): void {
+function fail(job: Job): void {
   const { context } = job.run;
   const staysEvacuated = job.action === 'restore' || rulesOf(context).staysEvacuatedAfterFailure;
   settle(job, staysEvacuated ? 'evacuated' : 'none');
-  context.operations.finish(job.operationId, error);
+  context.operations.finish(job.operationId, job.errors.join('\n'));
 }
 
 /** Without transitional states, the state is written at the start, so the later of two overlapping operations wins. */

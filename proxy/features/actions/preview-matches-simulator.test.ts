@@ -36,13 +36,23 @@ function randomInstance(name: string, random: Random, version: string): NewInsta
   const isStateful = isVm && random() < 0.5;
   const devices = version.startsWith('lxd-5') ? DEVICES : [...DEVICES, ...DISKS_WITHOUT_POOL];
   const device = random() < 0.5 ? pick(random, devices) : undefined;
-  const modes = ['auto', 'stop', 'migrate', ...(isStateful ? ['live-migrate'] : [])];
+  const forcedModes = isStateful ? ['migrate', 'live-migrate'] : ['migrate'];
+  const modes = ['auto', 'stop', ...(device?.['pool'] === 'local' ? [] : forcedModes)];
+  // The live migration of a frozen VM has not been observed on a real server.
+  const statuses = [
+    'Running',
+    'Running',
+    'Running',
+    'Stopped',
+    'Stopped',
+    isStateful ? 'Running' : 'Frozen',
+  ] as const;
   return {
     name,
     member: random() < 0.8 ? 'node-2' : `node-${pick(random, [1, 3, 4])}`,
     project: random() < 0.3 ? 'web' : 'default',
     type: isVm ? 'virtual-machine' : 'container',
-    status: pick(random, ['Running', 'Running', 'Running', 'Stopped', 'Stopped', 'Frozen'] as const),
+    status: pick(random, statuses),
     pool: pick(random, ['local', 'remote']),
     devices: device ? { extra: device } : {},
     config: {
@@ -63,7 +73,9 @@ async function populate(version: (typeof guiseNames)[number], seed: number, coun
   await control.setArchitecture('node-5', 'aarch64');
   for (const member of ['node-2', 'node-3', 'node-4']) await control.setGroups(member, ['gpu']);
   await control.setConfig('node-4', { 'scheduler.instance': seed % 2 === 0 ? 'manual' : 'group' });
-  await control.setProjectConfig('web', { restricted: 'true', 'restricted.cluster.groups': 'gpu' });
+  // LXD 5.0 fails unpredictably if it has the choice of a member outside these groups.
+  if (version !== 'lxd-5.0')
+    await control.setProjectConfig('web', { restricted: 'true', 'restricted.cluster.groups': 'gpu' });
   await control.setPlacementGroup({ name: 'apart', policy: 'spread', rigor: 'strict' });
   await control.setPlacementGroup({ name: 'apart', project: 'web', policy: 'compact', rigor: 'permissive' });
   for (let index = 0; index < count; index++)
@@ -96,7 +108,10 @@ function agrees(
 }
 
 /** Previews through Rollcall and acts directly on the simulator, so that no guard rail prevents a failure. */
-async function mismatchesOf(action: Extract<Action, { kind: 'evacuate' | 'restore' }>): Promise<string[]> {
+async function mismatchesOf(
+  action: Extract<Action, { kind: 'evacuate' | 'restore' }>,
+  mayBeUnknown: readonly string[] = [],
+): Promise<string[]> {
   const { instances: plans } = await previewOf(action);
   expect(plans.length).toBeGreaterThan(0);
   const before = await sim.control.instances();
@@ -107,6 +122,7 @@ async function mismatchesOf(action: Extract<Action, { kind: 'evacuate' | 'restor
     const plan = plans.find(({ name }) => name === instance.name);
     const result = after.find(({ name }) => name === instance.name);
     if (agrees(plan, instance, result)) return [];
+    if (plan?.outcome === 'unknown' && mayBeUnknown.includes(instance.name)) return [];
     const actual = result ? `${result.status} on ${result.member}` : 'deleted';
     return `${instance.project}/${instance.name}: ${actual}, but the plan was ${JSON.stringify(plan)}`;
   });
@@ -119,8 +135,7 @@ describe.each(guiseNames)('on the simulated %s', (version) => {
     expect(await mismatchesOf(RESTORE)).toEqual([]);
   });
 
-  // Incus handles instances in parallel, so the state after a failure there has no prediction to compare.
-  it.runIf(version.startsWith('lxd')).each<[string, Partial<NewInstance>]>([
+  it.each<[string, Partial<NewInstance>]>([
     ['an ephemeral instance', { ephemeral: true }],
     ['an impossible live migration', { config: { 'cluster.evacuate': 'live-migrate' } }],
   ])('predicts where %s fails the evacuation', async (_title, options) => {
@@ -132,6 +147,7 @@ describe.each(guiseNames)('on the simulated %s', (version) => {
         status: 'Running',
         ...(name === 'b' ? options : {}),
       });
-    expect(await mismatchesOf(EVACUATE)).toEqual([]);
+    // Incus 6 may work in parallel, so the preview cannot know which instances move before the failure.
+    expect(await mismatchesOf(EVACUATE, version === 'incus-6' ? ['a', 'c'] : [])).toEqual([]);
   });
 });

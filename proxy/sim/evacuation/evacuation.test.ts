@@ -82,23 +82,6 @@ describe.each(guiseNames)('on %s', (version) => {
     expect([cluster.run('restore'), cluster.stateOf('job')]).toEqual(['Success', 'Running on node-2']);
   });
 
-  it('starts a stopped instance with boot.autostart on the target, and leaves it running after the restore', () => {
-    const cluster = new TestCluster(version, {
-      auto: { status: 'Stopped', config: { 'boot.autostart': 'on' } },
-      idle: { status: 'Stopped' },
-    });
-    cluster.run('evacuate');
-    expect([cluster.stateOf('auto'), cluster.stateOf('idle')]).toEqual([
-      'Running on node-1',
-      'Stopped on node-3',
-    ]);
-    cluster.run('restore');
-    expect([cluster.stateOf('auto'), cluster.stateOf('idle')]).toEqual([
-      'Running on node-2',
-      'Stopped on node-2',
-    ]);
-  });
-
   it.each(['container', 'virtual-machine'] as const)('fails to migrate a stateless %s live', (type) => {
     const cluster = new TestCluster(version, {
       app: { type, config: { 'cluster.evacuate': 'live-migrate' } },
@@ -142,6 +125,48 @@ describe.each(guiseNames)('on %s', (version) => {
   });
 });
 
+it.each(perVersion('Running', { 'lxd-5.0': 'Stopped' }))(
+  'on %s a stopped instance with boot.autostart is %s on the target and after the restore',
+  (version, status) => {
+    const cluster = new TestCluster(version, {
+      auto: { status: 'Stopped', config: { 'boot.autostart': 'on' } },
+      idle: { status: 'Stopped' },
+    });
+    const states = (): string[] => [cluster.stateOf('auto'), cluster.stateOf('idle')];
+    cluster.run('evacuate');
+    expect(states()).toEqual([`${status} on node-1`, 'Stopped on node-3']);
+    cluster.run('restore');
+    expect(states()).toEqual([`${status} on node-2`, 'Stopped on node-2']);
+  },
+);
+
+it.each([
+  ['lxd-5.0', 'Stopped on node-2'],
+  ['incus-6', 'Stopped on node-1'],
+  ['incus-7', 'Stopped on node-1'],
+] as const)(
+  'on %s a forced move without the local volume fails and leaves the instance %s',
+  (version, state) => {
+    const data = { type: 'disk', pool: 'local', source: 'data', path: '/data' };
+    const cluster = new TestCluster(version, {
+      app: { devices: { data }, config: { 'cluster.evacuate': 'migrate' } },
+    });
+    expect([cluster.run('evacuate'), cluster.stateOf('app')]).toEqual(['Failure', state]);
+  },
+);
+
+it.each([
+  ['lxd-5.0', 'Running on node-2'],
+  ['incus-6', 'Frozen on node-1'],
+  ['incus-7', 'Running on node-2'],
+] as const)('a restore on %s leaves an instance that was frozen meanwhile %s', (version, state) => {
+  const cluster = new TestCluster(version, { app: {} });
+  cluster.run('evacuate');
+  for (const instance of cluster.scene.instances.list()) cluster.scene.instances.become(instance, 'Frozen');
+  cluster.run('restore');
+  expect(cluster.stateOf('app')).toBe(state);
+});
+
 describe('without an eligible target', () => {
   const withoutTargets = (cluster: TestCluster): TestCluster => {
     for (const member of cluster.scene.world.members()) member.config = { 'scheduler.instance': 'manual' };
@@ -170,18 +195,20 @@ describe('after a failure', () => {
     return cluster;
   };
 
-  it.each(perVersion('Online', { 'lxd-6': 'Evacuated' }))(
-    '%s is %s, and only earlier names have moved',
-    (version, status) => {
-      const cluster = failed(version);
-      expect(cluster.memberStatus()).toBe(status);
-      expect(['a', 'b', 'c'].map((name) => cluster.stateOf(name))).toEqual([
-        'Running on node-1',
-        'deleted',
-        'Running on node-2',
-      ]);
-    },
-  );
+  it.each(perVersion('Online', { 'lxd-6': 'Evacuated' }))('the member on %s is %s', (version, status) => {
+    expect(failed(version).memberStatus()).toBe(status);
+  });
+
+  it.each(
+    perVersion('Running on node-2', { 'incus-6': 'Stopped on node-2', 'incus-7': 'Running on node-3' }),
+  )('%s has moved the earlier names and leaves the later ones %s', (version, state) => {
+    const cluster = failed(version);
+    expect(['a', 'b', 'c'].map((name) => cluster.stateOf(name))).toEqual([
+      'Running on node-1',
+      'deleted',
+      state,
+    ]);
+  });
 
   const restored = ['Success', 'Running on node-2'];
   it.each(perVersion(['Failure', 'Running on node-1'], { 'lxd-6': restored, 'incus-7': restored }))(

@@ -18,6 +18,12 @@ export const crashesDaemon = (instance: Instance, context: Context): boolean =>
   ownMode(instance) === 'auto' &&
   devicesOf(instance, context).some(isDiskWithoutPool);
 
+export const hasLocalVolume = (instance: Instance, context: Context): boolean =>
+  devicesOf(instance, context).some(
+    ({ type, path, pool = '' }) =>
+      type === 'disk' && path !== '/' && context.pools.find(pool)?.isShared === false,
+  );
+
 export const isStatefulVm = ({ type, config }: Instance): boolean =>
   type === 'virtual-machine' && isTrue(config['migration.stateful'] ?? null);
 

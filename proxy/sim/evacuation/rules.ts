@@ -18,12 +18,18 @@ export type EvacuationRules = {
   migratesPhysicalNetwork: boolean;
   /** `volatile.cluster.group`. `scheduled`: members with `scheduler.instance=group` also accept their own group. */
   instanceGroup: 'ignored' | 'filter' | 'scheduled';
-  honorsProjectGroups: boolean;
+  /** `restricted.cluster.groups`. `fails`: ignored in the choice of a target, but checked by the move. */
+  projectGroups: 'ignored' | 'fails' | 'filter';
   honorsPlacementGroups: boolean;
   /** `stop` differs from `skip` only for an instance that was to migrate live, and so is still running. */
   withoutTarget: 'skip' | 'stop' | 'fail';
-  /** A stopped instance that should autostart is started on the target even in live-migrate mode. */
-  autostartsInLiveMode: boolean;
+  /** The modes in which a stopped instance that should autostart is started on the target. */
+  autostartModes: readonly string[];
+  /** The step that fails for an instance whose custom volume stays behind in a local pool. */
+  localVolumeFails: 'move' | 'start';
+  /** The remaining instances after an error. `stop`: an evacuation stops them without moving any, and a restore continues. */
+  afterError: 'skip' | 'stop' | 'continue';
+  restoresFrozen: boolean;
   containerLiveError: string;
   staysEvacuatedAfterFailure: boolean;
   /** Has the states Evacuating and Restoring, and therefore never finds a member "already" evacuated or restored. */
@@ -47,10 +53,13 @@ const lxd50: EvacuationRules = {
   migratesNicWithManagedParent: false,
   migratesPhysicalNetwork: false,
   instanceGroup: 'ignored',
-  honorsProjectGroups: false,
+  projectGroups: 'fails',
   honorsPlacementGroups: false,
   withoutTarget: 'skip',
-  autostartsInLiveMode: false,
+  autostartModes: [],
+  localVolumeFails: 'move',
+  afterError: 'skip',
+  restoresFrozen: true,
   containerLiveError: "Unable to perform container live migration. CRIU isn't installed",
   staysEvacuatedAfterFailure: false,
   hasTransitionalStates: false,
@@ -73,7 +82,8 @@ const lxd521: EvacuationRules = {
   modes: ['', 'stop', 'migrate', 'live-migrate'],
   canSkipRestore: true,
   migratesNicWithManagedParent: true,
-  honorsProjectGroups: true,
+  projectGroups: 'filter',
+  autostartModes: ['migrate'],
   requiresReadyPools: true,
   rejectsMoveToEvacuated: true,
   movesByCopy: false,
@@ -104,7 +114,11 @@ const incus6: EvacuationRules = {
   migratesNicWithManagedParent: true,
   instanceGroup: 'filter',
   withoutTarget: 'fail',
-  autostartsInLiveMode: true,
+  projectGroups: 'ignored',
+  autostartModes: ['migrate', 'live-migrate'],
+  localVolumeFails: 'start',
+  afterError: 'stop',
+  restoresFrozen: false,
   movesByCopy: false,
   requestors: { ...lxd50.requestors, evacuationStart: 'client', restoreStop: 'client' },
 };
@@ -115,8 +129,10 @@ const incus7: EvacuationRules = {
   portableDiskSources: [...incus6.portableDiskSources, 'tmpfs:', 'tmpfs-overlay:'],
   migratesPhysicalNetwork: true,
   instanceGroup: 'scheduled',
-  honorsProjectGroups: true,
+  projectGroups: 'filter',
   withoutTarget: 'stop',
+  afterError: 'continue',
+  restoresFrozen: true,
   hasTransitionalStates: true,
 };
 

@@ -5,8 +5,8 @@ import type { Requestor } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import { requestorIn, rulesOf } from './context.ts';
 import type { Context } from './context.ts';
-import { isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
-import { chooseTarget } from './targets.ts';
+import { hasLocalVolume, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
+import { chooseTarget, projectAllows } from './targets.ts';
 
 const ORIGIN = 'volatile.evacuate.origin';
 
@@ -42,15 +42,16 @@ export function instancesToRestore({ context, member, mode }: Run): Instance[] {
   ];
 }
 
-export function evacuationStep(instance: Instance, run: Run): Step {
+export function evacuationStep(instance: Instance, run: Run, hasFailed: boolean): Step {
   const mode = modeOf(instance, run.mode, run.context);
-  const moves = mode === 'migrate' || mode === 'live-migrate';
+  const mayMove = !hasFailed || rulesOf(run.context).afterError === 'continue';
+  const moves = mayMove && (mode === 'migrate' || mode === 'live-migrate');
   const target = moves ? chooseTarget(instance, run.context) : undefined;
   return {
     target,
     apply(current) {
       if (current.memberId !== run.member.id) return '';
-      if (target) return moveAway(current, target, mode === 'live-migrate', run);
+      if (target) return moveAway(current, target, mode, run);
       const { withoutTarget } = rulesOf(run.context);
       if (mode !== 'live-migrate' || withoutTarget === 'stop')
         stopInPlace(current, run, mode === 'force-stop');
@@ -73,23 +74,26 @@ function stopInPlace(
   return stopped && context.instances.update(stopped, { lastPower: 'RUNNING' });
 }
 
-function moveAway(instance: Instance, target: Member, isLive: boolean, run: Run): string {
+function moveAway(instance: Instance, target: Member, mode: string, run: Run): string {
   const { context, member, client } = run;
   const { instances } = context;
   const rules = rulesOf(context);
   const failed = `Failed to migrate instance ${describeInstance(instance)}`;
-  const ready = isLive ? instance : stopInPlace(instance, run);
+  const ready = mode === 'live-migrate' ? instance : stopInPlace(instance, run);
   if (!ready) return `${failed}: Instance not found`;
   // The servers set the origin before they try to migrate, so a failure leaves it behind.
   const marked = instances.configure(ready, { [ORIGIN]: ready.config[ORIGIN] || member.name });
   const error = migrationError(marked, target, context);
   if (error !== '') return `${failed}: ${error}`;
+  const lacksVolume = hasLocalVolume(marked, context);
+  if (lacksVolume && (rules.localVolumeFails === 'move' || isUp(marked)))
+    return `${failed}: Storage volume not found`;
   const moved = migrate(marked, target, context);
-  const starts = isUp(instance) || shouldAutostart(instance);
-  if (starts && !isUp(moved) && (!isLive || rules.autostartsInLiveMode)) {
-    const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
-    instances.become(moved, 'Running', { requestor });
-  }
+  const starts = isUp(instance) || (shouldAutostart(instance) && rules.autostartModes.includes(mode));
+  if (!starts || isUp(moved)) return '';
+  if (lacksVolume) return `Failed to start instance ${describeInstance(instance)}: Storage volume not found`;
+  const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
+  instances.become(moved, 'Running', { requestor });
   return '';
 }
 
@@ -99,7 +103,7 @@ export function restoreStep(run: Run): Step {
 
 function restore(instance: Instance, { context, member, client }: Run): string {
   const { instances } = context;
-  const { requestors } = rulesOf(context);
+  const { requestors, restoresFrozen } = rulesOf(context);
   const start = (stopped: Instance): void => {
     const requestor = requestorIn(requestors.restoreStart, member, client);
     instances.become(stopped, 'Running', { requestor });
@@ -111,6 +115,8 @@ function restore(instance: Instance, { context, member, client }: Run): string {
   if (!context.world.get(instance.memberId)?.responsive)
     return `Failed to get instance "${instance.name}": connection refused`;
   const restarts = isUp(instance) && modeOf(instance, '', context) !== 'live-migrate';
+  if (restarts && instance.status === 'Frozen' && !restoresFrozen)
+    return 'Migration API failure: Instance must be stopped to be moved statelessly';
   const requestor = requestorIn(requestors.restoreStop, member, client);
   const ready = restarts ? instances.become(instance, 'Stopped', { requestor, isClean: true }) : instance;
   if (!ready) return 'Migration API failure: Instance not found';
@@ -126,6 +132,8 @@ export function migrationError(instance: Instance, target: Member, context: Cont
   if (isUp(instance) && instance.type === 'container') return rulesOf(context).containerLiveError;
   if (isUp(instance) && !isStatefulVm(instance))
     return 'Stateful migration requires migration.stateful to be set to true';
+  if (rulesOf(context).projectGroups === 'fails' && !projectAllows(instance, target, context))
+    return "Project isn't allowed to use this cluster member";
   return context.pools.isAvailable(instance.pool, target)
     ? ''
     : `Storage pool "${instance.pool}" unavailable on this server`;

@@ -63,15 +63,14 @@ describe('cluster groups', () => {
     },
   );
 
-  it.each(perVersion('node-3', { 'lxd-5.0': 'node-1', 'incus-6': 'node-1' }))(
-    '%s moves an instance of a project restricted to node-3 to %s',
-    (version, target) => {
-      const cluster = new TestCluster(version, { app: { project: 'web' } });
-      const config = { restricted: 'true', 'restricted.cluster.groups': 'edge, gpu' };
-      cluster.scene.projects.configure('web', config, 'node-1');
-      expect(evacuate(cluster, { 'node-3': { groups: ['gpu'] } })).toBe(`Running on ${target}`);
-    },
-  );
+  it.each(
+    perVersion('Running on node-3', { 'lxd-5.0': 'Stopped on node-2', 'incus-6': 'Running on node-1' }),
+  )('%s leaves an instance of a project restricted to node-3 %s', (version, state) => {
+    const cluster = new TestCluster(version, { app: { project: 'web' } });
+    const config = { restricted: 'true', 'restricted.cluster.groups': 'edge, gpu' };
+    cluster.scene.projects.configure('web', config, 'node-1');
+    expect(evacuate(cluster, { 'node-3': { groups: ['gpu'] } })).toBe(state);
+  });
 
   it('ignores restricted.cluster.groups in a project that is not restricted', () => {
     const cluster = new TestCluster('lxd-6', { app: { project: 'web' } });

@@ -36,15 +36,16 @@ function isEligible(member: Member, instance: Instance, context: Context): boole
   const scheduler = member.config['scheduler.instance'];
   if (scheduler === 'manual') return false;
   if (scheduler === 'group' && !(ownGroup && rules.instanceGroup === 'scheduled')) return false;
-  const allowed = rules.honorsProjectGroups ? allowedGroups(instance, context) : [];
-  return allowed.length === 0 || allowed.some((group) => groups.includes(group));
+  return rules.projectGroups !== 'filter' || projectAllows(instance, member, context);
 }
 
-/** Empty if the project allows all members. */
-function allowedGroups({ project }: Instance, { projects }: Context): string[] {
+export function projectAllows({ project }: Instance, member: Member, { projects }: Context): boolean {
   const config = projects.find(project)?.config ?? {};
-  if (!isTrue(config['restricted'] ?? null)) return [];
-  return (config['restricted.cluster.groups'] ?? '').split(',').flatMap((group) => group.trim() || []);
+  const allowed = (config['restricted.cluster.groups'] ?? '')
+    .split(',')
+    .flatMap((group) => group.trim() || []);
+  if (!isTrue(config['restricted'] ?? null) || allowed.length === 0) return true;
+  return groupsOf(member).some((group) => allowed.includes(group));
 }
 
 function applyPlacementGroup(eligible: Member[], instance: Instance, context: Context): Member[] {
