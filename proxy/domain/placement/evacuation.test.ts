@@ -133,6 +133,33 @@ it.each<[string, Record<string, string>, readonly ServerName[]]>([
   expect(ALL.filter(moves)).toEqual(servers);
 });
 
+describe('a forced move with a volume on a local pool', () => {
+  const options = {
+    config: { 'cluster.evacuate': 'migrate' },
+    devices: { data: { type: 'disk', pool: 'local', source: 'data', path: '/data' } },
+  };
+
+  it('fails before the move on LXD 5.0', () => {
+    expect(planOf('LXD 5.0', instance('db', options))).toMatchObject({ outcome: 'fails', eligible: [] });
+  });
+
+  it.each(['Incus 6', 'Incus 7'] as const)('fails after the move on %s', (server) => {
+    const plan = planOf(server, instance('db', options));
+    expect(plan).toMatchObject({ outcome: 'fails', eligible: ['node-1', 'node-2'] });
+  });
+
+  it.each(['Incus 6', 'Incus 7'] as const)(
+    'succeeds with a warning for a stopped instance on %s',
+    (server) => {
+      const plan = planOf(server, instance('db', { ...options, status: 'Stopped' }));
+      expect(plan).toMatchObject({
+        outcome: 'moves-stopped',
+        caveat: expect.stringContaining('cannot start'),
+      });
+    },
+  );
+});
+
 describe('after an error', () => {
   const instances = [instance('c'), instance('b', { ephemeral: true }), instance('a')];
   it.each([

@@ -4,7 +4,13 @@ import { candidatesFor, clusterGroupOf } from './eligibility.ts';
 import { EPHEMERAL_REASON, isRunning, planned, plannedStop, shouldAutostart } from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { type Method, crashesDaemon, methodOf } from './method.ts';
-import { hostDeviceCaveat, liveMigrationObstacle, sourceObstacle, targetObstacle } from './obstacles.ts';
+import {
+  hostDeviceCaveat,
+  liveMigrationObstacle,
+  localVolumeObstacle,
+  sourceObstacle,
+  targetObstacle,
+} from './obstacles.ts';
 import { inServerOrder, interruptAtError, isOrderKnown, parallelMovesOn, skipAfterError } from './order.ts';
 import { applyPlacementGroup, placementGroupOf } from './placement-groups.ts';
 import { type PlacementRules, rulesFor } from './rules.ts';
@@ -121,14 +127,22 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
 
   const caveat = hostDeviceCaveat(instance, state, rules) ?? groupCaveat(instance, possibleTargets, state);
   const move = { eligible, possibleTargets, caveat };
-  if (isRunning(instance))
-    return planned(instance, isLive ? 'live-migrates' : 'restarts', method.reason, move);
   const autostarts =
     rules.autostartsOnTarget === 'always' ||
     (rules.autostartsOnTarget === 'unless-live' && method.kind === 'migrate');
-  return autostarts && shouldAutostart(instance)
-    ? planned(instance, 'starts', 'The server starts instances with autostart after moving them.', move)
-    : planned(instance, 'moves-stopped', method.reason, move);
+  if (!isRunning(instance) && !(autostarts && shouldAutostart(instance)))
+    return planned(instance, 'moves-stopped', method.reason, move);
+  const volume = localVolumeObstacle(instance, state, rules);
+  if (volume !== null)
+    return isLive
+      ? planFailure(instance, isLive, volume)
+      : planned(instance, 'fails', `${volume} The instance moves and then fails to start.`, {
+          eligible,
+          possibleTargets,
+        });
+  return isRunning(instance)
+    ? planned(instance, isLive ? 'live-migrates' : 'restarts', method.reason, move)
+    : planned(instance, 'starts', 'The server starts instances with autostart after moving them.', move);
 }
 
 function planWithoutTarget(

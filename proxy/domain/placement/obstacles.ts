@@ -25,6 +25,15 @@ export function sourceObstacle(
   const source = state.members.find(({ server_name }) => server_name === instance.location);
   const pool = unavailablePoolOf(instance, source);
   if (pool !== undefined) return `Pool ${pool} is unavailable on ${instance.location}.`;
+  return rules.missingVolumeFails === 'move' ? localVolumeObstacle(instance, state, rules) : null;
+}
+
+/** Why the instance cannot start on another member. */
+export function localVolumeObstacle(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
   const volume = checkDevices(instance, state, rules).find(
     ({ device, canMigrate }) => canMigrate === false && device['type'] === 'disk' && device['pool'],
   );
@@ -51,6 +60,8 @@ export function hostDeviceCaveat(
   state: PlacementState,
   rules: PlacementRules,
 ): string | null {
+  const volume = localVolumeObstacle(instance, state, rules);
+  if (volume !== null) return `${volume} The instance cannot start without it.`;
   const bound = checkDevices(instance, state, rules).find(({ canMigrate }) => canMigrate === false);
   return bound === undefined
     ? null

@@ -56,3 +56,20 @@ it('a move-back restarts a stateful VM and leaves an ephemeral instance where it
   );
   expect(outcomesOf(plan)).toEqual({ ...RESTORED, vm: 'restarts', runner: 'unchanged' });
 });
+
+it.each([
+  ['LXD 5.0', 'restarts'],
+  ['LXD 5.21', 'unknown'],
+  ['Incus 6', 'fails'],
+  ['Incus 7', 'restarts'],
+] as const)('a frozen instance in a restore on %s: %s', (server, outcome) => {
+  const plan = planRestore(stateOf(server, [away('paused', { status: 'Frozen' }), away('web')]), 'node-3');
+  expect(outcomesOf(plan)).toEqual({ paused: outcome, web: 'restarts' });
+  expect(plan.failure !== null).toBe(outcome === 'fails');
+});
+
+it.each([planRestore, planMoveBack])('on Incus a stopped instance returns to its local volume', (plan) => {
+  const devices = { data: { type: 'disk', pool: 'local', source: 'data', path: '/data' } };
+  const state = stateOf('Incus 7', [away('db', { status: 'Stopped', devices })]);
+  expect(outcomesOf(plan(state, 'node-3'))).toEqual({ db: 'moves-stopped' });
+});

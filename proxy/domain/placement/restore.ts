@@ -3,7 +3,7 @@ import { nameList } from '../reasons/words.ts';
 import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { crashesDaemon, methodOf } from './method.ts';
-import { liveMigrationObstacle, sourceObstacle, targetObstacle } from './obstacles.ts';
+import { liveMigrationObstacle, localVolumeObstacle, sourceObstacle, targetObstacle } from './obstacles.ts';
 import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
 import { type PlacementRules, rulesFor } from './rules.ts';
 import type { PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
@@ -33,7 +33,9 @@ export function planMoveBack(state: PlacementState, member: string): Plan {
   const rules = rulesFor(state.server);
   const returns = displacedFrom(state, member).map((instance) => {
     const isDeleted = instance.ephemeral && isRunning(instance);
-    const obstacle = isDeleted ? EPHEMERAL_REASON : returnObstacle(instance, member, state, rules);
+    const obstacle = isDeleted
+      ? EPHEMERAL_REASON
+      : (returnObstacle(instance, member, state, rules) ?? restartObstacle(instance, state, rules));
     return obstacle === null
       ? planColdReturn(instance, member)
       : planned(instance, 'unchanged', obstacle, { caveat: `Stays on ${instance.location}.` });
@@ -60,6 +62,13 @@ function returnObstacle(
   );
 }
 
+/** A stopped instance may have left its volume on the origin, but a running one has it on its current member. */
+const restartObstacle = (
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null => (isRunning(instance) ? localVolumeObstacle(instance, state, rules) : null);
+
 const planColdReturn = (instance: PlacementInstance, member: string): PlannedInstance =>
   planned(
     instance,
@@ -76,10 +85,10 @@ function planReturn(
 ): PlannedInstance {
   const method = methodOf(instance, 'auto', state, rules);
   const isLive = method.kind === 'live-migrate' && isRunning(instance);
-  if (instance.status === 'Frozen' && !rules.restoresFrozen)
+  if (instance.status === 'Frozen' && !isLive && rules.frozenInRestore !== 'restart')
     return planned(
       instance,
-      'unknown',
+      rules.frozenInRestore === 'fail' ? 'fails' : 'unknown',
       'This server does not expect a frozen instance in a restore. Unfreeze it first.',
     );
   if (instance.ephemeral && isRunning(instance) && !isLive)
@@ -90,6 +99,8 @@ function planReturn(
     (isLive ? liveMigrationObstacle(instance, rules) : null) ??
     returnObstacle(instance, member, state, rules);
   if (obstacle !== null) return planned(instance, 'fails', obstacle);
+  const volume = restartObstacle(instance, state, rules);
+  if (volume !== null) return planned(instance, 'fails', volume, isLive ? {} : toMember(member));
   return isLive
     ? planned(instance, 'live-migrates', method.reason, toMember(member))
     : planColdReturn(instance, member);

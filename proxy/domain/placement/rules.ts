@@ -27,8 +27,10 @@ export type PlacementRules = {
   statusAfterFailedEvacuation: 'Online' | 'Evacuated';
   /** One instance is moved at a time for every this many CPU threads. Null: always one at a time. */
   threadsPerParallelMove: number | null;
-  /** A restore stops a frozen instance before it moves it. */
-  restoresFrozen: boolean;
+  /** `fail`: a restore does not stop a frozen instance, so its move is rejected. */
+  frozenInRestore: 'fail' | 'restart' | 'unknown';
+  /** When the server notices that a custom volume on a local pool is missing on the target. */
+  missingVolumeFails: 'move' | 'start';
   /** A restore accepts `mode: skip`, even if no API extension announces it. */
   restoreWithoutInstances: boolean;
   /** Evacuate and restore are rejected while a pool is unavailable on the member. */
@@ -52,7 +54,8 @@ const LXD_5_0: PlacementRules = {
   afterRestoreError: 'skip',
   statusAfterFailedEvacuation: 'Online',
   threadsPerParallelMove: null,
-  restoresFrozen: false,
+  frozenInRestore: 'restart',
+  missingVolumeFails: 'move',
   restoreWithoutInstances: false,
   requiresReadyPools: false,
   rejectsConcurrentEvacuations: false,
@@ -60,6 +63,7 @@ const LXD_5_0: PlacementRules = {
 
 const LXD_5_21: PlacementRules = {
   ...LXD_5_0,
+  frozenInRestore: 'unknown',
   migratesManagedParent: true,
   autostartsOnTarget: 'unless-live',
   projectGroups: 'filter',
@@ -91,6 +95,8 @@ const INCUS_6: PlacementRules = {
   // The error cancels the moves, but not the stops that precede them.
   afterEvacuationError: 'stop',
   afterRestoreError: 'continue',
+  frozenInRestore: 'fail',
+  missingVolumeFails: 'start',
   threadsPerParallelMove: 16,
 };
 
@@ -102,7 +108,7 @@ const INCUS_7: PlacementRules = {
   projectGroups: 'filter',
   withoutTarget: 'stop',
   afterEvacuationError: 'continue',
-  restoresFrozen: true,
+  frozenInRestore: 'restart',
   restoreWithoutInstances: true,
 };
 
