@@ -2,7 +2,7 @@ import { Agent, request } from 'undici';
 import * as z from 'zod/mini';
 import type { Identity } from './cluster.ts';
 
-export type Demand = { method: 'GET' | 'POST' | 'PATCH' | 'DELETE'; path: string; json?: unknown };
+export type Demand = { method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'; path: string; json?: unknown };
 
 /** Asks a cluster over its API, as its administrator. */
 export type Administrator = {
