@@ -6,6 +6,7 @@ import { startService } from '../../proxy/testing/service.ts';
 import {
   type Action,
   ActionPreview,
+  type ActionRequest,
   type ActionRun,
   ActionStarted,
   ActionsAnswer,
@@ -18,12 +19,14 @@ const URL_OF_ACTIONS = '/api/clusters/prod/actions';
 const HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' };
 const YEAR_MS = 365 * 86_400_000;
 
+type Guards = Pick<ActionRequest, 'acceptedRisks' | 'etag'>;
+
 /** A Rollcall that has the cluster do something, as an administrator unless told otherwise. */
 export type ActingRollcall = {
   /** Starts it anew, to act as somebody else. */
   restart(actor: Identity): Promise<void>;
   /** What Rollcall answers to `POST` of an action, with its HTTP status; each with an id of its own. */
-  ask(action: Action): Promise<{ status: number; body: unknown }>;
+  ask(action: Action, guards?: Guards): Promise<{ status: number; body: unknown }>;
   previewOf(action: Action): Promise<ActionPreview>;
   /** Its id. */
   begin(action: Action): Promise<string>;
@@ -90,7 +93,7 @@ export function useActingRollcall(subject: () => Subject): ActingRollcall {
     });
     return { status: answer.statusCode, body: answer.json() };
   };
-  const ask = (action: Action) => post('', { id: randomUUID(), action });
+  const ask = (action: Action, guards: Guards = {}) => post('', { id: randomUUID(), action, ...guards });
   const begin = async (action: Action): Promise<string> => {
     const { status, body } = await ask(action);
     expect([status, body]).toEqual([202, expect.anything()]);

@@ -10,6 +10,7 @@ import { joinPreseed } from '../clusters/preseed.ts';
 import type { Software } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 import { openAs } from '../fixtures/access.ts';
+import { openMemberAction } from '../fixtures/action-dialog.ts';
 import { type ActingDesk, startActingDesk } from './acting-desk.ts';
 import { launchChromium } from './chromium.ts';
 import { commandsBelow } from './documented.ts';
@@ -51,15 +52,13 @@ async function actFromPage({ url, cluster }: ActingDesk): Promise<void> {
   try {
     await openAs(page, 'ana', `/clusters/prod/members/${member}`);
     const told = page.getByRole('region', { name: 'Actions' });
-    for (const [word, effect, outcome] of [
-      ['Evacuate', 'mail moves to other members.', `ana evacuated ${member}: 1 instance moved`],
-      ['Restore', `mail moves back to ${member}.`, `ana restored ${member}: 1 instance moved back`],
+    for (const [word, outcome] of [
+      ['Evacuate', `ana evacuated ${member}: 1 instance moved`],
+      ['Restore', `ana restored ${member}: 1 instance moved back`],
     ] as const) {
-      await page.getByRole('button', { name: `Actions on ${member}` }).click();
-      await page.getByRole('button', { name: `${word} …` }).click();
-      const dialog = page.getByRole('dialog', { name: `${word} ${member}` });
-      await dialog.getByText(effect).waitFor();
-      await dialog.getByRole('button', { name: word, exact: true }).click();
+      const { rows, submit } = await openMemberAction(page, member, word);
+      await rows.filter({ hasText: 'mail' }).filter({ hasText: /moves/i }).waitFor();
+      await submit.click();
       await told.getByText(outcome, { exact: true }).waitFor();
     }
   } finally {

@@ -35,18 +35,20 @@ export function actionChecks(subject: () => Subject): void {
       await cluster.createInstance({ name: 'acted-on', member });
       const evacuate: Action = { kind: 'evacuate', member, mode: 'auto' };
       const restore: Action = { kind: 'restore', member, moveBack: true };
-      const { refusal, effects } = await previewOf(evacuate);
+      const { refusal, instances } = await previewOf(evacuate);
       expect(refusal).toBe(null);
-      const isToMove = effects.some(({ text }) => text === 'acted-on moves to other members.');
+      const isToMove = instances.some(
+        ({ name, outcome }) => name === 'acted-on' && outcome === 'moves-stopped',
+      );
       expect(await carryOut(evacuate)).toMatchObject({
         state: 'done',
         instances: isToMove ? { moved: 1, stopped: 0, started: 0 } : null,
       });
       expect(rowOf(await list(), member).status).toBe('Evacuated');
       expect((await placeOf('acted-on')) !== member).toBe(isToMove);
-      expect((await previewOf(evacuate)).refusal).toBe(`${member} is evacuated already.`);
-      const back = (await previewOf(restore)).effects.map(({ text }) => text);
-      expect(back.includes(`acted-on moves back to ${member}.`)).toBe(isToMove);
+      expect((await previewOf(evacuate)).refusal).toBe(`${member} is already evacuated.`);
+      const back = (await previewOf(restore)).instances;
+      expect(back.some(({ name, target }) => name === 'acted-on' && target === member)).toBe(isToMove);
 
       const { state, message } = await carryOut(evacuate);
       expect([state, message]).toEqual(
@@ -109,9 +111,9 @@ export function actionChecks(subject: () => Subject): void {
       await cluster.createInstance({ name: 'busy', member });
       await done(changeOf('busy', 'start'));
       const evacuate: Action = { kind: 'evacuate', member, mode: 'auto' };
-      const said = (await previewOf(evacuate)).effects.map(({ text }) => text);
-      const isToMove = said.includes('busy is stopped on the way.');
-      expect(said.some((each) => each.startsWith('busy stops until '))).toBe(!isToMove);
+      const outcome = (await previewOf(evacuate)).instances.find(({ name }) => name === 'busy')?.outcome;
+      expect(['restarts', 'stops']).toContain(outcome);
+      const isToMove = outcome === 'restarts';
       const [moved, stopped] = isToMove ? [1, 0] : [0, 1];
       expect(await carryOut(evacuate)).toMatchObject({
         state: 'done',
@@ -143,10 +145,12 @@ export function actionChecks(subject: () => Subject): void {
       });
       await done({ kind: 'edit-member', member, failure_domain: 'rack-7' });
       expect(rowOf(await list(), member)).toMatchObject({ ...edited, failure_domain: 'rack-7' });
-      await done({ kind: 'edit-member', member, groups: ['default'], roles: ['event-hub'] });
+      const { current } = await previewOf({ kind: 'edit-member', member });
+      const role = firstOf(current?.assignableRoles ?? []);
+      await done({ kind: 'edit-member', member, groups: ['default'], roles: [role] });
       expect(rowOf(await list(), member)).toMatchObject({
         groups: ['default'],
-        roles: expect.arrayContaining(['event-hub']),
+        roles: expect.arrayContaining([role]),
       });
       await done({ kind: 'edit-member', member, groups: ['default', 'acted'], roles: [] });
       expect(rowOf(await list(), member).roles).toEqual(before.roles);
@@ -167,6 +171,30 @@ export function actionChecks(subject: () => Subject): void {
         description: before.description,
         config: before.config,
       });
+    });
+
+    it('a group of several members is edited, unless it has changed since the preview', async () => {
+      const members = await followers(subject());
+      await done({ kind: 'create-group', group: 'rack', description: '', members });
+      const edit: Action = { kind: 'edit-group', group: 'rack', description: 'by the window' };
+      const etagNow = async (): Promise<string> => (await previewOf(edit)).current?.etag ?? '';
+      const stale = await etagNow();
+      await done({ ...edit, description: 'by the door' });
+      expect(await ask(edit, { etag: stale })).toMatchObject({
+        status: 409,
+        body: { code: 'edit-conflict' },
+      });
+      expect(await ask(edit, { etag: await etagNow() })).toMatchObject({
+        status: 202,
+        body: { state: 'done' },
+      });
+      const { current } = await previewOf(edit);
+      expect([current?.description, current?.members?.toSorted()]).toEqual([
+        'by the window',
+        members.toSorted(),
+      ]);
+      await done({ kind: 'edit-group', group: 'rack', members: [] });
+      await done({ kind: 'remove-group', group: 'rack' });
     });
 
     it('an instance moves, and a token for a member is made and taken back', async () => {

@@ -436,18 +436,20 @@ it('reads with one certificate and acts with the other', async () => {
   await start();
   await carryOut(EVACUATE);
   const byAdmin = (await sim.control.requests()).filter(({ trust }) => trust === 'admin');
-  const kinds = byAdmin.map(({ path }) =>
-    path.replace(/[0-9a-f-]{36}/, 'ID').replace(/instances\/.*/, 'instances/ONE'),
-  );
+  // The actions certificate reads for the checks before the write, and afterwards only to follow the run.
+  const writeIndex = byAdmin.findIndex(({ method }) => method !== 'GET');
+  const kinds = byAdmin
+    .slice(writeIndex)
+    .map(({ path }) => path.replace(/[0-9a-f-]{36}/, 'ID').replace(/instances\/.*/, 'instances/ONE'));
   expect(new Set(kinds)).toEqual(
     new Set([
-      '/1.0',
-      '/1.0/instances?recursion=1&all-projects=true',
-      '/1.0/instances/ONE',
       '/1.0/cluster/members/node-2/state',
       '/1.0/operations/ID',
+      '/1.0/instances/ONE',
+      '/1.0/instances?recursion=1&all-projects=true',
     ]),
   );
+  expect(byAdmin.filter(({ path }) => path === '/1.0/cluster/members?recursion=1')).toHaveLength(1);
 });
 
 it('makes a token for a new member, tells it once and takes it back', async () => {
@@ -498,11 +500,11 @@ it('removes a dead member by force alone', async () => {
     state: 'failed',
     message: expect.stringContaining('Node still has the following instances'),
   });
-  const { refusal, toType, effects } = await previewOf({ ...remove, force: true });
+  const { refusal, toType, instances } = await previewOf({ ...remove, force: true });
   expect([refusal, toType]).toEqual([null, 'node-3']);
-  expect(effects.map(({ text }) => text)).toContainEqual(
-    expect.stringMatching(/^The cluster forgets its instances: /),
-  );
+  const { length } = (await sim.control.instances()).filter(({ member }) => member === 'node-3');
+  expect(length).toBeGreaterThan(0);
+  expect(instances.map(({ outcome }) => outcome)).toEqual(Array(length).fill('deleted'));
   expect(await carryOut({ ...remove, force: true })).toMatchObject({ state: 'done' });
   await waitFor(async () => expect((await snapshot()).members).toHaveLength(2));
 });
@@ -541,7 +543,7 @@ it('stops and moves instances one after the other', async () => {
   expect(await carryOut(change('start'))).toMatchObject({ state: 'done', progress: { done: 2, total: 2 } });
   const move: Action = { kind: 'move-instances', instances, to: 'node-2' };
   const preview = await previewOf(move);
-  expect(preview.refusal).toBe('a and b are running, and only what is stopped can be moved from here.');
+  expect(preview.refusal).toMatch(/^a and b are running\./);
   expect((await carryOut(change('stop'))).state).toBe('done');
   expect((await carryOut(move)).state).toBe('done');
   const places = (await sim.control.instances()).map(({ member, status }) => `${status} on ${member}`);
@@ -551,27 +553,30 @@ it('stops and moves instances one after the other', async () => {
 describe('what it says before', () => {
   it('which instances move and which stop, and how quorum stands then', async () => {
     await start({ instances: 0 });
-    await sim.control.createInstance({ name: 'db-1', member: 'node-2' });
+    await sim.control.createInstance({
+      name: 'db-1',
+      member: 'node-2',
+      config: { 'cluster.evacuate': 'stop' },
+    });
     await sim.control.startInstance({ name: 'db-1' });
     const preview = await previewOf(EVACUATE);
     expect(preview).toMatchObject({ refusal: null, toType: 'node-2' });
-    expect(preview.effects).toEqual([
-      { weight: 'loss', text: 'db-1 stops until node-2 is restored, as it is set to.' },
-      { weight: 'warning', text: 'Quorum without node-2: 2 of 3 voters, none may fail.' },
+    expect(preview.instances).toMatchObject([{ name: 'db-1', outcome: 'stops' }]);
+    expect(preview.effects).toMatchObject([
+      { weight: 'loss', text: expect.stringMatching(/^db-1 stops/) },
+      { weight: 'warning', text: expect.stringContaining('2 of 3 voters') },
     ]);
     expect(await writes()).toEqual([]);
     await carryOut(EVACUATE);
-    expect((await previewOf(EVACUATE)).refusal).toBe('node-2 is evacuated already.');
-    expect((await previewOf(RESTORE)).effects).toEqual([{ weight: 'plain', text: 'db-1 starts again.' }]);
+    expect((await previewOf(EVACUATE)).refusal).toBe('node-2 is already evacuated.');
+    expect((await previewOf(RESTORE)).instances).toMatchObject([{ name: 'db-1', outcome: 'starts' }]);
   });
 
   it('that a dead member can not evacuate itself', async () => {
     await start({ speed: 20 });
     await sim.control.kill('node-3');
     await waitFor(async () =>
-      expect((await previewOf({ ...EVACUATE, member: 'node-3' })).refusal).toBe(
-        'node-3 is down, and it has to evacuate itself.',
-      ),
+      expect((await previewOf({ ...EVACUATE, member: 'node-3' })).refusal).toMatch(/^node-3 is down/),
     );
   });
 });
