@@ -86,7 +86,11 @@ function ofOccurrence(item: Occurrence, instances: readonly Pick<Instance, 'proj
   if (item.kind === 'lifecycle') {
     const { action, subject, project, requestor } = item.event;
     const where = project === null ? '' : ` in project ${project}`;
-    const who = requestor === null ? null : `asked for by ${requestor.username} (${requestor.protocol})`;
+    // The protocol `cluster` is another member, and an evacuation has an empty requestor.
+    const who =
+      requestor === null || ['', 'cluster'].includes(requestor.protocol)
+        ? null
+        : `asked for by ${requestor.username} (${requestor.protocol})`;
     const instance = instanceOf(item.event);
     const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
     const text = action === MIGRATED ? `${name} ${describeMove(item.event)}` : `${action} ${name}`;

@@ -14,16 +14,20 @@ export function runningMaintenance({ maintenance, status }: Member): Maintenance
   return status === 'Evacuating' ? 'evacuate' : status === 'Restoring' ? 'restore' : null;
 }
 
+/** The evacuation that gave an Evacuated member its status. Null if it was not observed. */
+export function evacuationBehind({ maintenance, statusSince }: Member): Maintenance | null {
+  if (maintenance?.kind !== 'evacuate') return null;
+  // Evacuating an already evacuated member fails and changes nothing.
+  const isRedundant =
+    maintenance.state === 'failed' && statusSince.atMs < maintenance.startedAtMs - CLOCK_SKEW_MS;
+  return isRedundant ? null : maintenance;
+}
+
 /** The member is Evacuated, but instances still run on it, or may after a failure. */
-export function isEvacuationIncomplete({ status, statusSince, maintenance, leftRunning }: Member): boolean {
+export function isEvacuationIncomplete(member: Member): boolean {
+  const { status, maintenance, leftRunning } = member;
   if (status !== 'Evacuated' || maintenance?.state === 'running') return false;
-  if (leftRunning !== undefined) return leftRunning > 0;
-  // Evacuating an already evacuated member also fails, and changes nothing.
-  return (
-    maintenance?.kind === 'evacuate' &&
-    maintenance.state === 'failed' &&
-    statusSince.atMs >= maintenance.startedAtMs - CLOCK_SKEW_MS
-  );
+  return leftRunning === undefined ? evacuationBehind(member)?.state === 'failed' : leftRunning > 0;
 }
 
 /** An operator evacuated the member, and it became unreachable after that. */

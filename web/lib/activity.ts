@@ -55,7 +55,7 @@ export function mergeActivity(
   const maintenance = groups.map((group): Activity => ({
     kind: 'maintenance',
     key: `change-${group.first.id}`,
-    atMs: Math.max(group.last.atMs, group.events.at(-1)?.atMs ?? 0),
+    atMs: group.last.atMs,
     ...group,
   }));
   const changed = changes

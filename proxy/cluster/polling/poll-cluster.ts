@@ -214,6 +214,11 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       const after = current.member(member);
       if (after !== undefined) unexplained.add(after, before, snapshot());
       publishWithin(PUBLISH_AFTER_MS);
+      // A daemon that crashes sends no event for the end of its operations.
+      const isInterrupted = snapshot().operations.some(
+        (operation) => !isFinal(operation) && maintenanceOf(operation)?.member === member.server_name,
+      );
+      if (isInterrupted) clusterPolls.refreshOperations();
       // What it means that somebody came or went is for the others to tell.
       refreshSoon();
     }

@@ -3,7 +3,12 @@ import type { MaintenanceProgress } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { formatDuration } from '../duration.ts';
 import { isReadingFresh } from '../freshness.ts';
-import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
+import {
+  evacuationBehind,
+  isDownForMaintenance,
+  isEvacuationIncomplete,
+  runningMaintenance,
+} from '../maintenance.ts';
 import { type Rule, type Situation, about, membersWhere, together } from './situation.ts';
 import { firstOf, theyAre } from './words.ts';
 
@@ -63,8 +68,10 @@ export const evacuationIncomplete: Rule = (scene) =>
       return about('evacuation-incomplete', 'degraded', [member], describeIncomplete(member, scene), since);
     });
 
-function describeStart({ maintenance, statusSince }: Member, nowMs: number): string {
-  if (maintenance?.kind !== 'evacuate') {
+function describeStart(member: Member, nowMs: number): string {
+  const { statusSince } = member;
+  const maintenance = evacuationBehind(member);
+  if (maintenance === null) {
     const age = formatDuration(nowMs - statusSince.atMs);
     return `Evacuated ${statusSince.witnessed ? '' : 'at least '}${age} ago.`;
   }
