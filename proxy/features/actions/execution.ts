@@ -52,7 +52,7 @@ export class Execution {
     });
   }
 
-  /** Resolves with the response to the first step. The run continues in the background. */
+  /** Resolves with the response to the first step. A run that is not finished by then continues in the background. */
   async start([first, ...rest]: readonly Step[]): Promise<StartedOperation> {
     const { id, action } = this.#stored.run;
     if (first === undefined) {
@@ -63,7 +63,9 @@ export class Execution {
     } else {
       const response = await this.#send(first, rest);
       if (response.ok) {
-        void this.#continueAfter(response.value?.id ?? null, rest);
+        const operation = response.value?.id ?? null;
+        if (rest.length === 0 && !this.#mustFollow(operation)) await this.finish(DONE);
+        else void this.#continueAfter(operation, rest);
         return response.value;
       }
       await this.finish(outcomeOfFailure(response.error));
@@ -153,12 +155,16 @@ export class Execution {
     return (await this.#acting()?.write(step, product)) ?? err(NO_CERTIFICATE);
   }
 
+  /** The operation of a join token runs until the token is used, so it is not followed. */
+  #mustFollow(operation: string | null): operation is string {
+    return operation !== null && this.#stored.run.action.kind !== 'add-member';
+  }
+
   /** Null if Rollcall stops first. */
   async #awaitOperation(id: string | null): Promise<Outcome | null> {
     const stored = this.#stored;
     const { cluster, now, pollIntervalMs, signal } = this.#deps;
-    // The operation of a join token runs until the token is used.
-    if (id === null || stored.run.action.kind === 'add-member') return DONE;
+    if (!this.#mustFollow(id)) return DONE;
     const listed = (): Operation[] => cluster()?.view().snapshot.operations ?? [];
     return followOperation(id, {
       acting: () => this.#acting(),

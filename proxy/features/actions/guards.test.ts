@@ -81,9 +81,12 @@ it.each([
   const stale = (await previewOf(action)).current?.etag;
   await changeSettings();
   await expectRejection({ action, etag: stale }, 'edit-conflict');
-  const id = randomUUID();
-  await post('', { id, action, etag: (await previewOf(action)).current?.etag });
-  expect(await ended(id)).toMatchObject({ state: 'done' });
+  const response = await post('', {
+    id: randomUUID(),
+    action,
+    etag: (await previewOf(action)).current?.etag,
+  });
+  expect(response.json()).toMatchObject({ state: 'done' });
 });
 
 it('edits a group of several members on a server whose PATCH is broken', async () => {
