@@ -38,10 +38,12 @@ export const joinTokensQuery = (cluster: string) =>
   });
 
 const PREVIEW_REFRESH_MS = 15_000;
+/** Longer than for other reads, because a preview lists all instances of the cluster. */
+const PREVIEW_TIMEOUT_MS = 30_000;
 const DEBOUNCE_MS = 300;
 
 const fetchPreview = (cluster: string, body: PreviewRequest): Promise<ActionPreview> =>
-  send(ActionPreview, 'POST', `${pathOf(cluster)}/preview`, body);
+  send(ActionPreview, 'POST', `${pathOf(cluster)}/preview`, body, PREVIEW_TIMEOUT_MS);
 
 /** The preview of an action, refreshed in the background. `action` is null while the form is incomplete. */
 export const previewQuery = (cluster: string, action: Action | null, debounce: boolean) =>
