@@ -44,11 +44,12 @@ async function evacuate(board: Board, hand: Hand): Promise<Left> {
   const told = toldOn(page);
   await choose(board, hand, 'Evacuate');
   const evacuation = page.getByRole('dialog', { name: 'Evacuate node-2' });
-  await expect(evacuation).toContainText(/\d+ instances stop until node-2 is restored, as they are set to: /);
-  await expect(evacuation).toContainText(/\d+ instances move to other members: /);
+  const outcomes = evacuation.getByRole('group', { name: 'Filter by outcome' });
+  await expect(outcomes).toContainText(/Stops \d+/);
+  await expect(outcomes).toContainText(/Restarts \d+/);
   await expect(evacuation).toContainText('Quorum without node-2: 2 of 3 voters, none may fail.');
   await expectNoSidewaysScroll(page, 'with the dialog');
-  await hand.write(evacuation.getByRole('textbox', { name: /^To go on, type/ }), 'node-2');
+  await hand.write(evacuation.getByRole('textbox', { name: /to confirm$/ }), 'node-2');
   clock.hold();
   await hand.press(evacuation.getByRole('button', { name: 'Evacuate' }));
   await expect(told).toContainText('ana is evacuating node-2');
@@ -69,7 +70,10 @@ async function restore(board: Board, hand: Hand, { moved, stopped }: Left): Prom
   const { page, lxdSays } = board;
   await choose(board, hand, 'Restore');
   const restoring = page.getByRole('dialog', { name: 'Restore node-2' });
-  await expect(restoring).toContainText(`${moved} instances move back to node-2: `);
+  const targets = restoring
+    .getByRole('table', { name: 'Instances' })
+    .getByRole('cell', { name: 'node-2', exact: true });
+  await expect(targets).toHaveCount(Number(moved));
   await hand.press(restoring.getByRole('button', { name: 'Restore' }));
   await expect(toldOn(page)).toContainText(
     `ana restored node-2: ${moved} instances moved back, ${stopped} started`,
