@@ -23,25 +23,21 @@ export function evacuationBehind({ maintenance, statusSince }: Member): Maintena
   return isRedundant ? null : maintenance;
 }
 
-/** The member is Evacuated, but instances still run on it, or may after a failure. */
+/** The member is Evacuated, but instances still run on it, or may because the evacuation did not succeed. */
 export function isEvacuationIncomplete(member: Member): boolean {
   const { status, maintenance, leftRunning } = member;
   if (status !== 'Evacuated' || maintenance?.state === 'running') return false;
-  return leftRunning === undefined ? evacuationBehind(member)?.state === 'failed' : leftRunning > 0;
+  if (leftRunning !== undefined) return leftRunning > 0;
+  const evacuation = evacuationBehind(member);
+  // An operation disappears without a result when the daemon crashes partway.
+  return evacuation?.state === 'failed' || (evacuation?.state === 'unknown' && evacuation.operation !== null);
 }
 
 /** An operator evacuated the member, and it became unreachable after that. */
 export function isDownForMaintenance(member: Member): boolean {
-  const { status, statusSince, probe, evacuatedBy, maintenance, leftRunning } = member;
+  const { status, statusSince, probe, evacuatedBy, maintenance } = member;
   if (status !== 'Evacuated' || probe.state !== 'silent' || evacuatedBy !== undefined) return false;
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
-  // The operation disappears when the daemon crashes partway.
-  if (
-    maintenance?.state === 'unknown' &&
-    leftRunning === undefined &&
-    probe.since.atMs <= (maintenance.endedAtMs ?? 0)
-  )
-    return false;
   // Not every certificate receives the healing event, but a healed member always went silent first.
   return statusSince.atMs - probe.since.atMs < EARLIEST_HEALING_MS;
 }

@@ -236,6 +236,16 @@ describe('changes', () => {
     ).toEqual(['2 evacuations: a, b', '1 restore: a']);
   });
 
+  it('do not count a failed evacuation as a restore', () => {
+    expect(
+      changed(
+        change(1, { kind: 'maintenance', member: 'a', before: null, after: 'evacuation started' }),
+        turned(2, 'Online', 'Evacuated', 'a'),
+        turned(3, 'Evacuated', 'Online', 'a'),
+      ),
+    ).toEqual(['1 evacuation: a']);
+  });
+
   it('tell who came and went', () => {
     expect(
       changed(

@@ -5,6 +5,7 @@ import { describeChange } from './change.ts';
 import { formatMeasured } from './duration.ts';
 import { instanceLabel } from './instance.ts';
 import { MIGRATED, foldMoveOccurrences, instancesIn } from './instance-events.ts';
+import { MAINTENANCE_PHASES } from './maintenance.ts';
 import type { Note } from '../wire/history.ts';
 import { BLIND_CAUSE_WORDS } from '../wire/moment.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
@@ -314,11 +315,14 @@ function actionLines(occurrences: readonly Occurrence[]): Line[] {
 }
 
 function evacuationLines(changes: readonly RecordedChange[]): Line[] {
-  const turned = changes.flatMap(({ kind, member, before, after }) =>
-    kind === 'status' && before !== null && after !== null
-      ? [{ member, was: shapeOf(before), is: shapeOf(after) }]
-      : [],
-  );
+  const phases = new Map<string | null, string | null>();
+  const turned = changes.flatMap(({ kind, member, before, after }) => {
+    if (kind === 'maintenance') phases.set(member, after);
+    if (kind !== 'status' || before === null || after === null) return [];
+    // A failing evacuation sets the member Online again, which is not a restore.
+    if (after === 'Online' && phases.get(member) === MAINTENANCE_PHASES.evacuate.running) return [];
+    return [{ member, was: shapeOf(before), is: shapeOf(after) }];
+  });
   const evacuations = turned.filter(({ was, is }) => was !== 'evacuated' && is === 'evacuated');
   const restores = turned.filter(({ was, is }) => was === 'evacuated' && is === 'online');
   return [

@@ -219,6 +219,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
         (operation) => !isFinal(operation) && maintenanceOf(operation)?.member === member.server_name,
       );
       if (isInterrupted) clusterPolls.refreshOperations();
+      // Its status stays Evacuated, so nothing else signals that its instances can be read again.
+      if (after?.status === 'Evacuated' && before.state === 'silent') clusterPolls.membersTurned();
       // What it means that somebody came or went is for the others to tell.
       refreshSoon();
     }

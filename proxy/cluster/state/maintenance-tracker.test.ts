@@ -84,7 +84,7 @@ function setUp(remembered: Member[] = []) {
     snapshots
       .slice(1)
       .flatMap((after, index) => diff(snapshots[index] ?? after, after))
-      .filter(({ kind }) => kind !== 'status')
+      .filter(({ kind }) => kind === 'maintenance')
       .map(({ after, note }) => [after, note]);
   if (remembered.length === 0) step({ member: online('node-3') });
   return { step, changes, tracker, refreshInstances };
@@ -155,6 +155,15 @@ it('counts instances left running only from a list requested after the end', () 
   expect([stale?.maintenance?.state, stale?.leftRunning]).toEqual(['failed', undefined]);
   expect(refreshInstances).toHaveBeenCalledOnce();
   expect(step({ operations: [failed], instancesRequestedAtMs: NOW_MS + 3 * SECOND })?.leftRunning).toBe(2);
+});
+
+it('does not count instances that were listed while the daemon was down as stopped', () => {
+  const { step } = setUp();
+  const instancesRequestedAtMs = NOW_MS + SECOND;
+  expect(
+    step({ instances: [{ ...web, status: 'Error' }], instancesRequestedAtMs })?.leftRunning,
+  ).toBeUndefined();
+  expect(step({ instances: [web], instancesRequestedAtMs })?.leftRunning).toBe(1);
 });
 
 it('continues after a restart, and reports an unobserved end as unknown', () => {

@@ -198,7 +198,7 @@ function reportsFor(
 /** Undefined unless the instances were listed after the evacuation ended. */
 function countLeftRunning(
   { record, leftRunning }: Tracked,
-  { server_name: name, status, statusSince, probe }: Member,
+  { server_name: name, status, statusSince }: Member,
   { snapshot, instances, instancesRequestedAtMs }: MaintenanceInput,
 ): number | undefined {
   if (status !== 'Evacuated' || record?.state === 'running') return undefined;
@@ -218,7 +218,7 @@ function countLeftRunning(
   const remaining = instances.filter(({ location }) => location === name);
   const running = remaining.filter(isActive).length;
   // Instances of an unreachable member are listed as Error, whatever they did before.
-  return probe.state !== 'answering' && running === 0 && remaining.length > 0 ? leftRunning : running;
+  return running === 0 && remaining.some((each) => each.status === 'Error') ? leftRunning : running;
 }
 
 function isPartOf({ name, record, baseline }: Tracked, event: LifecycleEvent): boolean {

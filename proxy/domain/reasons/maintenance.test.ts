@@ -104,6 +104,7 @@ describe('an unreachable evacuated member', () => {
 describe('an evacuated member without an operation', () => {
   it.each<[string, Partial<Member>, SceneDiffers, string]>([
     ['instances still run on it', { leftRunning: 2 }, {}, 'is incomplete: 2 instances still run there'],
+    ['its result is unknown', { maintenance: ended('unknown') }, {}, 'may still run there'],
     ['it failed and nothing was counted', { maintenance: ended('failed') }, {}, 'may still run there'],
     [
       'operations are not visible',

@@ -43,8 +43,10 @@ const seesAllOperations = ({ rings, trust }: ClusterSnapshot): boolean =>
 
 function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): string {
   const { server_name: name, maintenance, leftRunning, probe } = member;
-  if (leftRunning === undefined)
-    return `The evacuation of ${name} failed: instances may still run there. Do not power it off.`;
+  if (leftRunning === undefined) {
+    const result = maintenance?.state === 'failed' ? 'failed' : 'ended with an unknown result';
+    return `The evacuation of ${name} ${result}: instances may still run there. Do not power it off.`;
+  }
   const { instances: ring } = snapshot.rings;
   const isCurrent = probe.state !== 'silent' && isReadingFresh(ring.observedAtMs, ring, nowMs);
   const verb = !isCurrent
