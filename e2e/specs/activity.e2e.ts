@@ -112,3 +112,12 @@ warnedTest('shows what the cluster warns of', { tag: '@slow' }, async ({ board }
   await warning.getByRole('link', { name: 'node-2' }).click();
   await expect(board.title).toHaveText('node-2');
 });
+
+test('shows an evacuation that was started outside Rollcall as one entry', async ({ board, sim }) => {
+  await board.open();
+  await sim.control.evacuate('node-3');
+  const activity = board.page.getByRole('list', { name: 'Activity, newest first' });
+  await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
+    /evacuation finished/,
+  ]);
+});

@@ -25,9 +25,6 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
   await expect(board.lxdSays('node-3')).toContainText('Evacuated');
   await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
   await expect(board.page.getByRole('region', { name: 'What to do' })).toHaveCount(0);
-  await expect(board.page.getByRole('list', { name: 'Activity, newest first' })).toContainText(
-    'node-3 evacuation finished',
-  );
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
 });
 

@@ -18,7 +18,7 @@ test('what has changed stands out, and stays marked, after a reload, too', async
   await expect(tile).not.toHaveCSS('box-shadow', 'none');
   await expect(tile).toHaveCSS('animation-name', 'wall-fresh');
   await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
-  await expect(changes.getByRole('listitem').first()).toContainText('evacuation finished');
+  await expect(changes.getByRole('listitem').first()).toContainText('Evacuated');
   await expect(page.locator('[data-mark]')).toHaveCount(1);
   // It moves once, and not with each beat.
   await awaitSettled(tile);

@@ -16,7 +16,7 @@ test('tells what changed, what may still be lost, the time, and how old it is', 
   await sim.control.evacuate('node-3');
   await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
   await expect(changes.getByRole('listitem').first()).toHaveText(
-    /^\d\d:\d\d:\d\d node-3 evacuation finished$/,
+    /^\d\d:\d\d:\d\d node-3 Online → Evacuated$/,
   );
   await sim.control.kill('node-2');
   await expect(title).toContainText('node-2 has');

@@ -186,7 +186,12 @@ describe('beside the roll call', () => {
       seconds: 1,
       stage: 'download',
     });
+    const before = await sim.control.instances();
     await during(sim.control.evacuate('node-2'));
+    const after = await sim.control.instances();
+    const countOn = (list: typeof before, name: string): number =>
+      list.filter(({ member }) => member === name).length;
+    const targets = ['node-1', 'node-3'].filter((name) => countOn(after, name) > countOn(before, name));
     const moved = new Set(
       watching.snapshots.flatMap(({ operations }) =>
         operations
@@ -194,7 +199,8 @@ describe('beside the roll call', () => {
           .map((operation) => movesTo(operation, operations)),
       ),
     );
-    expect([...moved]).toEqual(expect.arrayContaining(['node-1', 'node-3']));
+    expect(targets).not.toEqual([]);
+    expect(moved).toEqual(new Set([null, ...targets]));
     const classes = watching.snapshots.flatMap(({ operations }) => operations.map(({ class: kind }) => kind));
     expect(new Set(classes)).toEqual(new Set(['task', 'websocket']));
   });
