@@ -29,7 +29,7 @@ import {
   statusOf,
   useHarness,
   writes,
-} from './testing/harness.ts';
+} from '../../testing/actions-harness.ts';
 
 const MOVE_ALL: Action = { ...EVACUATE, mode: 'migrate' };
 

@@ -15,7 +15,7 @@ import {
   start,
   useHarness,
   writes,
-} from './testing/harness.ts';
+} from '../../testing/actions-harness.ts';
 
 useHarness();
 

@@ -17,7 +17,7 @@ import {
   statusOf,
   useHarness,
   writes,
-} from './testing/harness.ts';
+} from '../../testing/actions-harness.ts';
 
 useHarness();
 

@@ -20,7 +20,7 @@ import {
   statusOf,
   useHarness,
   writes,
-} from './testing/harness.ts';
+} from '../../testing/actions-harness.ts';
 
 useHarness();
 

@@ -5,22 +5,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LightMyRequestResponse } from 'fastify';
 import { afterEach, beforeEach, expect } from 'vitest';
-import type { ClusterConfig, Config } from '../../../config/config.ts';
-import { openSqlite } from '../../../history/sqlite.ts';
-import type { HistoryStore } from '../../../history/store.ts';
-import type { Service } from '../../../server/serve.ts';
-import { type PemPair, type Sim, type SimOptions, startSim } from '../../../sim/sim.ts';
-import { clusterOf, startService } from '../../../testing/service.ts';
-import { waitFor } from '../../../testing/wait-for.ts';
-import {
-  type Action,
-  ActionPreview,
-  type ActionRun,
-  ActionStarted,
-  ActionsAnswer,
-} from '../../../wire/action.ts';
-import { ClusterAnswer } from '../../../wire/api.ts';
-import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import type { ClusterConfig, Config } from '../config/config.ts';
+import { openSqlite } from '../history/sqlite.ts';
+import type { HistoryStore } from '../history/store.ts';
+import type { Service } from '../server/serve.ts';
+import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from './service.ts';
+import { waitFor } from './wait-for.ts';
+import { type Action, ActionPreview, type ActionRun, ActionStarted, ActionsAnswer } from '../wire/action.ts';
+import { ClusterAnswer } from '../wire/api.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 export const BASE = '/api/clusters/prod/actions';
 export const HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' };
