@@ -55,7 +55,7 @@ export async function startActingDesk(
   await writeFile(join(dir, 'rollcall.yaml'), `access: ${JSON.stringify(access)}\n`);
   await type(`npx rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);
 
-  const [makeToken = '', enroll = ''] = await commandsBelow('Allow it');
+  const [makeToken = '', enroll = ''] = await commandsBelow('Enable actions');
   const token = (await type(makeToken)).trim().split('\n').at(-1) ?? '';
   await type(enroll.replace('TOKEN', token));
   expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toMatch(
