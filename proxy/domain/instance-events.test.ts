@@ -49,7 +49,17 @@ it('exports and summarizes a move as a move, with the project', () => {
     }),
   );
   const [fromMs, toMs] = [NOW_MS, NOW_MS + MINUTE];
-  const trails = { fromMs, toMs, firstMs: 0, members: {}, leaders: [], levels: [], blind: [], unreadable: 0 };
+  const trails = {
+    fromMs,
+    toMs,
+    nowMs: toMs,
+    firstMs: 0,
+    members: {},
+    leaders: [],
+    levels: [],
+    blind: [],
+    unreadable: 0,
+  };
   const happenings = { trails, changes: [], occurrences, notes: [] };
   expect(chronicle(happenings, fromMs, toMs).map(({ text }) => text)).toEqual(['shop/db moved to node-3']);
   const lines = summarise(happenings, fromMs, toMs).filter(({ kind }) => kind === 'events');
