@@ -200,6 +200,7 @@ test(
     await page.getByRole('checkbox', { name: 'Choose db-1' }).click();
     await page.getByRole('button', { name: 'Actions on what is chosen' }).click();
     await page.getByRole('button', { name: 'Stop …' }).click();
+    await actionDialog(page, 'Stop db-1').typed.fill('db-1');
     await carryOut('Stop db-1');
     await expect(page.getByRole('row').filter({ hasText: 'db-1' })).toContainText('Stopped');
 
