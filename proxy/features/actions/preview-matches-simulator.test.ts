@@ -5,7 +5,15 @@ import { guiseNames } from '../../sim/guise.ts';
 import { pick, type Random, seededRandom } from '../../sim/random.ts';
 import type { Action } from '../../wire/action.ts';
 import type { InstancePlan } from '../../wire/instance-plan.ts';
-import { EVACUATE, RESTORE, previewOf, serve, sim, startCluster, useHarness } from './testing/harness.ts';
+import {
+  EVACUATE,
+  RESTORE,
+  previewOf,
+  serve,
+  sim,
+  startCluster,
+  useHarness,
+} from '../../testing/actions-harness.ts';
 
 type Config = Record<string, string>;
 type NewInstance = Parameters<typeof sim.control.createInstance>[0];

@@ -90,7 +90,7 @@ export function InstanceList({
       {chosen.length > 0 && (
         <div className="flex flex-wrap items-center gap-3 border-b border-line bg-sunken px-5 py-2">
           <p role="status">{formatCount(chosen.length)} chosen</p>
-          <ActionsMenu about="what is chosen" offersOf={(scene) => instanceOffers(chosen, scene)} />
+          <ActionsMenu about="what is chosen" offersOf={(scene) => instanceOffers(chosen, scene, all)} />
           <Button
             look="link"
             onClick={() => setKeys(new Set())}
