@@ -1,8 +1,7 @@
 /** The action dialog: its instance table, its guards against a changed preview, and edits. */
 import type { Page } from '@playwright/test';
-import type { ActionRequest } from '../../proxy/wire/action.ts';
 import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
-import { openMemberAction } from '../fixtures/action-dialog.ts';
+import { type ActionRequest, openMemberAction } from '../fixtures/action-dialog.ts';
 
 test.use({
   acting: true,

@@ -1,7 +1,6 @@
 /** Recovery from an evacuation that failed partway. */
 import type { Locator, Page } from '@playwright/test';
-import type { Sim } from '../../proxy/sim/sim.ts';
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { type Sim, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 import { type ActionDialog, actionDialog, openMemberAction } from '../fixtures/action-dialog.ts';
 
 test.use({ acting: true, certificate: 'viewer' });

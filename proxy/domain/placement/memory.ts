@@ -22,7 +22,7 @@ export function memoryNeededBy(instance: PlacementInstance, hostBytes: number): 
   return isVirtualMachine(instance) ? VM_DEFAULT_BYTES : (instance.memoryUsageBytes ?? null);
 }
 
-export const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
+const runsAfterwards = ({ outcome }: PlannedInstance): boolean =>
   ['restarts', 'starts', 'live-migrates'].includes(outcome);
 
 /** An instance that is started in place arrives on its own member. */

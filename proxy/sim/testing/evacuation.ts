@@ -15,7 +15,7 @@ export type InstanceSpec = Partial<Omit<NewInstance, 'name' | 'member'>> & {
   status?: InstanceStatus;
 };
 
-export const CLIENT: Requestor = { username: 'root', protocol: 'unix', address: '@' };
+const CLIENT: Requestor = { username: 'root', protocol: 'unix', address: '@' };
 
 /** One row for each version: `usual`, unless `exceptions` has another value. */
 export const perVersion = <Value>(
