@@ -15,7 +15,7 @@ const alias = {
 
 /** Files that take minutes. They start first, so that the run does not end with one of them alone. */
 const LONG =
-  /\.slow\.|\/(?:package|launcher|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
+  /\.slow\.|\/(?:package|launcher|placement|actions|disturbed-actions|cluster|postgres-proxies)\.system\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
