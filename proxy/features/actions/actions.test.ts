@@ -277,7 +277,8 @@ describe('what happens meanwhile', () => {
       ),
     ).toMatchObject({ state: 'done', instances: { moved: 2 } });
     expect(await unseen(RESTORE, async () => true)).toMatchObject({ state: 'failed' });
-    await waitFor(async () => expect(await carryOut(RESTORE)).toMatchObject({ state: 'done' }));
+    const moveBack: Action = { kind: 'move-back', member: 'node-2' };
+    await waitFor(async () => expect(await carryOut(moveBack)).toMatchObject({ state: 'done' }));
     expect(await unseen({ ...change, change: 'restart' }, async () => true)).toMatchObject({
       state: 'unknown',
       message: 'The cluster no longer lists the operation, and nobody saw how it ended.',

@@ -37,6 +37,12 @@ export function isDoneByNow(action: Action, { step, plan, members, states }: Evi
         return current?.location === action.member && current.status !== 'Stopped';
       });
       if (isEvacuated && isLeftRunning) return false;
+      // LXD also reports Online from the start of a restore.
+      const isLeftAway = countedInstances(plan).some((each) => {
+        const current = states.get(instanceKey(each));
+        return current !== undefined && current.location !== action.member;
+      });
+      if (!isEvacuated && isLeftAway) return false;
       return isPlanComplete ? true : null;
     }
     case 'move-back':
