@@ -4,7 +4,7 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
-import { firstAnswer } from './proxy/server/first-answer.ts';
+import { firstAnswer } from './proxy/http/page/html-stream.ts';
 import { ClusterAnswer, ClustersAnswer } from './proxy/wire/api.ts';
 import type { FirstPage } from './proxy/wire/first-page.ts';
 
@@ -70,7 +70,7 @@ export default defineConfig({
             },
             {
               name: 'more',
-              test: /@base-ui|(?:Dialog|ActionFields|Menu|Help|Banner|RecordingNote|NotFoundPage)\.tsx$|palette|\/pages\/(?:settings|enrol|login|help|wall\/help)\//,
+              test: /@base-ui|(?:Dialog|ActionFields|Menu|Help|Banner|RecordingNote|NotFoundPage)\.tsx$|palette|\/pages\/(?:settings|enroll|login|help|wall\/help)\//,
             },
             { name: 'wall', test: /\/pages\/wall\/(?!help)/ },
             { name: 'member', test: /\/pages\/(?:member|instances|overview)\// },

@@ -47,7 +47,7 @@ function partOf(id: string, infoOf: InfoOf): string | null {
   if (byServer && byThread) return 'shared';
   if (byServer) return 'server';
   if (byThread) return 'history';
-  return isNeededBy('server/seldom.ts') ? 'seldom' : 'commands';
+  return isNeededBy('app/lazy-modules.ts') ? 'seldom' : 'commands';
 }
 
 /** Whether a module is there as soon as another one is. */

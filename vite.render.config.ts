@@ -4,7 +4,7 @@ import { inAscii } from './vite.proxy.config.ts';
 
 /** What has `window` or a size to do with, or is never the first that is seen: the proxy renders none of it. */
 const NEVER_RENDERED =
-  /\/(?:pages\/(?:timeline|compare|instances|enrol|settings|login|help|wall\/help|member\/(?:hardware|instances|storage|events|raw))\/|pages\/fleet\/FleetTimeline|ui\/Chart|components\/Keyboard|api\/ask-for-frames)/;
+  /\/(?:pages\/(?:timeline|compare|instances|enroll|settings|login|help|wall\/help|member\/(?:hardware|instances|storage|events|raw))\/|pages\/fleet\/FleetTimeline|ui\/Chart|components\/Keyboard|api\/ask-for-frames)/;
 
 /** Builds the part of the page that the proxy runs, as one file with all that it needs: see web/render.tsx. */
 export default defineConfig({

@@ -9,18 +9,18 @@ import { type CommandLine, parseCommandLine } from './cli/command-line.ts';
 import { listenRefused } from './cli/listen-refused.ts';
 import { EXIT, type Output, dataInUse } from './cli/output.ts';
 import type { Config } from './config/config.ts';
-import { type Succession, enrollingInto } from './features/enrol/from-page.ts';
+import { type Succession, enrollingInto } from './features/enroll/from-page.ts';
 import { systemFiles } from './config/files.ts';
 import { type ConfigResult, DEFAULT_FILE, parseConfig } from './config/parse-config.ts';
 import { whenChanged } from './config/when-changed.ts';
-import { createHandover } from './server/restart.ts';
+import { createHandover } from './app/restart.ts';
 import { type Lock, takeLock } from './history/lock.ts';
 import { openInThread } from './history/worker.ts';
 import { legibleLines } from './escape-control-characters.ts';
 import { createLog } from './log.ts';
 import { err } from './result.ts';
-import { type Service, serve } from './server/serve.ts';
-import { successorOf } from './server/new-settings.ts';
+import { type Service, serve } from './app/serve.ts';
+import { successorOf } from './app/new-settings.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 /** What SQLite calls a database that is in no file. */

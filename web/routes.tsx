@@ -175,7 +175,7 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
                 page('settings/audit', async () => [
                   (await import('./pages/settings/AuditPage.tsx')).AuditPage,
                 ]),
-                page('enrol', async () => [(await import('./pages/enrol/EnrolPage.tsx')).EnrolPage]),
+                page('enrol', async () => [(await import('./pages/enroll/EnrolPage.tsx')).EnrolPage]),
               ],
             },
             nowhere,

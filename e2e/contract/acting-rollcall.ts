@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { openSqlite } from '../../proxy/history/sqlite.ts';
-import type { Service } from '../../proxy/server/serve.ts';
+import type { Service } from '../../proxy/app/serve.ts';
 import { startService } from '../../proxy/testing/service.ts';
 import {
   type Action,

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { presentedAt } from '../../proxy/server/tls/testing/handshake.ts';
+import { presentedAt } from '../../proxy/http/tls/testing/handshake.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { freePort } from '../proxy-process.ts';
 import type { Kind, Place } from './kinds.ts';

@@ -19,5 +19,5 @@ test('a change runs the tests of its area, a test runs itself, and what is in no
     true,
   );
   expect(testsOf(['e2e/specs/wall.e2e.ts'], files)).toEqual(['e2e/specs/wall.e2e.ts']);
-  expect(testsOf(['proxy/server/serve.ts'], files)).toEqual(files);
+  expect(testsOf(['proxy/app/serve.ts'], files)).toEqual(files);
 });

@@ -23,7 +23,7 @@ const WITH_A_PAST = [
 export const AREAS: readonly Area[] = [
   { changed: ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'LICENSE'], tests: [] },
   {
-    changed: ['docs/reverse-proxy/', 'e2e/reverse-proxy/', 'proxy/server/root.ts', 'web/url/root.ts'],
+    changed: ['docs/reverse-proxy/', 'e2e/reverse-proxy/', 'proxy/auth/base-path.ts', 'web/url/root.ts'],
     tests: ['e2e/system/reverse-proxy', 'e2e/system/below-path', 'e2e/system/postgres-balanced'],
   },
   {
@@ -72,18 +72,18 @@ export const AREAS: readonly Area[] = [
   { changed: ['web/pages/wall/'], tests: ['web/pages/wall/', `${PAGES}wall`, `${PAGES}display`] },
   { changed: ['web/pages/timeline/', 'web/pages/compare/'], tests: ['web/pages/', ...WITH_A_PAST] },
   { changed: ['web/pages/login/'], tests: [`${PAGES}access`, `${PAGES}oidc`] },
-  { changed: ['web/pages/enrol/'], tests: [`${PAGES}enrol`] },
+  { changed: ['web/pages/enroll/'], tests: [`${PAGES}enrol`] },
   { changed: ['web/', 'index.html', 'vite.config.ts'], tests: ['web/', PAGES] },
 
   {
-    changed: ['proxy/features/access/', 'proxy/features/tokens/', 'proxy/oidc/', 'proxy/server/tls/'],
+    changed: ['proxy/features/auth/', 'proxy/features/auth/', 'proxy/auth/oidc/', 'proxy/http/tls/'],
     tests: ['proxy/', 'e2e/system/tls', 'e2e/system/tokens', 'e2e/system/reverse-proxy', PAGES],
   },
   { changed: ['proxy/cli/', 'proxy/config/'], tests: ['proxy/', 'e2e/system/', 'e2e/launcher'] },
   { changed: ['proxy/features/doctor/'], tests: ['proxy/features/doctor/', 'e2e/system/doctor'] },
   {
-    changed: ['proxy/features/enrol/'],
-    tests: ['proxy/features/enrol/', 'e2e/system/enroll', 'e2e/system/renew', `${PAGES}enrol`],
+    changed: ['proxy/features/enroll/'],
+    tests: ['proxy/features/enroll/', 'e2e/system/enroll', 'e2e/system/renew', `${PAGES}enrol`],
   },
   {
     changed: ['proxy/features/forward/'],

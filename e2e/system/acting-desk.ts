@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { cheapHash } from '../../proxy/features/access/testing/cheap-hash.ts';
+import { cheapHash } from '../../proxy/auth/testing/cheap-hash.ts';
 import { type Action, ActionPreview, ActionStarted, ActionsAnswer } from '../../proxy/wire/action.ts';
 import { ClusterAnswer } from '../../proxy/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { AuditAnswer } from '../../proxy/wire/audit.ts';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
-import { shakeHands } from '../../proxy/server/tls/testing/handshake.ts';
+import { shakeHands } from '../../proxy/http/tls/testing/handshake.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startSimulated } from '../clusters/simulated.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';

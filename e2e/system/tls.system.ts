@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Pair, makePair } from '../../proxy/config/testing/certificates.ts';
-import { presentedAt } from '../../proxy/server/tls/testing/handshake.ts';
+import { presentedAt } from '../../proxy/http/tls/testing/handshake.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const DAY_MS = 86_400_000;

@@ -1,6 +1,6 @@
 /** What the server does without: loaded by a command, or when somebody adds a cluster in the browser. */
-export { enroll } from '../features/enrol/enroll.ts';
-export { systemPlace } from '../features/enrol/system-place.ts';
+export { enroll } from '../features/enroll/enroll.ts';
+export { systemPlace } from '../features/enroll/system-place.ts';
 export { systemLookup } from '../features/doctor/name.ts';
 export { testAlerts } from './alerts.ts';
 export { doctorCommand } from './doctor.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { cheapHash } from '../features/access/testing/cheap-hash.ts';
+import { cheapHash } from '../auth/testing/cheap-hash.ts';
 import { NOW_MS, parse } from '../config/testing/settings.ts';
 import { check } from './check.ts';
 

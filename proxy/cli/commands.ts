@@ -84,7 +84,7 @@ export const COMMANDS = [
     details:
       'On a member of the cluster, make a TOKEN with one of these:\n' +
       '\n' +
-      '  lxc auth identity create tls/rollcall --group viewers     (LXD 5.21.3, 6.2 and later; docs/enrolment.md has the group)\n' +
+      '  lxc auth identity create tls/rollcall --group viewers     (LXD 5.21.3, 6.2 and later; docs/enrollment.md has the group)\n' +
       '  lxc config trust add --name rollcall --restricted\n' +
       '  incus config trust add rollcall --restricted\n' +
       '\n' +

@@ -1,10 +1,10 @@
 /** What `rollcall enroll` says when it has done what it was asked for. */
 import { toDay } from '../config/certificates.ts';
-import type { Accepted } from '../features/enrol/accept.ts';
-import type { ActionsEnrolled } from '../features/enrol/enroll-actions.ts';
-import type { Enrolled } from '../features/enrol/enroll.ts';
-import type { Renewed } from '../features/enrol/renew.ts';
-import { adviceFor, listOf } from '../features/enrol/words.ts';
+import type { Accepted } from '../features/enroll/accept.ts';
+import type { ActionsEnrolled } from '../features/enroll/enroll-actions.ts';
+import type { Enrolled } from '../features/enroll/enroll.ts';
+import type { Renewed } from '../features/enroll/renew.ts';
+import { adviceFor, listOf } from '../features/enroll/words.ts';
 import { legible } from '../escape-control-characters.ts';
 import { grantWords } from '../domain/grant.ts';
 import type { Output } from './output.ts';

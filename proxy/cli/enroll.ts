@@ -4,12 +4,12 @@ import { text } from 'node:stream/consumers';
 import * as environment from '../config/environment.ts';
 import { systemFiles } from '../config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../config/parse-config.ts';
-import { accept } from '../features/enrol/accept.ts';
-import { enrollActions } from '../features/enrol/enroll-actions.ts';
-import { enroll } from '../features/enrol/enroll.ts';
-import type { EnrollFailure } from '../features/enrol/failure.ts';
-import type { Place } from '../features/enrol/place.ts';
-import { renew } from '../features/enrol/renew.ts';
+import { accept } from '../features/enroll/accept.ts';
+import { enrollActions } from '../features/enroll/enroll-actions.ts';
+import { enroll } from '../features/enroll/enroll.ts';
+import type { EnrollFailure } from '../features/enroll/failure.ts';
+import type { Place } from '../features/enroll/place.ts';
+import { renew } from '../features/enroll/renew.ts';
 import type { Result } from '../result.ts';
 import type { Given } from './command-line.ts';
 import {

@@ -1,6 +1,6 @@
 import { PassThrough, Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
-import { createVerifier, parsePasswordHash } from '../features/access/password.ts';
+import { createVerifier, parsePasswordHash } from '../auth/password-hash.ts';
 import { passwdCommand } from './passwd.ts';
 import type { Output } from './output.ts';
 

@@ -1,7 +1,7 @@
 import type { Readable, Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { MAX_PASSWORD } from '../features/access/account.ts';
-import { hashPassword } from '../features/access/password.ts';
+import { MAX_PASSWORD } from '../auth/account.ts';
+import { hashPassword } from '../auth/password-hash.ts';
 import { type Result, err, ok } from '../result.ts';
 import { EXIT, type Output, done, refused } from './output.ts';
 import { type Terminal, askSecretly, isTerminal } from './secret-prompt.ts';

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
-import { TOKEN_LASTS, draftOf } from '../features/tokens/draft.ts';
-import { type Issued, type Tokens, openTokens } from '../features/tokens/tokens.ts';
+import { TOKEN_LASTS, draftOf } from '../features/auth/token-draft.ts';
+import { type Issued, type Tokens, openTokens } from '../auth/tokens.ts';
 import { openStore } from '../history/open.ts';
 import { nameOfPlace } from '../history/place.ts';
 import { placeInUse } from '../history/place-in-use.ts';

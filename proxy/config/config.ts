@@ -1,9 +1,9 @@
 import type { X509Certificate } from 'node:crypto';
-import type { Account } from '../features/access/account.ts';
+import type { Account } from '../auth/account.ts';
 import type { AlertSettings } from '../features/alerts/alerts.ts';
-import type { SessionLimits } from '../server/session.ts';
-import type { OidcSettings } from '../oidc/settings.ts';
-import type { VouchingSettings } from '../features/access/vouching.ts';
+import type { SessionLimits } from '../auth/session.ts';
+import type { OidcSettings } from '../auth/oidc/settings.ts';
+import type { VouchingSettings } from '../auth/trusted-header.ts';
 import type { PostgresPlace } from '../history/place.ts';
 import type { Retention } from '../history/store.ts';
 import type { Spot } from './problems.ts';

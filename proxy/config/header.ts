@@ -1,7 +1,7 @@
 /** Somebody for whom a reverse proxy vouches by a header. */
 import { readName } from '../domain/user-name.ts';
-import { createNets } from '../server/nets.ts';
-import type { VouchingSettings } from '../features/access/vouching.ts';
+import { createNets } from '../auth/networks.ts';
+import type { VouchingSettings } from '../auth/trusted-header.ts';
 import type { Settings } from './file-schema.ts';
 import { parseNet } from './front.ts';
 import { quote } from './problems.ts';

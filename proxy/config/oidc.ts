@@ -1,5 +1,5 @@
 /** The provider of OpenID Connect by which people log in. */
-import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../oidc/settings.ts';
+import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../auth/oidc/settings.ts';
 import { readName } from '../domain/user-name.ts';
 import * as environment from './environment.ts';
 import type { Settings } from './file-schema.ts';

@@ -1,6 +1,6 @@
 import { dirname, relative, resolve } from 'node:path';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
-import { readAccess } from './access.ts';
+import { readAccess } from './auth.ts';
 import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
 import { readCluster, type WrittenCluster } from './cluster.ts';
 import { withKeptPin } from './kept-pin.ts';

@@ -1,7 +1,7 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { MAX_REFUSED } from './sql/access.ts';
+import { MAX_REFUSED } from './sql/audit-and-sessions.ts';
 import { openSqlite } from './sqlite.ts';
 import { DAY_0, DISPLAY, batch, change, fact } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';

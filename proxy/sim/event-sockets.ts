@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 
-import { denial, isTrue, maySeeAll, mayView } from './access.ts';
+import { denial, isTrue, maySeeAll, mayView } from './permissions.ts';
 import type { Clock } from '../clock.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { Answer } from './envelope.ts';

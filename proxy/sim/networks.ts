@@ -1,4 +1,4 @@
-import { isTrue } from './access.ts';
+import { isTrue } from './permissions.ts';
 import type { Projects } from './projects.ts';
 
 export const networkTypes = ['bridge', 'ovn', 'macvlan', 'sriov', 'physical'] as const;

@@ -1,4 +1,4 @@
-import { denial } from './access.ts';
+import { denial } from './permissions.ts';
 import { databaseFailure } from './database-failure.ts';
 import { notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { Answer } from './envelope.ts';

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect } from 'vitest';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore } from '../history/store.ts';
-import type { Service } from '../server/serve.ts';
+import type { Service } from '../app/serve.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from './service.ts';
 import { waitFor } from './wait-for.ts';

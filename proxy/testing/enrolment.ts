@@ -4,8 +4,8 @@ import { Agent, request } from 'undici';
 import { z } from 'zod';
 import type { GuiseName } from '../sim/guise.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
-import { type EnrollRequest, enroll } from '../features/enrol/enroll.ts';
-import { type MemoryPlace, memoryPlace } from '../features/enrol/testing/memory-place.ts';
+import { type EnrollRequest, enroll } from '../features/enroll/enroll.ts';
+import { type MemoryPlace, memoryPlace } from '../features/enroll/testing/memory-place.ts';
 
 export const CONFIG = '/etc/rollcall/rollcall.yaml';
 export const at = (file: string): string => `/etc/rollcall/${file}`;

@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import { type AccessDeps, startAccess } from '../features/access/access.ts';
-import { openTokens } from '../features/tokens/tokens.ts';
-import { createOidc } from '../features/access/oidc.ts';
-import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../oidc/settings.ts';
+import { type AccessDeps, startAccess } from '../auth/login-authenticator.ts';
+import { openTokens } from '../auth/tokens.ts';
+import { createOidc } from '../auth/oidc/login.ts';
+import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../auth/oidc/settings.ts';
 import type { Ending, HistoryStore } from '../history/store.ts';
 import { makeApp } from './app.ts';
 

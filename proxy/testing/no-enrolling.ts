@@ -1,4 +1,4 @@
-import type { Enrolling } from '../features/enrol/routes.ts';
+import type { Enrolling } from '../features/enroll/routes.ts';
 
 /** For services that are not asked to enrol anything. */
 export const NO_ENROLLING: Enrolling = {

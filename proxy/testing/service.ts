@@ -4,7 +4,7 @@ import { DEFAULT_ALERTS } from '../config/alerts.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
-import { type ServeDeps, type Service, serve } from '../server/serve.ts';
+import { type ServeDeps, type Service, serve } from '../app/serve.ts';
 import type { PemPair, Sim } from '../sim/sim.ts';
 import { NO_ENROLLING } from './no-enrolling.ts';
 

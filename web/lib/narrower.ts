@@ -1,4 +1,4 @@
-/** How an unrestricted certificate is replaced by one that may change nothing, as commands. docs/enrolment.md has the same steps. */
+/** How an unrestricted certificate is replaced by one that may change nothing, as commands. docs/enrollment.md has the same steps. */
 import { shellWord } from './cli.ts';
 import { RESTRICTED_TOKEN, VIEWER_TOKEN } from '~domain/grant.ts';
 import type { Server } from './grant-means.ts';

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Config } from '../../config/config.ts';
-import { cheapHash } from '../access/testing/cheap-hash.ts';
+import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import type { SimOptions } from '../../sim/sim.ts';
 import { type HoldableClock, holdableClock } from '../../sim/testing/holdable-clock.ts';
 import { waitFor } from '../../testing/wait-for.ts';

@@ -1,6 +1,6 @@
 /** The audit log entries for the start and the end of a run. */
 import { partsOfAction } from '../../domain/action.ts';
-import type { Audit } from '../../server/audit.ts';
+import type { Audit } from '../../http/audit.ts';
 import type { StoredRun } from './stored-run.ts';
 
 /** The audit page pairs the two entries of a run by this prefix of its id. */

@@ -1,6 +1,6 @@
 /** Conflicts between runs that Rollcall started. Pure. */
 import { describeAction, memberOfAction, partsOfAction } from '../../domain/action.ts';
-import { apiError } from '../../server/plugins/errors.ts';
+import { apiError } from '../../http/plugins/errors.ts';
 import type { Action, ActionRun } from '../../wire/action.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { StoredRun } from './stored-run.ts';

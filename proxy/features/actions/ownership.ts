@@ -1,6 +1,6 @@
 /** Decides which Rollcall executes a run when several share one database. All of them show it. */
 import type { FastifyBaseLogger } from 'fastify';
-import { apiError } from '../../server/plugins/errors.ts';
+import { apiError } from '../../http/plugins/errors.ts';
 import { findConflict, subjectsOf } from './conflicts.ts';
 import type { Rejection } from './prepare.ts';
 import type { RunStore } from './run-store.ts';

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../cluster/cluster.ts';
 import { shapeOf } from '../../domain/witness.ts';
 import { type Result, err, ok } from '../../result.ts';
-import { apiError } from '../../server/plugins/errors.ts';
+import { apiError } from '../../http/plugins/errors.ts';
 import type { ActionRequest, Risks } from '../../wire/action.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { Failure } from '../../wire/snapshot.ts';

@@ -3,14 +3,14 @@ import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { HistoryStore } from '../../history/store.ts';
-import type { Access } from '../../server/access.ts';
-import type { Audit } from '../../server/audit.ts';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { apiError } from '../../server/plugins/errors.ts';
-import { requireOwnOrigin } from '../../server/plugins/same-origin.ts';
-import { requireJson } from '../../server/request/body.ts';
-import { ClusterParams, clusterAsked } from '../../server/request/cluster.ts';
-import type { Viewer } from '../../server/viewer.ts';
+import type { Access } from '../../auth/authenticator.ts';
+import type { Audit } from '../../http/audit.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { apiError } from '../../http/plugins/errors.ts';
+import { requireOwnOrigin } from '../../http/plugins/same-origin.ts';
+import { requireJson } from '../../http/request/body.ts';
+import { ClusterParams, clusterAsked } from '../../http/request/cluster.ts';
+import type { Viewer } from '../../auth/viewer.ts';
 import {
   ActionPreview,
   ActionRequest,

@@ -1,10 +1,10 @@
 /** `/api/alerts`: what was told, to whom, and of what nobody is to be told for a while. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { apiError, unknownCluster } from '../../server/plugins/errors.ts';
-import { jsonBody, sendTagged } from '../../server/request/conditional.ts';
-import { type VisibleClusters, sees } from '../../server/viewer.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
+import { jsonBody, sendTagged } from '../../http/request/conditional.ts';
+import { type VisibleClusters, sees } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AlertsAnswer, AlertsTested, Silence, SilenceDraft } from '../../wire/alerts.ts';
 import type { Alerts } from './alerts.ts';

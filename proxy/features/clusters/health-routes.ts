@@ -1,7 +1,7 @@
 /** `/healthz` and `/readyz`: for whatever keeps the proxy running and whatever sends readers to it. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { sees } from '../../server/viewer.ts';
+import { sees } from '../../auth/viewer.ts';
 import { formatDuration } from '../../domain/duration.ts';
 import { isFresh } from '../../domain/freshness.ts';
 import { failureWord } from '../../domain/witness.ts';

@@ -2,9 +2,9 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { ClusterParams } from '../../server/request/cluster.ts';
-import { AtQuery, answerNowOrThen } from '../../server/request/now-or-then.ts';
-import { knownOnly } from '../../server/request/query.ts';
+import { ClusterParams } from '../../http/request/cluster.ts';
+import { AtQuery, answerNowOrThen } from '../../http/request/live-or-historical.ts';
+import { knownOnly } from '../../http/request/query.ts';
 import { ApiError } from '../../wire/api.ts';
 import { InstancesAnswer } from '../../wire/detail.ts';
 

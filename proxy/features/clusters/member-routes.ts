@@ -6,10 +6,10 @@ import { recentSeries } from './recent-series.ts';
 import { ApiError } from '../../wire/api.ts';
 import { HardwareAnswer, InstancesAnswer, MemberDetail } from '../../wire/detail.ts';
 import { Series, SeriesRange } from '../../wire/series.ts';
-import { AtQuery, type Readers, answerNowOrThen } from '../../server/request/now-or-then.ts';
-import { One, knownOnly } from '../../server/request/query.ts';
+import { AtQuery, type Readers, answerNowOrThen } from '../../http/request/live-or-historical.ts';
+import { One, knownOnly } from '../../http/request/query.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { unknownMember } from '../../server/plugins/errors.ts';
+import { unknownMember } from '../../http/plugins/errors.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
 export type MemberRoutesDeps = { clusters: Clusters; now(): number };

@@ -1,19 +1,19 @@
 /** `/api/clusters`: what is known of every cluster, and of one of them in full, now or at an earlier time. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { viewerOf } from '../../server/plugins/access.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
 import { assess } from '../../domain/assess.ts';
 import { assessMoment } from '../../domain/recording-gap.ts';
 import { ApiError, ClusterAnswer, ClustersAnswer } from '../../wire/api.ts';
 import type { ClusterView } from '../../wire/delta.ts';
 import type { BlindSpot } from '../../wire/moment.ts';
-import { cachingOf, historyUnavailable, momentAsked } from '../../server/request/at.ts';
-import { jsonBody, matches, sendTagged } from '../../server/request/conditional.ts';
-import { AtQuery } from '../../server/request/now-or-then.ts';
-import { knownOnly } from '../../server/request/query.ts';
-import { clusterAsked, ClusterParams } from '../../server/request/cluster.ts';
+import { cachingOf, historyUnavailable, momentAsked } from '../../http/request/at.ts';
+import { jsonBody, matches, sendTagged } from '../../http/request/conditional.ts';
+import { AtQuery } from '../../http/request/live-or-historical.ts';
+import { knownOnly } from '../../http/request/query.ts';
+import { clusterAsked, ClusterParams } from '../../http/request/cluster.ts';
 import { summariesOf, summaryOf } from '../../domain/cluster-summary.ts';
-import { clustersSeen } from '../../server/viewer.ts';
+import { clustersSeen } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 

@@ -2,8 +2,8 @@
 import { chmod } from 'node:fs/promises';
 import fastify from 'fastify';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { startHostileProvider } from '../../oidc/testing/hostile-provider.ts';
-import { startRealProvider } from '../../oidc/testing/real-provider.ts';
+import { startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
+import { startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
 import { makePair } from '../../config/testing/certificates.ts';
 import { startDeafServer } from '../../lxd/testing/servers.ts';
 import { listen } from '../../testing/app.ts';

@@ -1,7 +1,7 @@
 /** The provider by which people log in: whether it can be asked, is the one that the settings name, and has what a log-in needs. */
-import { createProvider } from '../../oidc/provider.ts';
-import type { OidcSettings } from '../../oidc/settings.ts';
-import type { Trouble } from '../../oidc/trouble.ts';
+import { createProvider } from '../../auth/oidc/provider.ts';
+import type { OidcSettings } from '../../auth/oidc/settings.ts';
+import type { Trouble } from '../../auth/oidc/errors.ts';
 import { type Finding, about } from './finding.ts';
 import { type Lack, lacksOf } from './provider-lacks.ts';
 

@@ -9,7 +9,7 @@ import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Past } from '../../history/history.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../result.ts';
-import type { Range } from '../../server/request/range.ts';
+import type { Range } from '../../http/request/range.ts';
 import type { ChangeKind } from '../../wire/change.ts';
 import type { Span, Trails } from '../../wire/series.ts';
 import type { Level } from '../../wire/verdict.ts';

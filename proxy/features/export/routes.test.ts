@@ -8,7 +8,7 @@ import { ExportAnswer } from '../../wire/export.ts';
 import { change, happened, warned } from '../../domain/testing/happenings.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
 import { span, trailsOf } from '../../domain/testing/trails.ts';
-import { formatRfc3339 } from '../../server/request/rfc3339.ts';
+import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;
 const CHANGES = [

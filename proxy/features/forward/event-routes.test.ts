@@ -4,7 +4,7 @@ import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClientOptions, WebSocket } from 'ws';
 import { LIFECYCLE_FRAME, OPERATION_FRAME, SECRET } from './redact/testing/frames.ts';
-import { SECURITY_HEADERS } from '../../server/plugins/headers.ts';
+import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
 import { error } from '../../sim/testing/client.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { exchange } from '../../testing/raw-http.ts';

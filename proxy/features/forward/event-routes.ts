@@ -1,16 +1,16 @@
 /** `/1.0/events` and `/lxd/:cluster/1.0/events`: LXD's events over a websocket, of our own making and read-only. */
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
-import type { Access } from '../../server/access.ts';
-import { createQuota } from '../../server/quota.ts';
-import { type Viewer, allows, inSight } from '../../server/viewer.ts';
+import type { Access } from '../../auth/authenticator.ts';
+import { createQuota } from '../../http/quota.ts';
+import { type Viewer, allows, inSight } from '../../auth/viewer.ts';
 import { type EventFilter, type Refusal, parseForward } from './allow-list.ts';
 import { createEventSockets } from './event-sockets.ts';
-import { isSameOrigin } from '../../server/plugins/same-origin.ts';
+import { isSameOrigin } from '../../http/plugins/same-origin.ts';
 import { errorEnvelope } from '../../lxd/envelope.ts';
-import { NOT_ALLOWED, unknownTo } from '../../server/plugins/access.ts';
-import { answerOnSocket } from '../../server/plugins/errors.ts';
-import { MISDIRECTED, foreignHost, isOurs, namesOneHost } from '../../server/plugins/host.ts';
+import { NOT_ALLOWED, unknownTo } from '../../http/plugins/authorize.ts';
+import { answerOnSocket } from '../../http/plugins/errors.ts';
+import { MISDIRECTED, foreignHost, isOurs, namesOneHost } from '../../http/plugins/host.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { EventFrames } from '../../cluster/event-frames.ts';
 import type { Clusters } from '../../cluster/clusters.ts';

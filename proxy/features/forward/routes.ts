@@ -2,9 +2,9 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { parseForward } from './allow-list.ts';
 import { type ForwardAnswer, type Forwarder, envelope, createForwarder } from './forwarder.ts';
-import { inSight } from '../../server/viewer.ts';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { isLxdPath } from '../../server/plugins/errors.ts';
+import { inSight } from '../../auth/viewer.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { isLxdPath } from '../../http/plugins/errors.ts';
 import type { EventsDoor } from './event-routes.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { Cluster } from '../../cluster/cluster.ts';

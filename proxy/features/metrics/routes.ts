@@ -2,8 +2,8 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { clustersSeen } from '../../server/viewer.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { clustersSeen } from '../../auth/viewer.ts';
 import { writeMetrics } from './write.ts';
 
 const TEXT = {

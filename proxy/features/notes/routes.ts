@@ -1,20 +1,20 @@
 /** `/api/clusters/:cluster/notes`: what people write about moments and stretches of time. The API changes nothing else but sessions. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Audit } from '../../server/audit.ts';
+import type { Audit } from '../../http/audit.ts';
 import type { StoreFailure, HistoryStore } from '../../history/store.ts';
-import { apiError } from '../../server/plugins/errors.ts';
-import { viewerOf } from '../../server/plugins/access.ts';
+import { apiError } from '../../http/plugins/errors.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { AuditKind } from '../../wire/audit.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Note, NotesAnswer, RevisionsAnswer } from '../../wire/history.ts';
 import { NoteConflict, NoteDraft, NoteEdit } from '../../wire/note-draft.ts';
-import { historyUnavailable } from '../../server/request/at.ts';
-import { jsonBody, sendTagged } from '../../server/request/conditional.ts';
-import { type Asked, One, quoted } from '../../server/request/query.ts';
-import { rangeAsked } from '../../server/request/range.ts';
-import { clusterAsked } from '../../server/request/cluster.ts';
+import { historyUnavailable } from '../../http/request/at.ts';
+import { jsonBody, sendTagged } from '../../http/request/conditional.ts';
+import { type Asked, One, quoted } from '../../http/request/query.ts';
+import { rangeAsked } from '../../http/request/range.ts';
+import { clusterAsked } from '../../http/request/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
 const NoteParams = z.object({ cluster: z.string(), id: z.string() });

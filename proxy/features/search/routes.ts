@@ -2,10 +2,10 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { textAsked } from '../../server/request/list.ts';
-import { Many, One, knownOnly, valuesOf } from '../../server/request/query.ts';
-import { clustersSeen } from '../../server/viewer.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { textAsked } from '../../http/request/list.ts';
+import { Many, One, knownOnly, valuesOf } from '../../http/request/query.ts';
+import { clustersSeen } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
 import { SearchAnswer } from '../../wire/search.ts';
 import { search } from './search.ts';

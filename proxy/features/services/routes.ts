@@ -2,7 +2,7 @@
 import type { FastifyInstance } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { clusterAsked } from '../../server/request/cluster.ts';
+import { clusterAsked } from '../../http/request/cluster.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Services } from '../../wire/services.ts';
 import { readServices } from './read-services.ts';

@@ -1,7 +1,7 @@
 /** `/api/settings`: how this Rollcall is set up, for operators. */
 import type { FastifyInstance } from 'fastify';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { sees } from '../../server/viewer.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { sees } from '../../auth/viewer.ts';
 import { SettingsAnswer } from '../../wire/settings.ts';
 
 /** `tell`: what the proxy runs with at present. */

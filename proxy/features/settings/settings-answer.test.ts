@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cheapHash } from '../access/testing/cheap-hash.ts';
+import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import type { Config } from '../../config/config.ts';
 import { SECRETS, client, fileWith, own, parse } from '../../config/testing/settings.ts';
 import { remnantFinder } from '../../testing/key-remnants.ts';

@@ -2,7 +2,7 @@
  * Tells any number of readers what is known of the clusters. Every frame is made once and shared. A reader that can't keep up is sent
  * nothing until its socket has drained, and then the latest of what it missed: what waits for it never grows.
  */
-import { type VisibleClusters, clustersSeen } from '../../server/viewer.ts';
+import { type VisibleClusters, clustersSeen } from '../../auth/viewer.ts';
 import type { SessionViewer } from '../../wire/session.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { formatPosition, parsePosition, sseFrame } from './frame.ts';

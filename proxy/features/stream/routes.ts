@@ -1,12 +1,12 @@
 /** `/api/stream`: server-sent events, see `STREAM_EVENTS`. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Access } from '../../server/access.ts';
-import type { Quota } from '../../server/quota.ts';
-import { shown, clustersSeen } from '../../server/viewer.ts';
-import { viewerOf } from '../../server/plugins/access.ts';
-import { apiError, unknownCluster } from '../../server/plugins/errors.ts';
-import { SECURITY_HEADERS } from '../../server/plugins/headers.ts';
+import type { Access } from '../../auth/authenticator.ts';
+import type { Quota } from '../../http/quota.ts';
+import { shown, clustersSeen } from '../../auth/viewer.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
+import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
 import { compressInto } from './compress.ts';
 import type { Hub } from './hub.ts';
 import { ApiError } from '../../wire/api.ts';

@@ -2,7 +2,7 @@
 import type { Result } from '../../result.ts';
 import { err } from '../../result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
-import { addAudit, addEnding, listAudit, listEndings } from './access.ts';
+import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { listTokens, putToken } from './tokens.ts';
 import { factsAt, factsOver } from './facts.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';

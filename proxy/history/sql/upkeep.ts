@@ -1,6 +1,6 @@
 /** What has to be done from time to time: a bounded piece of each kind of work at a time. */
 import type { Retention } from '../store.ts';
-import { expireAudit } from './access.ts';
+import { expireAudit } from './audit-and-sessions.ts';
 import { dropOldest, expireLists, expireRuns } from './expire-lists.ts';
 import { expireSamples, keepFrom, oldestChunk } from './expire-samples.ts';
 import { createPruning } from './prune.ts';

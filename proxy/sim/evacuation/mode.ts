@@ -1,4 +1,4 @@
-import { isTrue } from '../access.ts';
+import { isTrue } from '../permissions.ts';
 import type { Device, Instance } from '../instances/instance.ts';
 import { settingsOf } from '../instances/settings.ts';
 import { rulesOf } from './context.ts';

@@ -1,4 +1,4 @@
-import { isTrue } from '../access.ts';
+import { isTrue } from '../permissions.ts';
 import type { Instance } from '../instances/instance.ts';
 import { groupsOf, isInMaintenance } from '../member.ts';
 import type { Member } from '../member.ts';

@@ -1,4 +1,4 @@
-import { instancesSeen, refusalOf } from '../access.ts';
+import { instancesSeen, refusalOf } from '../permissions.ts';
 import { sleep } from '../../clock.ts';
 import { failure, success, successOf } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';

@@ -1,4 +1,4 @@
-import { refusalOf } from '../access.ts';
+import { refusalOf } from '../permissions.ts';
 import { failure } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
 import { listOf } from '../request.ts';

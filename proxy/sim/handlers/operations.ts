@@ -1,4 +1,4 @@
-import { maySeeAll, operationsSeen, refusalOf } from '../access.ts';
+import { maySeeAll, operationsSeen, refusalOf } from '../permissions.ts';
 import { sleep } from '../../clock.ts';
 import { failure, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';

@@ -1,4 +1,4 @@
-import { mayView, refusalOf } from '../access.ts';
+import { mayView, refusalOf } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';

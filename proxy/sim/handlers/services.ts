@@ -1,4 +1,4 @@
-import { maySeeAll } from '../access.ts';
+import { maySeeAll } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';

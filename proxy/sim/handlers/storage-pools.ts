@@ -1,4 +1,4 @@
-import { mayView } from '../access.ts';
+import { mayView } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
 import { answerOfTarget } from '../forwarding.ts';

@@ -1,4 +1,4 @@
-import { instancesSeen } from '../access.ts';
+import { instancesSeen } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { Answer } from '../envelope.ts';
 import { goTimestamp } from '../go-format.ts';

@@ -1,0 +1,155 @@
+/** Sessions of the whole proxy, over restarts. */
+import { mkdtemp, readFile, readdir, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pino } from 'pino';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { DEFAULT_LIMITS } from '../auth/account.ts';
+import { cheapHash } from '../auth/testing/cheap-hash.ts';
+import { openStore } from '../history/open.ts';
+import type { HistoryStore } from '../history/store.ts';
+import { err } from '../result.ts';
+import type { Service } from './serve.ts';
+import { type Sim, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from '../testing/service.ts';
+import { DisplayMade } from '../wire/display.ts';
+
+let dataDir = '';
+let sim: Sim;
+let running: Service | null = null;
+let logged = '';
+beforeEach(async () => {
+  dataDir = await mkdtemp(join(tmpdir(), 'rollcall-access-'));
+  sim = await startSim({ members: 1 });
+  logged = '';
+});
+afterEach(async () => {
+  await running?.close();
+  await sim.close();
+  await rm(dataDir, { recursive: true });
+});
+
+/** In the place of what ran before. `demo`: without a cluster of one's own. */
+async function start({ demo = false, wrap = (store: HistoryStore) => store } = {}): Promise<string> {
+  await running?.close();
+  const access = {
+    sessions: DEFAULT_LIMITS,
+    accounts: [{ name: 'ana', password: cheapHash('correct horse'), role: 'operator' as const }],
+    oidc: null,
+    header: null,
+  };
+  running = await startService(
+    { dataDir, clusters: demo ? [] : [clusterOf(sim)], access },
+    {
+      log: pino({ level: 'trace' }, { write: (line: string) => (logged += line) }),
+      async openStore(place) {
+        const opened = await openStore(place ?? ':memory:');
+        if (!opened.ok) throw new Error(opened.error.message);
+        return wrap(opened.value);
+      },
+    },
+  );
+  return running.url;
+}
+
+async function logIn(url: string): Promise<string> {
+  const answer = await fetch(`${url}/api/session`, {
+    method: 'POST',
+    headers: { 'x-rollcall': '1', 'content-type': 'application/json' },
+    body: JSON.stringify({ name: 'ana', password: 'correct horse' }),
+  });
+  return answer.headers.get('set-cookie')?.split(';')[0] ?? '';
+}
+const ask = async (url: string, cookie: string, method = 'GET', path = '/api/clusters'): Promise<number> =>
+  (await fetch(`${url}${path}`, { method, headers: { cookie, 'x-rollcall': '1' } })).status;
+
+it('hold on, and those that were ended stay ended', async () => {
+  const first = await start();
+  const [one, other] = [await logIn(first), await logIn(first)];
+  expect([await ask(first, one), await ask(first, '')]).toEqual([200, 401]);
+  expect((await stat(join(dataDir, 'session.keys'))).mode & 0o777).toBe(0o600);
+  expect(await ask(first, one, 'DELETE', '/api/session')).toBe(200);
+  const second = await start();
+  expect([await ask(second, one), await ask(second, other)]).toEqual([401, 200]);
+  expect(await ask(second, other, 'DELETE', '/api/sessions')).toBe(200);
+  expect(await ask(await start(), other)).toBe(401);
+  for (const secret of ['correct horse', one.slice('rollcall='.length), cheapHash('correct horse')])
+    expect(logged).not.toContain(secret);
+});
+
+it('begin anew where it can not be told which were ended', async () => {
+  const cookie = await logIn(await start());
+  const unread = await start({
+    wrap: (store) => ({ ...store, endings: async () => err({ kind: 'corrupt', message: 'gone' }) }),
+  });
+  expect(await ask(unread, cookie)).toBe(401);
+  expect(await ask(unread, await logIn(unread))).toBe(200);
+  expect(logged).toContain('everybody has to log in again');
+});
+
+it('of a demo are kept nowhere, nor is anything else of it', async () => {
+  const url = await start({ demo: true });
+  expect(await ask(url, await logIn(url))).toBe(200);
+  expect(await readdir(dataDir)).toEqual([]);
+});
+
+describe('links for walls', () => {
+  const post = (url: string, path: string, body: object, cookie = '') =>
+    fetch(`${url}${path}`, {
+      method: 'POST',
+      headers: { 'x-rollcall': '1', 'content-type': 'application/json', cookie },
+      body: JSON.stringify(body),
+    });
+  const make = async (url: string) => {
+    const draft = { name: 'Hall', clusters: 'all' };
+    const made = await post(url, '/api/displays', draft, await logIn(url));
+    return DisplayMade.parse(await made.json());
+  };
+  const enter = async (url: string, token: string) => {
+    const { status, headers } = await post(url, '/api/displays/session', { token });
+    return { status, cookie: headers.get('set-cookie')?.split(';')[0] ?? '' };
+  };
+
+  it.each([false, true])('are made, opened and revoked (demo: %s), and no token is logged', async (demo) => {
+    const url = await start({ demo });
+    const { token, display } = await make(url);
+    const { status, cookie } = await enter(url, token);
+    expect([status, await ask(url, cookie)]).toEqual([200, 200]);
+    await post(url, '/api/displays/session', { token: `${token}x` });
+    await post(url, '/api/displays/session', { token, x: { token } });
+    await fetch(`${url}/api/displays/session`, { method: 'POST', body: token });
+    expect(await ask(url, await logIn(url), 'DELETE', `/api/displays/${display.id}`)).toBe(200);
+    expect((await enter(url, token)).status).toBe(401);
+    expect(await ask(url, cookie)).toBe(401);
+    expect(logged).toContain('"level":');
+    for (const secret of [token, cookie.slice('rollcall='.length)]) expect(logged).not.toContain(secret);
+  });
+
+  it('hold over restarts, as do revocations', async () => {
+    const first = await start();
+    const { token, display } = await make(first);
+    const { cookie } = await enter(first, token);
+    const second = await start();
+    expect([await ask(second, cookie), (await enter(second, token)).status]).toEqual([200, 200]);
+    await ask(second, await logIn(second), 'DELETE', `/api/displays/${display.id}`);
+    const third = await start();
+    expect([await ask(third, cookie), (await enter(third, token)).status]).toEqual([401, 401]);
+    const kept = await readFile(join(dataDir, 'rollcall.db'));
+    expect(kept.includes(token)).toBe(false);
+  });
+
+  it('do not hold while it can not be read which there are, and do again once it can', async () => {
+    const { token } = await make(await start());
+    let broken = true;
+    const url = await start({
+      wrap: (store) => ({
+        ...store,
+        tokens: async () => (broken ? err({ kind: 'corrupt', message: 'gone' }) : store.tokens()),
+      }),
+    });
+    expect((await enter(url, token)).status).toBe(503);
+    expect(logged).toContain('which display links and tokens there are could not be read');
+    broken = false;
+    await expect.poll(async () => (await enter(url, token)).status).toBe(200);
+  });
+});

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { belowRoot, rootOf } from './base-path.ts';
+
+it.each([
+  [null, ''],
+  ['https://board.example.org', ''],
+  ['https://tools.example.org/rollcall', '/rollcall'],
+])('of %s it is "%s"', (publicUrl, root) => expect(rootOf(publicUrl)).toBe(root));
+
+it.each([
+  ['/rollcall', '/rollcall/api/clusters?at=now', '/api/clusters?at=now'],
+  ['/rollcall', '/rollcall', '/'],
+  ['/rollcall', '/rollcall/', '/'],
+  ['/rollcall', '/rollcall?sort=name', '/?sort=name'],
+  ['/rollcall', '/rollcalls/1.0', '/rollcalls/1.0'],
+  ['/rollcall', '/api/clusters', '/api/clusters'],
+  ['', '/api/clusters', '/api/clusters'],
+])('below "%s" %s asks for %s', (root, url, asked) => expect(belowRoot(root, url)).toBe(asked));

@@ -1,0 +1,79 @@
+import { type Account, DEFAULT_LIMITS } from '../auth/account.ts';
+import type { SessionLimits } from '../auth/session.ts';
+import { MAX_NAME } from '../domain/user-name.ts';
+import { parsePasswordHash } from '../auth/password-hash.ts';
+import { Role } from '../wire/session.ts';
+import type { AccessConfig } from './config.ts';
+import type { Environment } from './environment.ts';
+import type { Settings } from './file-schema.ts';
+import type { Files } from './files.ts';
+import { readHeader } from './header.ts';
+import { readOidc } from './oidc.ts';
+import { quote } from './problems.ts';
+import type { Section } from './section.ts';
+import { formatDuration, once, oneOf, parseDuration, type Parsed, wrong } from './values.ts';
+import { DAY_MS } from '../domain/time.ts';
+
+const SHORTEST_MS = 5 * 60_000;
+const LONGEST_MS = 400 * DAY_MS;
+
+type Written = Section<NonNullable<Settings['access']>>;
+
+/** Who may log in; null: nobody has to. `publicUrl`: where browsers find us. `clusters`: the keys of all that there are. */
+export function readAccess(
+  settings: Section<Settings>,
+  around: { env: Environment; files: Files },
+  publicUrl: string | null,
+  clusters: readonly string[],
+): AccessConfig | null {
+  const access = settings.section('access');
+  if (access === undefined) return null;
+  const config = {
+    sessions: readLimits(access),
+    accounts: readAccounts(access, clusters),
+    oidc: readOidc(settings, around, publicUrl),
+    header: readHeader(access),
+  };
+  if (!access.has('accounts') && !access.has('oidc') && !access.has('header')) {
+    const remedy = 'list accounts, each with a name, a password and a role, or set oidc or header';
+    access.problem('lets nobody log in', remedy);
+  }
+  return config;
+}
+
+function readLimits(access: Written): SessionLimits {
+  const read = (key: 'idle' | 'longest') =>
+    access.section('sessions')?.read(key, (text) => parseDuration(text, SHORTEST_MS, LONGEST_MS));
+  const [idle, longest] = [read('idle'), read('longest')];
+  const idleMs = idle ?? Math.min(DEFAULT_LIMITS.idleMs, longest ?? Number.POSITIVE_INFINITY);
+  const longestMs = longest ?? Math.max(DEFAULT_LIMITS.longestMs, idleMs);
+  if (idleMs > longestMs) {
+    const what = `${quote(formatDuration(idleMs))} is longer than longest, which is ${formatDuration(longestMs)}`;
+    access.problem(what, 'choose so that idle <= longest', 'sessions', 'idle');
+  }
+  return { idleMs, longestMs };
+}
+
+function readAccounts(access: Written, clusters: readonly string[]): Account[] {
+  const parseName = once(parseAccountName, 'is the name of an earlier account too', 'rename one of them');
+  return access.sections('accounts').flatMap((account) => {
+    const name = account.read('name', parseName);
+    const password = account.read('password', parsePassword);
+    const role = account.read('role', oneOf(Role.options, 'not a role'));
+    const only = account.list('clusters', oneOf(clusters, 'no cluster'));
+    if (name === undefined || password === undefined || role === undefined) return [];
+    return { name, password, role, ...(account.has('clusters') && { clusters: only }) };
+  });
+}
+
+function parseAccountName(text: string): Parsed<string> {
+  const name = text.normalize('NFC');
+  if (name.length <= MAX_NAME && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name)) return { ok: true, value: name };
+  return wrong(`${quote(text)} can't be an account's name`, `use 1 to ${MAX_NAME} visible characters`);
+}
+
+/** What is written there may be a password, so it is never repeated. */
+const parsePassword = (text: string): Parsed<string> =>
+  parsePasswordHash(text) === null
+    ? wrong('is not the hash of a password', 'run `rollcall passwd`, and write the line that it prints')
+    : { ok: true, value: text };

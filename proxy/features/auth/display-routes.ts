@@ -1,0 +1,160 @@
+/** `/api/displays`: links by which a screen reads the walls of some clusters, and nothing else. */
+import type { FastifyInstance, FastifyReply } from 'fastify';
+import type { Access } from '../../auth/authenticator.ts';
+import type { Audit } from '../../http/audit.ts';
+import { covers, detailOf, refuseMaking, revoke } from './token-management.ts';
+import { draftOf } from './token-draft.ts';
+import type { EntryRefusal, Issued, Tokens } from '../../auth/tokens.ts';
+import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED, viewerOf } from '../../http/plugins/authorize.ts';
+import { apiError } from '../../http/plugins/errors.ts';
+import { ApiError } from '../../wire/api.ts';
+import { Display, DisplayDraft, DisplayLogIn, DisplayMade, DisplaysAnswer } from '../../wire/display.ts';
+import { SessionAnswer } from '../../wire/log-in.ts';
+import { sendSession, setCookie } from './session-response.ts';
+
+/** `tokens` null: nobody has to log in, walls neither. */
+export type DisplayRoutesDeps = {
+  access: Access;
+  tokens: Tokens | null;
+  audit: Audit;
+  clusters(): readonly string[];
+};
+
+/** Room for the keys of many clusters. */
+const BODY_LIMIT = 32 * 1024;
+const WRITES =
+  ' Pages of Rollcall prove themselves by their Origin; a program sends the header X-Rollcall: 1.';
+
+export function registerDisplays(
+  app: FastifyInstance,
+  { access, tokens, audit, clusters: allKeys }: DisplayRoutesDeps,
+): void {
+  app.get(
+    '/api/displays',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['displays'],
+        summary: 'Which links for walls there are, the newest first',
+        description:
+          'For operators. Also those that were revoked, of the last 400 days. Tokens are never told.',
+        response: { 200: DisplaysAnswer, 404: ApiError, 503: ApiError },
+      },
+    },
+    (request, reply) => {
+      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      const list = tokens.list();
+      if (list === null) return reply.code(503).send(DISPLAYS_UNREADABLE);
+      const { clusters } = viewerOf(request);
+      const answer: DisplaysAnswer = {
+        displays: list.filter((token) => isLink(token) && covers(clusters, token)),
+      };
+      return reply.header('cache-control', 'no-store').send(answer);
+    },
+  );
+
+  app.post(
+    '/api/displays',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['displays'],
+        summary: 'Makes a link for a wall',
+        description: `For operators. clusters: "all", or keys. The token is in this answer and never told again; the link is /wall#display=TOKEN.${WRITES}`,
+        body: DisplayDraft,
+        response: { 201: DisplayMade, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
+      },
+      bodyLimit: BODY_LIMIT,
+    },
+    async (request, reply) => {
+      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      const viewer = viewerOf(request);
+      const draft = draftOf(DisplayDraft.parse(request.body), allKeys(), viewer.clusters);
+      if (!draft.ok) return reply.code(400).send(draft.error);
+      const made = await tokens.make({ ...draft.value, role: null, expiresAtMs: null }, viewer.name);
+      if (!made.ok) return refuseMaking(reply, made.error);
+      const { issued, secret } = made.value;
+      audit.add('display-link-made', viewer, request.raw, detailOf(issued));
+      return reply.code(201).header('cache-control', 'no-store').send({ display: issued, token: secret });
+    },
+  );
+
+  app.delete(
+    '/api/displays/:id',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['displays'],
+        summary: 'Revokes a link for a wall',
+        description: `For operators. Whatever was opened by it ends at once.${WRITES}`,
+        response: { 200: Display, 404: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      const revoked = await revoke({ tokens, access, audit }, request, reply, 'display');
+      return revoked === null ? reply : reply.header('cache-control', 'no-store').send(revoked);
+    },
+  );
+
+  app.post(
+    '/api/displays/session',
+    {
+      config: { access: 'public' },
+      schema: {
+        tags: ['displays'],
+        summary: 'Begins the session of a wall',
+        description: `By the token of a link; the session is in a cookie, and takes the place of any other. Tokens that are none are slowed by address: retry-after says how many seconds to wait after 429.${WRITES}`,
+        body: DisplayLogIn,
+        response: { 200: SessionAnswer, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
+      },
+    },
+    (request, reply) => {
+      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      const { token } = DisplayLogIn.parse(request.body);
+      const entered = tokens.enter(token, access.clientOf(request.raw).address);
+      if (!entered.ok) {
+        if (entered.error.kind === 'unknown') {
+          audit.add('log-in-refused', { name: null, by: 'display' }, request.raw, 'no such display link');
+        }
+        return refuseEntry(reply, entered.error);
+      }
+      // The session of a person ends here; that of a wall has only been forgotten, as with each start of a kiosk.
+      if (request.viewer !== null && request.viewer.by !== 'display') {
+        access.end(request.raw, request.viewer, 'this');
+      }
+      const { viewer, cookie } = access.begin(request.raw, entered.value.identity);
+      if (entered.value.first) audit.add('display-link-used', viewer, request.raw);
+      setCookie(reply, cookie);
+      return sendSession(reply, access, viewer);
+    },
+  );
+}
+
+const NO_LOG_IN = apiError(
+  'no-log-in',
+  'There is no log-in here, so walls need no display link.',
+  'See access in rollcall.yaml.',
+);
+
+const isLink = ({ role }: Issued): boolean => role === null;
+
+const UNKNOWN_LINK = apiError(
+  'unknown-display',
+  'This display link is not valid.',
+  'Copy all of it, or have an operator make a new one at /help/wall.',
+);
+
+function refuseEntry(reply: FastifyReply, refusal: EntryRefusal): FastifyReply {
+  void reply.header('cache-control', 'no-store');
+  if (refusal.kind === 'unreadable') return reply.code(503).send(DISPLAYS_UNREADABLE);
+  if (refusal.kind === 'revoked') return reply.code(401).send(DISPLAY_REVOKED);
+  if (refusal.kind === 'unknown') return reply.code(401).send(UNKNOWN_LINK);
+  const waitS = Math.ceil(refusal.waitMs / 1000);
+  return reply
+    .code(429)
+    .header('retry-after', String(waitS))
+    .send(
+      apiError('too-many-attempts', UNKNOWN_LINK.message, `${UNKNOWN_LINK.remedy} Try again in ${waitS} s.`),
+    );
+}

@@ -1,0 +1,187 @@
+/** Tokens of programs in the whole app: as operators make them, and as programs use them. */
+import { randomBytes } from 'node:crypto';
+import type { FastifyInstance } from 'fastify';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { snapshotOf } from '../../domain/testing/scenes.ts';
+import { ok } from '../../result.ts';
+import { listen, makeApp } from '../../testing/app.ts';
+import { asker, cookieOf } from '../../testing/asking.ts';
+import { type TestHistory, makeHistory } from '../../testing/past.ts';
+import { openStream } from '../../testing/stream-client.ts';
+import { SessionAnswer } from '../../wire/log-in.ts';
+import { type TokenDraft, TokenMade, TokensAnswer } from '../../wire/token.ts';
+import { startAccess } from '../../auth/login-authenticator.ts';
+import { cheapHash } from '../../auth/testing/cheap-hash.ts';
+import { openTokens } from '../../auth/tokens.ts';
+
+const DAY = 86_400_000;
+const PASSWORD = 'correct horse';
+const cluster = (key: string) => snapshotOf({ cluster: { ...snapshotOf().cluster, key, name: key } });
+
+let nowMs: number;
+let history: TestHistory;
+let app: FastifyInstance;
+let ana: string;
+beforeEach(async () => {
+  nowMs = Date.UTC(2026, 11, 20);
+  history = await makeHistory();
+  const now = () => nowMs;
+  const key = { id: 'k', key: randomBytes(32) };
+  const tokens = await openTokens({ store: history.store, onTrouble: () => {}, now });
+  const logIns = startAccess({
+    limits: { idleMs: DAY, longestMs: DAY },
+    accounts: [{ name: 'ana', password: cheapHash(PASSWORD), role: 'operator' }],
+    tokens,
+    vouching: null,
+    oidc: null,
+    publicUrl: null,
+    trustedProxies: [],
+    keys: { current: () => key, all: () => [key] },
+    endings: [],
+    keep: () => expect.unreachable('a program has no session that could end'),
+    lookEveryMs: 20,
+    now,
+  });
+  app = await makeApp({
+    ...logIns,
+    tokens,
+    history,
+    snapshots: [cluster('hidden'), cluster('lab')],
+    partsOf: (of) => ({
+      past: history.past(of),
+      get: async () =>
+        ok({
+          status: 200,
+          contentType: 'application/json',
+          etag: null,
+          date: null,
+          body: Buffer.from(JSON.stringify({ type: 'sync', metadata: { environment: { server_name: of } } })),
+          ms: 1,
+        }),
+    }),
+    beatMs: 20,
+    now,
+  });
+  ana = cookieOf(await send('POST', '/api/session', { name: 'ana', password: PASSWORD }));
+});
+afterEach(async () => {
+  await app.close();
+  await history.store.close();
+});
+
+const send = asker(() => app);
+const ask = (draft: Partial<TokenDraft> = {}, sent: object = { cookie: ana }) =>
+  send(
+    'POST',
+    '/api/tokens',
+    { name: 'prometheus', role: 'viewer', clusters: ['lab'], forMs: null, ...draft },
+    sent,
+  );
+const make = async (draft?: Partial<TokenDraft>) => TokenMade.parse((await ask(draft)).json());
+const bearer = (secret: string) => ({ headers: { authorization: `Bearer ${secret}` } });
+const get = (url: string, secret: string) => send('GET', url, undefined, bearer(secret));
+const list = async () =>
+  TokensAnswer.parse((await send('GET', '/api/tokens', undefined, { cookie: ana })).json()).tokens;
+
+describe('the token of a program', () => {
+  it('is told once, and only its digest is kept', async () => {
+    const { secret, token } = await make();
+    expect(secret).toMatch(/^rollcall_[\w-]{43}$/);
+    expect(token).toMatchObject({
+      name: 'prometheus',
+      role: 'viewer',
+      clusters: ['lab'],
+      madeBy: 'ana',
+      lastUsedAtMs: null,
+    });
+    expect(JSON.stringify([await history.store.tokens(), await list()])).not.toContain(secret);
+    expect((await send('GET', '/api/displays', undefined, { cookie: ana })).json()).toEqual({ displays: [] });
+  });
+
+  it('opens what it is for, is seen by that, and gives no session', async () => {
+    const { secret } = await make();
+    const answer = await get('/api/clusters/lab', secret);
+    expect([answer.statusCode, answer.headers['set-cookie']]).toEqual([200, undefined]);
+    expect((await list())[0]?.lastUsedAtMs).toBe(nowMs);
+    expect(SessionAnswer.parse((await get('/api/session', secret)).json())).toMatchObject({
+      viewer: { name: 'prometheus', role: 'viewer', by: 'token' },
+      canLogOut: false,
+    });
+    expect((await send('POST', '/api/displays/session', { token: secret })).statusCode).toBe(401);
+    for (const path of ['/api/session', '/api/sessions'])
+      await send('DELETE', path, undefined, bearer(secret));
+    expect((await get('/api/clusters/lab', secret)).statusCode).toBe(200);
+  });
+
+  it('tells nothing of another cluster, whatever is asked', async () => {
+    const { secret } = await make({ role: 'operator' });
+    const { paths } = (await get('/api/openapi.json', secret)).json<{ paths: Record<string, object> }>();
+    const urls = Object.entries(paths)
+      .filter(([url, methods]) => 'get' in methods && !url.includes('stream'))
+      .map(([url]) => url.replace('{cluster}', 'lab').replaceAll(/\{\w+\}/g, '1'));
+    expect(urls.length).toBeGreaterThan(20);
+    for (const url of [...urls, '/1.0', '/lxd/lab/1.0']) {
+      const answer = await get(url, secret);
+      expect([url, answer.statusCode === 500, answer.body.includes('hidden')]).toEqual([url, false, false]);
+    }
+    expect((await get('/metrics', secret)).body).toContain('cluster="lab"');
+    for (const url of ['/api/clusters/hidden', '/lxd/hidden/1.0', '/api/stream?cluster=hidden'])
+      expect([url, (await get(url, secret)).statusCode]).toEqual([url, 404]);
+  });
+
+  it('writes as its role allows, and makes no other token', async () => {
+    const note = { fromMs: 1, toMs: null, text: 'x' };
+    const [viewer, operator] = [await make(), await make({ name: 'deploy', role: 'operator' })];
+    const write = (secret: string) => send('POST', '/api/clusters/lab/notes', note, bearer(secret));
+    expect((await write(viewer.secret)).statusCode).toBe(403);
+    expect((await write(operator.secret)).json()).toMatchObject({ author: 'deploy' });
+    expect((await ask({ name: 'more' }, bearer(operator.secret))).statusCode).toBe(403);
+    const own = `/api/tokens/${viewer.token.id}`;
+    expect((await send('DELETE', own, undefined, bearer(operator.secret))).statusCode).toBe(403);
+  });
+
+  it('ends at once when it is revoked, with what it has open', async () => {
+    const { secret, token } = await make();
+    const stream = openStream(await listen(app), '?cluster=lab', [`Authorization: Bearer ${secret}`]);
+    await expect.poll(() => stream.events().some(({ event }) => event === 'view')).toBe(true);
+    expect((await send('DELETE', `/api/tokens/${token.id}`, undefined, { cookie: ana })).statusCode).toBe(
+      200,
+    );
+    const refused = await get('/metrics', secret);
+    expect([refused.statusCode, refused.json()]).toMatchObject([401, { code: 'token-refused' }]);
+    await expect.poll(() => stream.complete()).toBe(true);
+    expect(await list()).toEqual([]);
+  });
+
+  it('ends by itself when its time is over, and then its name is free', async () => {
+    expect((await ask({ forMs: 1e15 })).json()).toMatchObject({ code: 'bad-time' });
+    const { secret } = await make({ forMs: DAY });
+    expect((await ask()).json()).toMatchObject({ code: 'name-taken' });
+    nowMs += DAY - 1;
+    expect((await get('/metrics', secret)).statusCode).toBe(200);
+    nowMs += 1;
+    expect((await get('/metrics', secret)).statusCode).toBe(401);
+  });
+
+  it('that was revoked by a command ends within a look, and is not brought back by its use', async () => {
+    const { secret, token } = await make();
+    const [kept] = await tokensKept();
+    if (kept === undefined) throw new Error('none is kept');
+    await history.store.putToken({ ...kept, revokedAtMs: nowMs }, 0);
+    // As the running Rollcall may write before it has read that.
+    await history.store.putToken({ ...kept, lastSeenAtMs: nowMs }, 0);
+    await expect.poll(async () => (await get('/metrics', secret)).statusCode).toBe(401);
+    expect(await tokensKept()).toMatchObject([{ id: token.id, revokedAtMs: nowMs }]);
+  });
+});
+
+it('another Bearer token counts for nothing: a reverse proxy may pass it on beside a session', async () => {
+  const { headers } = bearer('eyJhbGciOi');
+  expect((await send('GET', '/api/clusters', undefined, { headers, cookie: ana })).statusCode).toBe(200);
+  expect((await get('/api/clusters', 'eyJhbGciOi')).json()).toMatchObject({ code: 'not-logged-in' });
+});
+
+async function tokensKept() {
+  const found = await history.store.tokens();
+  return found.ok ? found.value : [];
+}

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { summaryOf } from '../../domain/cluster-summary.ts';
+import { NOW_MS, offline, snapshotOf, threeWell } from '../../domain/testing/scenes.ts';
+import { firstWords } from './fallback-html.ts';
+
+const summary = (name: string, members = threeWell()) => {
+  const snapshot = snapshotOf({ members });
+  return summaryOf({ ...snapshot, cluster: { ...snapshot.cluster, name } }, NOW_MS);
+};
+
+test('the worst comes first, with its time, and a name stays text', () => {
+  const html = firstWords([summary('lab'), summary('<b>"a" & b', [offline('node-1')])], NOW_MS);
+  expect(html).toMatch(/^<p>At 2026-11-23 03:12:07 UTC:<\/p><ul><li><strong>Degraded: /);
+  expect(html).toContain('<bdi>&#60;b&#62;&#34;a&#34; &#38; b</bdi>');
+  expect(html).toContain('OK: <bdi>lab</bdi></strong> <bdi>All 3 members are online and reachable.</bdi>');
+});
+
+test('of many clusters it names ten and says how many more there are', () => {
+  const html = firstWords(
+    Array.from({ length: 12 }, (_, index) => summary(`c-${index}`)),
+    NOW_MS,
+  );
+  expect(html.match(/<li>/g)).toHaveLength(11);
+  expect(html).toContain('<li>and 2 more</li>');
+});

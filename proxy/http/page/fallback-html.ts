@@ -1,0 +1,32 @@
+/** How the clusters stand, as HTML that needs no script: for as long as the page is on its way, and for browsers that never show it. */
+import { LEVEL_RANK } from '../../domain/assess.ts';
+import type { ClusterSummary } from '../../wire/api.ts';
+import type { Level } from '../../wire/verdict.ts';
+
+/** More would only make the way longer. */
+const MOST = 10;
+
+const WORDS: Readonly<Record<Level, string>> = {
+  ok: 'OK',
+  degraded: 'Degraded',
+  critical: 'Critical',
+  unknown: 'Unknown',
+};
+
+/** The worst first. */
+export function firstWords(clusters: readonly ClusterSummary[], nowMs: number): string {
+  const worstFirst = clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
+  const items = worstFirst
+    .slice(0, MOST)
+    .map(
+      ({ name, level, sentence, demo }) =>
+        `<li><strong>${WORDS[level]}: <bdi>${escaped(name)}</bdi>${demo ? ' (DEMO)' : ''}</strong> <bdi>${escaped(sentence)}</bdi></li>`,
+    );
+  const more = clusters.length - items.length;
+  if (more > 0) items.push(`<li>and ${more} more</li>`);
+  const time = new Date(nowMs).toISOString().slice(0, 19).replace('T', ' ');
+  return `<p>At ${time} UTC:</p><ul>${items.join('')}</ul>`;
+}
+
+const escaped = (text: string): string =>
+  text.replaceAll(/[&<>"']/g, (character) => `&#${character.codePointAt(0)};`);

@@ -1,0 +1,68 @@
+import { text } from 'node:stream/consumers';
+import { constants, gunzipSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';
+import { firstAnswer, gzipped, replayed } from './html-stream.ts';
+
+const DOCUMENT =
+  '<html lang="en"><head><title>a</title></head><body><div id="root"></div><!-- first words -->' +
+  '<!-- first page --><script>start()</script></body></html>';
+const PAGE: FirstPage = {
+  url: '/</script>',
+  clusters: { nowMs: 0, clusters: [] },
+  cluster: null,
+  viewer: null,
+  appearance: '',
+};
+
+const answer = (render: () => Promise<RenderedPage | null>) =>
+  firstAnswer(
+    DOCUMENT,
+    { page: PAGE, attributes: { 'data-theme': 'dark' }, render },
+    { nonce: 'n', words: () => 'words' },
+  );
+
+it('begins before anything is rendered, and ends with what it was made from', async () => {
+  const rendered = Promise.withResolvers<RenderedPage>();
+  let isAsked = false;
+  const parts = gzipped(
+    answer(() => {
+      isAsked = true;
+      return rendered.promise;
+    }),
+  );
+  const sent: Buffer[] = [];
+  const next = async (): Promise<string> => {
+    const { value } = await parts.next();
+    if (value !== undefined) sent.push(value);
+    return gunzipSync(Buffer.concat(sent), { finishFlush: constants.Z_SYNC_FLUSH }).toString();
+  };
+  expect(await next()).toMatch(/^<html data-theme="dark" lang="en"><head><title>a<\/title>/);
+  expect(isAsked).toBe(false);
+  rendered.resolve({ html: '<p>$&</p>', css: 'p{}' });
+  expect(await next()).toMatch(
+    /<style id="first-styles" nonce="n">p{}<\/style><\/head><body><div id="root"><p>\$&<\/p><\/div>$/,
+  );
+  await next();
+  const whole = await next();
+  expect(whole).toContain('"url":"/\\u003c/script>"');
+  expect(whole).toMatch(/<\/script><!-- first page --><script>start\(\)<\/script><\/body><\/html>$/);
+  expect(gunzipSync(Buffer.concat(sent)).toString()).toBe(whole);
+});
+
+it('is the page without what it shows where that can not be rendered', async () => {
+  expect(await text(answer(async () => null))).toMatch(
+    /<\/head><body><div id="root"><\/div>words<!-- first page --><script>/,
+  );
+});
+
+it('is made once for all who read it', async () => {
+  let made = 0;
+  const read = replayed(
+    (async function* () {
+      for (; made < 3; made += 1) yield String(made);
+    })(),
+  );
+  expect(await Promise.all([text(read()), text(read())])).toEqual(['012', '012']);
+  expect(await text(read())).toBe('012');
+});
