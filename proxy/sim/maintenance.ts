@@ -103,8 +103,11 @@ function runStep(job: Job, index: number): void {
 function finish(job: Job): void {
   const { action, run, operationId } = job;
   const { world, events, operations } = run.context;
-  // The operation was cancelled, or lost with its member.
-  if (!operations.goesOn(operationId)) return settle(job, 'evacuated');
+  if (!operations.goesOn(operationId)) {
+    // A killed daemon rolls nothing back, and most versions set the member to Online when a restore starts.
+    const isOnline = action === 'restore' && !world.guise.extensions.includes('cluster_evacuating_restoring');
+    return settle(job, isOnline ? 'none' : 'evacuated');
+  }
   settle(job, phases[action].after);
   if (world.guise.name !== 'lxd-5.0') {
     const { name } = run.member;
