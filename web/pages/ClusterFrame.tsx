@@ -7,7 +7,7 @@ import { useBoard } from '../components/useBoard.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import { useAt } from '../url/at.tsx';
 
-/** Only while something is wrong. */
+/** Loaded lazily because it is only needed when recording fails. */
 const RecordingNote = lazy(async () => ({
   default: (await import('../components/RecordingNote.tsx')).RecordingNote,
 }));
@@ -15,7 +15,10 @@ const ActionRuns = lazy(async () => ({
   default: (await import('../components/actions/ActionRuns.tsx')).ActionRuns,
 }));
 
-/** What every page of a cluster has: it is kept up to date, and says when it is not. The present is followed from any moment. */
+/**
+ * Layout for all cluster pages. Subscribes to live updates, even in a historical view, and warns when data is
+ * stale.
+ */
 export function ClusterFrame() {
   const { cluster = '' } = useParams();
   useFollow(cluster);

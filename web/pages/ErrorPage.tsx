@@ -4,12 +4,11 @@ import { askToLogIn, isNotLoggedIn } from '../api/session.ts';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageFailure } from './usePageFailure.ts';
 
-/** Shown where the proxy answered, and so can bring it. */
+/** Safe to load lazily: it is only rendered after the proxy has responded. */
 const KnownClusters = lazy(async () => ({
   default: (await import('../components/KnownClusters.tsx')).KnownClusters,
 }));
 
-/** Whatever a page could not load, in words and with a way on. */
 export function ErrorPage() {
   const { error, title, unknownCluster, why, remedy, thrown } = usePageFailure();
   const revalidator = useRevalidator();
@@ -39,7 +38,7 @@ export function ErrorPage() {
             onClick={() => void revalidator.revalidate()}
             className="rounded-sm border border-control px-3 py-1 text-base text-ink hover:bg-hover"
           >
-            {revalidator.state === 'loading' ? 'Trying …' : 'Try again'}
+            {revalidator.state === 'loading' ? 'Retrying …' : 'Try again'}
           </button>
         </p>
       )}

@@ -11,7 +11,7 @@ import { ClusterGroups } from './fleet/ClusterGroups.tsx';
 import { labelNames } from './fleet/labels.ts';
 import { useClusters } from './fleet/useClusters.ts';
 
-/** All clusters, the worst first, as they are or were. */
+/** Lists all clusters, most severe status first. */
 export function HomePage() {
   const { clusters, proxyLost, nowMs } = useClusters(useAt());
   const [wanted, group] = useGrouping();
@@ -24,8 +24,8 @@ export function HomePage() {
 
   if (worst === undefined) {
     return (
-      <Prose title="No cluster yet">
-        <p>Add one in rollcall.yaml: it appears here as soon as the file is saved.</p>
+      <Prose title="No clusters yet">
+        <p>Add a cluster to rollcall.yaml. It appears here when you save the file.</p>
       </Prose>
     );
   }
@@ -60,7 +60,7 @@ export function HomePage() {
               onChange={({ target }) => group(target.value)}
               className="h-9 max-w-40 rounded-sm border border-control bg-surface px-1.5 text-base text-ink"
             >
-              <option value="">nothing</option>
+              <option value="">None</option>
               {labels.map((name) => (
                 <option key={name}>{name}</option>
               ))}

@@ -4,14 +4,13 @@ import { Foreign } from '../ui/Foreign.tsx';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 
-/** For an address that leads nowhere. */
 export function NotFoundPage() {
   const { pathname } = useLocation();
-  usePageTitle('No such page');
+  usePageTitle('Page not found');
   return (
-    <Prose title="There is no such page">
+    <Prose title="Page not found">
       <p>
-        Nothing is at <Foreign text={pathname} className="font-mono text-base" />.
+        There is no page at <Foreign text={pathname} className="font-mono text-base" />.
       </p>
       <KnownClusters />
     </Prose>

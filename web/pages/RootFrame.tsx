@@ -12,12 +12,12 @@ import { TitleContext } from '../ui/usePageTitle.ts';
 import { AtProvider, useAt } from '../url/at.tsx';
 import { DisplayProvider, useDisplay } from '../url/display.tsx';
 
-/** Live pages do without it. */
+/** Loaded lazily because live pages do not need it. */
 const MomentBanner = lazy(async () => ({
   default: (await import('../components/moment/MomentBanner.tsx')).MomentBanner,
 }));
 
-/** What every page has: the header, the display and the moment that the address asks for. */
+/** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */
 export function RootFrame() {
   useStream();
   return (
@@ -57,10 +57,12 @@ function Page() {
   );
 }
 
-/** Says that the next page is. By itself, for it changes with every letter of a filter. */
+/**
+ * A separate component, so that typing in a filter, which navigates on each key, does not re-render the page.
+ */
 const OnItsWay = () => useNavigation().state === 'loading' && <Loading />;
 
-/** Sets the colours of the whole document. */
+/** Applies the theme to the root element. */
 function Theme() {
   const { theme } = useDisplay();
   useLayoutEffect(() => {
@@ -70,7 +72,7 @@ function Theme() {
   return null;
 }
 
-/** The first that the keyboard comes to: past the header and the menu. Seen while it has the focus. */
+/** Lets keyboard users skip the header and menu. First in tab order, and visible only while focused. */
 function SkipLink() {
   const skip = (): void => {
     const main = document.querySelector('main');
@@ -84,7 +86,7 @@ function SkipLink() {
       onClick={skip}
       className="sr-only focus:not-sr-only focus:fixed focus:z-30 focus:bg-surface focus:p-3"
     >
-      Skip to the content
+      Skip to content
     </button>
   );
 }

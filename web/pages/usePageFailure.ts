@@ -4,7 +4,9 @@ import { ProxyFailure } from '../api/client.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 
-/** `thrown`: what went wrong in the page itself, for who reads that; null: it was something else. */
+/**
+ * `thrown` is the text of an unexpected exception in the page. It is null for proxy and connection errors.
+ */
 export type PageFailure = {
   error: unknown;
   title: string;
@@ -14,7 +16,9 @@ export type PageFailure = {
   thrown: string | null;
 };
 
-/** Why there is something else to be seen than a page, which comes back by itself where only the proxy was away. */
+/**
+ * Describes the current route error, and retries automatically when the connection to the proxy is restored.
+ */
 export function usePageFailure(): PageFailure {
   const error = useRouteError();
   const revalidator = useRevalidator();
@@ -22,11 +26,11 @@ export function usePageFailure(): PageFailure {
   const failure = error instanceof ProxyFailure ? error : null;
   const unknownCluster = failure?.code === 'unknown-cluster';
   const unreachable = failure?.kind === 'unreachable';
-  const title = unknownCluster ? 'There is no such cluster' : 'This page could not be loaded';
+  const title = unknownCluster ? 'Cluster not found' : 'This page could not be loaded';
   usePageTitle(title);
 
-  // The proxy is back: what failed may work now, and nobody may be there to press the button. A page that could not
-  // be fetched is not asked for twice by the same document, so that one begins anew.
+  // Retry without user input, because the screen may be unattended. Browsers cache a failed module import for
+  // the life of the document, so that case needs a full reload.
   const comeBack = useEffectEvent(() => {
     if (unreachable) void revalidator.revalidate();
     else if (failure === null) location.reload();
@@ -42,10 +46,10 @@ export function usePageFailure(): PageFailure {
     error,
     title,
     unknownCluster,
-    why: failure?.message ?? (lost ? AWAY : 'Something in this page went wrong.'),
+    why: failure?.message ?? (lost ? AWAY : 'An unexpected error occurred.'),
     remedy: unknownCluster ? null : (failure?.remedy ?? null),
     thrown: failure === null && !lost ? String(error) : null,
   };
 }
 
-const AWAY = 'This page cannot reach Rollcall. It comes back by itself.';
+const AWAY = 'Cannot reach Rollcall. This page will reconnect automatically.';

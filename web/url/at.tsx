@@ -1,13 +1,15 @@
-/** Which moment the viewer looks at: `?at=2026-11-20T03:12:07Z`, kept by every link; none: the present. */
+/**
+ * The selected time, such as `?at=2026-11-20T03:12:07Z`. Links preserve it. Without it, pages show live data.
+ */
 import { type ReactNode, createContext, use } from 'react';
 import { useLocation } from 'react-router';
 import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
 import { type Param, withParam } from './param.ts';
 
-/** A moment is in ms since 1970 UTC. */
+/** Timestamps are in ms since the epoch. */
 export type At = 'live' | number;
 
-/** Anything that is no moment is the present. */
+/** A missing or invalid timestamp means live. */
 export const AT: Param<At> = {
   read: (params) => parseRfc3339(params.get('at')) ?? 'live',
   write: (at) => ({ at: at === 'live' ? '' : formatRfc3339(at) }),
@@ -15,16 +17,16 @@ export const AT: Param<At> = {
 
 export const parseAt = AT.read;
 
-/** What the address asks for that is no moment; null: nothing of the kind. */
+/** Returns the `at` parameter if it is present but invalid, otherwise null. */
 export function senselessAt(params: URLSearchParams): string | null {
   const text = params.get('at');
   return parseRfc3339(text) === null ? text : null;
 }
 
-/** `params` with this moment instead of theirs; the present leaves no trace. */
+/** Returns a copy of `params` with `at` replaced, or removed for live. */
 export const withAt = (params: URLSearchParams, at: At): URLSearchParams => withParam(params, AT, at);
 
-/** Pages without this around them are always of the present. */
+/** Defaults to live outside an `AtProvider`. */
 const AtContext = createContext<At>('live');
 
 export function AtProvider({ children }: { children: ReactNode }) {

@@ -1,14 +1,16 @@
-/** What of the audit log is shown: `?days=`, `?kind=`, `?name=` and `?action=`. */
+/** Audit log filters: `?days=`, `?kind=`, `?name=` and `?action=`. */
 import { AuditKind } from '~wire/audit.ts';
 import type { Param } from './param.ts';
 
-/** How far back, in days. */
 export const AUDIT_DAYS = [1, 7, 30, 365] as const;
 type Days = (typeof AUDIT_DAYS)[number];
 
 const DEFAULT_DAYS: Days = 7;
 
-/** `kind` null: all of them. `name`: what the name of a person has in it. `action`: what an action is known by; empty: whatever was done. */
+/**
+ * `name` is a substring of the user name, and `action` is an action ID. Null or empty values match all
+ * entries.
+ */
 export type AuditFilter = { days: Days; kind: AuditKind | null; name: string; action: string };
 
 export const AUDIT_FILTER: Param<AuditFilter> = {

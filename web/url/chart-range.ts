@@ -1,10 +1,10 @@
-/** How far back the charts of a member go: `?range=24h`; none: one hour. */
+/** Time range of the member charts, such as `?range=24h`. Defaults to one hour. */
 import type { SeriesRange } from '~wire/series.ts';
 import { choiceOf } from './param.ts';
 
 export const CHART_RANGES = ['hour', 'day', 'week', 'month'] as const satisfies readonly SeriesRange[];
 
-/** As they stand in the URL and on the page. */
+/** Used in both the URL and the UI. */
 export const CHART_RANGE_WORDS: Readonly<Record<SeriesRange, string>> = {
   hour: '1h',
   day: '24h',

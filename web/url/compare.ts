@@ -1,13 +1,13 @@
-/** Which two moments are compared: `?from=2026-11-20T03:10:00Z&to=2026-11-20T03:20:00Z`, or `&to=now`. */
+/** The two times to compare: `?from=2026-11-20T03:10:00Z&to=2026-11-20T03:20:00Z`, or `&to=now`. */
 import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
 import type { At } from './at.tsx';
 import type { Param } from './param.ts';
 
-/** In the order of time. `before` null: the address names none. */
+/** In chronological order. `before` is null if the URL contains no valid time. */
 export type Compared = { before: number | null; after: At };
 
 export const COMPARED: Param<Compared> = {
-  /** What is no moment is the present, but for the first, which cannot be guessed. */
+  /** If only one time is valid, it is compared with live data. */
   read(params) {
     const [from, to] = [parseRfc3339(params.get('from')), parseRfc3339(params.get('to'))];
     if (from === null || to === null) return { before: from ?? to, after: 'live' };

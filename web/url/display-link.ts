@@ -1,11 +1,10 @@
-/** The link of a display: the address of a wall, with a token behind it, in the part that browsers send to nobody. */
+/** A display link is a wall URL with a token in the fragment, which browsers do not send to servers. */
 
 const BEFORE_TOKEN = '#display=';
 
-/** `path`: of a wall, without a fragment. `token`: base64url, which stands in an address as it is. */
+/** `path` must not have a fragment. `token` is base64url, so it needs no escaping. */
 export const withDisplayToken = (path: string, token: string): string => `${path}${BEFORE_TOKEN}${token}`;
 
-/** Null: a fragment holds no token. */
 export function displayTokenIn(fragment: string): string | null {
   if (!fragment.startsWith(BEFORE_TOKEN)) return null;
   return fragment.slice(BEFORE_TOKEN.length);

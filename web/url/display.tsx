@@ -1,6 +1,6 @@
 /**
- * How the viewer wants everything shown: the zone of times and the colours. Kept in the browser, so that nobody gets it with a
- * link. Addresses that have it all the same, as older ones do, give it to the tab.
+ * The user's time zone and theme. They are stored in the browser, so shared links do not carry them. Older
+ * links that do include them affect only the current tab.
  */
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
 import { type Zone, toZone } from '../lib/instant.ts';
@@ -11,12 +11,12 @@ export type Theme = 'system' | 'light' | 'dark';
 export type Appearance = { zone: Zone; theme: Theme };
 
 export const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
-/** Those that need not be looked for. */
+/** The zones that are offered without searching. */
 export const ZONES: readonly Zone[] = ['utc', 'local'];
 
 const USUAL: Appearance = { zone: 'utc', theme: 'system' };
 
-/** What is missing, or is no known value, is as in `otherwise`. */
+/** Missing or invalid values are taken from `fallback`. */
 export function parseDisplay(params: URLSearchParams, otherwise = USUAL): Appearance {
   const theme = params.get('theme');
   return {
@@ -25,7 +25,7 @@ export function parseDisplay(params: URLSearchParams, otherwise = USUAL): Appear
   };
 }
 
-/** `params` with this display instead of theirs; defaults leave no trace. */
+/** Returns a copy of `params` with the zone and theme replaced. Default values are omitted. */
 export const withDisplay = (params: URLSearchParams, display: Appearance): URLSearchParams =>
   withParam(params, DISPLAY, display);
 
@@ -39,7 +39,7 @@ const DISPLAY: Param<Appearance> = {
 
 const KEPT_AS = 'rollcall appearance';
 
-/** Of this tab, or else of the last one in which something was chosen. */
+/** Reads this tab's preferences, falling back to the ones last saved by any tab. */
 function readKept(): Appearance {
   try {
     return parseDisplay(new URLSearchParams(sessionStorage[KEPT_AS] ?? localStorage[KEPT_AS]));
@@ -56,11 +56,14 @@ function keep(display: Appearance, inAllTabs: boolean): void {
     localStorage[KEPT_AS] = text;
     tellProxy();
   } catch {
-    // A browser that keeps nothing shows it all the same.
+    // If storage is unavailable, the preference still applies to the current page.
   }
 }
 
-/** Has the proxy know how the next page will be shown here, so that it can render it; where that is as usual, nothing is kept. */
+/**
+ * Writes the saved appearance to a cookie for server-side rendering. Deletes the cookie if the defaults
+ * apply.
+ */
 export function tellProxy(): void {
   try {
     const params = withDisplay(
@@ -71,11 +74,13 @@ export function tellProxy(): void {
     params.set('here', new Intl.DateTimeFormat().resolvedOptions().timeZone);
     document.cookie = `rollcall-appearance=${params}; path=${ROOT || '/'}; samesite=strict; max-age=${forS}`;
   } catch {
-    // It renders as usual, and the page puts that right.
+    // Without the cookie, the server renders the defaults and the client corrects them.
   }
 }
 
-/** Takes the display out of an older link, for this tab. How a wall looks stays in its address. */
+/**
+ * Moves the zone and theme of an older link from the URL to this tab's storage. Wall URLs are left unchanged.
+ */
 export function takeAskedDisplay(): void {
   const url = new URL(location.href);
   if (!/[?&](zone|theme)=/.test(url.search) || /^(\/help)?\/wall/.test(pagePath())) return;
@@ -85,13 +90,13 @@ export function takeAskedDisplay(): void {
 }
 
 type Display = Appearance & {
-  /** Has all pages shown so, from now on and at the next visit. */
+  /** Applies the change to all pages and saves it for future visits. */
   choose(change: Partial<Appearance>): void;
 };
 
 const DisplayContext = createContext<Display>({ ...USUAL, choose() {} });
 
-/** Of this page; null: not read yet. */
+/** Null until first read from storage. */
 let chosen: Appearance | null = null;
 const getChosen = (): Appearance => (chosen ??= readKept());
 const listeners = new Set<() => void>();
@@ -107,7 +112,10 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** What the viewer has chosen; what the proxy has rendered is first as around this. */
+/**
+ * Provides the user's appearance. During hydration it uses the enclosing context, to match the
+ * server-rendered HTML.
+ */
 export function DisplayProvider({ children }: { children: ReactNode }) {
   const rendered = useDisplay();
   const { zone, theme } = useSyncExternalStore(subscribe, getChosen, () => rendered);
@@ -115,7 +123,7 @@ export function DisplayProvider({ children }: { children: ReactNode }) {
   return <DisplayContext value={display}>{children}</DisplayContext>;
 }
 
-/** For what is shown otherwise than the pages around it. */
+/** Overrides the appearance for a subtree. */
 export function OtherDisplay({ display, children }: { display: Appearance; children: ReactNode }) {
   return <DisplayContext value={{ ...display, choose() {} }}>{children}</DisplayContext>;
 }

@@ -1,4 +1,7 @@
-/** Which members or instances are shown: `?q=`, words that must all be found, and `?status=`, any of LXD's or of ours. */
+/**
+ * Filter for members and instances. All terms in `?q=` must match, and any status or probe state in
+ * `?status=`.
+ */
 import type { Filter } from '../lib/rows.ts';
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';
@@ -8,7 +11,6 @@ export const FILTER: Param<Filter> = {
   write: ({ text, statuses }) => ({ q: text, status: formatList(statuses) }),
 };
 
-/** Adds a status to the filter, or takes it out. */
 export const toggleStatus = ({ text, statuses }: Filter, status: string): Filter => ({
   text,
   statuses: statuses.includes(status) ? statuses.filter((other) => other !== status) : [...statuses, status],

@@ -1,15 +1,20 @@
-/** What of all clusters is shown: `?group=site`; and of their changes `?level=critical`, `?cluster=prod`, `?label=site:vienna`. */
+/**
+ * URL state of the pages for all clusters: `?group=site` on the list, and `?level=critical`, `?cluster=prod`
+ * and `?label=site:vienna` on the timeline.
+ */
 import { Level } from '~wire/verdict.ts';
 import { type Param, useParam } from './param.ts';
 
-/** The label by which clusters are grouped; empty: by none. */
+/** The label to group clusters by. Empty for no grouping. */
 const GROUPING: Param<string> = {
   read: (params) => params.get('group') ?? '',
   write: (group) => ({ group }),
 };
 export const useGrouping = () => useParam(GROUPING);
 
-/** Empty: whatever it is. `level`: to which a cluster came. `cluster`: its key. `label`: with its value. */
+/**
+ * Matches the level after a change, the cluster key and a `name:value` label. Empty fields match all changes.
+ */
 export type FleetFilter = { level: Level | ''; cluster: string; label: string };
 
 const FLEET_FILTER: Param<FleetFilter> = {

@@ -1,11 +1,11 @@
-/** Addresses of what was recorded, which the first page does not need. */
+/** History API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 import { formatRfc3339 } from '../lib/rfc3339.ts';
 import { apiPaths } from './paths.ts';
 import { onHost } from './root.ts';
 
 const segment = encodeURIComponent;
 
-/** `toMs` null: up to now. Times are ms UTC. */
+/** Times are in ms since the epoch. A null `toMs` means up to now. */
 export type TimeRange = { fromMs: number; toMs: number | null };
 
 const rangeQuery = ({ fromMs, toMs }: TimeRange): string =>
@@ -14,9 +14,8 @@ const rangeQuery = ({ fromMs, toMs }: TimeRange): string =>
 const pageQuery = (range: TimeRange, limit: number, cursor: string | null): string =>
   `${rangeQuery(range)}&limit=${limit}${cursor === null ? '' : `&cursor=${segment(cursor)}`}`;
 
-/** Addresses of the proxy. */
 export const historyApiPaths = {
-  /** Of all members, or of one; over the last day, or a range of time. */
+  /** Status history. Defaults to all members and the last 24 hours. */
   trails: (cluster: string, member?: string, range?: TimeRange): string => {
     const asked = [
       ...(member === undefined ? [] : [`member=${segment(member)}`]),
@@ -24,10 +23,10 @@ export const historyApiPaths = {
     ];
     return `${apiPaths.cluster(cluster)}/trails${asked.length === 0 ? '' : `?${asked.join('&')}`}`;
   },
-  /** A page of a list; the first without a cursor. */
+  /** Pass a null cursor for the first page. */
   changes: (cluster: string, range: TimeRange, limit: number, cursor: string | null): string =>
     `${apiPaths.cluster(cluster)}/changes?${pageQuery(range, limit, cursor)}`,
-  /** Of all clusters. `filter`: parameters of their own, without the empty ones. */
+  /** Changes in all clusters. Non-empty `filter` entries become query parameters. */
   allChanges: (range: TimeRange, limit: number, filter: Readonly<Record<string, string>>): string => {
     const given = Object.entries(filter).filter(([, value]) => value !== '');
     return onHost(`/api/changes?${pageQuery(range, limit, null)}&${new URLSearchParams(given).toString()}`);

@@ -1,7 +1,10 @@
-/** The columns of a list of instances, and its order: `?sort=status`, `?sort=-name`; none: by name. */
+/**
+ * Columns and sort order of instance lists, such as `?sort=status` or `?sort=-name`. Sorts by name by
+ * default.
+ */
 import { sortOf } from './param.ts';
 
-/** All columns, in the order in which they stand. */
+/** In display order. */
 export const INSTANCE_COLUMNS = [
   'name',
   'member',

@@ -1,9 +1,9 @@
 import { withAt } from './at.tsx';
 
-/** The address of the page in sight that shows it as it was at a moment, for good. */
+/** Returns a permalink to the current page at the given time. */
 export function linkTo(atMs: number): string {
   const url = new URL(location.href);
-  // To the millisecond: the beginning of its second may be before the change that the link is meant to show.
+  // Keep the milliseconds. Rounding down could select a time before the change that the link should show.
   url.search = withAt(url.searchParams, atMs).toString();
   return url.href;
 }

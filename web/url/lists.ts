@@ -1,12 +1,12 @@
-/** Lists of free words in one query parameter. */
+/** Encodes a list of arbitrary strings in one query parameter. */
 
 const escapeItem = (item: string): string => item.replaceAll('%', '%25').replaceAll(',', '%2C');
 const unescapeItem = (item: string): string => item.replaceAll('%2C', ',').replaceAll('%25', '%');
 
-/** `a,b`; a comma inside a word is escaped. */
+/** Joins the items with commas, escaping any commas within them. */
 export const formatList = (items: readonly string[]): string => items.map(escapeItem).join(',');
 
-/** The words of a list, each once, the empty ones left out. */
+/** Drops empty and duplicate items. */
 export const parseList = (text: string): string[] => [
   ...new Set(
     text

@@ -1,4 +1,4 @@
-/** Addresses of what is known of one member, which the first page does not need. */
+/** Member API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 import type { SeriesRange } from '~wire/series.ts';
 import { type At, withAt } from './at.tsx';
 import { apiPaths, atSuffix, suffixOf } from './paths.ts';
@@ -12,7 +12,6 @@ const memberPath = (cluster: string, member: string): string =>
 const lxdMember = (cluster: string, member: string): string =>
   onHost(`/lxd/${segment(cluster)}/1.0/cluster/members/${segment(member)}`);
 
-/** Addresses of the proxy. `at`: of that moment; none: of now. */
 export const memberApiPaths = {
   member: (cluster: string, member: string, at: At = 'live'): string =>
     `${memberPath(cluster, member)}${atSuffix(at)}`,
@@ -24,7 +23,7 @@ export const memberApiPaths = {
     `${apiPaths.cluster(cluster)}/instances${atSuffix(at)}`,
   series: (cluster: string, member: string, range: SeriesRange, at: At = 'live'): string =>
     `${memberPath(cluster, member)}/series${suffixOf(withAt(new URLSearchParams({ range }), at))}`,
-  /** In the cluster's own words, as the proxy forwards them. */
+  /** These endpoints are forwarded to the cluster and return its response. */
   lxdMember,
   lxdState: (cluster: string, member: string): string => `${lxdMember(cluster, member)}/state`,
   lxdResources: (cluster: string, member: string): string =>

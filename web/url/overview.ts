@@ -1,8 +1,8 @@
-/** What the overview of a cluster shows: which columns of its members, in which order and arrangement, and of what happened. */
+/** URL state of the cluster overview: columns, sort order, member view and activity filter. */
 import { formatList, parseList } from './lists.ts';
 import { type Param, choiceOf, sortOf } from './param.ts';
 
-/** All columns, in the order in which they stand. */
+/** In display order. */
 export const COLUMNS = [
   'name',
   'status',
@@ -23,10 +23,9 @@ export const COLUMNS = [
 ] as const;
 export type Column = (typeof COLUMNS)[number];
 
-/** Those up to the version. */
 export const DEFAULT_COLUMNS: readonly Column[] = COLUMNS.slice(0, COLUMNS.indexOf('version') + 1);
 
-/** The name is always among them: without it no row would lead anywhere. */
+/** Always include the name column, because it contains the row's link. */
 const withName = (columns: readonly string[]): Column[] =>
   COLUMNS.filter((column) => column === 'name' || columns.includes(column));
 
@@ -42,7 +41,7 @@ export const SHOWN_COLUMNS: Param<readonly Column[]> = {
   },
 };
 
-/** `?sort=name`, `?sort=-name`; none: worst first, and then by name. */
+/** `?sort=name` or `?sort=-name`. The default is by severity, then by name. */
 export const SORT = sortOf('sort', COLUMNS, { column: null, descending: false }, [
   'load',
   'memory',

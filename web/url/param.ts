@@ -1,17 +1,19 @@
-/** What of a page is filtered, sorted and chosen stands in its address. Each choice is read and written here in the same way. */
+/** Helpers for storing a page's filters, sort order and selections in the URL. */
 import { useMemo } from 'react';
 import { type NavigateOptions, useSearchParams } from 'react-router';
 import type { Sort } from '../lib/rows.ts';
 
-/** A choice: one parameter of the address, or a few that belong together. */
+/** Maps a value to one query parameter, or to several related ones. */
 export type Param<T> = {
-  /** What is missing, or makes no sense, is as usual. */
+  /** Returns the default if the parameters are missing or invalid. */
   read(params: URLSearchParams): T;
-  /** The text of each parameter by its name. An empty one is left out, as that of what is usual. */
+  /**
+   * Returns the parameters by name. An empty string removes the parameter, which is how defaults are omitted.
+   */
   write(value: T): Readonly<Record<string, string>>;
 };
 
-/** `params` with this value instead of theirs. */
+/** Returns a copy of `params` with the value written to it. */
 export function withParam<T>(params: URLSearchParams | string, param: Param<T>, value: T): URLSearchParams {
   const next = new URLSearchParams(params);
   for (const [name, text] of Object.entries(param.write(value))) {
@@ -21,21 +23,28 @@ export function withParam<T>(params: URLSearchParams | string, param: Param<T>, 
   return next;
 }
 
-/** Steps of one view are no places to go back to. The next press may follow at once, and has to begin where this one ended. */
+/**
+ * View changes do not add browser history entries. They render synchronously, so that a quick second click
+ * sees the updated state.
+ */
 const STEP: NavigateOptions = { replace: true, preventScrollReset: true, flushSync: true };
 
-/** The value in the address of the page; the same one for as long as the address is. */
+/** Reads and writes a value in the URL. The value keeps its identity until the query string changes. */
 export function useParam<T>(
   param: Param<T>,
   options: NavigateOptions = STEP,
 ): [value: T, set: (value: T) => void] {
   const [params, setParams] = useSearchParams();
   const value = useMemo(() => param.read(params), [param, params]);
-  // From the address as it is then: a choice that is not drawn yet is not in `params`, and would be undone.
+  // Start from `location.search`, because `params` lacks updates that have not rendered yet and would revert
+  // them.
   return [value, (next) => setParams(withParam(location.search, param, next), options)];
 }
 
-/** One of a few, of which the first is the usual one. `words`: what they are called in the address, if not the same. */
+/**
+ * An enum parameter that defaults to the first choice. `aliases` maps choices to different spellings in the
+ * URL.
+ */
 export function choiceOf<T extends string>(
   name: string,
   choices: readonly [T, ...T[]],
@@ -50,13 +59,16 @@ export function choiceOf<T extends string>(
 }
 
 type SortParam<Column extends string, Any extends string | null> = Param<Sort<Any>> & {
-  /** The order in which a column is sorted first. */
+  /** Returns the initial sort order for a column. */
   first(column: Column): Sort<Any>;
-  /** What a press on the head of a column leads to: its first order, the other way round, and the usual one again. */
+  /** Returns the order after a click on a column header. It cycles through initial, reversed and default. */
   next(sort: Sort<Any>, column: Column): Sort<Any>;
 };
 
-/** The order of a table: `name`, or `-name` for descending. `mostFirst`: of these the most is looked for first. */
+/**
+ * A sort parameter: `name`, or `-name` for descending. Columns in `descendingFirst` start in descending
+ * order.
+ */
 export function sortOf<Column extends string, Usual extends Column | null>(
   name: string,
   columns: readonly Column[],
@@ -82,7 +94,8 @@ export function sortOf<Column extends string, Usual extends Column | null>(
       const { descending } = first(column);
       if (sort.column !== column) return { column, descending };
       if (sort.descending === descending) return { column, descending: !descending };
-      // Where the usual order is that of a head, the others go to and fro, too.
+      // If the default order is itself a column, toggle between the two directions instead of returning to
+      // it.
       return usual.column === null ? usual : { column, descending };
     },
   };

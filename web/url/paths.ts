@@ -1,4 +1,4 @@
-/** The addresses of the app and of the proxy's API that the first page needs; `*-paths.ts` beside it have the others. */
+/** Page and API URLs needed in the initial bundle. The others are in the `*-paths.ts` files. */
 import { useMemo } from 'react';
 import { type At, useAt, withAt } from './at.tsx';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';
@@ -11,7 +11,6 @@ export const suffixOf = (params: URLSearchParams): string =>
 
 export const atSuffix = (at: At): string => suffixOf(withAt(new URLSearchParams(), at));
 
-/** Addresses of the proxy. `at`: of that moment; none: of now. */
 export const apiPaths = {
   clusters: (at: At = 'live'): string => onHost(`/api/clusters${atSuffix(at)}`),
   cluster: (cluster: string, at: At = 'live'): string =>
@@ -22,37 +21,34 @@ export const apiPaths = {
   },
 };
 
-/** The parts of a member's page. The first is at the member's own address. */
 export const MEMBER_TABS = ['overview', 'hardware', 'instances', 'storage', 'events', 'raw'] as const;
 export type MemberTab = (typeof MEMBER_TABS)[number];
 
-/** The tab of a member's page at a path of the app; the first where it names none. */
+/** Returns the member tab for a path, defaulting to the overview. */
 export function memberTabOf(pathname: string): MemberTab {
   const place = pathname.split('/')[5];
   return MEMBER_TABS.find((tab) => tab === place) ?? 'overview';
 }
 
-/** Pages, as links that keep the moment; those to walls have the display in its place, since a wall is set up by its address. */
+/**
+ * Page links that preserve the selected time. Wall links carry the zone and theme instead, because a wall is
+ * configured by its URL.
+ */
 export type PagePaths = {
   home: string;
   cluster(cluster: string): string;
-  /** Without a tab: the first. */
   member(cluster: string, member: string, tab?: MemberTab): string;
-  /** Without a cluster: of all of them. */
+  /** Omit `cluster` for all clusters. */
   timeline(cluster?: string): string;
-  /** `text`: what they are filtered by. */
+  /** `text` is the initial filter. */
   instances(cluster: string, text?: string): string;
-  /** Without a cluster: all of them. */
+  /** Omit `cluster` for all clusters. */
   wall(cluster?: string): string;
-  /** Where the link to a wall is made. */
+  /** The wall display setup page. */
   wallHelp: string;
-  /** Where a cluster is added. */
   enrol: string;
-  /** How Rollcall is set up. */
   settings: string;
-  /** Who did what. */
   audit: string;
-  /** What there is, and what the keys do. */
   help: string;
 };
 

@@ -1,14 +1,14 @@
-/** What the timeline shows: which stretch of time, which part of that is chosen, and in which form. */
+/** URL state of the timeline: time range, selection and view. */
 import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
 import { AT, type At } from './at.tsx';
 import { type Param, choiceOf, useParam } from './param.ts';
 import { TIMELINE_FILTER, type TimelineFilter } from './timeline-filter.ts';
 
-/** The last of it, up to now. */
+/** Relative ranges that end at the current time. */
 export const RANGES = ['15m', '1h', '6h', '24h', '7d', '30d', 'all'] as const;
 export type Range = (typeof RANGES)[number];
 
-/** `last` moves on with the time; `between` stays, and means the same to everybody who is sent its address. */
+/** `last` is a rolling range. `between` is fixed, so a shared link always shows the same range. */
 export type Period = { kind: 'last'; range: Range } | { kind: 'between'; fromMs: number; toMs: number };
 
 const DEFAULT_RANGE: Range = '1h';
@@ -27,10 +27,10 @@ export const PERIOD: Param<Period> = {
       : { range: period.range === DEFAULT_RANGE ? '' : period.range, from: '', to: '' },
 };
 
-/** A stretch of time that somebody has marked, to have it summed up; null: none is. */
+/** The time range that the user selected for a summary. Null if there is no selection. */
 export type Selection = { fromMs: number; toMs: number } | null;
 
-/** `?sel=2026-11-20T03:10:00Z..2026-11-20T03:20:00Z`. What stands between the ends is in no moment. */
+/** `?sel=2026-11-20T03:10:00Z..2026-11-20T03:20:00Z`. The `..` separator cannot occur in a timestamp. */
 export const SELECTION: Param<Selection> = {
   read(params) {
     const [from = null, to = null, ...rest] = params.get('sel')?.split('..') ?? [];
@@ -46,7 +46,7 @@ export const SELECTION: Param<Selection> = {
 export const FORMS = ['lanes', 'table'] as const;
 export const FORM = choiceOf('as', FORMS);
 
-/** Which members have a lane: all, or with `?lanes=changed` those of which there is something to see. */
+/** `?lanes=changed` shows only the members with activity in the range. */
 export const LANE_CHOICES = ['all', 'changed'] as const;
 export const LANES = choiceOf('lanes', LANE_CHOICES);
 
@@ -64,7 +64,7 @@ export type TimelineView = {
   setFilter(filter: TimelineFilter): void;
 };
 
-/** The lanes take a while to be drawn, and nobody waits for them. */
+/** No `flushSync`, because the lanes are slow to render and should not block input. */
 const STEP = { replace: true, preventScrollReset: true };
 
 export function useTimelineView(): TimelineView {

@@ -1,9 +1,9 @@
-/** Addresses that the review of a stretch of time needs and the first page does not. */
+/** Incident review URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 import { formatRfc3339 } from '../lib/rfc3339.ts';
 import { apiPaths } from './paths.ts';
 import { type At, withAt } from './at.tsx';
 
-/** From one moment up to another, ms UTC. */
+/** Times are in ms since the epoch. */
 type Ends = { fromMs: number; toMs: number };
 
 const segment = encodeURIComponent;
@@ -16,7 +16,6 @@ const ends = ({ fromMs, toMs }: Ends): [string, string][] => [
 export const EXPORT_FORMATS = ['md', 'csv', 'json'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-/** Addresses of the proxy. */
 export const reviewApiPaths = {
   notes: (cluster: string): string => `${apiPaths.cluster(cluster)}/notes`,
   notesOf: (cluster: string, range: Ends, deleted: boolean): string => {
@@ -25,7 +24,7 @@ export const reviewApiPaths = {
   },
   note: (cluster: string, id: number): string => `${reviewApiPaths.notes(cluster)}/${id}`,
   revisions: (cluster: string, id: number): string => `${reviewApiPaths.note(cluster, id)}/revisions`,
-  /** A file to be kept. `zone`: a name of IANA's. */
+  /** Download URL. `zone` is an IANA time zone name. */
   export: (cluster: string, range: Ends, format: ExportFormat, zone: string): string => {
     const query = new URLSearchParams([...ends(range), ['format', format], ['zone', zone]]);
     return `${apiPaths.cluster(cluster)}/export?${query}`;
@@ -40,18 +39,16 @@ const selected = ({ fromMs, toMs }: Ends): [string, string] => [
 const page = (cluster: string, place: string, own: [string, string][], at: At = 'live'): string =>
   `/clusters/${segment(cluster)}/${place}?${withAt(new URLSearchParams(own), at)}`;
 
-/** Pages. */
 export const reviewPaths = {
-  /** Two moments, side by side; `fromMs` null: it is chosen there; `toMs` null: now. */
+  /** If `fromMs` is null, the page prompts for it. A null `toMs` means now. */
   compare: (cluster: string, fromMs: number | null, toMs: number | null): string =>
     page(cluster, 'compare', [
       ...(fromMs === null ? [] : [['from', formatRfc3339(fromMs)] satisfies [string, string]]),
       ['to', toMs === null ? 'now' : formatRfc3339(toMs)],
     ]),
-  /** The timeline of a stretch of time, with what is chosen in it. */
   timelineOf: (cluster: string, range: Ends, selection?: Ends): string =>
     page(cluster, 'timeline', [...ends(range), ...(selection === undefined ? [] : [selected(selection)])]),
-  /** A table of all that is known of a member. */
+  /** The timeline table with the member's complete history. */
   allOf: (cluster: string, member: string, at: At): string =>
     page(
       cluster,
@@ -63,7 +60,7 @@ export const reviewPaths = {
       ],
       at,
     ),
-  /** The same range, with a part of it marked; a moment is chosen. */
+  /** The timeline for `range`, with `pin` as the selection, or as the selected time if it has zero length. */
   timelineAt: (cluster: string, range: Ends, pin: Ends): string =>
     pin.fromMs === pin.toMs
       ? page(cluster, 'timeline', ends(range), pin.fromMs)

@@ -1,7 +1,9 @@
-/** What of a stretch of time is reviewed how: `?availability=calendar`, and the order of its members: `?by=unknown`. */
+/**
+ * URL state of the availability panel: the view (`?availability=calendar`) and sort order (`?by=unknown`).
+ */
 import { choiceOf, sortOf } from './param.ts';
 
-/** Numbers of the range that is shown, or a square for each of the last days. */
+/** The table covers the displayed range. The calendar has one square for each recent day. */
 export const AVAILABILITY_FORMS = ['table', 'calendar'] as const;
 export const AVAILABILITY_FORM = choiceOf('availability', AVAILABILITY_FORMS);
 
@@ -16,7 +18,10 @@ export const AVAILABILITY_COLUMNS = [
 ] as const;
 export type AvailabilityColumn = (typeof AVAILABILITY_COLUMNS)[number];
 
-/** None: who missed the most first, then who was up the least, then by name. Of trouble the most is looked for first. */
+/**
+ * The default order is most missed probes, then lowest uptime, then name. Problem columns start in descending
+ * order.
+ */
 export const AVAILABILITY_SORT = sortOf('by', AVAILABILITY_COLUMNS, { column: null, descending: false }, [
   'silent',
   'unknown',

@@ -1,15 +1,18 @@
-/** Where on its host Rollcall begins: at its very beginning, or below a path such as `/rollcall`. */
+/** Support for serving Rollcall under a base path, such as `/rollcall`. */
 
-/** Without a slash at the end. The proxy writes it into the page. */
+/** The base path, without a trailing slash. The proxy writes it into the HTML. */
 export const ROOT = typeof document === 'undefined' ? '' : (document.documentElement.dataset['root'] ?? '');
 
-/** A path of ours as the browser has to have it. The router wants them as they are. */
+/** Prepends the base path. Do not use it for router links, which add the base path themselves. */
 export const onHost = (path: string): string => `${ROOT}${path}`;
 
-/** The path of the page in sight, as the router has it. */
+/** Returns the current path without the base path. */
 export const pagePath = (): string => location.pathname.slice(ROOT.length) || '/';
 
-/** Whoever asks the proxy itself, and not what is in front of it, may come without the path, where no cookie of ours is sent. */
+/**
+ * Redirects to the base path. A user who bypasses the reverse proxy may arrive without it, and cookies are
+ * scoped to it.
+ */
 export function goBelowRoot(): void {
   const { pathname, search, hash } = location;
   if (!`${pathname}/`.startsWith(`${ROOT}/`)) location.replace(onHost(pathname) + search + hash);

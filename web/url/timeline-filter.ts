@@ -1,8 +1,8 @@
-/** What of the past the timeline shows: `?member=`, `?kind=` and `?q=`. */
+/** Timeline filters: `?member=`, `?kind=` and `?q=`. */
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';
 
-/** What can be known of a time. `answers`: by our own probe. `config`: whatever is set of a member or the cluster. */
+/** `answers` covers probe results. `config` covers member and cluster configuration changes. */
 export const TIMELINE_KINDS = [
   'status',
   'answers',
@@ -18,7 +18,7 @@ export const TIMELINE_KINDS = [
 ] as const;
 export type TimelineKind = (typeof TIMELINE_KINDS)[number];
 
-/** `member`, `text`: words that must all be found. `kinds`: none means every one. */
+/** All terms in `member` and `text` must match. An empty `kinds` list matches every kind. */
 export type TimelineFilter = { member: string; text: string; kinds: readonly TimelineKind[] };
 
 export const TIMELINE_FILTER: Param<TimelineFilter> = {
@@ -36,7 +36,7 @@ export const TIMELINE_FILTER: Param<TimelineFilter> = {
 export const wants = ({ kinds }: TimelineFilter, kind: TimelineKind): boolean =>
   kinds.length === 0 || kinds.includes(kind);
 
-/** Takes a kind out of what is shown, or puts it back. With the last one out, all are back. */
+/** Shows or hides a kind. Hiding the last visible kind shows all of them again. */
 export function toggleKind(filter: TimelineFilter, kind: TimelineKind): TimelineFilter {
   const kinds = TIMELINE_KINDS.filter((known) => wants(filter, known) !== (known === kind));
   return { ...filter, kinds: kinds.length === TIMELINE_KINDS.length ? [] : kinds };

@@ -20,11 +20,11 @@ import { type Param, withParam } from './param.ts';
 import { MEMBER_TABS, apiPaths, memberTabOf, pagePaths } from './paths.ts';
 import { memberApiPaths } from './member-paths.ts';
 
-/** What a browser makes of parameters on their way through the address bar. */
+/** Round-trips the parameters through a URL, as a browser would. */
 const throughAddressBar = (params: URLSearchParams): URLSearchParams =>
   new URL(`https://rollcall.example/?${params.toString()}`).searchParams;
 
-/** What is read of a value that was put into an address, among other parameters. */
+/** Writes a value to a URL with other parameters and reads it back. */
 const through = <T>(params: URLSearchParams, param: Param<T>, value: T): T =>
   param.read(throughAddressBar(withParam(params, param, value)));
 

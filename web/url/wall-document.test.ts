@@ -7,7 +7,7 @@ type Row = { name: string; values: string[]; usual: string | null };
 
 const codesIn = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
 
-/** The table of the settings, as it is written. */
+/** Parses the settings table in the wall documentation. */
 function readTable(): Row[] {
   const [, section = ''] = /^## Settings$([\s\S]*?)^## /m.exec(document) ?? [];
   return section

@@ -115,13 +115,13 @@ describe('the settings of a wall', () => {
   ])('name what cannot be read: %s=%s', (name, value) => {
     const { settings: got, problems } = read(new URLSearchParams({ [name]: value }).toString());
     expect(got).toEqual(WALL_DEFAULTS);
-    expect(problems).toEqual([{ name, value, remedy: expect.stringMatching(/^give /) }]);
+    expect(problems).toEqual([{ name, value, remedy: expect.stringMatching(/^use /) }]);
   });
 
   it.each([
-    ['scal', '2', 'there is no such setting, but there is scale'],
-    ['Zone', 'local', 'there is no such setting, but there is zone'],
-    ['foo', 'bar', 'there is no such setting'],
+    ['scal', '2', 'unknown setting, try scale'],
+    ['Zone', 'local', 'unknown setting, try zone'],
+    ['foo', 'bar', 'unknown setting'],
   ])('name what there is none of: %s=%s', (name, value, remedy) => {
     const query = new URLSearchParams([
       [name, value],

@@ -1,30 +1,33 @@
-/** How a wall display is to look and to behave: in its address alone, since nobody is there to set anything. */
+/** Wall display settings. They are stored only in the URL, because the screen is unattended. */
 import { suggest } from '~domain/suggest.ts';
 import { type Zone, toZone } from '../lib/instant.ts';
 import { THEMES, type Theme } from './display.tsx';
 import { parseList } from './lists.ts';
 
-/** Parts of a board that may be left out. The verdict, the members and the age of the data always stay. */
+/** Optional sections. The verdict, the members and the data age are always shown. */
 export const WALL_PARTS = ['activity', 'quorum', 'clock', 'numbers'] as const;
 export type WallPart = (typeof WALL_PARTS)[number];
 
-/** Between two times of day, in minutes since midnight in the zone of the screen; over midnight if `toMin` is the earlier. */
+/**
+ * Minutes since midnight in the display's time zone. The range spans midnight if `toMin` is less than
+ * `fromMin`.
+ */
 export type Night = { fromMin: number; toMin: number };
 
 export type WallSettings = {
   theme: Theme;
   contrast: 'normal' | 'high';
   zone: Zone;
-  /** For how long (ms) each of several clusters is shown; null: all of them on one screen. */
+  /** How long each cluster is shown. Null shows all clusters on one screen. */
   rotateMs: number | null;
-  /** Of everything, where 1 can be read from five metres. */
+  /** Size multiplier. At 1, the display is readable from five meters. */
   scale: number;
   show: readonly WallPart[];
-  /** When the screen is dimmed; null: never. */
+  /** The hours when the screen is dimmed. Null disables dimming. */
   night: Night | null;
-  /** Whether a change of level is heard. */
+  /** Plays a chime when the level changes. */
   sound: boolean;
-  /** Whether all of the picture moves a little now and then, so that nothing burns in. */
+  /** Periodically shifts the image slightly to prevent burn-in. */
   shift: boolean;
 };
 
@@ -40,16 +43,16 @@ export const WALL_DEFAULTS: WallSettings = {
   shift: true,
 };
 
-/** What `scale` and `rotateMs` may be. */
+/** Valid ranges for `scale` and `rotateMs`. */
 export const SCALES = { least: 0.5, most: 3 } as const;
 const ROTATIONS_MS = { least: 5000, most: 3_600_000 } as const;
 
-/** A setting that could not be read, so that its default holds; or one that there is none of. */
+/** An unknown setting, or one with an invalid value that was replaced by the default. */
 export type SettingProblem = { name: string; value: string; remedy: string };
 
 type Reading<T> = { value: T } | { remedy: string };
 
-/** How the value of each setting is read and written; `write` gives null for the default, which leaves no trace. */
+/** Parses and serializes one setting. `write` returns null for the default, which is omitted from the URL. */
 type Setting<T> = { read(text: string): Reading<T>; write(value: T): string | null };
 
 const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { name: string } } = {
@@ -59,7 +62,7 @@ const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { 
     name: 'zone',
     read(text) {
       const zone = toZone(text);
-      return zone === null ? { remedy: 'give UTC, local, or a name such as Europe/Berlin' } : { value: zone };
+      return zone === null ? { remedy: 'use UTC, local, or a name such as Europe/Berlin' } : { value: zone };
     },
     write: (zone) => (zone === WALL_DEFAULTS.zone ? null : zone),
   },
@@ -70,7 +73,7 @@ const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { 
       const scale = /^\d*\.?\d+$/.test(text) ? Number(text) : Number.NaN;
       return scale >= SCALES.least && scale <= SCALES.most
         ? { value: scale }
-        : { remedy: `give a number from ${SCALES.least} to ${SCALES.most}, such as 1.2` };
+        : { remedy: `use a number from ${SCALES.least} to ${SCALES.most}, such as 1.2` };
     },
     write: (scale) => (scale === WALL_DEFAULTS.scale ? null : String(scale)),
   },
@@ -80,7 +83,7 @@ const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { 
       const named = parseList(text);
       const show = WALL_PARTS.filter((part) => named.includes(part));
       return text !== 'none' && (named.length === 0 || show.length < new Set(named).size)
-        ? { remedy: `give none, or any of ${WALL_PARTS.join(', ')}, with commas between them` }
+        ? { remedy: `use none, or a comma-separated list of ${WALL_PARTS.join(', ')}` }
         : { value: show };
     },
     write: (show) =>
@@ -93,14 +96,14 @@ const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { 
   shift: { name: 'shift', ...onOff(WALL_DEFAULTS.shift) },
 };
 
-/** In the order in which they stand in an address. */
+/** In the order that they appear in the URL. */
 const KEYS = ['theme', 'contrast', 'zone', 'rotateMs', 'scale', 'show', 'night', 'sound', 'shift'] as const;
 const NAMES: readonly string[] = Object.values(SETTINGS).map(({ name }) => name);
 
-/** What stands in addresses of other pages, and does nothing to a wall: links may bring it along. */
+/** Parameters that links from other pages may carry over. The wall ignores them without a warning. */
 const OF_OTHERS: readonly string[] = ['at'];
 
-/** What the address says, with the default for what it does not say, and for what it says wrongly. */
+/** Parses the settings in a URL, using the default for missing and invalid values. */
 export function parseWallSettings(params: URLSearchParams): {
   settings: WallSettings;
   problems: SettingProblem[];
@@ -125,12 +128,11 @@ export function parseWallSettings(params: URLSearchParams): {
 
 function unknownSetting(name: string, value: string | null): SettingProblem {
   const meant = suggest(name, NAMES);
-  const remedy =
-    meant === undefined ? 'there is no such setting' : `there is no such setting, but there is ${meant}`;
+  const remedy = meant === undefined ? 'unknown setting' : `unknown setting, try ${meant}`;
   return { name, value: value ?? '', remedy };
 }
 
-/** The parameters that say this, and nothing else: defaults leave no trace. */
+/** Serializes the settings, omitting defaults. */
 export function wallParams(settings: WallSettings): URLSearchParams {
   const params = new URLSearchParams();
   const write = <Name extends keyof WallSettings>(key: Name, value: WallSettings[Name]): void => {
@@ -145,7 +147,7 @@ function oneOf<T extends string>(known: readonly T[], usual: T): Setting<T> {
   return {
     read(text) {
       const value = known.find((each) => each === text);
-      return value === undefined ? { remedy: `give one of ${known.join(', ')}` } : { value };
+      return value === undefined ? { remedy: `use one of ${known.join(', ')}` } : { value };
     },
     write: (value) => (value === usual ? null : value),
   };
@@ -154,7 +156,7 @@ function oneOf<T extends string>(known: readonly T[], usual: T): Setting<T> {
 function onOff(usual: boolean): Setting<boolean> {
   return {
     read: (text) =>
-      text === 'on' || text === 'off' ? { value: text === 'on' } : { remedy: 'give on or off' },
+      text === 'on' || text === 'off' ? { value: text === 'on' } : { remedy: 'use on or off' },
     write: (value) => (value === usual ? null : value ? 'on' : 'off'),
   };
 }
@@ -166,7 +168,7 @@ function readRotation(text: string): Reading<number | null> {
   const ms = Number(digits) * (UNITS_MS[unit] ?? Number.NaN);
   return ms >= ROTATIONS_MS.least && ms <= ROTATIONS_MS.most
     ? { value: ms }
-    : { remedy: 'give a time from 5s to 1h, such as 30s' };
+    : { remedy: 'use a duration from 5s to 1h, such as 30s' };
 }
 
 function formatRotation(ms: number): string {
@@ -183,7 +185,7 @@ function readNight(text: string): Reading<Night | null> {
     toMin: Number(toHour) * 60 + Number(toMinute),
   };
   return all === undefined || night.fromMin === night.toMin
-    ? { remedy: 'give two different times of day, such as 22:00-07:00' }
+    ? { remedy: 'use two different times of day, such as 22:00-07:00' }
     : { value: night };
 }
 

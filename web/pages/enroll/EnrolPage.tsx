@@ -10,7 +10,7 @@ import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { Outcome } from './Outcome.tsx';
 
-/** A token in, settings and certificates out. */
+/** Enrolls a cluster with a trust token, which creates its configuration and certificates. */
 export function EnrolPage() {
   usePageTitle('Add a cluster');
   const offer = useQuery(enrolmentOfferQuery());
@@ -22,8 +22,8 @@ export function EnrolPage() {
       <header className="flex flex-col gap-2">
         <h1 className="text-verdict font-medium text-balance">Add a cluster</h1>
         <p className="text-soft">
-          Rollcall makes its own key and certificate, has the cluster trust it, and saves both next to{' '}
-          <Foreign text={offer.data.configFile} whole className="font-mono text-sm break-all" />.
+          Rollcall creates a key and certificate, adds the certificate to the cluster’s trust store, and saves
+          both next to <Foreign text={offer.data.configFile} whole className="font-mono text-sm break-all" />.
         </p>
       </header>
       {done === null ? (
@@ -49,20 +49,20 @@ function Steps({ onDone }: { onDone(enrolment: Enrolment): void }) {
   return (
     <ol className="flex flex-col gap-7">
       <li className="flex flex-col gap-3">
-        <h2 className="text-base font-semibold">1. Make a token, on a member of the cluster</h2>
+        <h2 className="text-base font-semibold">1. Create a token on a cluster member</h2>
         <CommandLine
-          what="LXD 5.21.3, 6.2 and later (can see everything, change nothing): once, make a group that may only view"
+          what="LXD 5.21.3, 6.2 and later (full read-only access): create a viewer group once"
           command={VIEWERS_GROUP}
         />
-        <CommandLine what="then a token for an identity in it" command={VIEWER_TOKEN} />
+        <CommandLine what="Then create a token for an identity in that group" command={VIEWER_TOKEN} />
         <CommandLine
-          what="Older LXD (can see all but instances and warnings, change nothing)"
+          what="Older LXD (read-only access, excluding instances and warnings)"
           command={RESTRICTED_TOKEN.lxd}
         />
-        <CommandLine what="Incus (the same)" command={RESTRICTED_TOKEN.incus} />
+        <CommandLine what="Incus (same access as older LXD)" command={RESTRICTED_TOKEN.incus} />
       </li>
       <li className="flex flex-col gap-3">
-        <h2 className="text-base font-semibold">2. Give it to Rollcall</h2>
+        <h2 className="text-base font-semibold">2. Paste the token</h2>
         <TokenForm onDone={onDone} />
       </li>
     </ol>
@@ -84,7 +84,7 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrolment): void }) {
   return (
     <form aria-label="Token" onSubmit={submit} className="flex flex-col gap-3">
       <label className="flex flex-col gap-1">
-        <span className="text-sm text-faint">The token, as it was printed</span>
+        <span className="text-sm text-faint">Trust token</span>
         <textarea
           ref={field}
           required
@@ -100,7 +100,7 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrolment): void }) {
         />
       </label>
       <label className="flex flex-col gap-1">
-        <span className="text-sm text-faint">Name of the cluster (lxd or incus if left empty)</span>
+        <span className="text-sm text-faint">Cluster name (defaults to lxd or incus)</span>
         <input
           type="text"
           value={name}
@@ -120,7 +120,7 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrolment): void }) {
           {isPending ? 'Adding …' : 'Add cluster'}
         </button>
         <span id="enrol-once" className="text-sm text-faint">
-          A token works once. It is sent only to this Rollcall, and not stored.
+          The token is single-use. It is sent only to this Rollcall server and is not stored.
         </span>
       </div>
       <div role="alert" className="empty:hidden">

@@ -8,11 +8,11 @@ import { WayToBoard } from './WayToBoard.tsx';
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 
-/** What was done, what the certificate may, and what becomes of it now. */
+/** Shows the result of an enrollment, the certificate's permissions and the next step. */
 export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDemo: boolean }) {
   const { name, key, product, version, members, grant, mayRead, mayNotRead, mayChange, files } = enrolment;
   const heading = useRef<HTMLHeadingElement>(null);
-  // The form that had the focus is gone.
+  // Move focus to the heading, because the form that had focus was unmounted.
   useEffect(() => heading.current?.focus(), []);
   const told = grantTold(grant);
   return (
@@ -24,7 +24,7 @@ export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDem
       >
         <StatusShape shape="online" className="size-4" />
         <span>
-          <Foreign text={name} /> is added: {PRODUCTS[product]} <Foreign text={version} />,{' '}
+          <Foreign text={name} /> added: {PRODUCTS[product]} <Foreign text={version} />,{' '}
           {members === 1 ? 'one server' : `${members} members`}
         </span>
       </h2>
@@ -33,9 +33,9 @@ export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDem
           <Foreign text={told.word} className="font-medium" />
         </Row>
         <Row label="Can read">{mayRead.join(', ') || 'nothing'}</Row>
-        {mayNotRead.length > 0 && <Row label="Can’t read">{mayNotRead.join(', ')}</Row>}
+        {mayNotRead.length > 0 && <Row label="Cannot read">{mayNotRead.join(', ')}</Row>}
         <Row label="Can change">{mayChange.join(', ') || 'nothing'}</Row>
-        <Row label="Written">
+        <Row label="Files written">
           <ul>
             {files.map((file) => (
               <li key={file} className="font-mono text-sm break-all">
@@ -59,7 +59,8 @@ export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDem
           <WayToBoard cluster={key} stay={enrolment.warning !== null} endsDemo={endsDemo} />
         ) : (
           <StartAgain title="Restart Rollcall">
-            <Foreign text={enrolment.restart} whole className="break-words" /> Until then it runs as before.
+            <Foreign text={enrolment.restart} whole className="break-words" /> Until then, Rollcall uses the
+            previous configuration.
           </StartAgain>
         )}
       </div>

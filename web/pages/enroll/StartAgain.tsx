@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { CommandLine } from '../../components/CommandLine.tsx';
 
-/** What to do by hand, and why. */
 export function StartAgain({ title, children }: { title: string; children: ReactNode }) {
   return (
     <>

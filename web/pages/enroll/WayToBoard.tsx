@@ -5,18 +5,21 @@ import { usePaths } from '../../url/paths.ts';
 import { StartAgain } from './StartAgain.tsx';
 import { onHost } from '../../url/root.ts';
 
-/** Closing and starting take a second or two; on a machine that is busy, some more. */
+/** Reloading normally takes one or two seconds, but can take longer on a busy machine. */
 const OVERDUE_AFTER_MS = 20_000;
 
 type WayToBoardProps = {
   cluster: string;
-  /** There is something to be read before: nobody is led away from it. */
+  /** Disables the automatic redirect so that the user can read a warning. */
   stay: boolean;
-  /** The simulated cluster was shown until now. */
+  /** True if the new cluster replaces the demo cluster. */
   endsDemo: boolean;
 };
 
-/** Waits until the cluster is served, and opens its board: as a new document, for nothing of a demo is to stay. */
+/**
+ * Waits until the cluster is available, then opens its overview with a full page load to discard any demo
+ * state.
+ */
 export function WayToBoard({ cluster, stay, endsDemo }: WayToBoardProps) {
   const board = onHost(usePaths().cluster(cluster));
   const { data: served = false } = useQuery(servedQuery(cluster));
@@ -31,19 +34,20 @@ export function WayToBoard({ cluster, stay, endsDemo }: WayToBoardProps) {
 
   if (overdue && !served) {
     return (
-      <StartAgain title="The cluster does not appear">
+      <StartAgain title="The cluster is not available yet">
         Rollcall should be connected by now. Check its log, then restart it. This page keeps checking.
       </StartAgain>
     );
   }
-  const waiting = stay ? 'The overview is ready in a moment.' : 'The overview opens by itself in a moment.';
+  const waiting = stay ? 'The overview will be ready shortly.' : 'The overview will open automatically.';
   return (
     <>
       <h3 className="font-semibold">{served ? 'Rollcall is connected' : 'Rollcall is connecting'}</h3>
       <p role="status" className="text-soft">
-        {endsDemo && (served ? 'The simulated cluster is gone.' : 'The simulated cluster ends.')}{' '}
+        {endsDemo && (served ? 'The demo cluster was removed.' : 'The demo cluster is being removed.')}{' '}
         {!served && waiting}
-        {/* Not before: nobody would answer, and the browser's own error page knows no way back. */}
+        {/* Show the link only when the proxy is ready. An earlier click would end on the browser's error
+            page. */}
         {served && (
           <a href={board} className="text-accent underline underline-offset-3">
             Open the overview

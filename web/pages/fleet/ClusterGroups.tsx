@@ -9,13 +9,13 @@ import { Foreign } from '../../ui/Foreign.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { groupedBy } from './labels.ts';
 
-/** More cards than this are too many to be read: the worst have one then, and the others a line. */
+/** With more clusters than this, only the least healthy get a card and the rest get a compact row. */
 const MOST_CARDS = 12;
 
 type ClusterGroupsProps = {
-  /** The worst first. */
+  /** Sorted by severity, highest first. */
   clusters: readonly ClusterSummary[];
-  /** By which they are grouped; empty: by none. */
+  /** The label to group by. Empty for no grouping. */
   label: string;
   proxyLost: boolean;
   nowMs: number;
@@ -88,7 +88,6 @@ function ClusterList({ clusters, cards, nowMs, heading }: ClusterListProps) {
   );
 }
 
-/** A cluster in a line: its status and its name. */
 function ClusterLine({ summary: { key, name, level } }: { summary: ClusterSummary }) {
   const paths = usePaths();
   const { shape, word } = LEVEL_LOOKS[level];

@@ -4,7 +4,7 @@ import { compareNatural } from '../../lib/natural.ts';
 import type { FleetFilter } from '../../url/fleet.ts';
 import { labelsOf } from './labels.ts';
 
-/** The worst first, as everywhere. */
+/** Most severe first. */
 const LEVELS = ['critical', 'unknown', 'degraded', 'ok'] as const;
 
 type FleetFilterToolsProps = {
@@ -13,7 +13,6 @@ type FleetFilterToolsProps = {
   onChange(filter: FleetFilter): void;
 };
 
-/** Of which clusters changes are shown, and which. */
 export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterToolsProps) {
   const labels = labelsOf(clusters);
   return (
@@ -22,7 +21,7 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
         label="Changes"
         value={filter.level}
         all="All changes"
-        options={LEVELS.map((level) => [level, `Status became ${LEVEL_LOOKS[level].word}`])}
+        options={LEVELS.map((level) => [level, `Status changed to ${LEVEL_LOOKS[level].word}`])}
         onChange={(value) => onChange({ ...filter, level: LEVELS.find((level) => level === value) ?? '' })}
       />
       <Select
@@ -50,14 +49,14 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
 type SelectProps = {
   label: string;
   value: string;
-  /** What the first option is called, which filters nothing. */
+  /** Label of the first option, which clears the filter. */
   all: string;
   options: readonly (readonly [value: string, words: string])[];
   onChange(value: string): void;
 };
 
 function Select({ label, value, all, options, onChange }: SelectProps) {
-  // An address may ask for what there is no longer: that is shown, too, so that it can be undone.
+  // The URL may contain a value that no longer exists. Add an option for it so that the user can clear it.
   const isKnown = value === '' || options.some(([each]) => each === value);
   return (
     <select

@@ -25,20 +25,20 @@ import { boundsOf } from '../timeline/bounds.ts';
 import { FleetFilterTools } from './FleetFilterTools.tsx';
 import { useClusters } from './useClusters.ts';
 
-/** So many are read at first, and so many at most. */
+/** Initial and maximum number of changes to load. */
 const CHANGES = { first: 200, most: 1000 } as const;
-/** Rollcall keeps no more unless it is told to, and answers about no more at once. */
+/** Stays within the default retention period and the longest range that the API accepts. */
 const LONGEST_MS = 399 * DAY_MS;
-/** What changes in a hundred clusters is asked for no more often. */
+/** Minimum time between refetches, because a large fleet changes constantly. */
 const AGAIN_MS = 3000;
 
-/** What changed in all clusters, up to now or to the moment that is looked at. */
+/** Lists the changes in all clusters up to the selected time. */
 export function FleetTimelinePage() {
   const paths = usePaths();
   const at = useAt();
   const nowMs = useNow();
   const connection = useConnection();
-  // Whatever moment is chosen: they are named and labelled as they are now.
+  // Always use the current cluster names and labels, even in a historical view.
   const { clusters } = useClusters('live');
   const look = LEVEL_LOOKS[clusters[0]?.level ?? 'unknown'];
   usePageTitle(`${look.glyph} ${look.word}`, 'Timeline', 'All clusters');
@@ -55,12 +55,13 @@ export function FleetTimelinePage() {
     nowMs,
     AGAIN_MS,
   );
-  // What moves on with the time begins at a full minute, so that it is not asked for anew each second.
+  // Round the start of a rolling range down to the minute, so that the query key does not change every
+  // second.
   const fromMs = grows ? Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS : bounds.fromMs;
   const { data, error, isPlaceholderData } = useQuery({
     ...allChangesQuery({
       fromMs,
-      // The end itself is not within.
+      // The API excludes the end of the range.
       toMs: grows ? null : bounds.toMs + 1,
       newest: grows ? newest : null,
       limit,
@@ -108,7 +109,7 @@ export function FleetTimelinePage() {
         {error !== null && <p className="px-5 py-4 text-soft">{error.message}</p>}
         {data !== undefined && changes.length === 0 && error === null && (
           <p className="px-5 py-6 text-center text-soft">
-            {isPlaceholderData ? 'Loading …' : 'No changes were recorded in this time.'}
+            {isPlaceholderData ? 'Loading …' : 'No changes were recorded in this time range.'}
           </p>
         )}
         {changes.length > 0 && (
@@ -122,7 +123,7 @@ export function FleetTimelinePage() {
         )}
         {data !== undefined && data.next !== null && oldest !== undefined && (
           <p className="border-t border-line px-5 py-2 text-soft">
-            There was more before <Moment atMs={oldest.atMs} nowMs={nowMs} />.{' '}
+            More changes exist before <Moment atMs={oldest.atMs} nowMs={nowMs} />.{' '}
             {limit < CHANGES.most && (
               <button
                 type="button"
@@ -144,7 +145,7 @@ export function FleetTimelinePage() {
   );
 }
 
-/** A change with the cluster in which it was; where that came to another status, with its shape. */
+/** Shows a change with its cluster name and, for a verdict change, the icon of the new level. */
 function ChangeOfCluster({ change, name }: { change: ClusterChange; name: string }) {
   const paths = usePaths();
   const level = change.kind === 'verdict' ? Level.options.find((each) => each === change.after) : undefined;

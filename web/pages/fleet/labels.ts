@@ -1,14 +1,13 @@
-/** Clusters by the labels that the settings give them. Pure. */
+/** Groups clusters by their configured labels. */
 import type { ClusterSummary } from '~wire/api.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
 type Labelled = Pick<ClusterSummary, 'labels'>;
 
-/** The names of all labels that any of them has. */
 export const labelNames = (clusters: readonly Labelled[]): string[] =>
   [...new Set(clusters.flatMap(({ labels = {} }) => Object.keys(labels)))].toSorted(compareNatural);
 
-/** All labels with their values, as `site:vienna`. */
+/** Returns the distinct labels as `name:value` pairs, such as `site:vienna`. */
 export const labelsOf = (clusters: readonly Labelled[]): string[] =>
   [
     ...new Set(
@@ -18,10 +17,10 @@ export const labelsOf = (clusters: readonly Labelled[]): string[] =>
     ),
   ].toSorted(compareNatural);
 
-/** `value` null: those that lack the label. */
+/** `value` is null for the group of clusters that do not have the label. */
 export type ClusterGroup<T> = { value: string | null; clusters: readonly T[] };
 
-/** In the order of the clusters: with the worst of them first, the group of the worst is. */
+/** Preserves the input order, so groups are sorted by severity if the clusters are. */
 export const groupedBy = <T extends Labelled>(clusters: readonly T[], label: string): ClusterGroup<T>[] =>
   [...Map.groupBy(clusters, ({ labels = {} }) => new Map(Object.entries(labels)).get(label) ?? null)].map(
     ([value, those]) => ({ value, clusters: those }),

@@ -7,13 +7,12 @@ import { pageSummary } from '../../lib/page-verdict.ts';
 import type { At } from '../../url/at.tsx';
 
 type Clusters = {
-  /** The worst first, by what was told of them last: that the proxy is away moves nothing. */
+  /** Sorted by last reported severity, so losing the connection to the proxy does not reorder the list. */
   clusters: readonly ClusterSummary[];
   proxyLost: boolean;
   nowMs: number;
 };
 
-/** All clusters as they are, or were. */
 export function useClusters(at: At): Clusters {
   const nowMs = useNow(at);
   const proxyLost = useConnection().state === 'lost' && at === 'live';

@@ -9,17 +9,16 @@ import { usePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
 const SHOWS: Readonly<Record<PlaceName, string>> = {
-  overview: 'How the cluster is now, and why, with all its members.',
+  overview: 'Current health of the cluster and all its members.',
   instances: 'Which instance runs on which member.',
   timeline:
-    'What happened when: outages, changes, events and notes, with summary, availability and an export for an incident report.',
-  wall: 'The cluster on a screen on the wall.',
+    'Outages, changes, events and notes over time, with a summary, availability and incident report export.',
+  wall: 'Full-screen cluster status for a wall display.',
   add: 'Connect Rollcall to another cluster.',
-  settings: 'Clusters, access and history of this Rollcall, problems with them, and the audit log.',
+  settings: 'Cluster, access and history configuration, detected problems, and the audit log.',
   help: 'This page.',
 };
 
-/** What there is, and how one gets there. */
 export function HelpPage() {
   usePageTitle('Help');
   const paths = usePaths();
@@ -38,29 +37,29 @@ export function HelpPage() {
           {ofCluster.map(item)}
           {cluster !== undefined && (
             <Item to={reviewPaths.compare(cluster, null, null)} word="Compare">
-              Two moments of the cluster side by side: what is not the same.
+              Differences in the cluster between two points in time.
             </Item>
           )}
           <Item to={paths.home} word="Clusters">
-            All clusters, the worst first. From there the menu leads to the timeline of all.
+            All clusters, sorted by severity. The menu there links to their combined timeline.
           </Item>
           <Item to={paths.wallHelp} word="Set up a wall display">
-            Choose what a wall shows, and copy its link.
+            Configure a wall display and copy its link.
           </Item>
           {ofRollcall.map(item)}
         </dl>
       </Panel>
-      <Panel title="Good to know">
+      <Panel title="Tips">
         <ul className="flex list-disc flex-col gap-2 py-4 pr-5 pl-10">
-          <li>To see a page as it was, press the clock in the header and type a time.</li>
+          <li>To view a page at an earlier time, click the clock in the header and enter the time.</li>
           <li>
-            Each member has two states: its status in the cluster, and whether Rollcall can reach it. Where
-            they differ, the overview says what that means.
+            Each member has two states: its status in the cluster, and whether Rollcall can reach it. If they
+            disagree, the overview explains the difference.
           </li>
-          <li>A link to a page keeps its filters, order and time, so others see the same.</li>
+          <li>Links include the filters, sort order and time, so others see the same view.</li>
           <li>
-            <code className="font-mono text-sm">rollcall doctor</code>, on Rollcall’s machine, checks the
-            connection to every member and says what is wrong.
+            <code className="font-mono text-sm">rollcall doctor</code> checks the connection to every member
+            and reports problems. Run it on the Rollcall host.
           </li>
         </ul>
       </Panel>

@@ -13,7 +13,7 @@ export const loadClusterInstances = loadAhead(({ queryClient, cluster, at }) => 
   queryClient.prefetchQuery(clusterInstancesQuery(cluster, at)),
 ]);
 
-/** What runs where in the cluster, or ran at the moment that is looked at. */
+/** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useBoard(cluster);

@@ -11,7 +11,7 @@ import { onHost } from '../../url/root.ts';
 
 import * as z from 'zod/mini';
 
-/** Where the proxy asks who one is. It leads back to where one was. */
+/** Redirects back to the original page after login. */
 export function LogInPage() {
   usePageTitle('Log in');
   const [params] = useSearchParams();
@@ -19,7 +19,7 @@ export function LogInPage() {
   const { data: session, error } = useQuery(sessionQuery());
   const known = session !== undefined && session.viewer !== null;
   useEffect(() => {
-    // Nobody has to log in here, or has done so already.
+    // Login is disabled, or the user is already logged in.
     if (known) location.replace(onHost(next));
   }, [known, next]);
   return (
@@ -39,24 +39,26 @@ export function LogInPage() {
   );
 }
 
-/** What went wrong before, as the address says it; null: nothing, or nothing that is known. */
+/**
+ * Reads the error of the previous login attempt from the URL. Returns null if it is missing or unrecognized.
+ */
 const problemOf = (params: URLSearchParams): LogInProblem | null =>
   z.safeParse(LogInProblem, params.get('problem')).data ?? null;
 
 type WaysProps = { session: SessionAnswer; problem: LogInProblem | null; next: string };
 
-/** All the ways in that there are, after what kept somebody out before. */
+/** Shows the previous login error, if any, followed by the available login methods. */
 function Ways({ session: { ways, provider, refused }, problem, next }: WaysProps) {
   const said =
     problem !== null ? LOG_IN_PROBLEMS[problem] : refused === null ? null : VOUCHING_REFUSALS[refused];
-  // Whoever is logged in there would come back at once as the one who gets in nowhere.
+  // Force a new login at the provider. Its existing session would return the same rejected user.
   const anew = problem === 'no-role' || problem === 'no-name';
   return (
     <>
       {said !== null && <Problem>{said}</Problem>}
       {said === null && ways.length === 0 && <p>{NOBODY_VOUCHED}</p>}
       {ways.includes('oidc') && (
-        // Not a link of the router's: it leads out of the page.
+        // A plain anchor instead of a router link, because it leaves the app.
         <a
           href={onHost(
             `/api/login/oidc?${new URLSearchParams({ next, ...(anew && { anew: '1' }) }).toString()}`,
@@ -64,7 +66,7 @@ function Ways({ session: { ways, provider, refused }, problem, next }: WaysProps
           className="rounded-sm border border-accent bg-accent-tint px-3 py-1.5 text-center font-medium text-accent hover:bg-hover"
         >
           Log in with <bdi>{provider}</bdi>
-          {anew && ' as somebody else'}
+          {anew && ' as a different user'}
         </a>
       )}
       {ways.length > 1 && <p className="text-center text-sm text-faint">or</p>}
@@ -73,7 +75,6 @@ function Ways({ session: { ways, provider, refused }, problem, next }: WaysProps
   );
 }
 
-/** A name and a password; what is wrong with them, and how long to wait before the next try. */
 function PasswordForm({ next, focused }: { next: string; focused: boolean }) {
   const loggingIn = useMutation(logIn());
   const password = useRef<HTMLInputElement>(null);
@@ -160,7 +161,7 @@ const Problem = ({ children }: { children: ReactNode }) => (
   </p>
 );
 
-/** Seconds that are left of those that `cause` came with. */
+/** Counts down from `seconds`, and restarts whenever `cause` changes. */
 function useCountdown(seconds: number | null, cause: unknown): number {
   const [left, setLeft] = useState(0);
   useEffect(() => {
@@ -173,32 +174,33 @@ function useCountdown(seconds: number | null, cause: unknown): number {
   return left;
 }
 
-/** Why somebody did not get in, in words of ours: what a provider or an address says is shown nowhere. */
+/** Fixed messages for login errors. Text from the provider or the URL is untrusted and is never displayed. */
 
 const LOG_IN_PROBLEMS: Record<LogInProblem, string> = {
-  cancelled: 'You were not logged in: it was cancelled, or the provider does not let you use Rollcall.',
+  cancelled: 'Login was canceled, or the identity provider denied you access to Rollcall.',
   expired:
-    'This log-in has expired: it took more than ten minutes, or was started again in another tab or browser. Log in again.',
+    'This login attempt expired. It took more than 10 minutes or was restarted in another tab or browser. Log in again.',
   'wrong-answer':
-    "The provider's answer was for another log-in, or could not be trusted. Log in again; if that does not help, see Rollcall's log.",
-  'provider-away': 'The provider does not work as it should. Try again later.',
-  'not-set-up': "The provider and Rollcall are not set up for each other. Rollcall's log has the reason.",
-  clock: 'The clocks of the provider and Rollcall differ too much. An operator has to correct one of them.',
+    "The identity provider's response belongs to another login attempt or could not be verified. Log in again. If the problem persists, check Rollcall's log.",
+  'provider-away': 'The identity provider is not responding correctly. Try again later.',
+  'not-set-up': "Single sign-on is not configured correctly. See Rollcall's log for details.",
+  clock: 'The identity provider and Rollcall clocks are out of sync. Ask an operator to correct the time.',
   'no-role':
-    'The provider knows you, but you have no role in Rollcall. An operator can give one to a group that you are in.',
-  'no-name': 'The provider did not send your name. An operator can choose another claim for it.',
-  busy: 'Too many log-ins at once. Try again later.',
+    'You are authenticated, but you have no role in Rollcall. Ask an operator to assign a role to one of your groups.',
+  'no-name':
+    'The identity provider did not send your user name. Ask an operator to configure a different name claim.',
+  busy: 'Too many logins in progress. Try again later.',
 };
 
 const VOUCHING_REFUSALS: Record<VouchingRefusal, string> = {
   'no-role':
-    'The reverse proxy knows you, but you have no role in Rollcall. An operator can give one to you or to a group that you are in.',
+    'The reverse proxy authenticated you, but you have no role in Rollcall. Ask an operator to assign a role to you or one of your groups.',
   'doubled-header':
-    'The reverse proxy named more than one user. An operator has to have it replace the header that browsers send.',
+    'The reverse proxy sent more than one user name. Ask an operator to configure it to overwrite the header sent by the browser.',
   'garbled-header':
-    'The reverse proxy sent a user name that is not valid. An operator has to check its settings.',
+    'The reverse proxy sent an invalid user name. Ask an operator to check its configuration.',
 };
 
-/** Where people get in by a reverse proxy alone, and it said nothing of who this is. */
+/** Shown when trusted header authentication is the only login method and the header is missing. */
 const NOBODY_VOUCHED =
-  'Log-in is through a reverse proxy, which sent no user name. Open Rollcall at the address of that proxy.';
+  'Login is handled by a reverse proxy, but no user name was received. Open Rollcall through the reverse proxy.';

@@ -1,7 +1,7 @@
 import { AnswerNote as Note, type AnswerNoteProps } from '../../components/AnswerNote.tsx';
 import { useMember } from './member-scene.tsx';
 
-/** Why a part of this member's page is missing or old. */
+/** Explains why a section of the member page is missing or stale. */
 export function AnswerNote(props: Omit<AnswerNoteProps, 'cluster' | 'nowMs'>) {
   const { view, nowMs } = useMember();
   return <Note cluster={view.snapshot.cluster} nowMs={nowMs} {...props} />;

@@ -16,7 +16,10 @@ type MemberGoneProps = {
   changes: readonly RecordedChange[];
 };
 
-/** For a name that no member bears, or bore at the moment: it may have left, or not have been there. */
+/**
+ * Shown when no member has this name at the selected time, because it was removed or renamed or never
+ * existed.
+ */
 export function MemberGone({ name, board: { view, nowMs }, at, changes }: MemberGoneProps) {
   const paths = usePaths();
   const [params] = useSearchParams();
@@ -30,7 +33,7 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
     <Prose title={titleOf(left !== undefined, at)}>
       <p>
         <Foreign text={name} className="font-medium text-ink" />{' '}
-        {at === 'live' ? 'is not among the members of ' : 'was not among the members of '}
+        {at === 'live' ? 'is not a member of ' : 'was not a member of '}
         <Foreign text={cluster.name} />
         {left !== undefined ? (
           <>
@@ -38,7 +41,7 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
           </>
         ) : at === 'live' ? (
           <>
-            , and was not since <Moment atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />, when
+            , and has not been since <Moment atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />, when
             recording began.
           </>
         ) : (
@@ -60,10 +63,10 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
         </div>
       )}
       <p className="flex flex-wrap gap-x-5">
-        <Link to={paths.cluster(cluster.key)}>All members{at !== 'live' && ' of then'}</Link>
+        <Link to={paths.cluster(cluster.key)}>All members{at !== 'live' && ' at that time'}</Link>
         {left !== undefined && (
           <Link to={{ search: withAt(params, left.sinceMs ?? left.atMs - 1).toString() }}>
-            See it as it was before it left
+            View the member before it left
           </Link>
         )}
         {at !== 'live' && <Link to={{ search: withAt(params, 'live').toString() }}>Return to live</Link>}
@@ -73,6 +76,6 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
 }
 
 function titleOf(left: boolean, at: At): string {
-  if (at === 'live') return left ? 'This member has left the cluster' : 'There is no such member';
-  return left ? 'This member had left the cluster by then' : 'There was no such member then';
+  if (at === 'live') return left ? 'This member has left the cluster' : 'Member not found';
+  return left ? 'This member had left the cluster by then' : 'Member not found at that time';
 }

@@ -12,13 +12,13 @@ import { usePaths } from '../../url/paths.ts';
 import { NeighbourLinks } from './NeighbourLinks.tsx';
 import { useMember } from './member-scene.tsx';
 
-/** Which member it is, and in one sentence how it stands. */
+/** Shows the member's name and a one-sentence status. */
 export function MemberHead() {
   const { cluster, member, view, verdict: whole, nowMs, missing } = useMember();
   const { snapshot } = view;
   const paths = usePaths();
   const verdict = assessMember(member, snapshot, whole.quorum, nowMs);
-  // Without a witness nobody tells of this member either, and the page knows since when.
+  // If the cluster status is unknown, so is the member's. The cluster's sentence also includes the duration.
   const sentence = missing !== null && whole.level === 'unknown' ? whole.sentence : verdict.sentence;
   const lxd = lxdWord(member, snapshot, nowMs);
   const shape = lxd.shape === 'online' ? LEVEL_LOOKS[verdict.level].shape : lxd.shape;

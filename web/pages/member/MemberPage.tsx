@@ -7,7 +7,7 @@ import { MemberHead } from './MemberHead.tsx';
 import { MemberTabs } from './MemberTabs.tsx';
 import { MemberContext } from './member-scene.tsx';
 
-/** One member in full: what it is and how it stands, and below that one of its tabs. */
+/** Layout for the member page: the header, the tab bar and the active tab. */
 export function MemberPage() {
   const { cluster = '', member: name = '' } = useParams();
   const at = useAt();

@@ -13,7 +13,6 @@ const LABELS: Readonly<Record<MemberTab, string>> = {
   raw: 'Raw',
 };
 
-/** The parts of the page, each at an address of its own. */
 export function MemberTabs() {
   const { cluster, member } = useMember();
   const paths = usePaths();

@@ -10,7 +10,7 @@ type NeighbourLinksProps = { members: readonly Member[]; current: string; cluste
 const link =
   'flex h-8 max-w-56 min-w-0 items-center gap-1.5 rounded-sm border border-line bg-surface px-2 text-sm text-soft hover:border-edge hover:bg-hover hover:text-ink';
 
-/** To the members before and after this one, by name: to the same tab of theirs, looked at in the same way. */
+/** Links to the previous and next member in name order, preserving the current tab and query string. */
 export function NeighbourLinks({ members, current, cluster }: NeighbourLinksProps) {
   const paths = usePaths();
   const { pathname, search } = useLocation();

@@ -3,12 +3,12 @@ import { Unknown } from '../../components/FactList.tsx';
 
 type Text = string | 0 | null | undefined;
 
-/** A text of the server's in a cell; a dash where it tells nothing. */
+/** Renders server-provided text in a table cell, or a dash if it is empty. */
 export function Words({ text }: { text: Text }) {
   return isNothing(text) ? <Unknown /> : <Foreign text={text} />;
 }
 
-/** The same, and below it in smaller letters what seldom matters. */
+/** Like `CellText`, with secondary details on smaller lines below. */
 export function Lines({ text, less }: { text: Text; less: readonly Text[] }) {
   return (
     <>

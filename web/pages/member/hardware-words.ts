@@ -1,11 +1,11 @@
-/** Hardware in words: what many parts have in common is said once. Pure. */
+/** Formatting helpers shared by the hardware panels. */
 import type { Hardware } from '~wire/hardware.ts';
 
 export type Cpu = NonNullable<Hardware['cpu']>;
 export type Socket = Cpu['sockets'][number];
 export type Disk = NonNullable<Hardware['storage']>['disks'][number];
 
-/** Texts of hardware that say nothing: what vendors leave where they have nothing to tell. */
+/** Placeholder values that vendors leave in unused hardware fields. */
 const EMPTY_WORDS: ReadonlySet<string> = new Set([
   'to be filled by o.e.m.',
   'not specified',
@@ -25,7 +25,7 @@ const EMPTY_WORDS: ReadonlySet<string> = new Set([
   '123456789',
 ]);
 
-/** Parts of a name, without those that are empty or say nothing; null where nothing is left. */
+/** Joins the parts with spaces, skipping empty and placeholder values. Returns null if none remain. */
 export function joined(...parts: readonly (string | number | null | undefined)[]): string | null {
   const told = parts
     .map((part) => String(part ?? '').trim())
@@ -33,16 +33,16 @@ export function joined(...parts: readonly (string | number | null | undefined)[]
   return told.length === 0 ? null : told.join(' ');
 }
 
-/** Vendor and product, where the product does not begin with the vendor already. */
+/** Prefixes the product with the vendor, unless it already starts with the vendor name. */
 export function productOf({ vendor, product }: { vendor: string; product: string }): string | null {
   return product.toLowerCase().startsWith(vendor.toLowerCase()) ? joined(product) : joined(vendor, product);
 }
 
-/** What buses call a device: `8086:1572`; null where it has no such name. */
+/** Formats the vendor and product IDs, such as `8086:1572`. Returns null if both are empty. */
 export const idsOf = ({ vendor_id, product_id }: { vendor_id: string; product_id: string }): string | null =>
   vendor_id === '' && product_id === '' ? null : `${vendor_id}:${product_id}`;
 
-/** Where a device hangs: on PCI, or on USB. */
+/** Returns the device's PCI or USB address. */
 export const placeOf = (device: { pci_address: string; usb_address: string }): string | null =>
   joined(device.pci_address) ?? joined(device.usb_address && `USB ${device.usb_address}`);
 
@@ -51,11 +51,11 @@ export type SocketCounts = {
   threads: number;
   online: number;
   isolated: number;
-  /** NUMA nodes in their order, and the ids of their threads as `limits.cpu` takes them: `0-7,16-23`. */
+  /** Sorted by NUMA node. `cpus` lists the thread IDs in `limits.cpu` syntax, such as `0-7,16-23`. */
   nodes: { node: number; cpus: string }[];
 };
 
-/** What a socket consists of. A thread of which it is not told counts as online. */
+/** Counts a socket's cores and threads. A thread with no reported state counts as online. */
 export function countSocket({ cores }: Pick<Socket, 'cores'>): SocketCounts {
   const threads = cores.flatMap((core) => core.threads);
   const byNode = Map.groupBy(threads, ({ numa_node }) => numa_node);
@@ -71,7 +71,7 @@ export function countSocket({ cores }: Pick<Socket, 'cores'>): SocketCounts {
   };
 }
 
-/** Whole numbers, each once, those in a row as one range: `0-3,8`. */
+/** Formats integers as sorted ranges without duplicates, such as `0-3,8`. */
 function rangesOf(numbers: readonly number[]): string {
   const ranges: { from: number; to: number }[] = [];
   for (const number of [...new Set(numbers)].toSorted((a, b) => a - b)) {
@@ -82,17 +82,20 @@ function rangesOf(numbers: readonly number[]): string {
   return ranges.map(({ from, to }) => (from === to ? `${from}` : `${from}-${to}`)).join(',');
 }
 
-/** The flags that any core has, by name. */
+/** Returns the sorted union of the flags of all cores. */
 export const flagsOf = ({ sockets }: Pick<Cpu, 'sockets'>): string[] =>
   [...new Set(sockets.flatMap(({ cores }) => cores.flatMap(({ flags }) => flags)))].toSorted();
 
-/** The lowest and the highest clock that cores run at now, MHz; null: none tells. */
+/** Returns the lowest and highest current core frequency in MHz, or null if no core reports one. */
 export function clocksOf({ cores }: Pick<Socket, 'cores'>): { least: number; most: number } | null {
   const clocks = cores.flatMap(({ frequency }) => (frequency === null || frequency === 0 ? [] : [frequency]));
   return clocks.length === 0 ? null : { least: Math.min(...clocks), most: Math.max(...clocks) };
 }
 
-/** How a disk keeps data: `rpm` is 0 for what does not turn, and 1 for what a virtual machine is given. */
+/**
+ * Formats the disk type and speed. `rpm` is 0 for solid-state disks and 1 for virtual disks, so both are
+ * omitted.
+ */
 export function diskKind({ type, rpm }: Pick<Disk, 'type' | 'rpm'>): string | null {
   const turns = rpm !== null && rpm > 1 ? `${rpm.toLocaleString('en')}\u00a0rpm` : null;
   return joined(type, turns);

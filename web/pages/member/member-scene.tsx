@@ -1,22 +1,21 @@
-/** What every tab of a member's page is about. */
+/** Context shared by the tabs of the member page. */
 import { createContext, use } from 'react';
 import type { Member } from '~wire/snapshot.ts';
 import type { Board } from '../../components/useBoard.ts';
 import type { At } from '../../url/at.tsx';
 
 export type MemberScene = Board & {
-  /** The cluster's key. */
+  /** The cluster key. */
   cluster: string;
   member: Member;
-  /** The moment that all of the page is of. */
   at: At;
 };
 
 export const MemberContext = createContext<MemberScene | null>(null);
 
-/** Only below `MemberPage`, which is there for members that exist. */
+/** Must be called inside `MemberPage`, which provides the context only if the member exists. */
 export function useMember(): MemberScene {
   const scene = use(MemberContext);
-  if (scene === null) throw new Error('A tab of a member is only to be shown on the page of one.');
+  if (scene === null) throw new Error('useMember must be used inside MemberPage.');
   return scene;
 }

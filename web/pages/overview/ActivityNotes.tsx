@@ -5,7 +5,9 @@ import { UptimeWords } from '../../components/UptimeWords.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 
-/** How far back the record goes, how available the cluster has been, and what is not heard of. */
+/**
+ * Shows when recording started, the cluster's availability, and any activity sources that are unavailable.
+ */
 export const ActivityNotes = ({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) => (
   <>
     <p className="flex flex-wrap gap-x-4">

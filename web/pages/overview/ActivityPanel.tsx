@@ -8,17 +8,17 @@ import { ACTIVITY, ACTIVITY_KINDS } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
 import { usePaths } from '../../url/paths.ts';
 
-/** The words for what happened come after the first page. */
+/** Loaded lazily to keep the activity messages out of the initial bundle. */
 const ActivityFeed = lazy(async () => ({
   default: (await import('../../components/ActivityFeed.tsx')).ActivityFeed,
 }));
 
-/** It asks for what was recorded, and nothing waits for it. */
+/** Loaded lazily because it queries the history and must not block the first render. */
 const ActivityNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).ActivityNotes }));
 
 type ActivityPanelProps = { view: ClusterView; nowMs: number };
 
-/** What happened lately, by everybody's word; and what is not heard of. */
+/** Shows recent changes detected by Rollcall and events reported by the cluster. */
 export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
   const paths = usePaths();
   const [filter, setFilter] = useParam(ACTIVITY);
@@ -42,7 +42,7 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
           </Link>
           {choosable && (
             <Choice
-              label="Kinds of activity"
+              label="Activity type"
               of={ACTIVITY_KINDS}
               chosen={filter}
               onChoose={setFilter}

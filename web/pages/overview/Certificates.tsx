@@ -8,14 +8,14 @@ const CertificatesDialog = lazy(async () => ({
   default: (await import('./CertificatesDialog.tsx')).CertificatesDialog,
 }));
 
-/** How the cluster and Rollcall know each other, in a word; the rest at a press. */
+/** Summarizes certificate permissions and expiry. Clicking opens the details. */
 export function Certificates({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const [open, setOpen] = useState(false);
   const { certificates, trust } = snapshot;
   const grant = grantTold(trust.grant);
   const ours = endingTold(certificates.clientNotAfterMs, nowMs);
   const theirs = endingTold(certificates.serverNotAfterMs, nowMs);
-  const ending = ours ?? (theirs === null ? null : `the cluster’s ${theirs}`);
+  const ending = ours ?? (theirs === null ? null : `cluster certificate ${theirs}`);
   return (
     <div className="flex min-w-0 flex-col gap-0.5">
       <dt className="text-sm text-faint">Rollcall’s certificate</dt>
@@ -23,7 +23,7 @@ export function Certificates({ snapshot, nowMs }: { snapshot: ClusterSnapshot; n
         <button
           type="button"
           aria-haspopup="dialog"
-          title="Its permissions, and until when it is valid"
+          title="View permissions and expiry date"
           onClick={() => setOpen(true)}
           className="flex min-w-0 items-center gap-1.5 rounded-sm text-left hover:text-accent hover:underline"
         >

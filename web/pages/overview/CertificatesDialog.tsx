@@ -11,7 +11,10 @@ import { usePaths } from '../../url/paths.ts';
 
 type CertificatesDialogProps = { snapshot: ClusterSnapshot; nowMs: number; onClose(): void };
 
-/** Both certificates: what Rollcall's may do, which one of the cluster is pinned, until when each is valid, and what to do about it. */
+/**
+ * Shows the client certificate's permissions, the pinned cluster certificate, their expiry dates and how to
+ * renew them.
+ */
 export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDialogProps) {
   const { cluster, certificates, trust } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
@@ -29,7 +32,7 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
         <Part title="Rollcall’s certificate">
           <GrantNote grant={trust.grant} server={cluster} />
           <Validity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
-          <CommandLine what="Renew it, on Rollcall’s machine" command={renew} />
+          <CommandLine what="To renew it, run on the Rollcall host" command={renew} />
         </Part>
         <Part title="The cluster’s certificate (pinned)">
           {trust.pin === null ? (

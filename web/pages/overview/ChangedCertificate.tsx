@@ -7,14 +7,17 @@ import { Moment } from '../../components/Moment.tsx';
 import { shellWord } from '../../lib/cli.ts';
 import { Panel } from '../../ui/Panel.tsx';
 
-/** The cluster presents another certificate than the pinned one: both fingerprints, and the steps to accept it. */
+/**
+ * Shown when the cluster's certificate does not match the pinned one. Lists both fingerprints and the steps
+ * to accept the new certificate.
+ */
 export function ChangedCertificate({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const changed = changedCertificate(snapshot);
   if (changed === null) return null;
   const { pin } = snapshot.trust;
   return (
     <Panel
-      title="Another certificate"
+      title="Certificate changed"
       count={`presented by ${changed.by.length} of ${Math.max(changed.by.length, snapshot.members.length)}`}
       className="shrink-0"
     >
@@ -59,19 +62,19 @@ function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerpri
     <ol className="flex list-decimal flex-col gap-2.5 pl-5 marker:text-faint">
       <li>
         <CommandLine
-          what="On a member itself, show its certificate"
+          what="On a cluster member, show the certificate fingerprint"
           command={`${client} info | grep certificate_fingerprint`}
         />
       </li>
       <li>
         <p>
-          Is it the one presented now, and did one of you change it? If not, something else answers in place
-          of your cluster: accept nothing, and find out what.
+          Check that it matches the presented fingerprint and that your team made the change. If not, another
+          server is responding in place of your cluster. Do not accept the certificate, and investigate.
         </p>
       </li>
       <li>
         <CommandLine
-          what="If so, accept it on Rollcall’s machine"
+          what="If both are true, accept it on the Rollcall host"
           command={name === null ? null : `npx rollcall enroll --accept ${fingerprint} --name ${name}`}
         />
       </li>

@@ -5,7 +5,7 @@ import { COLUMN_LOOKS } from './member-columns.tsx';
 
 type ColumnsMenuProps = { columns: readonly Column[]; onChange(columns: readonly Column[]): void };
 
-/** Chooses what the table shows. On narrow screens rows are stacked and have no columns to choose. */
+/** Selects the visible columns. Hidden on narrow screens, where rows are stacked. */
 export function ColumnsMenu({ columns, onChange }: ColumnsMenuProps) {
   return (
     <div className="max-md:hidden">
@@ -35,7 +35,7 @@ export function ColumnsMenu({ columns, onChange }: ColumnsMenuProps) {
           onClick={() => onChange(DEFAULT_COLUMNS)}
           className="mt-1 w-full border-t border-line px-2.5 pt-2 pb-1 text-left"
         >
-          Usual columns
+          Reset columns
         </Button>
       </fieldset>
     </div>

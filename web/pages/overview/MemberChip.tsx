@@ -10,11 +10,11 @@ type MemberChipProps = {
   member: Member;
   snapshot: ClusterSnapshot;
   nowMs: number;
-  /** The roles that are told here; where all are alike, that need not be said of each. */
+  /** The roles that get a tag. Omit a role that all chips in the list share. */
   tagged: readonly DatabaseRole[];
 };
 
-/** A member by both witnesses: LXD's word as a form before the name, ours behind it. */
+/** Shows a member's name between its reported status icon and its probe result. */
 export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps) {
   const paths = usePaths();
   const lxd = lxdWord(member, snapshot, nowMs);
@@ -27,11 +27,11 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
     >
       <StatusShape shape={lxd.shape} />
       <span className="sr-only">
-        {productName(snapshot.cluster)} says {lxd.word}:
+        {productName(snapshot.cluster)} reports {lxd.word}:
       </span>
       <Foreign text={member.server_name} className="one-line min-w-0 font-medium" />
       {tagged.includes(role) && <RoleTag role={role} stale={lxd.stale} />}
-      {/* Where there is no room for all of it, the name is what must stay. */}
+      {/* When space is limited, truncate the probe result before the name. */}
       <span className="flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
         <span className="sr-only">probe:</span>
         {ours.state !== 'answering' && <StatusShape shape={ourShape(ours)} className="size-3" />}
@@ -41,7 +41,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
   );
 }
 
-/** A frame for those that vote. What is old is no more than what was so last. */
+/** Voters get a solid border. A stale role is labeled as the last known one. */
 function RoleTag({ role, stale }: { role: DatabaseRole; stale: boolean }) {
   const frame = role === 'stand-by' ? 'border-transparent text-faint' : 'border-control text-soft';
   const look = stale ? 'border-dashed border-edge text-faint' : frame;

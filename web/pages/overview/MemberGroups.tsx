@@ -21,7 +21,7 @@ type MemberGroupsProps = {
   nowMs: number;
 };
 
-/** The members by failure domain or by group, and where the voters are among them. */
+/** Shows members by failure domain or cluster group, with the distribution of voters. */
 export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: MemberGroupsProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const spread = voterSpread(snapshot, quorum, nowMs);
@@ -35,7 +35,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
   return (
     <>
       {arrangement === 'domains' && <SpreadNote spread={spread} />}
-      {/* Long lists scroll, so the keyboard must be able to get there. */}
+      {/* The list scrolls, so it must be focusable. */}
       <div
         ref={scroller}
         role="group"
@@ -66,7 +66,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
   );
 }
 
-/** At the least: of members in one line. */
+/** Minimum lane height, with all members on one line. */
 const guessPx = (): number => 64;
 
 const LOSS_SHAPES: Readonly<Record<Loss, Shape | null>> = {
@@ -77,14 +77,14 @@ const LOSS_SHAPES: Readonly<Record<Loss, Shape | null>> = {
 };
 const LOSS_WORDS: Readonly<Record<Loss, string>> = {
   stops: 'losing it stops the database',
-  'stops-now': 'right now, losing it stops the database',
-  holds: 'the database can lose it',
+  'stops-now': 'currently, losing it stops the database',
+  holds: 'the database survives losing it',
   unknown: 'the effect of losing it is unknown',
 };
 
 function SpreadNote({ spread: { sentence, domains, sound } }: { spread: VoterSpread }) {
   const fragile = domains.some(({ loss }) => loss === 'stops' || loss === 'stops-now');
-  // That all are in one domain is how most clusters are set up, and no news.
+  // Most clusters have a single failure domain, so that case is not a warning.
   const shape = sound ? 'online' : fragile && domains.length > 1 ? 'attention' : 'unknown';
   return (
     <p className="flex shrink-0 items-baseline gap-2.5 border-b border-line bg-sunken px-5 py-2.5">
@@ -97,7 +97,7 @@ function SpreadNote({ spread: { sentence, domains, sound } }: { spread: VoterSpr
 type LaneHeadProps = {
   lane: MemberGroup;
   quorum: Quorum;
-  /** Null: it is none that somebody made. */
+  /** The cluster group name. Null for failure domains and ungrouped members. */
   group: string | null;
 };
 
@@ -108,7 +108,7 @@ function LaneHead({ lane, quorum, group }: LaneHeadProps) {
   return (
     <div className="min-w-0">
       <div className="flex items-center gap-2">
-        <h3 className="one-line font-semibold">{name === null ? 'In no group' : <Foreign text={name} />}</h3>
+        <h3 className="one-line font-semibold">{name === null ? 'Ungrouped' : <Foreign text={name} />}</h3>
         {group !== null && <GroupActions group={group} />}
       </div>
       <p className="text-sm text-soft">
@@ -130,7 +130,7 @@ function LaneHead({ lane, quorum, group }: LaneHeadProps) {
   );
 }
 
-/** More than can be taken in; those in trouble and those that vote stand first. */
+/** Unhealthy members and voters sort first, so they are the last to be cut off. */
 const MOST_CHIPS = 60;
 const TAGGED = ['leader', 'voter', 'stand-by'] as const;
 

@@ -19,10 +19,10 @@ type MemberTableProps = {
   nowMs: number;
 };
 
-/** For how long a changed member stands out. */
+/** How long a changed row stays highlighted. */
 const CHANGED_FOR_MS = 5000;
 
-/** The members, one a row. The link of its name covers the whole row. */
+/** The link in each name cell covers the whole row. */
 export function MemberTable({ snapshot, members, changes, columns, sort, onSort, nowMs }: MemberTableProps) {
   const changed = new Set(
     changes.filter(({ atMs }) => nowMs - atMs < CHANGED_FOR_MS).map(({ member }) => member),
@@ -50,7 +50,7 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
 const nameOf = ({ member }: MemberRow): string => member.server_name;
 const markOf = ({ changed }: MemberRow): string => (changed ? 'just-changed' : '');
 
-/** At the usual size of letters. A good guess saves measuring it twice. */
+/** Assumes the default font size. An accurate estimate avoids a second measurement. */
 const guessPx = (row: MemberRow, stacked: boolean): number =>
   (stacked ? 83 : 35) + 20 * evidenceOf(row).length;
 

@@ -25,10 +25,9 @@ import { MemberTable } from './MemberTable.tsx';
 import { StatusFilter } from './StatusFilter.tsx';
 import { membersInView } from './member-rows.ts';
 
-/** The members are there before anybody orders them. */
+/** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
 const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
-/** Only once it is asked for. */
 const RingNote = lazy(async () => ({ default: (await import('../../components/RingNote.tsx')).RingNote }));
 const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
 
@@ -39,7 +38,6 @@ type MembersPanelProps = {
   nowMs: number;
 };
 
-/** The members, in one of three arrangements, and what can be asked of them. */
 export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(SORT);
@@ -71,7 +69,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           </Suspense>
         )}
         <Choice
-          label="Arrange members"
+          label="Member view"
           of={ARRANGEMENTS}
           words={ARRANGEMENT_WORDS}
           chosen={arrangement}
@@ -90,7 +88,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
     <Panel title="Members" count={count} tools={tools} className="xl:max-h-full">
       {members.length === 0 ? (
         <p className="px-5 py-8 text-center text-soft">
-          No member matches.{' '}
+          No matching members.{' '}
           <Button
             look="link"
             onClick={() => setFilter({ text: '', statuses: [] })}
@@ -127,7 +125,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
 
 const ARRANGEMENT_WORDS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
 
-/** Where the columns have it from. */
+/** The data source of each column. */
 const COLUMN_TOPICS: Partial<Record<Column, Topic>> = {
   load: 'state',
   uptime: 'state',
@@ -137,7 +135,7 @@ const COLUMN_TOPICS: Partial<Record<Column, Topic>> = {
   groups: 'groups',
 };
 
-/** What has to be read for what is in view. */
+/** Returns the data sources that the current view needs. */
 function topicsOf(arrangement: Arrangement, columns: readonly Column[]): Topic[] {
   if (arrangement === 'domains') return [];
   if (arrangement === 'groups') return ['groups'];
@@ -146,13 +144,13 @@ function topicsOf(arrangement: Arrangement, columns: readonly Column[]): Topic[]
 
 type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly Topic[]; nowMs: number };
 
-/** Why some of it cannot be shown; what is only awaited goes without saying. */
+/** Explains why some data is unavailable. Sources that are still loading get no note. */
 function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
   const { cluster, parts, rings } = snapshot;
   const missing = topics
     .map((topic) => ({ topic, part: topic === 'groups' ? parts.groups : rings[topic] }))
     .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
-    // One member that does not answer says nothing of the others: their numbers are there.
+    // Skip the note if only some members failed and the others have fresh metrics.
     .filter(
       ({ topic, part }) =>
         topic === 'groups' || part.status === 'ok' || !isReadingFresh(part.observedAtMs, rings[topic], nowMs),

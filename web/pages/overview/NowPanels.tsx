@@ -4,7 +4,7 @@ import { OperationList } from '../../components/OperationList.tsx';
 import { WarningList } from '../../components/WarningList.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
-/** What the cluster is doing now, and what it warns of: each only while there is something to show. */
+/** Shows the current operations and warnings. Each panel is hidden when empty. */
 export function NowPanels({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { operations, warnings, cluster } = snapshot;
   const running = countUnderWay(operations);

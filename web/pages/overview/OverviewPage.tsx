@@ -12,7 +12,7 @@ import { Totals } from './Totals.tsx';
 import { VerdictBand } from './VerdictBand.tsx';
 import { VoterStrip } from './VoterStrip.tsx';
 
-/** Only where there is something to show. */
+/** These components are rendered conditionally, so they are loaded lazily. */
 const Waiting = lazy(async () => ({ default: (await import('./Waiting.tsx')).Waiting }));
 const Unrecorded = lazy(async () => ({
   default: (await import('../../components/moment/Unrecorded.tsx')).Unrecorded,
@@ -24,10 +24,10 @@ const WhatToDo = lazy(async () => ({ default: (await import('./WhatToDo.tsx')).W
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const NowPanels = lazy(async () => ({ default: (await import('./NowPanels.tsx')).NowPanels }));
 
-/** From this version on LXD and Incus may have them. */
+/** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
 const HAS_SERVICES = 6;
 
-/** Is the cluster all right? If not: why, who, and since when. */
+/** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useBoard(cluster);
@@ -89,12 +89,12 @@ export function OverviewPage() {
   );
 }
 
-/** How high a lane is whose members take no more than one line, in rows of the table. */
+/** Height of a lane with one line of members, in table rows. */
 const LANE_ROWS = 2.3;
 
-/** How high the members are at the least, in rows of the table; its heads are a row that groups do not have. */
+/** Returns the minimum height of the member list, in table rows. The groups view has no header row. */
 function rowsOf({ members }: ClusterSnapshot, arrangement: Arrangement): number {
-  // Whoever is not Online has a second line for why.
+  // Members that are not Online have a second line for the status message.
   if (arrangement === 'table')
     return members.length + members.filter(({ status }) => status !== 'Online').length / 2;
   if (arrangement === 'groups') {

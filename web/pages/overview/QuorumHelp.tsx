@@ -10,18 +10,18 @@ const MANUALS = {
 type QuorumHelpProps = { cluster: ClusterIdentity; quorum: Quorum };
 
 /**
- * How a cluster gets its database back. The commands for voters that are gone for good differ by how many are left, and do
- * harm while the others run: only the manual has them.
+ * Explains how to restore quorum. For permanently lost voters it only links to the manual, because the
+ * recovery commands depend on how many voters remain and are harmful while the others are running.
  */
 export function QuorumHelp({ cluster, quorum: { voters, needed } }: QuorumHelpProps) {
   return (
     <>
       <p>
-        <strong className="font-semibold">Start the members that are away.</strong> The database works again
-        by itself once {needed} of {voters} voters are up.
+        <strong className="font-semibold">Start the members that are down.</strong> The database recovers
+        automatically once {needed} of {voters} voters are up.
       </p>
       <p className="text-soft">
-        Only if they are gone for good:{' '}
+        Only if they are permanently lost, see{' '}
         <a
           href={MANUALS[cluster.product ?? 'lxd']}
           target="_blank"
@@ -29,8 +29,8 @@ export function QuorumHelp({ cluster, quorum: { voters, needed } }: QuorumHelpPr
           className="text-accent underline underline-offset-3"
         >
           How to recover a cluster
-        </a>
-        , in the manual of {productName(cluster)}.
+        </a>{' '}
+        in the {productName(cluster)} documentation.
       </p>
     </>
   );

@@ -7,7 +7,7 @@ import type { PlacementGroup, Services } from '~wire/services.ts';
 import { servicesQuery } from '../../api/services.ts';
 import { ServicesPanel } from './ServicesPanel.tsx';
 
-/** What stands there of a cluster of which these members have the role, with these groups. */
+/** Renders the panel for a cluster with the given control plane members and placement groups. */
 function shown(
   controlPlane: readonly string[],
   groups: readonly PlacementGroup[] = [],
@@ -46,7 +46,7 @@ test('the control plane, which takes three members', () => {
     'Control plane: only node-1, node-2, node-3 hold the cluster database.',
   );
   expect(shown(['node-2'])).toContain(
-    'Control plane is off: it takes 3 members with this role, and node-2 has it.',
+    'Control plane is off: it requires 3 members with this role, and node-2 has it.',
   );
 });
 
@@ -62,6 +62,6 @@ test('that there may be more than the certificate may read, where there is anyth
   const links = { state: 'refused' as const, value: [] };
   expect(shown([], [], { links })).toBe('');
   expect(shown(['node-1', 'node-2', 'node-3'], [], { links })).toContain(
-    'certificate may not read all of this',
+    'certificate lacks some permissions',
   );
 });

@@ -11,10 +11,10 @@ import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { Foreign } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
-/** So many members with the role `control-plane` put LXD into that mode. */
+/** LXD enables control plane mode once this many members have the `control-plane` role. */
 const CONTROL_PLANE_FROM = 3;
 
-/** What newer servers do besides: links to other clusters, placement, replication; only where there is any of it. */
+/** Shows cluster links, placement and replication on newer servers. Hidden if none are in use. */
 export function ServicesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { data } = useQuery(servicesQuery(snapshot.cluster.key));
   const lines = [...controlPlane(snapshot.members), ...(data === undefined ? [] : linesOf(data, nowMs))];
@@ -23,7 +23,7 @@ export function ServicesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
     lines.push({
       key: 'withheld',
       shape: 'unknown',
-      words: 'Rollcall’s certificate may not read all of this: there may be more.',
+      words: 'This list may be incomplete because Rollcall’s certificate lacks some permissions.',
     });
   return (
     <Panel title="Placement and replication">
@@ -57,7 +57,7 @@ function controlPlane(members: readonly Member[]): Line[] {
   const on = names.length >= CONTROL_PLANE_FROM;
   const words = on
     ? `Control plane: only ${names.join(', ')} hold the cluster database.`
-    : `Control plane is off: it takes ${CONTROL_PLANE_FROM} members with this role, and ${names.join(', ')} ${names.length === 1 ? 'has' : 'have'} it.`;
+    : `Control plane is off: it requires ${CONTROL_PLANE_FROM} members with this role, and ${names.join(', ')} ${names.length === 1 ? 'has' : 'have'} it.`;
   return [
     { key: 'control plane', shape: on ? 'online' : 'attention', words: <Foreign text={words} whole /> },
   ];
@@ -69,7 +69,7 @@ function linesOf(services: Services, nowMs: number): Line[] {
   const kept = placementGroups.value.filter(({ broken }) => broken === null).length;
   return [
     ...(unread
-      ? [{ key: 'unread', shape: 'unknown' as const, words: 'Some of this could not be read.' }]
+      ? [{ key: 'unread', shape: 'unknown' as const, words: 'Some of this data could not be loaded.' }]
       : []),
     ...links.value.map(linkLine),
     ...replicators.value.map((each): Line => {
@@ -78,14 +78,14 @@ function linesOf(services: Services, nowMs: number): Line[] {
         lastRunAtMs === null
           ? 'never ran'
           : `ran ${keepUnits(formatDuration(nowMs - lastRunAtMs))} ago (${lastRunStatus.toLowerCase()})`;
-      const when = schedule === '' ? 'by hand' : schedule;
+      const when = schedule === '' ? 'manually' : schedule;
       return {
         key: `replicator ${project} ${name}`,
         shape: overdue || /fail|error/i.test(lastRunStatus) ? 'attention' : 'online',
         words: (
           <>
             <strong className="font-semibold">{overdue && 'Overdue: '}</strong>
-            <Foreign text={`${name} copies the project ${project} to ${link}, ${when}; ${ran}.`} whole />
+            <Foreign text={`${name} replicates project ${project} to ${link}, ${when}; ${ran}.`} whole />
           </>
         ),
       };

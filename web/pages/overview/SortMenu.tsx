@@ -4,14 +4,14 @@ import { COLUMN_LOOKS } from './member-columns.tsx';
 
 type SortMenuProps = { sort: Sort<Column | null>; onChange(sort: Sort<Column | null>): void };
 
-/** Chooses the order where there are no heads to press: on narrow screens. */
+/** Sort control for narrow screens, which have no column headers. */
 export function SortMenu({ sort, onChange }: SortMenuProps) {
   const sortable = COLUMNS.filter(
     (column) => COLUMN_LOOKS[column].narrow !== undefined || column === sort.column,
   );
   return (
     <label className="flex items-center gap-2 text-sm text-soft md:hidden">
-      Order
+      Sort by{' '}
       <select
         value={sort.column ?? ''}
         onChange={(event) => {

@@ -9,13 +9,13 @@ import { countStatuses } from './member-rows.ts';
 
 type StatusFilterProps = {
   members: readonly Member[];
-  /** Whether LXD's words are too old to stand, and whether ours are. */
+  /** Whether the reported statuses and the probe results are stale. */
   stale: { lxd: boolean; ours: boolean };
   filter: Filter;
   onChange(filter: Filter): void;
 };
 
-/** Our own words, in the form that the rows have. */
+/** Icons for the probe states, matching those in the table rows. */
 const OUR_SHAPES: ReadonlyMap<string, Shape> = new Map([
   ['silent', 'offline'],
   ['wrong', 'attention'],
@@ -23,7 +23,7 @@ const OUR_SHAPES: ReadonlyMap<string, Shape> = new Map([
 
 const OUR_WORDS: ReadonlyMap<string, string> = new Map([
   ['silent', 'unreachable'],
-  ['wrong', 'wrong answer'],
+  ['wrong', 'unexpected response'],
 ]);
 
 function shapeNow(status: string, stale: StatusFilterProps['stale']): Shape {
@@ -32,7 +32,7 @@ function shapeNow(status: string, stale: StatusFilterProps['stale']): Shape {
   return stale.lxd ? 'unknown' : shapeOf(status);
 }
 
-/** The statuses that are there, each with its count: pressed ones are shown. One that has gone stays while it is pressed. */
+/** Shows a toggle with a count for each status. A selected status stays visible when its count drops to 0. */
 export function StatusFilter({ members, stale, filter, onChange }: StatusFilterProps) {
   const counts = countStatuses(members);
   const gone = filter.statuses.filter((status) => !counts.some(([known]) => known === status));

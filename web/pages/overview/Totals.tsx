@@ -8,10 +8,10 @@ import { Foreign } from '../../ui/Foreign.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 
-/** What the certificates are called comes after the first page. */
+/** Loaded lazily to keep the certificate labels out of the initial bundle. */
 const Certificates = lazy(async () => ({ default: (await import('./Certificates.tsx')).Certificates }));
 
-/** The cluster as a whole, in numbers. Where somebody is missing from one, it says so. */
+/** Shows cluster-wide totals. A total that excludes some members shows how many it covers. */
 export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const totals = totalsOf(snapshot, nowMs);
   const { members, statuses, cpu, load, memory, storage, fullest, instances } = totals;
@@ -71,7 +71,7 @@ const BAR = 'w-10 max-sm:hidden [&>span]:bg-soft';
 
 type FigureProps = {
   label: string;
-  /** Of how many members it is; null: of all of them, or not known at all. */
+  /** The number of members included. Null if the value covers all members or is unknown. */
   of: { of: number } | null;
   members: number;
   children: ReactNode;

@@ -6,7 +6,7 @@ import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { LEVEL_LOOKS } from '../../lib/levels.ts';
 
-/** How strongly each level colours the band: a critical one may be loud. */
+/** Background tint strength for each level. */
 const TINTS = {
   ok: '[--tint:4%]',
   degraded: '[--tint:8%]',
@@ -14,12 +14,12 @@ const TINTS = {
   unknown: '[--tint:6%] hatched',
 } as const;
 
-/** The answer, in the largest letters of the page. */
+/** Shows the cluster verdict as the page headline. */
 export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: number }) {
   const look = LEVEL_LOOKS[verdict.level];
   const leading = verdict.reasons.find(({ text }) => verdict.sentence.startsWith(text));
   const reasons = verdict.reasons.filter((reason) => reason !== leading);
-  // Alone, the sentence may be longer than beside its reasons.
+  // The headline can be wider when there are no reasons next to it.
   const [columns, measure] =
     reasons.length === 0
       ? ['', 'max-w-[64ch]']
@@ -54,7 +54,7 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
   );
 }
 
-/** The sentence on quorum, without what the verdict has said already. */
+/** Returns the quorum sentence without the part that repeats the verdict. */
 function quorumBeyond({ reasons: [worst], quorum: { sentence } }: Verdict): string {
   return worst !== undefined && sentence.startsWith(worst.text)
     ? sentence.slice(worst.text.length)

@@ -9,7 +9,7 @@ const LEADER = ['leader'] as const;
 
 type VoterStripProps = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
 
-/** Who holds the cluster database: the voters one by one, and who could step in. */
+/** Shows the database voters, the quorum headroom, and the stand-by and spare members. */
 export function VoterStrip({ snapshot, verdict, nowMs }: VoterStripProps) {
   const withRole = (role: ReturnType<typeof databaseRole>): Member[] =>
     snapshot.members
@@ -49,7 +49,7 @@ export function VoterStrip({ snapshot, verdict, nowMs }: VoterStripProps) {
 function headroomWords({ state, headroom }: Quorum): string {
   if (state === 'lost') return 'Lost';
   if (state !== 'holds') return 'Unknown';
-  if (headroom === 0) return "Can't lose another voter";
+  if (headroom === 0) return 'Cannot lose another voter';
   return headroom === 1 ? 'Can lose 1 more voter' : `Can lose ${headroom} more voters`;
 }
 

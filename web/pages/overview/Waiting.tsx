@@ -2,7 +2,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { Foreign } from '../../ui/Foreign.tsx';
 
-/** Instead of the overview, where there are no members to show: why, in plain words. */
+/** Replaces the overview when there are no members to show, and explains why. */
 export function Waiting({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {
   const failure = snapshot.parts.members.failure ?? snapshot.parts.server.failure;
   return (
@@ -23,14 +23,14 @@ export function Waiting({ snapshot, verdict }: { snapshot: ClusterSnapshot; verd
 function explain({ cluster }: ClusterSnapshot, { reasons }: Verdict): string {
   switch (reasons[0]?.code) {
     case 'waiting':
-      return 'This takes a moment after a start.';
+      return 'This takes a moment after startup.';
     case 'not-clustered':
-      return `This server is not in a cluster. Rollcall shows clusters: run "${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster enable NAME" there, or name another server in the settings.`;
+      return `This server is not clustered. Run "${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster enable NAME" on it, or configure a different server.`;
     case 'not-trusted':
-      return "Add Rollcall's certificate to the cluster's trust store. Restricted and without projects is enough to read.";
+      return "Add Rollcall's certificate to the cluster's trust store. A restricted certificate with no projects is enough for read access.";
     case 'certificate-mismatch':
-      return 'Rollcall sends nothing to a server without the pinned certificate.';
+      return 'Rollcall sends no requests to a server that does not present the pinned certificate.';
     default:
-      return 'No data from this cluster since Rollcall started. It tries again by itself.';
+      return 'No data from this cluster since Rollcall started. Retrying automatically.';
   }
 }

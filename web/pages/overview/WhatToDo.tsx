@@ -10,12 +10,12 @@ import { Foreign } from '../../ui/Foreign.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { QuorumHelp } from './QuorumHelp.tsx';
 
-/** So many are told of; whoever has lost more looks for one cause. */
+/** Larger outages usually have a common cause, so listing every member would not help. */
 const MOST = 3;
 
 type WhatToDoProps = { snapshot: ClusterSnapshot; quorum: Quorum; nowMs: number };
 
-/** What was lost, and what helps now; nothing unless a member is down or partly evacuated. */
+/** Shows the impact and next steps when quorum is lost, a member is down, or an evacuation is incomplete. */
 export function WhatToDo({ snapshot, quorum, nowMs }: WhatToDoProps) {
   const paths = usePaths();
   const { cluster, members } = snapshot;
@@ -48,7 +48,7 @@ export function WhatToDo({ snapshot, quorum, nowMs }: WhatToDoProps) {
       {down.length > MOST && <p>{down.length - MOST} more members are down.</p>}
       {down.length > 0 && (
         <p>
-          Check that the machine is up. Then, on it:{' '}
+          Check that the machine is up. Then run on it:{' '}
           <code className="font-mono text-sm">
             {commandsOf(cluster.product, cluster.serverVersion).daemonStatus()}
           </code>

@@ -1,4 +1,4 @@
-/** The columns of the members table: what each is called, how wide it is, and what stands in it. */
+/** Column definitions for the members table. */
 import type { ReactNode } from 'react';
 import { Link, useParams } from 'react-router';
 import { type Shape, formatLatency } from '~domain/witness.ts';
@@ -11,7 +11,7 @@ import { usePaths } from '../../url/paths.ts';
 import { type MemberRow, otherRoles } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './number-cells.tsx';
 
-/** Numbers stand side by side below everything else, each after its name, since there are no heads. */
+/** Narrow screens have no column headers, so metrics go on the last line, each prefixed with its name. */
 const NARROW_NUMBER =
   'max-md:order-5 max-md:col-span-2 max-md:text-sm max-md:before:whitespace-pre max-md:before:text-faint';
 
@@ -97,7 +97,7 @@ export const COLUMN_LOOKS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
   url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => words([member.url]) },
 };
 
-/** To the member, from anywhere in its row. */
+/** The link's click area covers the whole row. */
 function RowLink({ name }: { name: string }) {
   const { cluster = '' } = useParams();
   return (
@@ -125,7 +125,7 @@ function statusCell({ member, lxd }: MemberRow, nowMs: number): ReactNode {
 }
 
 function seenCell({ member: { probe }, ours }: MemberRow, nowMs: number): ReactNode {
-  // Where all is well the latency says it; a second mark in every row would only be noise.
+  // Healthy members show only their latency. A second icon in every row would add noise.
   if (ours.state === 'answering' && probe.slow === undefined)
     return <span className="block pl-[1.375rem]">{ours.word}</span>;
   const dated = ours.state === 'silent' || ours.state === 'wrong';

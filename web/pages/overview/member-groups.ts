@@ -1,22 +1,24 @@
-/** The members by what they have in common: their failure domain, or the groups that they are in. Pure. */
+/** Groups members by failure domain or cluster group. */
 import { databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { DomainSpread, Loss } from '~domain/voter-spread.ts';
 import { trouble } from '~domain/witness.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
-/** A row of members. */
 export type MemberGroup = {
   key: string;
-  /** Null: what is in none. */
+  /** Null for members that are in no group. */
   name: string | null;
   description: string;
-  /** Those in view: the troubled ones first, then the voters. */
+  /** The members that match the filter: unhealthy ones first, then voters. */
   members: Member[];
-  /** Of all that are in it, in view or not. */
+  /** The total number of members, ignoring the filter. */
   count: number;
   voters: number;
-  /** What the loss of all of it would do to the cluster database; null: it is nothing that is lost as a whole. */
+  /**
+   * The impact on the cluster database if the whole domain fails. Null for cluster groups and for a single
+   * domain.
+   */
   loss: Loss | null;
 };
 
@@ -26,7 +28,7 @@ const roleOrder = ({ roles }: Member): number => ROLE_ORDER[databaseRole(roles)]
 const byName = (a: MemberGroup, b: MemberGroup): number =>
   Number(a.name === null) - Number(b.name === null) || compareNatural(a.name ?? '', b.name ?? '');
 
-/** Puts the members of each lane in order, and leaves out the lanes of which none is in view. */
+/** Sorts the lanes and their members, and drops empty lanes. */
 function inView(lanes: readonly MemberGroup[], snapshot: ClusterSnapshot, nowMs: number): MemberGroup[] {
   const inOrder = (a: Member, b: Member): number =>
     trouble(b, snapshot, nowMs) - trouble(a, snapshot, nowMs) ||
@@ -38,7 +40,7 @@ function inView(lanes: readonly MemberGroup[], snapshot: ClusterSnapshot, nowMs:
     .toSorted(byName);
 }
 
-/** `shown`: the members that a filter lets through. */
+/** `filtered` contains the members that match the current filter. */
 export function membersByDomain(
   snapshot: ClusterSnapshot,
   domains: readonly DomainSpread[],
@@ -58,7 +60,7 @@ export function membersByDomain(
   return inView(lanes, snapshot, nowMs);
 }
 
-/** A member stands in each of its groups. */
+/** A member appears in each of its groups. */
 export function membersByGroup(
   snapshot: ClusterSnapshot,
   shown: readonly Member[],

@@ -1,4 +1,4 @@
-/** Which members the table shows, in which order, and what each row says. Pure. */
+/** Filters and sorts members, and builds the rows of the members table. */
 import { databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member, Rings, SnapshotFrame } from '~wire/snapshot.ts';
 import { memoryShare, share } from '~domain/vitals.ts';
@@ -8,17 +8,16 @@ import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { Column } from '../../url/overview.ts';
 
-/** A member as a row says it at one moment. */
 export type MemberRow = {
   member: Member;
   lxd: ReturnType<typeof lxdWord>;
   ours: ReturnType<typeof ourWord>;
   databaseRole: ReturnType<typeof databaseRole>;
-  /** What the two witnesses mean together, where they disagree. */
+  /** Explains a disagreement between the reported status and the probe. Null if they agree. */
   contradiction: string | null;
-  /** How the rings stand that its numbers come from. */
+  /** State of the slow polls that supply the metrics. */
   rings: Rings;
-  /** Just now. */
+  /** True if the member changed in the last few seconds. */
   changed: boolean;
 };
 
@@ -34,13 +33,15 @@ export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, chang
   };
 }
 
-/** What LXD adds to a status that is not the usual one, and where the two witnesses disagree: lines of their own. */
+/**
+ * Returns the extra lines of a row: the message for an abnormal status, and any disagreement with the probe.
+ */
 export function evidenceOf({ member, lxd, contradiction: disagreement }: MemberRow): string[] {
   const message = lxd.stale || lxd.shape === 'online' ? '' : plainMessage(member.message);
   return [message, disagreement ?? ''].filter((line) => line !== '');
 }
 
-/** Roles that every member's database role already tells. */
+/** Roles that the Database column already covers. */
 const DATABASE_ROLES: ReadonlySet<string> = new Set([
   'database',
   'database-leader',
@@ -48,19 +49,18 @@ const DATABASE_ROLES: ReadonlySet<string> = new Set([
   'database-standby',
 ]);
 
-/** The roles that are about something else than the cluster database. */
 export const otherRoles = (member: Member): string[] =>
   member.roles.filter((role) => !DATABASE_ROLES.has(role));
 
 /**
- * The words by which a member is filtered: LXD's last status, and our own where we do not get the right answer.
- * The last one also where it is too old to stand: what is looked at must not change because it grew old.
+ * Returns the statuses to filter by: the last reported status, plus the probe state if the probe failed.
+ * Stale statuses still match, so that the filter results do not change as data ages.
  */
 export function statusesOf({ status, probe }: Member): string[] {
   return probe.state === 'silent' || probe.state === 'wrong' ? [status, probe.state] : [status];
 }
 
-/** How many members there are of each word; LXD's words first, then ours. */
+/** Counts members per status. Reported statuses come before probe states. */
 export function countStatuses(members: readonly Member[]): [status: string, count: number][] {
   const ours = new Set(['silent', 'wrong']);
   const counts = new Map<string, number>();
@@ -70,7 +70,7 @@ export function countStatuses(members: readonly Member[]): [status: string, coun
   );
 }
 
-/** Everything of a member that can be looked for. */
+/** Returns the fields that the text filter searches. */
 const wordsOf = (member: Member): string[] => [
   member.server_name,
   member.status,
@@ -90,7 +90,7 @@ export const filterMembers = (members: readonly Member[], filter: Filter): Membe
 
 const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
 
-/** What a column sorts by. Members that do not answer come after those that do, however fast; unknown numbers come last. */
+/** Sort key for each column. Unreachable members sort after reachable ones, and unknown metrics sort last. */
 const KEYS: Readonly<Record<Column, (member: Member) => SortKey>> = {
   name: (member) => member.server_name,
   status: (member) => member.status,
@@ -111,7 +111,7 @@ const KEYS: Readonly<Record<Column, (member: Member) => SortKey>> = {
   url: (member) => member.url,
 };
 
-/** Orders members; those that a column does not tell apart stand by name. */
+/** Ties are sorted by name. */
 export function sortMembers(
   members: readonly Member[],
   { column, descending }: Sort<Column | null>,
@@ -122,7 +122,6 @@ export function sortMembers(
   return sortRows(sortRows(members, KEYS.name, false), keyOf, descending);
 }
 
-/** The members that a view of the table shows, in order. */
 export const membersInView = (
   snapshot: ClusterSnapshot,
   filter: Filter,

@@ -1,4 +1,4 @@
-/** What the columns of numbers show of a member: each as it was read last, and a dash where it is not known. */
+/** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
 import type { ReactNode } from 'react';
 import { totalInstances } from '~domain/instance.ts';
 import { isNearlyFull } from '~domain/reasons/room.ts';
@@ -17,7 +17,7 @@ type NumeralProps = {
   nowMs: number;
   ring: keyof Rings;
   atMs: number | null;
-  /** What else there is to know of it. */
+  /** Tooltip with more detail. */
   title?: string;
   children: ReactNode;
 };
@@ -39,7 +39,7 @@ function Numeral({ row, nowMs, ring, atMs, title, children }: NumeralProps) {
 
 const unknown = <span className="text-faint">–</span>;
 
-/** Where rows are stacked there is room for numbers alone. */
+/** Bars are hidden on narrow screens to save space. */
 const BAR = 'w-9 shrink-0 max-md:hidden [&>span]:bg-soft';
 
 export function loadCell(row: MemberRow, nowMs: number): ReactNode {
@@ -79,7 +79,7 @@ export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-/** Marked where there is little left, in the same form as the reason for it. */
+/** Shows a percentage, with the verdict's warning icon if it is nearly full. */
 function Share({ used }: { used: number }) {
   if (!isNearlyFull(used)) return <span className="shrink-0">{formatShare(used)}</span>;
   return (

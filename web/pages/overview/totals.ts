@@ -1,26 +1,29 @@
-/** The numbers of a cluster as a whole. Each says of how many members it is, so that no sum pretends to be of all. Pure. */
+/**
+ * Computes cluster-wide totals. Each includes its member count, so that a partial sum is not mistaken for a
+ * complete one.
+ */
 import { isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { share } from '~domain/vitals.ts';
 import { type Shape, lxdWord } from '~domain/witness.ts';
 
-/** `of`: how many members it is the sum of, those of which it was read lately. */
+/** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };
 
-/** Null: known of no member. */
+/** A total is null if no member has data for it. */
 export type Totals = {
   members: number;
-  /** By LXD's word as it stands, the most frequent first. */
+  /** Member count per displayed status, most frequent first. */
   statuses: { word: string; shape: Shape; count: number }[];
-  /** Logical CPUs: a fact that does not grow old. */
+  /** Logical CPUs. This count never becomes stale. */
   cpu: Sum<{ threads: number }> | null;
-  /** Over one minute, of members whose logical CPUs are known, too. */
+  /** One-minute load average. Includes only members with a known CPU count. */
   load: Sum<{ load: number; threads: number }> | null;
   memory: Sum<{ usedBytes: number; totalBytes: number }> | null;
-  /** Of all pools; one that is kept outside of the members counts once. */
+  /** Sum of all pools. A remote pool is counted once. */
   storage: Sum<{ usedBytes: number; totalBytes: number }> | null;
-  /** The pool with the least room, and the member that it is on; null: it is kept outside of the members. */
+  /** The pool with the highest usage. `member` is null for a remote pool. */
   fullest: { pool: string; share: number; member: string | null } | null;
   instances: Sum<{ running: number; error: number; total: number }> | null;
 };

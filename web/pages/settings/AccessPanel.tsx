@@ -14,41 +14,40 @@ import { Names } from './Names.tsx';
 
 type AccessPanelProps = { access: AccessSettings; nowMs: number };
 
-/** Who can reach it, by which names, and how they prove who they are. */
+/** Shows the authentication, network and TLS configuration. */
 export function AccessPanel({ access, nowMs }: AccessPanelProps) {
   const { logIn, listen, loopback, publicUrl, trustedProxies, tls, hosts } = access;
   const paths = usePaths();
   return (
     <Panel title="Access">
       <FactList>
-        <Fact label="Who gets in">
+        <Fact label="Authentication">
           {logIn === null ? <Everybody loopback={loopback} /> : <LogIn logIn={logIn} />}
         </Fact>
         {logIn !== null && (
-          <Fact label="A session lasts">
-            {formatDuration(logIn.sessions.idleMs)} without use, {formatDuration(logIn.sessions.longestMs)} at
-            most
+          <Fact label="Session timeout">
+            {formatDuration(logIn.sessions.idleMs)} idle, {formatDuration(logIn.sessions.longestMs)} maximum
           </Fact>
         )}
         <Fact label="Display links">
           {logIn === null ? (
-            'not needed: there is no log-in'
+            'not needed because login is disabled'
           ) : (
             <Link to={paths.wallHelp} className="text-accent underline underline-offset-3">
-              Make and revoke them
+              Manage display links
             </Link>
           )}
         </Fact>
         <Fact label="Audit log">
           <Link to={paths.audit} className="text-accent underline underline-offset-3">
-            Who did what
+            View audit log
           </Link>
         </Fact>
         <Fact label="Listens on">
           <Foreign text={listen} className="font-mono text-sm break-all" />,{' '}
           {loopback ? 'reachable only from this machine' : 'reachable from other machines'}
         </Fact>
-        <Fact label="TLS of its own">
+        <Fact label="TLS certificate">
           {tls === null ? (
             <p>none (http)</p>
           ) : (
@@ -61,9 +60,9 @@ export function AccessPanel({ access, nowMs }: AccessPanelProps) {
               </p>
               <Validity notAfterMs={tls.notAfterMs} nowMs={nowMs} />
               {tls.names.length === 0 ? (
-                <p>for no host name</p>
+                <p>no host names</p>
               ) : (
-                <Names names={tls.names} label="Names of the certificate" />
+                <Names names={tls.names} label="Certificate host names" />
               )}
             </>
           )}
@@ -79,7 +78,7 @@ export function AccessPanel({ access, nowMs }: AccessPanelProps) {
           )}
         </Fact>
         <Fact label="Host names">
-          <p>addresses and localhost{hosts.length > 0 && ', and'}</p>
+          <p>IP addresses and localhost{hosts.length > 0 && ', and'}</p>
           <Names names={hosts} label="Hosts" />
         </Fact>
       </FactList>
@@ -92,8 +91,8 @@ function Everybody({ loopback }: { loopback: boolean }) {
     <p className="flex items-baseline gap-2">
       {!loopback && <StatusShape shape="attention" className="size-3.5 translate-y-0.5" />}
       {loopback
-        ? 'Anyone on this machine, as operator, without log-in.'
-        : 'Anyone who can reach the address, as operator, without log-in. Set access in the settings, or listen on the loopback address.'}
+        ? 'None. Anyone on this machine has operator access.'
+        : 'None. Anyone who can reach this address has operator access. Set "access" in the configuration, or listen on the loopback address.'}
     </p>
   );
 }
@@ -104,19 +103,19 @@ function LogIn({ logIn: { accounts, provider, header } }: { logIn: LogInSettings
     <ul className="flex flex-col gap-1">
       {total > 0 && (
         <li>
-          By password: {counted(accounts.operator, 'operator')}, {counted(accounts.viewer, 'viewer')}
+          Password: {counted(accounts.operator, 'operator')}, {counted(accounts.viewer, 'viewer')}
         </li>
       )}
       {provider !== null && (
         <li className="break-words">
-          By <Foreign text={provider.label} />, at{' '}
+          Single sign-on: <Foreign text={provider.label} /> at{' '}
           <Foreign text={provider.host} className="font-mono text-sm" />
         </li>
       )}
       {header !== null && (
         <li className="break-words">
-          By reverse proxy, named in <Foreign text={header.name} className="font-mono text-sm" />, from
-          <Names names={header.from} label="Proxies that may name users" mono />
+          Reverse proxy: header <Foreign text={header.name} className="font-mono text-sm" />, from
+          <Names names={header.from} label="Proxies trusted to authenticate users" mono />
         </li>
       )}
     </ul>

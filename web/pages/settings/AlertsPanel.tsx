@@ -17,7 +17,7 @@ import { Silences } from './Silences.tsx';
 
 type AlertsPanelProps = { clusters: readonly ClusterSettings[]; nowMs: number };
 
-/** Who is told when something is wrong, what was told, and of what nobody is for a while. */
+/** Shows alert channels, silences and recent alerts. */
 export function AlertsPanel({ clusters, nowMs }: AlertsPanelProps) {
   const { data, error } = useQuery(alertsQuery());
   return (
@@ -26,8 +26,8 @@ export function AlertsPanel({ clusters, nowMs }: AlertsPanelProps) {
         {error !== null && <p className="text-soft">{error.message}</p>}
         {data?.channels.length === 0 && (
           <p className="max-w-[44rem] text-soft">
-            Alerts are sent to nobody. Name a mailbox or a chat under <code>alerts</code> in the settings:
-            docs/alerts.md has the lines.
+            No alert channels are configured. Add an email or chat channel under <code>alerts</code> in the
+            configuration. See docs/alerts.md for examples.
           </p>
         )}
         {data !== undefined && data.channels.length > 0 && <Channels channels={data.channels} />}
@@ -48,11 +48,11 @@ function Channels({ channels }: { channels: readonly ChannelState[] }) {
   const resultOf = (name: string): string | null => {
     const tested = testing.data?.channels.find((each) => each.name === name);
     if (tested === undefined) return null;
-    return tested.problem === null ? 'the test was sent' : `the test failed: ${tested.problem}`;
+    return tested.problem === null ? 'test sent' : `test failed: ${tested.problem}`;
   };
   return (
     <div className="flex flex-col items-start gap-2">
-      <ul aria-label="Who gets alerts" className="flex flex-col gap-1">
+      <ul aria-label="Alert channels" className="flex flex-col gap-1">
         {channels.map(({ name, type, waiting, problem }) => (
           <li key={name} className="flex flex-wrap items-baseline gap-x-2">
             <StatusShape
@@ -63,7 +63,7 @@ function Channels({ channels }: { channels: readonly ChannelState[] }) {
             {name !== type && <span className="text-soft">{type}</span>}
             {problem !== null && (
               <span>
-                {waiting} waiting: {problem}
+                {waiting} queued: {problem}
               </span>
             )}
             {resultOf(name) !== null && <span role="status">{resultOf(name)}</span>}
@@ -71,14 +71,13 @@ function Channels({ channels }: { channels: readonly ChannelState[] }) {
         ))}
       </ul>
       <Button disabled={testing.isPending} onClick={() => testing.mutate()}>
-        Send a test to all
+        Test all channels
       </Button>
       <Failure of={testing.error} />
     </div>
   );
 }
 
-/** Those that are shown at once. */
 const MOST = 20;
 
 type ToldProps = { alerts: AlertsAnswer['alerts'] } & AlertsPanelProps;
@@ -108,4 +107,4 @@ function Told({ alerts, clusters, nowMs }: ToldProps) {
 }
 
 const lastingOf = ({ beganAtMs, endedAtMs }: Alert): string =>
-  endedAtMs === null ? 'goes on' : `over after ${formatDuration(endedAtMs - beganAtMs)}`;
+  endedAtMs === null ? 'ongoing' : `resolved after ${formatDuration(endedAtMs - beganAtMs)}`;

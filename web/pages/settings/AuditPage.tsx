@@ -21,23 +21,23 @@ import { reviewPaths } from '../../url/review-paths.ts';
 
 const KIND_WORDS: Readonly<Record<AuditKind, string>> = {
   'log-in': 'logged in',
-  'log-in-refused': 'was refused at the log-in',
+  'log-in-refused': 'login denied',
   'log-out': 'logged out',
   'log-out-everywhere': 'logged out everywhere',
-  'note-written': 'wrote a note',
+  'note-written': 'added a note',
   'note-edited': 'edited a note',
   'note-deleted': 'deleted a note',
-  'display-link-made': 'made a display link',
+  'display-link-made': 'created a display link',
   'display-link-revoked': 'revoked a display link',
   'display-link-used': 'used a display link',
-  'token-made': 'made a token',
+  'token-made': 'created a token',
   'token-revoked': 'revoked a token',
-  'action-begun': 'began an action',
+  'action-begun': 'started an action',
   'action-ended': 'action ended',
 };
 
 const WAY_WORDS: Readonly<Record<AuditEntry['by'], string>> = {
-  open: 'without log-in',
+  open: 'without login',
   account: 'by password',
   oidc: 'by single sign-on',
   header: 'by reverse proxy',
@@ -50,14 +50,14 @@ const DAYS_WORDS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: '
 const control = 'h-7 max-w-full rounded-sm border border-control bg-surface px-1.5';
 const linkLook = 'text-accent underline underline-offset-3';
 
-/** Beginning and end of an action of an operator are told as `3f2a9c01 prod: evacuate node-3: done`. */
+/** Parses the detail of an action's start or end entry, such as `3f2a9c01 prod: evacuate node-3: done`. */
 function actionOf({ kind, detail }: AuditEntry) {
   if (kind !== 'action-begun' && kind !== 'action-ended') return null;
   const [, id, cluster, what] = /^([\da-f]{8}) (\S+): (.*)$/s.exec(detail ?? '') ?? [];
   return id === undefined || cluster === undefined || what === undefined ? null : { id, cluster, what };
 }
 
-/** Who did what and from where, for operators. */
+/** Shows the audit log. Available to operators only. */
 export function AuditPage() {
   usePageTitle('Audit log', 'Settings');
   const nowMs = useNow('live');
@@ -74,20 +74,20 @@ export function AuditPage() {
   const tools = (
     <>
       <TextFilter
-        label="Filter by person"
-        placeholder="Person"
+        label="Filter by user"
+        placeholder="User"
         text={filter.name}
         onChange={(name) => setFilter({ ...filter, name })}
       />
       <select
-        aria-label="What was done"
+        aria-label="Event type"
         value={filter.kind ?? ''}
         onChange={({ target }) =>
           setFilter({ ...filter, kind: AuditKind.options.find((kind) => kind === target.value) ?? null })
         }
         className={control}
       >
-        <option value="">everything</option>
+        <option value="">all events</option>
         {AuditKind.options.map((kind) => (
           <option key={kind} value={kind}>
             {KIND_WORDS[kind]}
@@ -95,7 +95,7 @@ export function AuditPage() {
         ))}
       </select>
       <select
-        aria-label="When"
+        aria-label="Time range"
         value={filter.days}
         onChange={({ target }) =>
           setFilter({ ...filter, days: AUDIT_DAYS.find((days) => String(days) === target.value) ?? 1 })
@@ -128,10 +128,10 @@ export function AuditPage() {
         </p>
         <h1 className="text-verdict font-medium">Audit log</h1>
       </header>
-      <Panel title="Who did what" count={data === undefined ? '' : formatCount(wanted.length)} tools={tools}>
+      <Panel title="Events" count={data === undefined ? '' : formatCount(wanted.length)} tools={tools}>
         {error !== null && <p className="px-5 py-4 text-soft">{error.message}</p>}
         {data !== undefined && wanted.length === 0 && (
-          <p className="px-5 py-4 text-soft">Nothing was done.</p>
+          <p className="px-5 py-4 text-soft">No matching events.</p>
         )}
         {filter.action !== '' && (
           <OneAction entries={wanted} nowMs={nowMs} onLeave={() => setFilter({ ...filter, action: '' })} />
@@ -144,8 +144,8 @@ export function AuditPage() {
             first={200}
             columns={[
               { head: 'Time', cell: ({ atMs }) => <Moment atMs={atMs} nowMs={nowMs} /> },
-              { head: 'Person', cell: ({ name }) => (name === null ? '–' : <Foreign text={name} />) },
-              { head: 'What', cell: ({ kind }) => KIND_WORDS[kind] },
+              { head: 'User', cell: ({ name }) => (name === null ? '–' : <Foreign text={name} />) },
+              { head: 'Event', cell: ({ kind }) => KIND_WORDS[kind] },
               {
                 head: 'Detail',
                 cell: (entry) => (
@@ -156,7 +156,7 @@ export function AuditPage() {
                 ),
               },
               {
-                head: 'From',
+                head: 'Source',
                 cell: ({ address, by }) => (
                   <>
                     <Foreign text={address} /> <span className="text-faint">{WAY_WORDS[by]}</span>
@@ -168,7 +168,7 @@ export function AuditPage() {
         )}
         {data !== undefined && data.cutAtMs !== null && (
           <p className="border-t border-line px-5 py-2 text-soft">
-            There was more before <Moment atMs={data.cutAtMs} nowMs={nowMs} />.
+            More events exist before <Moment atMs={data.cutAtMs} nowMs={nowMs} />.
           </p>
         )}
       </Panel>
@@ -176,7 +176,7 @@ export function AuditPage() {
   );
 }
 
-/** `onChoose`: has one action shown alone. */
+/** `onChoose` filters the log to a single action. */
 type DetailProps = { entry: AuditEntry; onChoose(action: string): void };
 
 function Detail({ entry, onChoose }: DetailProps) {
@@ -187,7 +187,7 @@ function Detail({ entry, onChoose }: DetailProps) {
     <>
       <Foreign text={cluster} />: <Foreign text={what} />{' '}
       <button type="button" onClick={() => onChoose(id)} className={linkLook}>
-        this action alone
+        Show only this action
       </button>
     </>
   );
@@ -195,7 +195,10 @@ function Detail({ entry, onChoose }: DetailProps) {
 
 type OneActionProps = { entries: readonly AuditEntry[]; nowMs: number; onLeave(): void };
 
-/** Leads to what happened in the cluster while the action went on, and back to all that was done. */
+/**
+ * Shown while the log is filtered to one action. Links to the cluster timeline for that action and clears the
+ * filter.
+ */
 function OneAction({ entries, nowMs, onLeave }: OneActionProps) {
   const [last, first] = [entries[0], entries.at(-1)];
   const cluster = last && actionOf(last)?.cluster;
@@ -210,17 +213,16 @@ function OneAction({ entries, nowMs, onLeave }: OneActionProps) {
           })}
           className={linkLook}
         >
-          What happened in <Foreign text={cluster} /> meanwhile
+          View the <Foreign text={cluster} /> timeline for this action
         </Link>
       )}
       <button type="button" onClick={onLeave} className={linkLook}>
-        Show everything again
+        Show all events
       </button>
     </p>
   );
 }
 
-/** Has the browser save what is shown as a file. */
 function saveAsCsv(entries: readonly AuditEntry[]): void {
   const rows = entries.map(({ atMs, kind, name, by, address, detail }) => [
     timeCell(atMs),

@@ -16,18 +16,18 @@ import { Names } from './Names.tsx';
 
 type ClustersPanelProps = {
   clusters: readonly ClusterSettings[];
-  /** What names the settings file in a command; null: it cannot be typed. */
+  /** The `--config` argument to append to commands. Null if the path cannot be safely quoted for a shell. */
   configOption: string | null;
   nowMs: number;
 };
 
 const FROM = {
-  file: 'in the settings file',
+  file: 'in the configuration file',
   environment: 'in the environment (LXD_*)',
   demo: 'not configured: simulated',
 } as const;
 
-/** How each cluster is reached, by which certificates, and what ours may there. */
+/** Shows each cluster's endpoints, certificates and permissions. */
 export function ClustersPanel({ clusters, configOption, nowMs }: ClustersPanelProps) {
   return (
     <Panel title="Clusters" count={formatCount(clusters.length)}>
@@ -70,7 +70,7 @@ function Cluster({
         <Fact label="Rollcall’s certificate">
           <GrantNote grant={grant} server={cluster} />
           {from === 'demo' ? (
-            <p className="text-soft">New with each start.</p>
+            <p className="text-soft">Regenerated at each startup.</p>
           ) : (
             <Validity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
           )}

@@ -1,11 +1,11 @@
 import { Foreign } from '../../ui/Foreign.tsx';
 
-/** So many are in sight without scrolling. */
+/** Longer lists scroll. */
 const IN_SIGHT = 6;
 
 type NamesProps = { names: readonly string[]; label: string; mono?: boolean };
 
-/** Names, one to a line. Many scroll in a box of their own, which the keyboard can reach. */
+/** Lists one name per line. A long list gets a focusable scroll container. */
 export function Names({ names, label, mono = false }: NamesProps) {
   const list = (
     <ul className={`flex flex-col break-all ${mono ? 'font-mono text-sm' : ''}`}>

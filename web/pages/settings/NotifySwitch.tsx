@@ -1,12 +1,13 @@
 import { switchNotifications, useNotifying } from '../../components/useNotifications.ts';
 
 const WHY_NOT = {
-  blocked: "This browser blocks notifications of this page: allow them in the browser's settings.",
-  impossible:
-    'This browser can only notify of alerts if Rollcall is opened by https or on the same machine, and not on Android.',
+  blocked: 'Notifications are blocked for this site. Allow them in your browser settings.',
+  impossible: 'Browser notifications require HTTPS or localhost, and are not supported on Android.',
 };
 
-/** Everybody can have the browser tell of alerts, whoever else gets them. */
+/**
+ * Toggles browser notifications for alerts. Available to all users, regardless of the configured channels.
+ */
 export function NotifySwitch() {
   const notifying = useNotifying();
   if (notifying === 'blocked' || notifying === 'impossible')
@@ -19,7 +20,7 @@ export function NotifySwitch() {
         onChange={({ target }) => void switchNotifications(target.checked)}
         className="accent-accent"
       />
-      Notify me in this browser, while a page of Rollcall is open
+      Notify me in this browser while Rollcall is open
     </label>
   );
 }

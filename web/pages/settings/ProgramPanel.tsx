@@ -8,7 +8,7 @@ import { Panel } from '../../ui/Panel.tsx';
 
 type ProgramPanelProps = { program: ProgramSettings; configOption: string | null; nowMs: number };
 
-/** Which Rollcall this is, since when it runs, and how what it is set to is changed. */
+/** Shows Rollcall's version, uptime and poll intervals, and how to change its configuration. */
 export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps) {
   const { version, startedAtMs, rollCallIntervalMs, probeIntervalMs, configFile, source } = program;
   const command = (name: string): string | null =>
@@ -20,35 +20,35 @@ export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps
         <Fact label="Started">
           <Moment atMs={startedAtMs} nowMs={nowMs} />, {formatDuration(nowMs - startedAtMs)} ago
         </Fact>
-        <Fact label="Member list">every {inSeconds(rollCallIntervalMs)}</Fact>
+        <Fact label="Member poll">every {inSeconds(rollCallIntervalMs)}</Fact>
         <Fact label="Probes">every {inSeconds(probeIntervalMs)}</Fact>
-        <Fact label="Settings from">
-          <LongText text={source} label="Where the settings came from" />
+        <Fact label="Configuration source">
+          <LongText text={source} label="Configuration source" />
         </Fact>
-        <Fact label="Settings file">
+        <Fact label="Configuration file">
           {configFile === null ? (
             'none'
           ) : (
             <span className="font-mono text-sm break-all">
-              <LongText text={configFile} label="Settings file" />
+              <LongText text={configFile} label="Configuration file" />
             </span>
           )}
         </Fact>
-        <Fact label="To change them">
+        <Fact label="Making changes">
           <div className="flex flex-col gap-2">
             <p>
               {configFile === null ? (
-                'Write rollcall.yaml or change the environment, and restart Rollcall.'
+                'Create rollcall.yaml or change the environment variables, then restart Rollcall.'
               ) : (
                 <>
-                  Edit the file: it takes effect when saved. Only <code>listen</code> and <code>tls</code>{' '}
+                  Edit the file. Changes apply when you save it. Only <code>listen</code> and <code>tls</code>{' '}
                   need a restart.
                 </>
               )}
             </p>
-            <CommandLine what="Check the settings" command={command('check')} />
+            <CommandLine what="Validate the configuration" command={command('check')} />
             <CommandLine
-              what="Check settings, connections, certificates and history"
+              what="Check the configuration, connections, certificates and history"
               command={command('doctor')}
             />
           </div>
@@ -58,5 +58,5 @@ export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps
   );
 }
 
-/** Intervals begin at half a second. */
+/** Keeps fractions of a second, because intervals can be as short as 0.5 s. */
 const inSeconds = (ms: number): string => (ms < 60_000 ? `${ms / 1000} s` : formatDuration(ms));

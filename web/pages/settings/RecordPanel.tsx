@@ -10,22 +10,22 @@ import { Panel } from '../../ui/Panel.tsx';
 
 type RecordPanelProps = { record: RecordSettings; clusters: readonly ClusterSettings[]; nowMs: number };
 
-/** Where the past is kept, for how long, and whether that works right now. */
+/** Shows the recording status, location and retention of the history. */
 export function RecordPanel({ record, clusters, nowMs }: RecordPanelProps) {
   const { file, bytes, retention } = record;
   const firsts = clusters.flatMap(({ recording }) => recording.firstMs ?? []);
   return (
     <Panel title="History">
       <FactList>
-        <Fact label="Right now">
+        <Fact label="Status">
           <Now clusters={clusters} nowMs={nowMs} />
         </Fact>
-        <Fact label="Kept in">
+        <Fact label="Location">
           {file === null ? (
             'memory only: lost when Rollcall stops'
           ) : (
             <span className="font-mono text-sm break-all">
-              <LongText text={file} label="File of the history" />
+              <LongText text={file} label="History file" />
             </span>
           )}
         </Fact>
@@ -37,12 +37,12 @@ export function RecordPanel({ record, clusters, nowMs }: RecordPanelProps) {
           {bytes === null && 'at most '}
           {formatBytes(retention.maxBytes)}
         </Fact>
-        <Fact label="Kept for">
+        <Fact label="Retention">
           <ul>
             <li>changes and events: {formatDuration(retention.changesMs)}</li>
-            <li>numbers every 10 s: {formatDuration(retention.rawMs)}</li>
-            <li>numbers every minute: {formatDuration(retention.minuteMs)}</li>
-            <li>numbers every 15 min: {formatDuration(retention.quarterMs)}</li>
+            <li>10 s metrics: {formatDuration(retention.rawMs)}</li>
+            <li>1 min metrics: {formatDuration(retention.minuteMs)}</li>
+            <li>15 min metrics: {formatDuration(retention.quarterMs)}</li>
           </ul>
         </Fact>
       </FactList>
@@ -56,7 +56,7 @@ function Now({ clusters, nowMs }: Pick<RecordPanelProps, 'clusters' | 'nowMs'>) 
     return (
       <p className="flex items-baseline gap-2">
         <StatusShape shape="online" className="size-3.5 translate-y-0.5" />
-        {clusters.length === 1 ? 'Being recorded.' : `All ${clusters.length} clusters are recorded.`}
+        {clusters.length === 1 ? 'Recording.' : `Recording all ${clusters.length} clusters.`}
       </p>
     );
   return (
@@ -65,7 +65,7 @@ function Now({ clusters, nowMs }: Pick<RecordPanelProps, 'clusters' | 'nowMs'>) 
         <li key={key} className="flex items-baseline gap-2">
           <StatusShape shape="attention" className="size-3.5 translate-y-0.5" />
           <span className="min-w-0 break-words">
-            <Foreign text={name} /> is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
+            <Foreign text={name} /> has not been recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
             <Foreign after=": " text={reason} />
           </span>
         </li>

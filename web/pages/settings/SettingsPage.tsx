@@ -22,13 +22,13 @@ export const loadSettings =
     try {
       await queryClient.fetchQuery(settingsQuery());
     } catch (error) {
-      // Which the page says in its own words.
+      // The page renders its own message for viewers.
       if (!isForOperators(error)) throw error;
     }
     return null;
   };
 
-/** How this Rollcall is set up, and whether that is sound; alerts, and the tokens of programs. */
+/** Shows the configuration and its problems, and manages silences and API tokens. */
 export function SettingsPage() {
   usePageTitle('Settings');
   const nowMs = useNow('live');
@@ -44,12 +44,12 @@ export function SettingsPage() {
       <header className="flex flex-col gap-2">
         <h1 className="text-verdict font-medium text-balance">Settings</h1>
         <p className="text-soft">
-          As of <Moment atMs={data.nowMs} nowMs={nowMs} />. The settings are changed in their file.
+          As of <Moment atMs={data.nowMs} nowMs={nowMs} />. To change settings, edit the configuration file.
         </p>
         {error !== null && (
           <p role="status" className="flex items-baseline gap-2">
             <StatusShape shape="unknown" className="size-3.5 translate-y-0.5" />
-            Rollcall is unreachable: this may be out of date.
+            Rollcall is unreachable. This page may be out of date.
           </p>
         )}
         <section aria-label="Problems">
@@ -86,10 +86,11 @@ export function SettingsPage() {
 
 function ForOperators() {
   return (
-    <Prose title="The settings are for operators">
-      <p>You are logged in as a viewer, who can see the clusters but not the settings.</p>
+    <Prose title="Settings require the operator role">
+      <p>You are logged in as a viewer. Viewers can see clusters but not settings.</p>
       <p>
-        An operator can open this page, or make you one: <code>access</code> in <code>rollcall.yaml</code>.
+        To get access, ask an operator to change your role under <code>access</code> in{' '}
+        <code>rollcall.yaml</code>.
       </p>
       <NotifySwitch />
     </Prose>

@@ -11,7 +11,7 @@ import { ClusterField, control, textsOf } from './fields.tsx';
 
 type SilencesProps = { silences: readonly Silence[]; clusters: readonly ClusterSettings[]; nowMs: number };
 
-/** For work on a cluster: of what nobody is told meanwhile. */
+/** Creates and lists silences, which suppress alert notifications during maintenance. */
 export function Silences({ silences, clusters, nowMs }: SilencesProps) {
   const adding = useMutation(addSilence());
   const ending = useMutation(endSilence());
@@ -32,7 +32,7 @@ export function Silences({ silences, clusters, nowMs }: SilencesProps) {
   };
   return (
     <section aria-label="Silences" className="flex flex-col gap-3 border-t border-line pt-3">
-      <h3 className="text-base font-semibold">Tell nobody for a while</h3>
+      <h3 className="text-base font-semibold">Silence alerts</h3>
       <form
         className="flex flex-wrap items-end gap-x-4 gap-y-3"
         onSubmit={(event) => {
@@ -41,19 +41,18 @@ export function Silences({ silences, clusters, nowMs }: SilencesProps) {
         }}
       >
         <label className="flex min-w-0 flex-col gap-1">
-          Of
-          <ClusterField clusters={clusters} />
+          Cluster <ClusterField clusters={clusters} />
         </label>
         <label className="flex flex-col gap-1">
           Member
           <input name="member" placeholder="all" autoComplete="off" className={`${control} w-48`} />
         </label>
         <label className="flex flex-col gap-1">
-          From, if not now (local time)
+          Start (local time, default now)
           <input name="from" type="datetime-local" className={control} />
         </label>
         <label className="flex flex-col gap-1">
-          For
+          Duration{' '}
           <select name="hours" defaultValue="1" className={control}>
             <option value="1">1 hour</option>
             <option value="4">4 hours</option>
@@ -62,8 +61,7 @@ export function Silences({ silences, clusters, nowMs }: SilencesProps) {
           </select>
         </label>
         <label className="flex flex-col gap-1">
-          Why
-          <input name="why" maxLength={200} autoComplete="off" className={`${control} w-48`} />
+          Reason <input name="why" maxLength={200} autoComplete="off" className={`${control} w-48`} />
         </label>
         <Button type="submit" disabled={adding.isPending}>
           Silence
@@ -86,7 +84,7 @@ export function Silences({ silences, clusters, nowMs }: SilencesProps) {
                 <Foreign after=", by " text={silence.by} />
               </span>
               <Button look="small" onClick={() => ending.mutate(silence)}>
-                End it
+                End silence
               </Button>
             </li>
           ))}

@@ -17,7 +17,7 @@ import { ClusterField, control, textsOf } from './fields.tsx';
 
 type TokensPanelProps = { clusters: readonly ClusterSettings[]; nowMs: number };
 
-/** By which programs are known that can't log in: making tokens, and all that there are. */
+/** Creates, lists and revokes API tokens. */
 export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
   const tokens = useQuery(tokensQuery());
   const making = useMutation(makeToken());
@@ -37,11 +37,10 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
     );
   };
   return (
-    <Panel title="Tokens for programs">
+    <Panel title="API tokens">
       <div className="flex flex-col gap-4 px-5 py-3">
         <p className="max-w-[44rem] text-soft">
-          Prometheus, curl and scripts can’t log in. With a token they need not: they send it with each
-          request.
+          Clients such as Prometheus, curl and scripts authenticate by sending a token with each request.
         </p>
         <form
           className="flex flex-wrap items-end gap-x-4 gap-y-3"
@@ -51,7 +50,7 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
           }}
         >
           <label className="flex flex-col gap-1">
-            Name of the program
+            Token name
             <input
               name="name"
               required
@@ -64,8 +63,8 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
           <label className="flex flex-col gap-1">
             Role
             <select name="role" className={control}>
-              <option value="viewer">viewer: reads</option>
-              <option value="operator">operator: writes, too</option>
+              <option value="viewer">viewer (read-only)</option>
+              <option value="operator">operator (read and write)</option>
             </select>
           </label>
           <label className="flex min-w-0 flex-col gap-1">
@@ -73,22 +72,22 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
             <ClusterField clusters={clusters} />
           </label>
           <label className="flex flex-col gap-1">
-            Holds
+            Expires{' '}
             <select name="days" className={control}>
-              <option value="0">until it is revoked</option>
-              <option value="30">30 days</option>
-              <option value="90">90 days</option>
-              <option value="365">a year</option>
+              <option value="0">never</option>
+              <option value="30">in 30 days</option>
+              <option value="90">in 90 days</option>
+              <option value="365">in 1 year</option>
             </select>
           </label>
           <Button type="submit" disabled={making.isPending}>
-            Make a token
+            Create token
           </Button>
         </form>
         <Failure of={making.error} />
         {making.data !== undefined && <MadeToken made={making.data} onDone={making.reset} />}
         {tokens.isError && <p className="text-soft">{tokens.error.message}</p>}
-        {tokens.data?.length === 0 && <p className="text-soft">There is no token yet.</p>}
+        {tokens.data?.length === 0 && <p className="text-soft">No tokens yet.</p>}
         {tokens.data !== undefined && tokens.data.length > 0 && (
           <ul aria-label="Tokens" className="border-t border-line">
             {tokens.data.map((token) => (
@@ -99,7 +98,7 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
       </div>
       {revoking !== null && (
         <RevokeDialog of={revoking} revoke={revokeToken()} onClose={() => setRevoking(null)}>
-          The program that has it is refused from now on, and what it has open ends.
+          Clients that use this token lose access immediately, and their open connections are closed.
         </RevokeDialog>
       )}
     </Panel>
@@ -110,18 +109,18 @@ function MadeToken({ made: { token, secret }, onDone }: { made: TokenMade; onDon
   return (
     <div
       role="group"
-      aria-label="The new token"
+      aria-label="New token"
       className="flex flex-col items-start gap-3 border border-edge px-4 py-3"
     >
       <p role="alert">
-        The token of <Foreign text={token.name} />.{' '}
-        <strong className="font-semibold text-attention">It is shown this once.</strong>
+        Token created for <Foreign text={token.name} />.{' '}
+        <strong className="font-semibold text-attention">Copy it now. It will not be shown again.</strong>
       </p>
       <output className="font-mono text-sm break-all">{secret}</output>
       <div className="flex flex-wrap items-center gap-3">
-        <CopyButton text={secret} label="Copy the token" word="Copy" />
+        <CopyButton text={secret} label="Copy token" word="Copy" />
         <Button look="small" onClick={onDone}>
-          Done, hide it
+          Done
         </Button>
       </div>
     </div>
@@ -147,10 +146,10 @@ function TokenRow({ token, nowMs, onRevoke }: { token: Token; nowMs: number; onR
       </span>
       <span className="flex-1 basis-40 text-soft">
         {expiresAtMs === null ? (
-          'holds until it is revoked'
+          'never expires'
         ) : (
           <>
-            {expiresAtMs <= nowMs ? 'ended' : 'ends'} <Moment atMs={expiresAtMs} nowMs={nowMs} />
+            {expiresAtMs <= nowMs ? 'expired' : 'expires'} <Moment atMs={expiresAtMs} nowMs={nowMs} />
           </>
         )}
       </span>

@@ -21,7 +21,7 @@ describe('what asks for attention', () => {
 
   it('is that a cluster has not said what it may, which is not known to be well', () => {
     expect(concernsOf(settingsAnswer({ clusters: [clusterSettings({ grant: null })] }))).toEqual([
-      { shape: 'unknown', text: "Permissions of Rollcall's certificate unknown: prod." },
+      { shape: 'unknown', text: "The permissions of Rollcall's certificate are unknown: prod." },
     ]);
   });
 
@@ -33,14 +33,14 @@ describe('what asks for attention', () => {
 
   it('is whoever can reach it, and how', () => {
     expect(of({ access: { ...access, loopback: false } })).toEqual([
-      'Other machines can reach Rollcall, without log-in.',
+      'Other machines can access Rollcall without logging in.',
     ]);
     expect(of({ access: { ...access, loopback: false, logIn: LOG_IN } })).toEqual([
-      'Other machines can reach Rollcall by http, so passwords can be read on the way.',
+      'Other machines can reach Rollcall over plain HTTP, so passwords can be intercepted.',
     ]);
     const tls = { fingerprint: 'ab', notAfterMs: NOW_MS + 3 * DAY, names: [] };
     expect(of({ access: { ...access, loopback: false, logIn: LOG_IN, tls } })).toEqual([
-      'The certificate for browsers expires in 3 d.',
+      "Rollcall's HTTPS certificate expires in 3 d.",
     ]);
   });
 

@@ -1,14 +1,13 @@
-/** What somebody should look at in the settings, in words. Pure. */
+/** Detects configuration problems to show on the settings page. */
 import type { ClusterSettings, SettingsAnswer } from '~wire/settings.ts';
 import { endingTold, grantTold } from '../../lib/certificate-words.ts';
 
-/** `unknown`: whether all is well cannot be told. */
+/** `shape` is `unknown` if Rollcall cannot determine whether there is a problem. */
 export type Concern = { shape: 'attention' | 'unknown'; text: string };
 
-/** How many clusters are named. */
 const NAMED = 3;
 
-/** In the order of the page. None: nothing that Rollcall knows of asks for anything. */
+/** Returns the problems in the order of the panels on the page. */
 export function concernsOf({ clusters, access, record, nowMs }: SettingsAnswer): Concern[] {
   const real = clusters.filter(({ from }) => from !== 'demo');
   const unrestricted = real.filter(({ grant }) => grant !== null && grantTold(grant).asks);
@@ -26,23 +25,23 @@ export function concernsOf({ clusters, access, record, nowMs }: SettingsAnswer):
     ending.length > 0 && asks(`A certificate has expired or expires within 30 days: ${named(ending)}.`),
     unsaid.length > 0 && {
       shape: 'unknown' as const,
-      text: `Permissions of Rollcall's certificate unknown: ${named(unsaid)}.`,
+      text: `The permissions of Rollcall's certificate are unknown: ${named(unsaid)}.`,
     },
-    logIn === null && !loopback && asks('Other machines can reach Rollcall, without log-in.'),
+    logIn === null && !loopback && asks('Other machines can access Rollcall without logging in.'),
     logIn !== null &&
       plain &&
-      asks('Other machines can reach Rollcall by http, so passwords can be read on the way.'),
-    tlsEnding !== null && asks(`The certificate for browsers ${tlsEnding}.`),
+      asks('Other machines can reach Rollcall over plain HTTP, so passwords can be intercepted.'),
+    tlsEnding !== null && asks(`Rollcall's HTTPS certificate ${tlsEnding}.`),
     failing.length > 0 && asks(`History is not being recorded: ${named(failing)}.`),
     record.file === null &&
       real.length > 0 &&
-      asks('The history is in memory only: it is lost when Rollcall stops.'),
+      asks('History is stored in memory only and is lost when Rollcall stops.'),
   ].filter((concern) => concern !== false);
 }
 
 const asks = (text: string): Concern => ({ shape: 'attention', text });
 
-/** The first few by name, and how many more there are. */
+/** Lists the first few cluster names, followed by a count of the rest. */
 function named(clusters: readonly ClusterSettings[]): string {
   const names = clusters.slice(0, NAMED).map(({ name }) => name);
   const more = clusters.length - names.length;

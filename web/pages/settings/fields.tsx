@@ -2,11 +2,10 @@ import type { ClusterSettings } from '~wire/settings.ts';
 
 export const control = 'h-8 max-w-full rounded-sm border border-control bg-surface px-2';
 
-/** The texts of a form by the names of its fields. */
 export const textsOf = (form: HTMLFormElement): ReadonlyMap<string, string> =>
   new Map([...new FormData(form)].map(([name, value]) => [name, typeof value === 'string' ? value : '']));
 
-/** One cluster, or with an empty text all of them. */
+/** Cluster selector. The empty value means all clusters. */
 export const ClusterField = ({ clusters }: { clusters: readonly ClusterSettings[] }) => (
   <select name="cluster" className={control}>
     <option value="">all clusters</option>

@@ -9,7 +9,7 @@ import { reviewPaths } from '../../../url/review-paths.ts';
 import { useMember } from '../member-scene.tsx';
 import { changesOf, operationsOn, warningsOn } from './about-member.ts';
 
-/** What happens on the member, what LXD warns of, and what has happened. */
+/** Shows the member's recent activity, running operations and warnings. */
 export function EventsTab() {
   const { cluster, member, at, view, nowMs } = useMember();
   const { snapshot } = view;
@@ -44,7 +44,7 @@ export function EventsTab() {
             to={reviewPaths.allOf(cluster, name, at)}
             className="underline decoration-edge underline-offset-3 hover:text-accent"
           >
-            all of it on the timeline
+            View all on the timeline
           </Link>
         </p>
       </Panel>
@@ -53,7 +53,7 @@ export function EventsTab() {
           {operations.length > 0 ? (
             <OperationList operations={operations} cluster={cluster} nowMs={nowMs} member={name} />
           ) : (
-            rings.operations.status === 'ok' && <p className="px-5 py-3 text-soft">None is running here.</p>
+            rings.operations.status === 'ok' && <p className="px-5 py-3 text-soft">No running operations.</p>
           )}
           {note('operations')}
         </Panel>
@@ -67,7 +67,7 @@ export function EventsTab() {
               member={name}
             />
           ) : (
-            rings.warnings.status === 'ok' && <p className="px-5 py-3 text-soft">There are none.</p>
+            rings.warnings.status === 'ok' && <p className="px-5 py-3 text-soft">No warnings.</p>
           )}
           {note('warnings')}
         </Panel>

@@ -1,4 +1,4 @@
-/** Which of what the cluster does and warns of is about one member. Pure. */
+/** Filters a cluster's operations, warnings and changes by member. */
 import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';
 import type { Warning } from '~wire/warning.ts';
@@ -7,11 +7,11 @@ import type { Member } from '~wire/snapshot.ts';
 
 const memberPath = (name: string): string => `/1.0/cluster/members/${encodeURIComponent(name)}`;
 
-/** It runs there, or does something to the member. */
+/** Returns the operations that run on the member or target it. */
 export const operationsOn = (operations: readonly Operation[], name: string): Operation[] =>
   operations.filter(({ location, subjects }) => location === name || subjects.includes(memberPath(name)));
 
-/** The member noticed it, or is what it is about. */
+/** Returns the warnings that the member raised or that refer to it. */
 export const warningsOn = (
   warnings: readonly Warning[],
   members: readonly Member[],
@@ -19,6 +19,6 @@ export const warningsOn = (
 ): Warning[] =>
   warnings.filter((warning) => warning.location === name || memberWarnedOf(warning, members) === name);
 
-/** What changed of the member, and whom it took over from or handed over to. */
+/** Returns the member's changes, including leadership transfers to and from it. */
 export const changesOf = (changes: readonly RecordedChange[], name: string): RecordedChange[] =>
   changes.filter(({ kind, member, before }) => member === name || (kind === 'leader' && before === name));

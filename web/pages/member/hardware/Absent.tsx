@@ -1,10 +1,10 @@
 import { Panel } from '../../../ui/Panel.tsx';
 
-/** A part of the hardware of which there is nothing, or of which the server tells nothing: said in a word. */
+/** Placeholder for a hardware category that is empty or that the server does not report. */
 export function Absent({ title, told = false }: { title: string; told?: boolean }) {
   return (
     <Panel title={title}>
-      <p className="px-5 py-3 text-soft">{told ? 'None.' : 'The server does not report them.'}</p>
+      <p className="px-5 py-3 text-soft">{told ? 'None.' : 'Not reported by the server.'}</p>
     </Panel>
   );
 }

@@ -1,4 +1,4 @@
-/** What hangs on the buses: long lists of little interest, folded until they are asked for. */
+/** The USB and PCI device lists are long and rarely needed, so they start collapsed. */
 import { type ReactNode, useState } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
 import { formatCount, formatMegabits } from '../../../lib/units.ts';
@@ -16,7 +16,10 @@ export function UsbPanel({ usb }: { usb: Hardware['usb'] }) {
         rows={usb.devices}
         keyOf={(_device, index) => String(index)}
         columns={[
-          { head: 'At', cell: (device) => `${device.bus_address ?? '?'}:${device.device_address ?? '?'}` },
+          {
+            head: 'Address',
+            cell: (device) => `${device.bus_address ?? '?'}:${device.device_address ?? '?'}`,
+          },
           { head: 'Device', cell: (device) => <Words text={productOf(device)} /> },
           { head: 'IDs', cell: (device) => <Words text={joined(device.vendor_id, device.product_id)} /> },
           {
@@ -29,7 +32,7 @@ export function UsbPanel({ usb }: { usb: Hardware['usb'] }) {
             cell: ({ interfaces }) => (
               <Words
                 text={interfaces
-                  .map((each) => joined(each.class, each.subclass, each.driver && `by ${each.driver}`))
+                  .map((each) => joined(each.class, each.subclass, each.driver && `(${each.driver})`))
                   .filter((words) => words !== null)
                   .join(', ')}
               />
@@ -50,7 +53,7 @@ export function PciPanel({ pci }: { pci: Hardware['pci'] }) {
         rows={pci.devices}
         keyOf={({ pci_address }, index) => `${pci_address} ${index}`}
         columns={[
-          { head: 'At', cell: (device) => <Words text={joined(device.pci_address)} /> },
+          { head: 'Address', cell: (device) => <Words text={joined(device.pci_address)} /> },
           {
             head: 'Device',
             cell: (device) => (
@@ -72,13 +75,13 @@ export function PciPanel({ pci }: { pci: Hardware['pci'] }) {
 
 type PciDevice = NonNullable<Hardware['pci']>['devices'][number];
 
-/** What the vendor wrote into a device, as it is: `PN 71-11, SN 1234`. */
+/** Formats the device's vital product data (VPD), such as `PN 71-11, SN 1234`. */
 const entriesOf = ({ vpd }: PciDevice): string =>
   Object.entries(vpd?.entries ?? {})
     .map(([key, value]) => `${key} ${value}`)
     .join(', ');
 
-/** A list that is made only when it is opened. */
+/** Renders its children only while expanded. */
 function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
   const [open, setOpen] = useState(false);
   return (

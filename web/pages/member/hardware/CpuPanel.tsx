@@ -6,7 +6,6 @@ import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.
 import { Absent } from './Absent.tsx';
 import { type Socket, clocksOf, countSocket, flagsOf, joined } from '../hardware-words.ts';
 
-/** The processors: each socket by itself, and what all cores can do. */
 export function CpuPanel({ cpu }: { cpu: Hardware['cpu'] }) {
   if (cpu === null || cpu.sockets.length === 0) return <Absent title="Processors" />;
   const flags = flagsOf(cpu);
@@ -39,7 +38,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
         />
         <Fact label="Cores">
           {formatCount(cores)}, {formatCount(threads)} threads
-          {online < threads && `, ${formatCount(threads - online)} of them off`}
+          {online < threads && `, ${formatCount(threads - online)} offline`}
           {isolated > 0 && `, ${formatCount(isolated)} isolated`}
         </Fact>
         <Fact label="NUMA nodes">
@@ -55,7 +54,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
             </ul>
           )}
         </Fact>
-        <Fact label="Clock">
+        <Fact label="Frequency">
           <Clock socket={socket} />
         </Fact>
         <Fact label="Caches">
@@ -77,7 +76,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
   );
 }
 
-/** What the cores run at now, and between what they may. */
+/** Shows the current core frequency and its limits. */
 function Clock({ socket }: { socket: Socket }) {
   const clocks = clocksOf(socket);
   const { frequency, frequency_minimum: minimum, frequency_turbo: turbo } = socket;
@@ -90,7 +89,7 @@ function Clock({ socket }: { socket: Socket }) {
         ? formatMegahertz(clocks.most)
         : `${formatMegahertz(clocks.least)} to ${formatMegahertz(clocks.most)}`;
   const bounds = [
-    minimum === null || minimum === 0 ? null : `least ${formatMegahertz(minimum)}`,
+    minimum === null || minimum === 0 ? null : `min ${formatMegahertz(minimum)}`,
     turbo === null || turbo === 0 ? null : `turbo ${formatMegahertz(turbo)}`,
   ].filter((bound) => bound !== null);
   if (now === null && bounds.length === 0) return <Unknown />;

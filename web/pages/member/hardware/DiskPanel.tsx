@@ -9,14 +9,13 @@ import { nodeOf } from './NetworkPanel.tsx';
 import { Lines, Words } from '../Words.tsx';
 import { type Disk, diskKind, joined, placeOf } from '../hardware-words.ts';
 
-/** Disks and their partitions. */
 export function DiskPanel({ storage, tools }: { storage: Hardware['storage']; tools?: ReactNode }) {
   if (storage === null || storage.disks.length === 0) return <Absent title="Disks" told={storage !== null} />;
   const total = storage.disks.reduce((sum, { size }) => sum + (size ?? 0), 0);
   return (
     <Panel
       title="Disks"
-      count={`${formatCount(storage.disks.length)}, ${formatBytes(total)} together`}
+      count={`${formatCount(storage.disks.length)}, ${formatBytes(total)} total`}
       tools={tools}
     >
       <DataTable
@@ -43,20 +42,20 @@ export function DiskPanel({ storage, tools }: { storage: Hardware['storage']; to
               />
             ),
           },
-          { head: 'Kind', cell: (disk) => <Words text={diskKind(disk)} /> },
+          { head: 'Type', cell: (disk) => <Words text={diskKind(disk)} /> },
           {
             head: 'Size',
             numeric: true,
             cell: ({ size, block_size }) => (
               <Lines
                 text={size && formatBytes(size)}
-                less={[block_size && `in blocks of ${formatBytes(block_size)}`]}
+                less={[block_size && `block size ${formatBytes(block_size)}`]}
               />
             ),
           },
           { head: 'Partitions', cell: (disk) => <Partitions disk={disk} /> },
           {
-            head: 'At',
+            head: 'Location',
             cell: (disk) => (
               <Lines
                 text={joined(disk.device_path) ?? placeOf(disk)}

@@ -8,7 +8,6 @@ import { VirtualFunctions, nodeOf } from './NetworkPanel.tsx';
 import { Lines, Words } from '../Words.tsx';
 import { idsOf, joined, placeOf, productOf } from '../hardware-words.ts';
 
-/** Graphics cards. */
 export function GpuPanel({ gpu }: { gpu: Hardware['gpu'] }) {
   if (gpu === null || gpu.cards.length === 0) return <Absent title="Graphics cards" told={gpu !== null} />;
   return (
@@ -53,7 +52,7 @@ export function GpuPanel({ gpu }: { gpu: Hardware['gpu'] }) {
               />
             ),
           },
-          { head: 'At', cell: (card) => <Lines text={placeOf(card)} less={[nodeOf(card)]} /> },
+          { head: 'Address', cell: (card) => <Lines text={placeOf(card)} less={[nodeOf(card)]} /> },
           { head: 'Virtual functions', cell: ({ sriov }) => <VirtualFunctions sriov={sriov} /> },
           { head: 'Mediated devices', cell: ({ mdev }) => <MediatedDevices kinds={Object.entries(mdev)} /> },
         ]}
@@ -64,13 +63,13 @@ export function GpuPanel({ gpu }: { gpu: Hardware['gpu'] }) {
 
 type Card = NonNullable<Hardware['gpu']>['cards'][number];
 
-/** As what the card can be shared, folded: there may be dozens of kinds. */
+/** Lists the card's mediated device (mdev) types. Collapsed because there can be dozens. */
 function MediatedDevices({ kinds }: { kinds: readonly [string, Card['mdev'][string]][] }) {
   if (kinds.length === 0) return <Words text={null} />;
   return (
     <details>
       <summary className="whitespace-nowrap text-soft hover:text-ink">
-        {kinds.length === 1 ? '1 kind' : `${formatCount(kinds.length)} kinds`}
+        {kinds.length === 1 ? '1 type' : `${formatCount(kinds.length)} types`}
       </summary>
       <ul className="flex flex-col gap-1 pt-1">
         {kinds.map(([id, { name, description, available, devices }]) => (

@@ -16,7 +16,6 @@ export const loadHardware = loadAhead(({ queryClient, cluster, member, at }) => 
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
 ]);
 
-/** What the member is made of. */
 export function HardwareTab() {
   const { cluster, member, at, nowMs } = useMember();
   const answer = useQuery(hardwareQuery(cluster, member.server_name, at));
@@ -45,8 +44,8 @@ export function HardwareTab() {
           <PciPanel pci={value.pci} />
           {part?.status === 'ok' && part.observedAtMs !== null && (
             <p className="px-1 text-sm text-faint">
-              Read at <Moment atMs={part.observedAtMs} nowMs={nowMs} />. It seldom changes, so it is seldom
-              read.
+              Updated at <Moment atMs={part.observedAtMs} nowMs={nowMs} />. Hardware rarely changes, so it is
+              polled infrequently.
             </p>
           )}
         </>

@@ -9,7 +9,7 @@ import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 import { Absent } from './Absent.tsx';
 
-/** Memory and huge pages, in all and by NUMA node. Used memory is without the page cache. */
+/** Shows memory and huge pages, in total and per NUMA node. Used memory excludes the page cache. */
 export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs: number | null }) {
   const { view, nowMs } = useMember();
   if (memory === null || memory.total === null) return <Absent title="Memory" />;
@@ -55,12 +55,12 @@ export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs
 
 const bytes = (value: number | null) => (value === null ? <Unknown /> : formatBytes(value));
 
-/** All are given in bytes, the pages too. */
+/** All values are in bytes, not page counts. */
 type HugePagesProps = { total: number | null; used: number | null; size: number | null };
 
 function HugePages({ total, used, size }: HugePagesProps) {
   if (total === null) return <Unknown />;
-  const each = size === null || size === 0 ? '' : ` of ${formatBytes(size)} each`;
+  const each = size === null || size === 0 ? '' : ` (page size ${formatBytes(size)})`;
   if (total === 0) return <>none{each}</>;
   const pages = size === null || size === 0 ? '' : `${formatCount(Math.round(total / size))} pages, `;
   return (

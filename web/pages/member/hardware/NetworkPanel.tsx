@@ -10,7 +10,7 @@ import { Absent } from './Absent.tsx';
 type Card = NonNullable<Hardware['network']>['cards'][number];
 type Port = Card['ports'][number];
 
-/** Network cards by their ports: a card without any is a row of its own. */
+/** Shows one row per port, and one row for each card without ports. */
 export function NetworkPanel({ network }: { network: Hardware['network'] }) {
   if (network === null || network.cards.length === 0) {
     return <Absent title="Network cards" told={network !== null} />;
@@ -37,7 +37,7 @@ export function NetworkPanel({ network }: { network: Hardware['network'] }) {
             ),
           },
           {
-            head: 'Kind',
+            head: 'Type',
             cell: ({ port }) => (
               <Lines
                 text={joined(port?.port_type, port?.protocol)}
@@ -59,7 +59,7 @@ export function NetworkPanel({ network }: { network: Hardware['network'] }) {
               />
             ),
           },
-          { head: 'At', cell: ({ card }) => <Lines text={placeOf(card)} less={[nodeOf(card)]} /> },
+          { head: 'Address', cell: ({ card }) => <Lines text={placeOf(card)} less={[nodeOf(card)]} /> },
           { head: 'Virtual functions', cell: ({ card }) => <VirtualFunctions sriov={card.sriov} /> },
         ]}
       />
@@ -67,11 +67,9 @@ export function NetworkPanel({ network }: { network: Hardware['network'] }) {
   );
 }
 
-/** The NUMA node that a device hangs on. */
 export const nodeOf = ({ numa_node }: { numa_node: number | null }): string | null =>
   numa_node === null ? null : `NUMA node ${numa_node}`;
 
-/** The state of a link in word and shape. */
 function Link({ port }: { port: Port | null }) {
   if (port === null || port.link_detected === null) return <Words text={null} />;
   const [shape, word] = port.link_detected ? (['online', 'up'] as const) : (['offline', 'down'] as const);
@@ -83,12 +81,12 @@ function Link({ port }: { port: Port | null }) {
   );
 }
 
-/** How fast a link that is up is, and whether that was agreed upon. */
+/** Formats the speed and duplex mode. Returns null if the link is down or its speed is unknown. */
 function speedOf(port: Port | null): string | null {
   if (port === null || port.link_detected === false || port.link_speed === null || port.link_speed === 0) {
     return null;
   }
-  const fixed = port.auto_negotiation === false ? 'not negotiated' : null;
+  const fixed = port.auto_negotiation === false ? 'auto-negotiation off' : null;
   return joined(formatMegabits(port.link_speed), port.link_duplex, fixed);
 }
 

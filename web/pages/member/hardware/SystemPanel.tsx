@@ -6,7 +6,7 @@ import { Absent } from './Absent.tsx';
 
 type System = NonNullable<Hardware['system']>;
 
-/** The machine as a whole: who made it, and its firmware. Virtual ones tell little of it, or nothing. */
+/** Shows the vendor, model and firmware. Virtual machines report few of these fields, if any. */
 export function SystemPanel({ system }: { system: Hardware['system'] }) {
   if (system === null) return <Absent title="System" />;
   const told = factsOf(system).filter(([, text]) => text !== null);
@@ -39,7 +39,7 @@ function factsOf(system: System): [label: string, text: string | null][] {
     ['UUID', joined(system.uuid)],
     [
       'Firmware',
-      firmware && joined(firmware.vendor, firmware.version, firmware.date && `of ${firmware.date}`),
+      firmware && joined(firmware.vendor, firmware.version, firmware.date && `(${firmware.date})`),
     ],
     [
       'Motherboard',

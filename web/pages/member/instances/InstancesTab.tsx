@@ -12,7 +12,6 @@ export const loadInstances = loadAhead(({ queryClient, cluster, member, at }) =>
 
 const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
 
-/** What runs on the member, and what could. */
 export function InstancesTab() {
   const { cluster, member, at, view, nowMs } = useMember();
   const identity = view.snapshot.cluster;
@@ -22,12 +21,12 @@ export function InstancesTab() {
       cluster={identity}
       nowMs={nowMs}
       columns={COLUMNS}
-      none="There are no instances on it."
+      none="There are no instances on this member."
       note={
         member.status === 'Offline' && (
           <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
-            {productName(identity)} cannot reach an offline member: it shows its instances as Error, with only
-            their names.
+            {productName(identity)} cannot reach this offline member, so its instances are listed by name
+            only, with status Error.
           </p>
         )
       }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Foreign } from '../../../ui/Foreign.tsx';
 
-/** The API extensions, hundreds of words: how many, and on demand which. */
+/** Servers have hundreds of API extensions, so the list is rendered only when expanded. */
 export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {
   const [open, setOpen] = useState(false);
   return (
@@ -28,7 +28,7 @@ function ExtensionList({ extensions }: { extensions: readonly string[] }) {
         className="h-7 w-56 max-w-full rounded-sm border border-control bg-surface px-2 placeholder:text-faint"
       />
       {found.length === 0 ? (
-        <p className="text-soft">None has this in its name.</p>
+        <p className="text-soft">No matching extensions.</p>
       ) : (
         <ul
           tabIndex={0}

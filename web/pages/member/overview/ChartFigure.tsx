@@ -8,7 +8,7 @@ import { ChartTable } from './ChartTable.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 import { type MemberChart, hasValues, readingOf } from './member-charts.ts';
 
-/** The library that draws comes when there is something to draw. */
+/** Load the chart library only when there is data to draw. */
 const Chart = lazy(async () => ({ default: (await import('../../../ui/Chart.tsx')).Chart }));
 
 type ChartFigureProps = {
@@ -18,7 +18,7 @@ type ChartFigureProps = {
   onMove(at: number | null): void;
 };
 
-/** One chart, what it says where the crosshair stands, and the table behind it. */
+/** Shows a chart with the values at the crosshair, or the same data as a table. */
 export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
   const { nowMs } = useMember();
   const zone = useZone();
@@ -53,7 +53,7 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
             ))}
           </p>
           <div className="relative rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
-            {/* The crosshair, for keys and screen readers. */}
+            {/* Exposes the crosshair to keyboard and screen reader users. */}
             <input
               type="range"
               aria-label={`${chart.title} over time`}
@@ -86,13 +86,14 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
 const TOPICS = { load: 'state', memory: 'resources', storage: 'pools' } as const;
 const WHATS = { load: 'load', memory: 'memory', storage: 'storage pools' } as const;
 
-/** In place of a chart that would be empty: why. */
+/** Explains why a chart has no data. */
 function Nothing({ chart: { key } }: { chart: MemberChart }) {
   const { view, nowMs } = useMember();
   const { rings, cluster } = view.snapshot;
-  if (key === 'latency') return <p className="py-2 text-soft">It was unreachable in this time.</p>;
+  if (key === 'latency')
+    return <p className="py-2 text-soft">The member was unreachable in this time range.</p>;
   const part = rings[TOPICS[key]];
-  if (part.status === 'ok') return <p className="py-2 text-soft">No data for this time.</p>;
+  if (part.status === 'ok') return <p className="py-2 text-soft">No data for this time range.</p>;
   return (
     <RingNote
       topic={TOPICS[key]}

@@ -4,7 +4,6 @@ import { DataTable } from '../../../ui/DataTable.tsx';
 import { useMember } from '../member-scene.tsx';
 import { type MemberChart, valueAt } from './member-charts.ts';
 
-/** The numbers behind a chart, newest first. */
 export function ChartTable({ chart, timesMs }: { chart: MemberChart; timesMs: readonly number[] }) {
   const { nowMs } = useMember();
   const steps = useMemo(() => timesMs.map((atMs, index) => ({ atMs, index })).toReversed(), [timesMs]);

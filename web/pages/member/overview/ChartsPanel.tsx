@@ -11,10 +11,10 @@ import { ChartFigure } from './ChartFigure.tsx';
 import { begun, chartsOf, timesOf } from './member-charts.ts';
 
 const RANGE_TITLES = {
-  hour: 'The last hour, in steps of 10 s',
-  day: 'The last day, in steps of 3 min',
-  week: 'The last 7 days, in steps of 15 min',
-  month: 'The last 30 days, in steps of 1 h',
+  hour: 'Last hour, 10 s resolution',
+  day: 'Last 24 hours, 3 min resolution',
+  week: 'Last 7 days, 15 min resolution',
+  month: 'Last 30 days, 1 h resolution',
 } as const;
 const CHOICES = CHART_RANGES.map((value) => ({
   value,
@@ -22,7 +22,7 @@ const CHOICES = CHART_RANGES.map((value) => ({
   title: RANGE_TITLES[value],
 }));
 
-/** The member's numbers over time. One crosshair stands in all of them. */
+/** Shows the member's metrics in charts that share one crosshair. */
 export function ChartsPanel() {
   const { cluster, member, at: moment, view } = useMember();
   const [range] = useParam(CHART_RANGE);
@@ -43,8 +43,8 @@ export function ChartsPanel() {
   );
   return (
     <Panel
-      title="Over time"
-      tools={<ParamLinks label="Range of the charts" param={CHART_RANGE} choices={CHOICES} />}
+      title="Metrics"
+      tools={<ParamLinks label="Chart time range" param={CHART_RANGE} choices={CHOICES} />}
     >
       {series === undefined ? (
         <AnswerNote answer={answer} part={undefined} topic="state" />

@@ -21,7 +21,7 @@ import type { At } from '../../../url/at.tsx';
 import { MemberContext } from '../member-scene.tsx';
 import { Commands, WhileDown } from './Commands.tsx';
 
-/** The commands that the page of node-3 offers. */
+/** Returns the commands shown on the page of node-3. */
 function offered({ at = 'live', ...scene }: SceneDiffers & { at?: At }): string[] {
   const snapshot = snapshotOf(scene);
   const member = snapshot.members.find(({ server_name }) => server_name === 'node-3');

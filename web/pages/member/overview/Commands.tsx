@@ -10,11 +10,11 @@ import { Foreign } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useMember } from '../member-scene.tsx';
 
-/** What can be done to it and what is shown of it, as commands to be pasted: those that work now. */
+/** Lists copyable CLI commands that apply to the member in its current state. */
 export function Commands() {
   const { at, cluster, member, view, verdict, nowMs } = useMember();
   const { data: actions } = useQuery({ ...actionsQuery(cluster), enabled: at === 'live' });
-  // They would act on the present, and every one of them needs the cluster database.
+  // The commands act on the live cluster, and all of them need the cluster database.
   if (at !== 'live' || verdict.quorum.state === 'lost') return null;
   const { snapshot } = view;
   const { product, serverVersion } = snapshot.cluster;
@@ -28,10 +28,10 @@ export function Commands() {
         {whyNotItself(member, snapshot, nowMs) === null && (
           <>
             {word === 'Online' && (
-              <CommandLine what="Evacuate it for maintenance" command={commands.evacuate(name)} />
+              <CommandLine what="Evacuate for maintenance" command={commands.evacuate(name)} />
             )}
             {word === 'Evacuated' && (
-              <CommandLine what="Restore it after maintenance" command={commands.restore(name)} />
+              <CommandLine what="Restore after maintenance" command={commands.restore(name)} />
             )}
             {typeof actions?.refusal === 'string' && (
               <p className="text-sm text-soft">
@@ -45,7 +45,7 @@ export function Commands() {
             )}
           </>
         )}
-        <CommandLine what="Show it" command={commands.member(name)} />
+        <CommandLine what="Show member details" command={commands.member(name)} />
         <CommandLine what="List all members" command={commands.members()} />
         <CommandLine what="List operations" command={commands.operations()} />
         <CommandLine what="List warnings" command={commands.warnings()} />
@@ -54,7 +54,10 @@ export function Commands() {
   );
 }
 
-/** What was lost with a member that is down, and what helps now, which is done at its machine. */
+/**
+ * For a member that is down, shows the affected instances and the troubleshooting commands to run on its
+ * host.
+ */
 export function WhileDown() {
   const { at, cluster, member, view, nowMs } = useMember();
   const { snapshot } = view;
@@ -65,7 +68,7 @@ export function WhileDown() {
       <div className="flex flex-col gap-2.5 px-5 py-3">
         <p>
           <WentDown cluster={cluster} member={member} who={<Foreign text={member.server_name} />} /> Check
-          that the machine is up and has a network. Then, on the machine:
+          that the machine is up and connected to the network. Then run these commands on it:
         </p>
         <div className="grid gap-x-8 gap-y-2.5 xl:grid-cols-3">
           <CommandLine what="Check the daemon" command={commands.daemonStatus()} />

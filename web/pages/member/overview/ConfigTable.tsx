@@ -4,7 +4,6 @@ import { Foreign } from '../../../ui/Foreign.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 
-/** The member's configuration keys, such as `scheduler.instance` and `user.*`. */
 export function ConfigTable({ config }: { config: Readonly<Record<string, string>> }) {
   const entries = Object.entries(config).toSorted(([a], [b]) => compareNatural(a, b));
   return (

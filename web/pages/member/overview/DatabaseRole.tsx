@@ -12,7 +12,7 @@ const MEANING = {
   spare: 'Holds no copy of the cluster database. Normal in a cluster with enough voters and stand-bys.',
 } as const;
 
-/** What the member is to the cluster database, and what its loss would mean. */
+/** Shows the member's database role and the impact of losing the member. */
 export function DatabaseRole() {
   const { member, verdict } = useMember();
   const role = databaseRole(member.roles);
@@ -25,7 +25,7 @@ export function DatabaseRole() {
         <p className="text-soft">{MEANING[role]}</p>
         {member.roles.length > 0 && (
           <p className="text-sm text-soft">
-            Roles as listed: <Foreign text={member.roles.join(', ')} />
+            Reported roles: <Foreign text={member.roles.join(', ')} />
           </p>
         )}
       </div>

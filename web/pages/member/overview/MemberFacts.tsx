@@ -4,7 +4,6 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 
-/** What the cluster has on record of a member. */
 export function MemberFacts() {
   const { member, view, nowMs } = useMember();
   const { snapshot } = view;
@@ -13,7 +12,7 @@ export function MemberFacts() {
       failure_domain === member.failure_domain && server_name !== member.server_name,
   ).length;
   return (
-    <Panel title="Facts">
+    <Panel title="Details">
       <FactList>
         <TextFact label="Description" text={member.description} />
         <TextFact label="URL" text={member.url} />
@@ -22,7 +21,9 @@ export function MemberFacts() {
         <Fact label="Failure domain">
           <Foreign text={member.failure_domain} whole />
           <span className="text-soft">
-            {others === 0 ? ', alone in it' : `, with ${others} ${others === 1 ? 'other member' : 'others'}`}
+            {others === 0
+              ? ', no other members'
+              : `, with ${others} ${others === 1 ? 'other member' : 'others'}`}
           </span>
         </Fact>
         <Fact label="Groups">
@@ -41,7 +42,7 @@ export function MemberFacts() {
             part={snapshot.parts.groups}
             cluster={snapshot.cluster}
             nowMs={nowMs}
-            what="descriptions of groups"
+            what="group descriptions"
           />
         </Fact>
       </FactList>

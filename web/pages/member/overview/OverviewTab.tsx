@@ -18,7 +18,6 @@ export const loadOverview = loadAhead(({ queryClient, cluster, member, at, param
   queryClient.prefetchQuery(trailsQuery(cluster, member, at)),
 ]);
 
-/** How the member stands and has stood, and what it is. */
 export function OverviewTab() {
   const { member } = useMember();
   return (

@@ -17,10 +17,10 @@ import { StatusRibbon, spanWords } from './StatusRibbon.tsx';
 import { useMember } from '../member-scene.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 
-/** What is known of a time in which nobody looked. */
+/** The value used for a data gap. */
 const BLIND: Span = { fromMs: 0, status: null, ours: 'unknown' };
 
-/** What became of the member within the last day, as far as it was recorded. */
+/** Shows the member's recorded status history for the last 24 hours. */
 export function RibbonPanel() {
   const { cluster, member, at, view, nowMs } = useMember();
   const { snapshot } = view;
@@ -44,8 +44,8 @@ export function RibbonPanel() {
   return (
     <Panel
       title="Status over time"
-      count={trails === undefined ? '' : `the last ${formatDuration(nowMs - knownFromMs(trails))}`}
-      tools={<TableSwitch on={asTable} onChange={setAsTable} what="the status over time" />}
+      count={trails === undefined ? '' : `last ${formatDuration(nowMs - knownFromMs(trails))}`}
+      tools={<TableSwitch on={asTable} onChange={setAsTable} what="status over time" />}
     >
       {trails === undefined ? (
         <AnswerNote answer={answer} part={undefined} topic="state" />
@@ -73,10 +73,9 @@ export function RibbonPanel() {
   );
 }
 
-/** Of the time before there is no record. */
+/** The start of the range, clamped to the start of the recorded history. */
 const knownFromMs = ({ fromMs, firstMs }: Trails): number => Math.max(fromMs, firstMs ?? fromMs);
 
-/** The same in rows, newest first. */
 function SpanTable({ spans, product }: { spans: readonly Stretch<Span>[]; product: string }) {
   const { nowMs } = useMember();
   return (
@@ -88,7 +87,7 @@ function SpanTable({ spans, product }: { spans: readonly Stretch<Span>[]; produc
       className="max-h-80"
       columns={[
         { head: 'From', cell: ({ fromMs }) => <Moment atMs={fromMs} nowMs={nowMs} /> },
-        { head: 'Lasted', cell: ({ fromMs, toMs }) => formatDuration(toMs - fromMs) },
+        { head: 'Duration', cell: ({ fromMs, toMs }) => formatDuration(toMs - fromMs) },
         {
           head: `${product} and probe`,
           cell: ({ value }) => <Foreign text={spanWords(value, product)} />,

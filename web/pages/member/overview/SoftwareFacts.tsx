@@ -11,7 +11,7 @@ import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.
 import { useMember } from '../member-scene.tsx';
 import { ApiExtensions } from './ApiExtensions.tsx';
 
-/** What the member says of itself: what runs there, and in what. */
+/** Shows the server environment that the member reports. */
 export function SoftwareFacts() {
   const { cluster, member, at } = useMember();
   const answer = useQuery(detailQuery(cluster, member.server_name, at));
@@ -30,7 +30,7 @@ export function SoftwareFacts() {
   );
 }
 
-/** It is read with every probe, so it is old as soon as the member does not answer us. */
+/** The probe fetches the server details, so they become stale as soon as the member stops responding. */
 function Silence({ told }: { told: boolean }) {
   const { member, view, nowMs } = useMember();
   const { state, word } = ourWord(member.probe, view.snapshot, nowMs);
@@ -48,7 +48,7 @@ const join = (parts: readonly (string | null)[], between = ' '): string =>
   parts.filter((part) => part !== null && part !== '').join(between);
 
 function Facts({ facts }: { facts: ServerFacts }) {
-  const lts = facts.server_lts === true ? 'LTS' : facts.server_lts === false ? 'no LTS' : null;
+  const lts = facts.server_lts === true ? 'LTS' : facts.server_lts === false ? 'non-LTS' : null;
   return (
     <>
       <FactList>
@@ -81,7 +81,7 @@ function Facts({ facts }: { facts: ServerFacts }) {
   );
 }
 
-/** Those that a member can use, with what is remote told apart. */
+/** Lists the supported storage drivers and marks the remote ones. */
 function Drivers({ drivers }: { drivers: ServerFacts['storage_supported_drivers'] }) {
   if (drivers.length === 0) return <Unknown />;
   return (
@@ -96,7 +96,7 @@ function Drivers({ drivers }: { drivers: ServerFacts['storage_supported_drivers'
   );
 }
 
-/** The certificate that the member presents, which is the cluster's. */
+/** All members present the same cluster certificate. */
 function Certificate({ fingerprint }: { fingerprint: string }) {
   const { view, nowMs } = useMember();
   const { serverNotAfterMs } = view.snapshot.certificates;
@@ -120,7 +120,7 @@ function Certificate({ fingerprint }: { fingerprint: string }) {
   );
 }
 
-/** Features as the server lists them, by whether it has them. */
+/** Shows how many features are supported, and expands to the full list. */
 function Features({ label, features }: { label: string; features: Readonly<Record<string, string>> }) {
   const names = Object.keys(features).toSorted();
   if (names.length === 0) return null;

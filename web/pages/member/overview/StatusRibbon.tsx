@@ -24,9 +24,9 @@ import { useZone } from '../../../url/display.tsx';
 type StatusRibbonProps = {
   name: string;
   trails: Trails;
-  /** What both witnesses said together, oldest first, up to now. */
+  /** Intervals of combined reported status and probe state, oldest first, up to the current time. */
   spans: readonly Stretch<Span>[];
-  /** Until when they were heard. */
+  /** The time of the latest data. */
   knownUntilMs: number;
   bounds: Bounds;
   product: string;
@@ -36,13 +36,13 @@ const ROW_PX = 44;
 const WITNESSES = { status: true, ours: true };
 const NOTHING: readonly never[] = [];
 
-/** What both witnesses said in one stretch of time, in words. */
+/** Describes the reported status and probe state of one interval. */
 export function spanWords(span: Span, product: string): string {
-  const theirs = span.status === null ? `${product}: no data` : `${product} said ${span.status}`;
+  const theirs = span.status === null ? `${product}: no data` : `${product} reported ${span.status}`;
   return `${theirs}; ${oursWord(oursOf(span))}`;
 }
 
-/** The lane of one member as on the timeline. Pointing at it or stepping through it reads a stretch. */
+/** Shows one member's timeline lane. Hovering or using the arrow keys shows the details of an interval. */
 export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, product }: StatusRibbonProps) {
   const zone = useZone();
   const at = useAt();
@@ -79,7 +79,7 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
         onPointerLeave={() => setChosen(null)}
         className="relative cursor-crosshair rounded-sm bg-sunken outline-offset-2 outline-accent has-focus-visible:outline-2"
       >
-        {/* The same for keys and screen readers. */}
+        {/* Exposes the intervals to keyboard and screen reader users. */}
         <input
           type="range"
           aria-label="Status over time"

@@ -2,7 +2,7 @@ import { Button } from '../../../ui/Button.tsx';
 
 type TableSwitchProps = { on: boolean; onChange(on: boolean): void; what: string };
 
-/** Shows as a table what is drawn. */
+/** Toggles between a chart and its table view. */
 export function TableSwitch({ on, onChange, what }: TableSwitchProps) {
   return (
     <Button

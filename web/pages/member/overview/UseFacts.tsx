@@ -12,7 +12,6 @@ import { AnswerNote } from '../AnswerNote.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 
-/** How much of the member is in use now: CPUs, memory, swap. */
 export function UseFacts() {
   const { cluster, member, at } = useMember();
   const answer = useQuery(detailQuery(cluster, member.server_name, at));
@@ -35,7 +34,7 @@ export function UseFacts() {
   );
 }
 
-/** What every server tells: memory without the page cache, and CPUs. */
+/** Shows the CPU count and used memory, which all server versions report. */
 function MemoryUsed() {
   const { member, view, nowMs } = useMember();
   const { memory, cpuThreads, resourcesAtMs } = member.vitals;
@@ -56,7 +55,7 @@ function MemoryUsed() {
               {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
               {formatShare(share(memory.usedBytes, memory.totalBytes))}
               <Meter share={share(memory.usedBytes, memory.totalBytes)} className="mt-1 w-full" />
-              <span className="block text-sm text-faint">without the page cache</span>
+              <span className="block text-sm text-faint">excludes page cache</span>
             </>,
           )
         )}
@@ -67,7 +66,7 @@ function MemoryUsed() {
 
 type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 
-/** What only a server with `cluster_member_state` tells. */
+/** Shows the metrics that require the `cluster_member_state` API extension. */
 function StateFacts({ sysinfo, atMs }: StateFactsProps) {
   const { view, nowMs } = useMember();
   const read = (children: ReactNode) => (
@@ -85,15 +84,15 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
           <>
             {formatBytes(free)}
             {total_ram !== null && ` of ${formatBytes(total_ram)}`}
-            <span className="block text-sm text-faint">the page cache counts as used</span>
+            <span className="block text-sm text-faint">page cache counts as used</span>
           </>
         ))}
       </Fact>
       <Fact label="Memory shared">{readOf(sysinfo.shared_ram, formatBytes)}</Fact>
-      <Fact label="In buffers">{readOf(sysinfo.buffered_ram, formatBytes)}</Fact>
+      <Fact label="Buffers">{readOf(sysinfo.buffered_ram, formatBytes)}</Fact>
       <Fact label="Swap used">
         {total_swap === 0
-          ? read('there is none')
+          ? read('no swap')
           : readOf(free_swap, (free) =>
               total_swap === null
                 ? `${formatBytes(free)} free`
@@ -115,9 +114,9 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
           </>
         ))}
       </Fact>
-      <Fact label="Host up for">{readOf(sysinfo.uptime, formatUptime)}</Fact>
+      <Fact label="Host uptime">{readOf(sysinfo.uptime, formatUptime)}</Fact>
       {atMs !== null && (
-        <Fact label="Read at">
+        <Fact label="Updated at">
           <Moment atMs={atMs} nowMs={nowMs} />
         </Fact>
       )}

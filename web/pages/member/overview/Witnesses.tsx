@@ -13,7 +13,9 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { useMember } from '../member-scene.tsx';
 import { begun } from './member-charts.ts';
 
-/** What the cluster says of a member, and what Rollcall's own probe finds: side by side, never merged. */
+/**
+ * Shows the status reported by the cluster next to the result of Rollcall's probe. The two are never merged.
+ */
 export function Witnesses() {
   const { member, view, nowMs } = useMember();
   const { snapshot } = view;
@@ -24,8 +26,8 @@ export function Witnesses() {
   return (
     <>
       <Panel
-        title={`${productName(cluster)} says`}
-        count={cluster.answeringMember === null ? '' : `by ${cluster.answeringMember}`}
+        title={`${productName(cluster)} status`}
+        count={cluster.answeringMember === null ? '' : `reported by ${cluster.answeringMember}`}
       >
         <Witness
           shape={lxd.shape}
@@ -34,14 +36,15 @@ export function Witnesses() {
           dates={
             <>
               {!lxd.stale && (
-                <Row label="For">
+                <Row label="Duration">
+                  {' '}
                   <Lasting since={member.statusSince} nowMs={nowMs} />
                   {', since '}
                   {!member.statusSince.witnessed && 'before '}
                   <Moment atMs={member.statusSince.atMs} nowMs={nowMs} />
                 </Row>
               )}
-              <Row label="Read at">
+              <Row label="Updated at">
                 {parts.members.observedAtMs === null ? (
                   'never'
                 ) : (
@@ -52,13 +55,13 @@ export function Witnesses() {
           }
         />
       </Panel>
-      <Panel title="Rollcall’s probe" count="of its address">
+      <Panel title="Rollcall’s probe" count="direct connection">
         <Witness
           shape={ourShape(ours)}
           word={
             ours.state !== 'answering'
               ? ours.word
-              : `answers in ${ours.word}${probe.slow ? `, usually in ${formatLatency(probe.slow.usualMs)}` : ''}`
+              : `responds in ${ours.word}${probe.slow ? `, usually in ${formatLatency(probe.slow.usualMs)}` : ''}`
           }
           detail={
             probe.failure?.message ??
@@ -67,7 +70,8 @@ export function Witnesses() {
           dates={
             <>
               {ours.state !== 'unknown' && (
-                <Row label="For">
+                <Row label="Duration">
+                  {' '}
                   <Lasting since={probe.since} nowMs={nowMs} />
                   {', since '}
                   {!probe.since.witnessed && 'before '}
@@ -86,10 +90,10 @@ export function Witnesses() {
   );
 }
 
-/** Latencies below this (ms) are all the same to an operator, so they draw a flat line. */
+/** Minimum scale of the sparkline, so that insignificant jitter appears flat. */
 const CALM_MS = 5;
 
-/** How fast it answered us in the last hour. */
+/** Shows the probe latency for the last hour. */
 function LastHour() {
   const { cluster, member, at } = useMember();
   const { data: hour } = useQuery(seriesQuery(cluster, member.server_name, 'hour', at));
@@ -100,8 +104,8 @@ function LastHour() {
     <p className="mt-auto flex flex-col gap-1.5 border-t border-line px-5 py-2.5 text-sm text-soft">
       <Sparkline values={data.latencyMs} atLeast={CALM_MS} className="h-6 w-full" />
       <span className="flex justify-between gap-4">
-        <span>the last {formatDuration(data.load.length * data.stepMs)}</span>
-        <span>longest {formatLatency(Math.max(...known))}</span>
+        <span>last {formatDuration(data.load.length * data.stepMs)}</span>
+        <span>max {formatLatency(Math.max(...known))}</span>
       </span>
     </p>
   );

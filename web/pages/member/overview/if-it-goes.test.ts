@@ -9,7 +9,7 @@ const five = memberRow(5, (name, number) =>
 const say = (members: typeof five, index: number, parts = {}): string => {
   const snapshot = snapshotOf({ members, parts });
   const member = members[index];
-  if (member === undefined) throw new Error('no such member in the scene');
+  if (member === undefined) throw new Error('member not found in the fixture');
   return ifItGoes(member, assess(snapshot, NOW_MS).quorum);
 };
 
@@ -21,7 +21,7 @@ it('counts what is left', () => {
     'If node-1 stops, another leader is elected and the database keeps quorum: 4 of 5 voters, 3 needed. After that, it can lose 1 more.',
   );
   expect(say(five.slice(0, 3), 1)).toBe(
-    "If node-2 stops, the database keeps quorum: 2 of 3 voters, 2 needed. After that, it can't lose another.",
+    'If node-2 stops, the database keeps quorum: 2 of 3 voters, 2 needed. After that, it cannot lose another.',
   );
 });
 
@@ -42,19 +42,17 @@ it('does not count twice a voter that is missing already', () => {
 it('says what is not known, and what is lost', () => {
   const gone = failed('unreachable', 60_000);
   expect(say(five.slice(0, 3), 1, { members: gone, server: gone })).toBe(
-    'The effect of losing it is unknown now.',
+    'The impact of losing this member is currently unknown.',
   );
   const alone = five.slice(0, 3).map((each, index) => (index === 0 ? each : { ...each, probe: silent() }));
   expect(say(alone, 1, { members: failed('lxd-error', 60_000) })).toBe(
-    'Quorum is lost, 1 of 3 voters up: bring voters back.',
+    'Quorum is lost, 1 of 3 voters up. Bring the other voters back online.',
   );
 });
 
 it('knows that a spare holds nothing', () => {
   const members = [...five.slice(0, 3), online('node-9', [])];
-  expect(say(members, 3)).toBe(
-    'If node-9 stops, the cluster database goes on without it: it keeps 3 of 3 voters.',
-  );
+  expect(say(members, 3)).toBe('If node-9 stops, the cluster database keeps running with 3 of 3 voters.');
   const gone = [...five.slice(0, 3), offline('node-9', undefined, { roles: [] })];
-  expect(say(gone, 3)).toBe('The cluster database goes on without it: it keeps 3 of 3 voters.');
+  expect(say(gone, 3)).toBe('The cluster database keeps running with 3 of 3 voters.');
 });

@@ -2,7 +2,7 @@ import { isLeader, isVoter } from '~domain/roles.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
 
-/** What the loss of a member would mean for the cluster database, in numbers as far as they are known. One sentence. */
+/** Describes how losing the member would affect the cluster database, with voter counts if they are known. */
 export function ifItGoes(member: Member, quorum: Quorum): string {
   const { state, voters, present, needed, headroom } = quorum;
   const ifItStops = `If ${member.server_name} stops`;
@@ -10,13 +10,14 @@ export function ifItGoes(member: Member, quorum: Quorum): string {
   const missing =
     member.status === 'Offline' || member.probe.state === 'silent' || member.probe.state === 'wrong';
   if (!isVoter(member.roles)) {
-    const kept = state === 'holds' ? `: it keeps ${present} ${ofVoters}` : '';
+    const kept = state === 'holds' ? ` with ${present} ${ofVoters}` : '';
     return missing
-      ? `The cluster database goes on without it${kept}.`
-      : `${ifItStops}, the cluster database goes on without it${kept}.`;
+      ? `The cluster database keeps running${kept}.`
+      : `${ifItStops}, the cluster database keeps running${kept}.`;
   }
-  if (state === 'lost') return `Quorum is lost, ${present} ${ofVoters} up: bring voters back.`;
-  if (state !== 'holds') return 'The effect of losing it is unknown now.';
+  if (state === 'lost')
+    return `Quorum is lost, ${present} ${ofVoters} up. Bring the other voters back online.`;
+  if (state !== 'holds') return 'The impact of losing this member is currently unknown.';
   if (missing) {
     return `The cluster database already runs without it: ${present} ${ofVoters} up, ${needed} needed.`;
   }
@@ -24,6 +25,6 @@ export function ifItGoes(member: Member, quorum: Quorum): string {
   if (headroom === 0) return `${ifItStops}, the cluster database stops: ${left}, ${needed} needed.`;
   const election = isLeader(member.roles) ? 'another leader is elected and ' : '';
   const more = headroom - 1;
-  const then = more === 0 ? "can't lose another" : `can lose ${more} more`;
+  const then = more === 0 ? 'cannot lose another' : `can lose ${more} more`;
   return `${ifItStops}, ${election}the database keeps quorum: ${left}, ${needed} needed. After that, it ${then}.`;
 }

@@ -90,7 +90,7 @@ describe('a line', () => {
 describe('a reading', () => {
   it('is of the step that is pointed at, gaps and all', () => {
     expect(readingOf(chart('load'), 1)).toEqual([
-      { label: 'over 1 min', text: '0.75' },
+      { label: '1 min average', text: '0.75' },
       { label: 'logical CPUs', text: '8' },
     ]);
     expect(readingOf(chart('latency'), 1)[0]).toEqual({ label: 'mean', text: '–' });
@@ -123,7 +123,7 @@ it('draws no limit that is not known', () => {
     memoryTotalBytes: null,
     everyMs: EVERY_MS,
   });
-  expect(load?.lines.map(({ label }) => label)).toEqual(['over 1 min']);
+  expect(load?.lines.map(({ label }) => label)).toEqual(['1 min average']);
   expect(memory?.lines.map(({ label }) => label)).toEqual(['used', 'free']);
 });
 

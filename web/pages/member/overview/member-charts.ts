@@ -1,4 +1,4 @@
-/** The charts of a member: which numbers of its series each shows, and how they are read. Pure. */
+/** Builds the chart definitions for a member from its time series. */
 import { MISSED_BEATS } from '~domain/freshness.ts';
 import type { Series } from '~wire/series.ts';
 import { formatLatency } from '~domain/witness.ts';
@@ -11,17 +11,17 @@ export type MemberChart = {
   key: ChartKey;
   title: string;
   lines: ChartLine[];
-  /** The axis reaches up to here at least. */
+  /** Lower bound for the maximum of the y-axis. */
   atLeast: number;
   increments?: readonly number[];
   format(value: number): string;
-  /** What of it there was no room for; null: nothing. */
+  /** Notice about omitted lines. Null if all lines are shown. */
   note: string | null;
 };
 
 /**
- * What numbers are measured against; null: not known. `everyMs`: how often each kind of them is read, which may be more
- * seldom than there are steps.
+ * Capacities for the reference lines (null if unknown), and the poll interval of each metric, which can be
+ * longer than a step.
  */
 export type Scale = {
   cpuThreads: number | null;
@@ -29,7 +29,7 @@ export type Scale = {
   everyMs: { state: number; resources: number; pools: number };
 };
 
-/** So many pools can be told apart. */
+/** Limited by the number of distinguishable line styles. */
 const MOST_POOLS = 4;
 const CALM_MS = 5;
 const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + power));
@@ -41,10 +41,9 @@ const POOL_LOOKS = [
   { colour: '--color-chart-4', dash: [9, 3, 2, 3] },
 ] as const;
 
-/** So many steps are shown at least. */
 const FEWEST_STEPS = 60;
 
-/** The series without the time before anything was known, as while the proxy has only begun to watch. */
+/** Removes the leading steps without data, which occur when recording started recently. */
 export function begun(series: Series): Series {
   const columns = columnsOf(series);
   const first = Math.min(...columns.map((values) => firstKnown(values)));
@@ -77,11 +76,14 @@ function firstKnown(values: readonly (number | null)[]): number {
   return first === -1 ? values.length : first;
 }
 
-/** When each step of a series begins, ms UTC. */
+/** Returns the start time of each step, in ms since the epoch. */
 export const timesOf = ({ fromMs, stepMs, load }: Series): number[] =>
   load.map((_value, index) => fromMs + index * stepMs);
 
-/** Lets a line go on where no more than `most` steps in a row have nothing, between two that have or after the last. */
+/**
+ * Replaces runs of up to `maxGap` nulls with undefined, which the chart draws across. Leading nulls are not
+ * replaced.
+ */
 export function bridged(values: readonly (number | null)[], most: number): ChartValue[] {
   const bridges: ChartValue[] = [...values];
   let lastAt = -1;
@@ -95,9 +97,9 @@ export function bridged(values: readonly (number | null)[], most: number): Chart
   return bridges;
 }
 
-/** The charts, in the order in which they stand. One that has no values at all says so. */
+/** Returns the charts in display order, including those without data. */
 export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs }: Scale): MemberChart[] {
-  // A reading stands until it would be shown as old.
+  // Bridge gaps until the previous sample would be considered stale.
   const most = (every: number): number => Math.ceil((MISSED_BEATS * every) / series.stepMs) - 1;
   const limit = (label: string, value: number | null): ChartLine[] =>
     value === null ? [] : [{ label, values: series.load.map(() => value), ...LIMIT }];
@@ -107,7 +109,7 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
       title: 'Load',
       lines: [
         {
-          label: 'over 1 min',
+          label: '1 min average',
           values: bridged(series.load, most(everyMs.state)),
           colour: '--color-chart-1',
           filled: true,
@@ -128,7 +130,7 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
           colour: '--color-chart-1',
           filled: true,
         },
-        // LXD 5.0 tells of none.
+        // LXD 5.0 does not report free memory.
         ...(series.memoryFreeBytes.some((value) => value !== null)
           ? [
               {
@@ -152,7 +154,7 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
       title: 'Latency',
       lines: [
         { label: 'mean', values: series.latencyMs, colour: '--color-chart-1', filled: true },
-        { label: 'longest', values: series.latencyMaxMs, colour: '--color-chart-2', dash: [3, 2] },
+        { label: 'max', values: series.latencyMaxMs, colour: '--color-chart-2', dash: [3, 2] },
       ],
       atLeast: CALM_MS,
       format: formatLatency,
@@ -161,7 +163,7 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
   ];
 }
 
-/** The fullest pools by what was seen last of each. */
+/** Charts the fullest pools, ranked by their latest value. */
 function storageChart({ pools }: Series, most: number): MemberChart {
   const lastOf = (values: readonly (number | null)[]): number =>
     values.findLast((value) => value !== null) ?? -1;
@@ -182,13 +184,16 @@ function storageChart({ pools }: Series, most: number): MemberChart {
   };
 }
 
-/** Whether there is anything to draw but what it is measured against. */
+/** Whether the chart has any data other than reference lines. */
 export const hasValues = ({ lines }: MemberChart): boolean =>
   lines.some(
     ({ values, colour }) => colour !== LIMIT.colour && values.some((value) => typeof value === 'number'),
   );
 
-/** What the lines say at a step, or where none is chosen what they said last; '–' where nothing is known. */
+/**
+ * Formats the value of each line at step `at`, or the latest value if `at` is null. Missing values become a
+ * dash.
+ */
 export function readingOf(
   { lines, format }: Pick<MemberChart, 'lines' | 'format'>,
   at: number | null,
@@ -199,7 +204,10 @@ export function readingOf(
   });
 }
 
-/** What stands at a step: what was read there, or before it and still holds; null: nothing. `at` null: the last there is. */
+/**
+ * Returns the value at step `at`, using the previous sample within a bridged gap, or null if there is no
+ * data. If `at` is null, returns the latest value.
+ */
 export function valueAt(values: readonly ChartValue[], at: number | null): number | null {
   if (at === null) return values.findLast((value) => typeof value === 'number') ?? null;
   const value = values[at];

@@ -4,15 +4,15 @@ import { Foreign } from '../../../ui/Foreign.tsx';
 
 type RawJsonProps = {
   title: string;
-  /** Where it comes from. */
+  /** The source of the data. */
   note: string;
-  /** Undefined: it is not held. */
+  /** Undefined if there is no data. */
   value: unknown;
-  /** From the beginning. */
+  /** Whether the section starts expanded. */
   open?: boolean;
 };
 
-/** A value as it is. Written out only while it is open. */
+/** A collapsible JSON view. The value is serialized only while expanded. */
 export function RawJson({ title, note, value, open: openAtFirst = false }: RawJsonProps) {
   const [open, setOpen] = useState(openAtFirst);
   return (

@@ -17,7 +17,7 @@ export const loadRaw = loadAhead(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
 ]);
 
-/** All that is held of the member, as it is, and where it comes from. */
+/** Shows the member's raw data and the API endpoints that return it. */
 export function RawTab() {
   const { cluster, member, at, nowMs } = useMember();
   const name = member.server_name;
@@ -26,25 +26,23 @@ export function RawTab() {
   const instances = useQuery(instancesQuery(cluster, name, at));
   return (
     <>
-      <Panel title="Addresses">
+      <Panel title="API endpoints">
         {at !== 'live' && (
           <p className="border-b border-line px-5 py-3 text-soft">
-            The cluster’s own answers are not kept. This is what Rollcall had recorded by{' '}
+            Raw cluster responses are not stored. This is the data that Rollcall had recorded as of{' '}
             <Moment atMs={at} nowMs={nowMs} />.
           </p>
         )}
         <ul className="flex flex-col gap-1.5 px-5 py-3">
           {at === 'live' && (
             <>
-              <Address path={memberApiPaths.lxdMember(cluster, name)}>As the cluster itself answers</Address>
-              <Address path={memberApiPaths.lxdState(cluster, name)}>Its state, as it reports it</Address>
-              <Address path={memberApiPaths.lxdResources(cluster, name)}>
-                Its hardware, as it reports it
-              </Address>
+              <Address path={memberApiPaths.lxdMember(cluster, name)}>Member (cluster API)</Address>
+              <Address path={memberApiPaths.lxdState(cluster, name)}>State (cluster API)</Address>
+              <Address path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Address>
             </>
           )}
           <Address path={memberApiPaths.member(cluster, name, at)}>
-            {at === 'live' ? 'What Rollcall knows of it' : 'What Rollcall knew of it'}
+            {at === 'live' ? 'Member (Rollcall API)' : 'Member (Rollcall history)'}
           </Address>
         </ul>
       </Panel>
@@ -74,7 +72,7 @@ function Address({ path, children }: { path: string; children: ReactNode }) {
       <span className="min-w-0 flex-1 text-sm text-faint">
         <Foreign text={path} whole />
       </span>
-      <CopyButton text={new URL(path, location.href).href} label="Copy address" />
+      <CopyButton text={new URL(path, location.href).href} label="Copy URL" />
     </li>
   );
 }

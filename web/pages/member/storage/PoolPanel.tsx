@@ -14,7 +14,6 @@ import { AnswerNote } from '../AnswerNote.tsx';
 import { Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 
-/** The storage pools as this member sees them. */
 export function PoolPanel({ answer }: { answer: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();
   const { part, value } = answer.data?.pools ?? { part: undefined, value: null };
@@ -23,7 +22,7 @@ export function PoolPanel({ answer }: { answer: UseQueryResult<MemberDetail> }) 
   return (
     <Panel title="Storage pools" count={value === null ? '' : formatCount(value.length)}>
       <AnswerNote answer={answer} part={part} topic="pools" />
-      {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">There are none.</p>}
+      {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
         <ul>
           {value.map((pool) => (
@@ -33,7 +32,7 @@ export function PoolPanel({ answer }: { answer: UseQueryResult<MemberDetail> }) 
       )}
       {part?.status === 'ok' && observedAtMs !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
-          Read at <Moment atMs={observedAtMs} nowMs={nowMs} />
+          Updated at <Moment atMs={observedAtMs} nowMs={nowMs} />
         </p>
       )}
     </Panel>
@@ -74,16 +73,16 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
   );
 }
 
-/** Whose the pool is, and what it has in the whole cluster. */
+/** Describes whether the pool is shared or local and, if local, its cluster-wide usage. */
 function placeWords(shared: boolean | null, total: PoolTotal | undefined): string {
-  if (shared === null) return 'Unknown whether other members share it.';
-  if (shared) return 'Shared: stored outside the members, so all of them report the same.';
-  if (total === undefined || total.members < 2) return 'On this member.';
+  if (shared === null) return 'It is not known whether this pool is shared.';
+  if (shared) return 'Shared remote storage. All members report the same usage.';
+  if (total === undefined || total.members < 2) return 'Local to this member.';
   const all = `${formatBytes(total.usedBytes)} of ${formatBytes(total.totalBytes)}`;
-  return `On this member; ${all} used on ${total.members} members together.`;
+  return `Local to this member. ${all} used across ${total.members} members.`;
 }
 
-/** LXD's word for the pool, marked where it is not as it should be. */
+/** Shows the pool status, with a warning icon for any status other than Created. */
 function PoolStatus({ status }: { status: string }) {
   if (status === 'Created') return <span className="text-sm font-normal text-faint">{status}</span>;
   return (
@@ -100,7 +99,7 @@ type UsageProps = {
   format(amount: number): string;
 };
 
-/** How much is used, as numbers and as a bar. A driver without inodes tells of 0 of them. */
+/** Shows usage as text and a bar. Drivers without inodes report a total of 0. */
 function Usage({ title, usage, format }: UsageProps) {
   const label = <span className="text-sm text-faint">{title}</span>;
   if (usage === null || usage.total === 0) {

@@ -13,7 +13,6 @@ export const loadStorage = loadAhead(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
 ]);
 
-/** Where the member keeps data: the pools, and the disks below them. */
 export function StorageTab() {
   const { cluster, member, at } = useMember();
   const name = member.server_name;
