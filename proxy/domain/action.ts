@@ -1,18 +1,18 @@
-/** Actions of operators in words, the same in the record, in sentences of the proxy and on the page. */
+/** Describes operator actions. The history, the proxy's messages and the UI share this wording. */
 import type { Action } from '../wire/action.ts';
 import type { InstancesLeft } from '../wire/occurrence.ts';
 import { instanceLabel } from './instance.ts';
 
-/** By what is done: as it is asked for, while it goes on, and when it is done. */
+/** The infinitive, progressive and past form of each verb. */
 const VERBS = {
   evacuate: ['evacuate', 'is evacuating', 'evacuated'],
   restore: ['restore', 'is restoring', 'restored'],
   edit: ['edit', 'is editing', 'edited'],
   rename: ['rename', 'is renaming', 'renamed'],
   remove: ['remove', 'is removing', 'removed'],
-  add: ['make a join token for', 'is making a join token for', 'made a join token for'],
+  add: ['create a join token for', 'is creating a join token for', 'created a join token for'],
   create: ['create', 'is creating', 'created'],
-  cancel: ['cancel', 'is cancelling', 'cancelled'],
+  cancel: ['cancel', 'is canceling', 'canceled'],
   acknowledge: ['acknowledge', 'is acknowledging', 'acknowledged'],
   delete: ['delete', 'is deleting', 'deleted'],
   start: ['start', 'is starting', 'started'],
@@ -24,7 +24,7 @@ const VERBS = {
 } as const satisfies Record<string, readonly [string, string, string]>;
 type Verb = keyof typeof VERBS;
 
-/** What is done, and to whom: `evacuate`, `node-3`. */
+/** Splits an action into a verb and its object, such as `evacuate` and `node-3`. */
 export function partsOfAction(action: Action): { verb: Verb; what: string } {
   switch (action.kind) {
     case 'evacuate':
@@ -59,7 +59,7 @@ export function partsOfAction(action: Action): { verb: Verb; what: string } {
   }
 }
 
-/** The member that it is about; null: it is about none, or about its instances alone. */
+/** Returns null if the action does not target a member. */
 export const memberOfAction = (action: Action): string | null => ('member' in action ? action.member : null);
 
 export function instanceNames(instances: readonly { project: string; name: string }[]): string {
@@ -68,7 +68,7 @@ export function instanceNames(instances: readonly { project: string; name: strin
   return others.length === 0 ? `${first} and ${second}` : `${first} and ${instances.length - 1} others`;
 }
 
-/** An action that was begun, as far as its sentence needs it. `by` null: nobody in particular. */
+/** The fields needed to describe a started action. `by` is null for an anonymous user. */
 export type ToldAction = {
   verb: string;
   what: string;
@@ -79,10 +79,7 @@ export type ToldAction = {
 
 const isVerb = (verb: string): verb is Verb => Object.hasOwn(VERBS, verb);
 
-/**
- * `ana is evacuating node-3`, `ana evacuated node-3: 5 instances moved, 2 stopped`, `ana tried to evacuate node-3, which failed after
- * 3 instances moved`.
- */
+/** Returns a sentence such as `ana evacuated node-3: 5 instances moved, 2 stopped`. */
 export function describeAction({ verb, what, by, state, instances = null }: ToldAction): string {
   const who = by ?? 'An operator';
   const [ask, doing, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
@@ -92,10 +89,9 @@ export function describeAction({ verb, what, by, state, instances = null }: Told
   if (state === 'done') return `${who} ${done} ${what}${after(':')}`;
   const tried = `${who} tried to ${ask} ${what}`;
   if (state === 'failed') return `${tried}, which failed${after(' after')}`;
-  return `${tried}, and it is not known whether it was done${after(':')}`;
+  return `${tried}, but the result is unknown${after(':')}`;
 }
 
-/** `5 instances moved, 2 stopped`. */
 function instancesLeft({ moved, stopped, started }: InstancesLeft, verb: string): string {
   const parts = [
     { count: moved, word: verb === 'restore' ? 'moved back' : 'moved' },

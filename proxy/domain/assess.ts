@@ -1,4 +1,7 @@
-/** The verdict: one level, one sentence, and the reasons for it. Pure: the browser runs it each second on its own clock. */
+/**
+ * Computes a cluster's verdict: a level, a sentence and the reasons. The browser also runs this every second,
+ * on its own clock.
+ */
 import { withBeginning } from './reasons/began.ts';
 import { findReasons } from './reasons/rules.ts';
 import { type Situation, membersWhere } from './reasons/situation.ts';
@@ -7,17 +10,15 @@ import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
 import { isOutOfReach } from './witness.ts';
 
-/**
- * Levels from bad to good, for sorting clusters worst first. A critical finding outranks not knowing; not knowing
- * outranks what is merely degraded.
- */
+/** Severity of each level, for sorting clusters worst first. */
 export const LEVEL_RANK: Readonly<Record<Level, number>> = { critical: 3, unknown: 2, degraded: 1, ok: 0 };
 
 const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : reason.level);
 
 /**
- * Judges a snapshot as it stands at `nowMs` (ms UTC, the proxy's clock): data age, so the same snapshot that was `ok`
- * becomes `unknown` once it is older than three beats. `found`: where that is known already.
+ * Assesses a snapshot at `nowMs` (proxy clock). The result depends on the time: an `ok` snapshot becomes
+ * `unknown` after three poll intervals. Pass the third argument to reuse rule results that are already
+ * computed.
  */
 export function assess(
   snapshot: ClusterSnapshot,
@@ -33,7 +34,7 @@ export function assess(
   return { level, sentence: headline(reasons) ?? wellSentence(scene), quorum, reasons };
 }
 
-/** Notices that take the place of "all members are online". */
+/** Notices that replace the "all members are online" sentence. */
 const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
   'evacuating',
   'restoring',
@@ -57,13 +58,13 @@ function headline(reasons: readonly Reason[]): string | null {
 
 export type Dated = Pick<Reason, 'sinceMs' | 'witnessed'>;
 
-/** Since when it has been at its level: since the first of the reasons began that still hold. */
+/** Returns the start of the earliest current reason that has the verdict's level. */
 export const levelSince = ({ level, reasons }: Verdict): Dated =>
   reasons
     .filter((reason) => reason.level === level)
     .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))[0] ?? { sinceMs: null };
 
-/** What is so when no rule finds anything worse than a notice: every member is online or in maintenance. */
+/** The sentence for a cluster with no problems, where every member is online or in maintenance. */
 function wellSentence(scene: Situation): string {
   const count = scene.snapshot.members.length;
   const away = membersWhere(scene, (lxd) => lxd.shape === 'evacuated');

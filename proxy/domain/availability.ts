@@ -1,6 +1,5 @@
 /**
- * For how long each member was there for us and by LXD's word, and the cluster well, over a range. What was not recorded is
- * a class of its own: it counts neither as up nor as down.
+ * Computes member and cluster availability over a time range. Unrecorded time counts as neither up nor down.
  */
 import { formatMeasured } from './duration.ts';
 import type { Trails } from '../wire/series.ts';
@@ -8,44 +7,43 @@ import { type Stretch, stretchesOf } from './stretches.ts';
 import type { Level } from '../wire/verdict.ts';
 import { shapeOf } from './witness.ts';
 
-/** `unknown`: nothing was recorded, or the first probe was awaited. `absent`: it was no member of the cluster. */
+/** `unknown` means unrecorded or not yet probed. `absent` means not a member of the cluster at the time. */
 export type OurClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';
-/** `evacuated`: on the way there and back, too. `other`: any other word of LXD's, such as Blocked. */
+/** `evacuated` includes Evacuating and Restoring. `other` covers the remaining statuses, such as Blocked. */
 export type LxdClass = 'online' | 'offline' | 'evacuated' | 'other' | 'unknown' | 'absent';
 
-/** Times in ms. Shares are 0 to 1; null: there was no such time. */
+/** Durations are in ms. Shares range from 0 to 1, and are null if the denominator is 0. */
 export type MemberAvailability = {
   member: string;
-  /** For how long it was a member, so far as that is known: all of the range but when it was absent. */
+  /** The length of the range minus the time during which the member was absent. */
   presentMs: number;
-  /** By our own probe. */
+  /** Time per probe state. */
   ours: Record<OurClass, number>;
-  /** By the cluster's own list. */
+  /** Time per reported status. */
   lxd: Record<LxdClass, number>;
-  /** Of the time that was recorded: answering us. */
+  /** Share of the recorded time in which the member responded to probes. */
   upShare: number | null;
-  /** Of `presentMs`: in which our probe had a result. */
+  /** Share of `presentMs` that has a probe result. */
   recordedShare: number | null;
-  /** Of the time in which LXD's word is known: Online. */
+  /** Share of the time with a known status in which the member was Online. */
   onlineShare: number | null;
 };
 
-/** The cluster by its verdict. Times in ms; shares are 0 to 1; null: there was no such time. */
+/** Time per verdict level, in ms. Shares range from 0 to 1, and are null if the denominator is 0. */
 export type ClusterAvailability = {
   levels: Record<Level, number>;
   unrecordedMs: number;
-  /** Of the time that was recorded: ok or degraded. A cluster that lacks a member, or room in a pool, does its work. */
+  /** Share of the recorded time that was ok or degraded. A degraded cluster still serves requests. */
   availableShare: number | null;
-  /** Of what of the range has passed. */
+  /** Share of the elapsed range that was recorded. */
   recordedShare: number | null;
 };
 
 export type Availability = {
   fromMs: number;
   toMs: number;
-  /** What of the range has passed, ms. */
+  /** The elapsed part of the range. */
   allMs: number;
-  /** In the order of the trails. */
   members: MemberAvailability[];
   cluster: ClusterAvailability;
 };
@@ -53,7 +51,10 @@ export type Availability = {
 export const availability = (trails: Trails, fromMs: number, toMs: number): Availability =>
   measure(lanesOf(trails, fromMs, toMs), fromMs, toMs);
 
-/** The same for each day of a calendar. `boundaries`: the midnights, ms, rising; days need not be equally long. */
+/**
+ * Computes availability per calendar day. `boundaries` are ascending midnight timestamps, since days can
+ * differ in length.
+ */
 export function byDay(trails: Trails, boundaries: readonly number[]): Availability[] {
   const [firstMs, lastMs] = [boundaries[0], boundaries.at(-1)];
   if (firstMs === undefined || lastMs === undefined) return [];
@@ -149,7 +150,10 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
 
 const shareOf = (ms: number, ofMs: number): number | null => (ofMs > 0 ? ms / ofMs : null);
 
-/** How long each class holds within a range, added to `times`. `unrecorded`: the class of what is not known. */
+/**
+ * Sums the time per class within a range, using `times` for the defaults. Intervals without a value count as
+ * `unrecorded`.
+ */
 function tally<Times extends Record<string, number>>(
   lane: Lane<Extract<keyof Times, string>>,
   times: Times,
@@ -168,7 +172,10 @@ function tally<Times extends Record<string, number>>(
   return { ...times, ...Object.fromEntries(sums) };
 }
 
-/** The index of the first stretch that ends after a moment. A calendar of many days looks into long lanes again and again. */
+/**
+ * Finds the first interval that ends after `atMs`. Uses binary search, because `availabilityByDay` searches
+ * long lanes once per day.
+ */
 function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): number {
   let low = 0;
   let high = lane.length;
@@ -180,7 +187,7 @@ function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): numb
   return low;
 }
 
-/** A share (0 to 1) in words, never rounded up to what it is not: `99.95%`, `100%` only of all. Null: `–`. */
+/** Formats a share from 0 to 1 as a percentage. Rounds down, so that only exactly 1 is shown as `100%`. */
 export function formatShare(part: number | null): string {
   if (part === null) return '–';
   if (part === 0 || part === 1) return `${part * 100}%`;
@@ -188,6 +195,6 @@ export function formatShare(part: number | null): string {
   return hundredths === 0 ? 'under 0.01%' : `${Math.min(99.99, hundredths / 100).toFixed(2)}%`;
 }
 
-/** `3 min (10.00 %)`: for how long of a time, and which part of it that is. */
+/** Formats a duration with its share of a total, such as `3 min (10.00%)`. */
 export const formatPart = (ms: number, ofMs: number): string =>
   ms === 0 ? formatMeasured(0) : `${formatMeasured(ms)} (${formatShare(ms / ofMs)})`;

@@ -1,4 +1,3 @@
-/** How a change is told. */
 import { plainMessage } from './plain-message.ts';
 import { shortFingerprint } from './trust.ts';
 import type { Change } from '../wire/change.ts';
@@ -9,7 +8,7 @@ const or = (value: string | null, otherwise: string): string =>
 const shortStep = (before: string | null, after: string | null): string =>
   `${shortFingerprint(or(before, '?'))} → ${shortFingerprint(or(after, '?'))}`;
 
-/** What happened, as a short phrase that follows the member's name: `Online → Offline`. */
+/** Describes a change as a short phrase that follows the member's name, such as `Online → Offline`. */
 export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'before' | 'after'>): string {
   const step = `${or(before, 'none')} → ${or(after, 'none')}`;
   switch (kind) {
@@ -34,7 +33,7 @@ export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'b
     case 'verdict':
       return `cluster ${step}`;
     case 'certificate':
-      return `presents another certificate: ${shortStep(before, after)}`;
+      return `presents a different certificate: ${shortStep(before, after)}`;
     case 'pin':
       return `pinned certificate changed: ${shortStep(before, after)}`;
     case 'part':
@@ -51,7 +50,7 @@ const ROLE_WORDS: ReadonlyMap<string, string> = new Map([
   ['database-standby', 'database stand-by'],
 ]);
 
-/** Roles come as a list in words: `became database voter, is no longer database stand-by`. */
+/** Compares two comma-separated role lists: `became database voter, is no longer database stand-by`. */
 function rolesPhrase(before: string | null, after: string | null): string {
   const [had, has] = [before, after].map((roles) => or(roles, '').split(', ').filter(Boolean));
   const words = (roles: readonly string[] = [], others: readonly string[] = []): string =>
@@ -65,5 +64,5 @@ function rolesPhrase(before: string | null, after: string | null): string {
 
 function answeringPhrase(after: string | null): string {
   if (after === 'answering') return 'reachable';
-  return after === 'wrong' ? 'wrong answer' : 'unreachable';
+  return after === 'wrong' ? 'unexpected response' : 'unreachable';
 }

@@ -1,4 +1,4 @@
-/** Everything that is known of a stretch of time, in one row: changes, what the cluster told of, notes and blind spots. Pure. */
+/** Merges the changes, events, notes and data gaps of a time range into one chronological list. */
 import type { RecordedChange } from '../wire/change.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
@@ -11,7 +11,6 @@ import type { Occurrence } from '../wire/occurrence.ts';
 import type { Happenings } from './summary.ts';
 import { sawNothing } from './recording-gap.ts';
 
-/** What an entry is made of, as it is. */
 export type Source =
   | { source: 'change'; item: RecordedChange }
   | { source: 'event'; item: Occurrence }
@@ -19,8 +18,8 @@ export type Source =
   | { source: 'blind'; item: BlindSpot };
 
 /**
- * `untilMs`: where it took time, its end; null: it did not, or it goes on. `kind`: the word of its source, such as
- * `status` or `lifecycle`. `text`, `evidence`: in words; what others wrote is in them as they wrote it.
+ * `untilMs` is null for an instant or an ongoing entry. `kind` comes from the source item, such as `status`
+ * or `lifecycle`. `text` and `evidence` can contain untrusted text.
  */
 export type Entry = Source & {
   atMs: number;
@@ -31,7 +30,10 @@ export type Entry = Source & {
   evidence: string | null;
 };
 
-/** Oldest first. What began before the range and reaches into it is there too, with its own beginning. */
+/**
+ * Returns entries oldest first. An entry that starts before the range and overlaps it keeps its original
+ * start time.
+ */
 export function chronicle(
   { trails, changes, occurrences, notes }: Happenings,
   fromMs: number,
@@ -90,7 +92,7 @@ function ofOccurrence(item: Occurrence, instances: readonly Pick<Instance, 'proj
     const who =
       requestor === null || ['', 'cluster'].includes(requestor.protocol)
         ? null
-        : `asked for by ${requestor.username} (${requestor.protocol})`;
+        : `requested by ${requestor.username} (${requestor.protocol})`;
     const instance = instanceOf(item.event);
     const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
     const text = action === MIGRATED ? `${name} ${describeMove(item.event)}` : `${action} ${name}`;

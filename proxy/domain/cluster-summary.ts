@@ -1,11 +1,12 @@
-/** A cluster as it stands in a list. */
 import type { ClusterSummary } from '../wire/api.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Verdict } from '../wire/verdict.ts';
 import { LEVEL_RANK, assess } from './assess.ts';
 import { lxdWord } from './witness.ts';
 
-/** A cluster as it stands in a list at a moment. `verdict`: where it is another than that of the snapshot alone. */
+/**
+ * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.
+ */
 export function summaryOf(
   snapshot: ClusterSnapshot,
   nowMs: number,
@@ -36,7 +37,10 @@ export function summaryOf(
 
 const awayOf = ({ memberCount, statuses }: ClusterSummary): number => memberCount - (statuses['Online'] ?? 0);
 
-/** The order of a wall, on which the first has a board: by level, by how many members are away, and by name. */
+/**
+ * Sorts by level, then by the number of members that are not online, then by name. The wall shows the first
+ * cluster in detail.
+ */
 export const worstFirst = (a: ClusterSummary, b: ClusterSummary): number =>
   LEVEL_RANK[b.level] - LEVEL_RANK[a.level] ||
   awayOf(b) - awayOf(a) ||

@@ -1,10 +1,12 @@
-/** Tables as CSV. Source: RFC 4180. */
+/** Writes CSV as specified in RFC 4180. */
 
-/** Null: an empty cell. */
 export type Cell = string | number | null;
 export type Csv = { header: readonly string[]; rows: Iterable<readonly Cell[]> };
 
-/** With these a spreadsheet begins a formula. An apostrophe before a text keeps it one, and has to be told from the text's own. */
+/**
+ * Spreadsheets treat a cell that starts with one of these characters as a formula, so such cells get an
+ * apostrophe prefix. A leading apostrophe is escaped too, to keep the escaping reversible.
+ */
 const BEGINS_FORMULA = /^[=+\-@\t\r']/;
 
 function cellOf(cell: Cell): string {
@@ -19,5 +21,4 @@ export function csvOf({ header, rows }: Csv): string {
   return lines.join('');
 }
 
-/** A moment in a cell. */
 export const timeCell = (atMs: number | null): Cell => (atMs === null ? null : new Date(atMs).toISOString());

@@ -1,4 +1,4 @@
-/** The steps between the views of a cluster: what a stream sends, and what a page makes of it. */
+/** Computes the deltas between cluster views that the stream sends, and applies them in the browser. */
 import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import { MAX_EVENTS } from '../wire/event.ts';
@@ -41,7 +41,7 @@ export function deltaOf(before: ClusterView, after: ClusterView): Delta {
   return delta;
 }
 
-/** What of a probe is mostly as it was with the one before. */
+/** Probe fields that rarely change between probes. */
 const STEADY: readonly ((probe: Probe) => unknown)[] = /* @__PURE__ */ Object.values({
   state: (probe) => probe.state,
   version: (probe) => probe.version,
@@ -63,7 +63,7 @@ function addedTo<T extends { id: number }>(before: readonly T[], after: readonly
   return after === before ? [] : after.filter(({ id }) => id > newest);
 }
 
-/** The view after `delta`; null when the delta does not follow this view, so that the whole is needed. */
+/** Returns null if the delta is based on a different view. The caller then needs a full view. */
 export function applyDelta(view: ClusterView, delta: Delta): ClusterView | null {
   if (delta.from !== view.seq) return null;
   const members = new Map(view.snapshot.members.map((member) => [member.server_name, member]));

@@ -1,4 +1,6 @@
-/** What became different between two snapshots: the one source of history and of the activity list. Pure. */
+/**
+ * Computes the changes between two snapshots. The history and the activity list both come from these changes.
+ */
 import { assess } from './assess.ts';
 import type { Change, ChangeKind } from '../wire/change.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from './freshness.ts';
@@ -12,7 +14,7 @@ import { steadyWords } from './steady-words.ts';
 import { changedCertificate } from './trust.ts';
 import type { Level, Verdict } from '../wire/verdict.ts';
 
-/** What a fact is told in: a word, or a set of words whose order means nothing. */
+/** A compared field. Its value is a string or a sorted list of strings. */
 type Fact = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
 
 const sorted = (items: readonly string[]): readonly string[] => items.toSorted();
@@ -23,8 +25,8 @@ const inWords = (fact: string | readonly string[]): string =>
   typeof fact === 'string' ? fact : fact.join(', ');
 
 /**
- * What of a member is compared, and in what words. Of `message` only the words that stay, see below; not latencies and
- * times. Roles without the leader's: leadership is a change of its own. The order of roles and groups means nothing.
+ * The member fields to compare. `message` and the probe are handled in `diffMember`. The leader role is
+ * excluded because a leader change has its own kind.
  */
 const FACTS: readonly Fact[] = [
   ['status', (member) => member.status],
@@ -37,17 +39,18 @@ const FACTS: readonly Fact[] = [
   ['url', (member) => member.url],
 ];
 
-/** What a snapshot was judged to be, in a word and a sentence, and when. */
 export type Judged = { atMs: number; level: Level; sentence: string };
 
-/** Of snapshots that were judged. */
 const verdicts = new WeakMap<ClusterSnapshot, Verdict>();
 
-/** The verdict on a snapshot as it stood when it was put together. */
+/** Returns the verdict at the time the snapshot was taken. */
 export const verdictOf = (snapshot: ClusterSnapshot): Verdict =>
   verdicts.get(snapshot) ?? assess(snapshot, snapshot.observedAtMs);
 
-/** Null: nothing has been heard of the cluster yet that could be judged. `found`: what the rules say of it, where that is known already. */
+/**
+ * Returns null while the first response from the cluster is pending. Pass `found` to reuse rule results that
+ * are already computed.
+ */
 export function judge(snapshot: ClusterSnapshot, found?: Found): Judged | null {
   const verdict = assess(snapshot, snapshot.observedAtMs, found);
   verdicts.set(snapshot, verdict);
@@ -57,10 +60,10 @@ export function judge(snapshot: ClusterSnapshot, found?: Found): Judged | null {
 }
 
 /**
- * Changes from `before` to `after`, all with `after`'s time, in a fixed order: who came, was renamed and left, then what
- * became of each member in list order, then the cluster's own. A member that keeps its URL and not its name was
- * renamed. A first sight is no change: neither of a part, nor of a probe, nor of a version.
- * `was`, `is`: the last judgement before, which may be older than `before`, and that of `after`.
+ * Returns the changes from `before` to `after`, timestamped with `after`. Membership changes come first, then
+ * member changes in list order, then cluster changes. A member with the same URL and a new name counts as
+ * renamed. The first observation of a part, probe or version is not a change. `previous` is the last known
+ * verdict, which may be older than `before`.
  */
 export function diff(
   before: ClusterSnapshot,
@@ -87,7 +90,6 @@ export function diff(
   return changes;
 }
 
-/** Why it is said, and since when nobody had looked. */
 type Evidence = { note?: string | null; sinceMs: number | null };
 type Tell = (
   kind: ChangeKind,
@@ -97,21 +99,26 @@ type Tell = (
   evidence: Evidence,
 ) => void;
 
-/** Null where the change was seen as it happened; otherwise when it was last seen not to have. */
+/**
+ * Computes a change's `sinceMs`: null if the change was observed live, otherwise the time of the last
+ * observation.
+ */
 const unlessSeen = (seen: boolean, lastSightMs: number | null): number | null => (seen ? null : lastSightMs);
 
-/** What an earlier run of the proxy saw, however lately, is no sight of what happened while there was none. */
+/** Data from before a proxy restart never counts as continuous observation, however recent it is. */
 const ofThisRun = ({ observedAtMs }: Pick<PartState, 'observedAtMs'>, after: ClusterSnapshot): boolean =>
   observedAtMs !== null && observedAtMs >= after.watchedSinceMs;
 
-/** Of what the member list tells. */
+/** The `sinceMs` for changes that come from the member list. */
 const listSinceMs = (before: ClusterSnapshot, after: ClusterSnapshot): number | null =>
   unlessSeen(
     ofThisRun(before.parts.members, after) && isFresh(before.parts.members, before, after.observedAtMs),
     before.parts.members.observedAtMs,
   );
 
-/** Tells who came, was renamed and left; for each member of `after` that was there before, what it was then. */
+/**
+ * Emits added, renamed and removed members. Returns a map from each remaining member to its previous state.
+ */
 function diffNames(before: ClusterSnapshot, after: ClusterSnapshot, tell: Tell): Map<Member, Member> {
   const predecessorOf = predecessorsOf(before.members, after.members);
   const gone = new Set(before.members);
@@ -151,7 +158,7 @@ function diffMember([before, old]: Seen, [after, member]: Seen, tell: Tell): voi
     const note = state === 'running' && by !== null ? `by ${by}` : error;
     tell('maintenance', name, null, MAINTENANCE_PHASES[kind][state], { note, sinceMs });
   }
-  // A new status brings a message of its own.
+  // A status change already includes the new message.
   if (
     old.status === member.status &&
     old.message !== member.message &&
@@ -176,7 +183,7 @@ function diffMember([before, old]: Seen, [after, member]: Seen, tell: Tell): voi
   if (was !== null && is !== null && was !== is) tell('version', name, was, is, { sinceMs: probeSinceMs });
 }
 
-/** A leader that was renamed still leads. */
+/** Renaming the leader is not a leader change. */
 function diffLeader(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
@@ -212,12 +219,15 @@ function diffCluster(before: ClusterSnapshot, after: ClusterSnapshot, tell: Tell
 }
 
 const PIN_NOTES = {
-  settings: 'accepted in the settings',
+  settings: 'accepted in the configuration',
   cluster: 'announced by the cluster over a connection with the old certificate',
-  authority: 'issued by the authority in the settings',
+  authority: 'issued by the configured certificate authority',
 } as const;
 
-/** What it presents is one thing, and what it is known by another: it takes somebody's word to make the one the other. */
+/**
+ * The presented and the pinned certificate are tracked separately, because the pin only changes once a new
+ * certificate is accepted.
+ */
 function diffTrust(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
@@ -235,7 +245,7 @@ function diffTrust(
     'certificate',
     was ?? null,
     is ?? null,
-    isPinned ? 'the pinned certificate' : 'not the pinned certificate, so Rollcall sends nothing',
+    isPinned ? 'the pinned certificate' : 'not the pinned certificate, so Rollcall sends no requests',
   );
   step('pin', before.trust.pin, after.trust.pin, PIN_NOTES[after.trust.pinBy ?? 'settings']);
 }

@@ -1,4 +1,7 @@
-/** Which members are down, as far as that can be told from here: one that does not answer us alone may be well. Pure. */
+/**
+ * Decides whether a member is down. A failed probe is not enough, since only the route from Rollcall may be
+ * broken.
+ */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDownForMaintenance } from './maintenance.ts';
 import { everyoneOffline } from './quorum.ts';
@@ -6,7 +9,7 @@ import { somebodyAnswers } from './reachability.ts';
 import { MINUTE_MS } from './time.ts';
 import { lxdWord, ourWord, shapeOf } from './witness.ts';
 
-/** Where LXD has no word of its own, because its list is old or the member is in maintenance, our probe has the only one. */
+/** The probe decides if the reported status is stale or the member is in maintenance. */
 export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { shape } = lxdWord(member, snapshot, nowMs);
   const ours = ourWord(member.probe, snapshot, nowMs).state;
@@ -15,10 +18,16 @@ export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number)
   return ours === 'silent' && shape !== 'online' && shape !== 'attention' && somebodyAnswers(snapshot, nowMs);
 }
 
-/** LXD calls a member Offline seconds after it was gone, or later where `cluster.offline_threshold` says so. */
+/**
+ * Upper bound on the delay before LXD marks a member Offline. It is usually seconds, but depends on
+ * `cluster.offline_threshold`.
+ */
 const NOTICED_WITHIN_MS = 10 * MINUTE_MS;
 
-/** When a member that is down was last up, ms UTC; null: nobody saw it go. Its silence counts unless it had another cause before. */
+/**
+ * Returns when a down member was last up, or null if the failure was not observed. Uses the time its probe
+ * began to fail, unless that was too long before it went Offline to have the same cause.
+ */
 export function lastUpMs({ status, statusSince, probe }: Member): number | null {
   const noticedMs = shapeOf(status) === 'offline' ? statusSince.atMs - probe.since.atMs : 0;
   const isBySilence = probe.state === 'silent' && noticedMs >= 0 && noticedMs < NOTICED_WITHIN_MS;

@@ -1,9 +1,8 @@
-/** Durations in words, the same in sentences of the proxy and cells of the page. */
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './time.ts';
 
 /**
- * A duration (ms) in the one or two units that matter: `12 s`, `4 min`, `3 h 12 min`, `41 d 2 h`.
- * Rounded down, so that nothing is said to have lasted longer than it did; negative counts as zero.
+ * Formats a duration with one or two units: `12 s`, `4 min`, `3 h 12 min`, `41 d 2 h`. Rounds down, and
+ * treats negative values as zero.
  */
 export function formatDuration(ms: number): string {
   const rest = Math.max(0, ms);
@@ -13,7 +12,7 @@ export function formatDuration(ms: number): string {
   return pair(rest, DAY_MS, 'd', HOUR_MS, 'h');
 }
 
-/** The same with the seconds of what is shorter than an hour, for what was measured: `7 min 12 s`. */
+/** Like `formatDuration`, but includes seconds for durations under an hour: `7 min 12 s`. */
 export function formatMeasured(ms: number): string {
   if (ms > 0 && ms < SECOND_MS) return 'less than 1 s';
   return ms >= MINUTE_MS && ms < HOUR_MS ? pair(ms, MINUTE_MS, 'min', SECOND_MS, 's') : formatDuration(ms);

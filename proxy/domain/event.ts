@@ -1,7 +1,6 @@
-/** What LXD's own events are about. */
 import type { LifecycleEvent } from '../wire/event.ts';
 
-/** Whether an event is about a member: it acted, or it was acted upon. */
+/** Whether the member is the source or the target of the event. */
 export const concerns = (event: LifecycleEvent, member: string): boolean =>
   event.location === member ||
   event.movedTo === member ||

@@ -1,29 +1,31 @@
-/** Who goes away and comes back again and again: told as that, and not as a row of single news. */
+/**
+ * Detects members that repeatedly go down and recover, so that the UI can report one flapping member instead
+ * of many changes.
+ */
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { Flapping } from '../wire/flapping.ts';
 
-/** What is looked back upon. */
 export const FLAP_WINDOW_MS = 10 * 60_000;
-/** So often within it is flapping; twice may be a restart, and what led to it. */
+/** Outages within the window that count as flapping. Two could be a single failure followed by a restart. */
 const FLAPS = 3;
 
-/** What an operator does on purpose is no flapping. */
+/** Maintenance is intentional, so it does not count as an outage. */
 const PRESENT: ReadonlySet<string | null> = new Set(['Online', 'Evacuated', 'Evacuating', 'Restoring']);
 
-/** `atMs`: when it went away, or moved, within what is looked back upon; oldest first. */
+/** `atMs` lists the outages or leader changes within the window, oldest first. */
 type Restless = { byLxd: boolean; byUs: boolean; atMs: number[]; lastAtMs: number };
 
 export type FlapWatch = {
-  /** Takes what has changed, the oldest first. */
+  /** Expects changes oldest first. */
   take(changes: readonly RecordedChange[]): void;
-  /** Who flaps at `nowMs`; who was steady for as long as is looked back upon is forgotten. */
+  /** Returns the flapping members, and drops the state of members that were stable for the whole window. */
   flapping(nowMs: number): Flapping[];
 };
 
 /**
- * Counts by member, so that it is right however much happens at once. A member is away from when the first of the two witnesses
- * misses it until both have it back, so that one absence counts once. `remembered`: the last changes before, newest first, cut
- * off after `MAX_CHANGES`.
+ * Counts outages per member, so that a burst of changes cannot push any out. An outage starts when either the
+ * reported status or the probe fails, and ends when both recover. `remembered` seeds the state with up to
+ * `MAX_CHANGES` earlier changes, newest first.
  */
 export function watchFlaps(remembered: readonly RecordedChange[] = []): FlapWatch {
   const known = new Map<string | null, Restless>();
@@ -47,7 +49,7 @@ export function watchFlaps(remembered: readonly RecordedChange[] = []): FlapWatc
   return {
     take,
     flapping(nowMs) {
-      // What seems to come from the future is of a clock that was set back.
+      // Ignore future timestamps, which occur after the clock is set back.
       const isRecent = (atMs: number): boolean => atMs <= nowMs && nowMs - atMs <= FLAP_WINDOW_MS;
       const atLeast = isRecent(knownFromMs);
       const found: Flapping[] = [];
@@ -62,7 +64,7 @@ export function watchFlaps(remembered: readonly RecordedChange[] = []): FlapWatc
   };
 }
 
-/** `6x in 10 min`; of several `3 to 6x in 10 min`. */
+/** Returns `6x in 10 min`, or `3 to 6x in 10 min` for several members. */
 export function flapCount(...flapping: readonly Flapping[]): string {
   const times = flapping.map((each) => each.times);
   const [least, most] = [Math.min(...times), Math.max(...times)];

@@ -1,33 +1,34 @@
-/** How old is too old. One rule for the proxy's readiness, the verdict and every cell of the page. */
+/** Defines when data is stale. The readiness check, the verdict and the UI all use these rules. */
 import type { PartState, Probe, RingState, SnapshotFrame } from '../wire/snapshot.ts';
 
-/** A member that hangs takes two seconds to be told from one that is slow; two such probes must not look like none. */
+/**
+ * A probe of a hung member takes 2 s to time out. Two such probes in a row must not make the result stale.
+ */
 const SHORTEST_PROBE_AGE_MS = 6000;
 
-/** Missed beats after which a datum no longer counts as live. */
+/** Data becomes stale after this many missed polls. */
 export const MISSED_BEATS = 3;
 
-/** The age in ms from which data of this cluster are unknown rather than live. */
 export const staleAfterMs = (frame: Pick<SnapshotFrame, 'rollCallIntervalMs'>): number =>
   MISSED_BEATS * frame.rollCallIntervalMs;
 
-/** A part, a probe or a snapshot: what has a time of its own. */
 type Dated = Pick<PartState | Probe, 'observedAtMs'>;
 
 const isYounger = ({ observedAtMs }: Dated, ageMs: number, nowMs: number): boolean =>
   observedAtMs !== null && nowMs - observedAtMs <= ageMs;
 
-/** Whether something was observed recently enough to be shown as live. */
 export const isFresh = (
   datum: Dated,
   frame: Pick<SnapshotFrame, 'rollCallIntervalMs'>,
   nowMs: number,
 ): boolean => isYounger(datum, staleAfterMs(frame), nowMs);
 
-/** How often the cluster groups are read, unless an event tells that they changed, or the roll is called more seldom. */
+/**
+ * Poll interval for cluster groups. A change event triggers an earlier read, and a longer member poll
+ * interval takes precedence.
+ */
 export const GROUPS_EVERY_MS = 10_000;
 
-/** Whether the list of cluster groups is recent enough to say what there is. */
 export const areGroupsFresh = (
   part: Dated,
   { rollCallIntervalMs }: Pick<SnapshotFrame, 'rollCallIntervalMs'>,
@@ -36,13 +37,13 @@ export const areGroupsFresh = (
 
 type Rings = Pick<SnapshotFrame, 'rollCallIntervalMs' | 'probeIntervalMs'>;
 
-/** Whether a probe is recent enough to be shown as live: it has a beat of its own, which may be the slower one. */
+/** Probes have their own interval, which may be longer than the poll interval. */
 export function isProbeFresh(probe: Dated, rings: Rings, nowMs: number): boolean {
   const beatsMs = MISSED_BEATS * Math.max(rings.rollCallIntervalMs, rings.probeIntervalMs);
   return isYounger(probe, Math.max(beatsMs, SHORTEST_PROBE_AGE_MS), nowMs);
 }
 
-/** Whether a number of a slower ring, read at `atMs` (null: never), is recent enough to be shown as live. */
+/** Freshness of a value from a slow poll. `atMs` is null if the value was never read. */
 export const isReadingFresh = (
   atMs: number | null,
   { everyMs }: Pick<RingState, 'everyMs'>,

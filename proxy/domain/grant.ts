@@ -1,4 +1,7 @@
-/** How it is told what our certificate may, and what makes the token for one that may less. */
+/**
+ * Describes the permissions of Rollcall's certificate, and lists the commands that create a token with fewer
+ * permissions.
+ */
 import type { Grant } from '../wire/grant.ts';
 
 export const VIEWER_TOKEN = 'lxc auth identity create tls/rollcall --group viewers';
@@ -8,7 +11,7 @@ export const RESTRICTED_TOKEN = {
   incus: 'incus config trust add rollcall --restricted',
 } as const;
 
-/** In words, to be read after "certificate". */
+/** Returns a phrase that follows the word "certificate". */
 export function grantWords(grant: Grant | null): string {
   if (grant === null) return 'trusted, with unknown permissions';
   const { kind, projects, groups } = grant;

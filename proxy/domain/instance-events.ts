@@ -13,11 +13,14 @@ export const isMoveCopy = (name: string): boolean => /^(?:lxd-)?move-of-[0-9a-f-
 
 export const instanceKey = ({ project, name }: InstanceName): string => JSON.stringify([project, name]);
 
-/** The instance that an event is about. Null for other entities, including an instance's snapshots and files. */
+/**
+ * Returns the instance that an event refers to, or null for other entities, including instance snapshots and
+ * files.
+ */
 export const instanceOf = ({ source, subject, project }: LifecycleEvent): InstanceName | null =>
   /^\/1\.0\/instances\/[^/]+$/.test(source) ? { project: project ?? 'default', name: subject } : null;
 
-/** The distinct instances that some events are about, for `instanceLabel`. */
+/** Returns the distinct instances in the events, for use with `instanceLabel`. */
 export function instancesIn(events: readonly LifecycleEvent[]): InstanceName[] {
   const instances = events.flatMap((event) => instanceOf(event) ?? []);
   return [...new Map(instances.map((instance) => [instanceKey(instance), instance])).values()];
@@ -90,6 +93,6 @@ function findMoves<T extends LifecycleEvent>(events: readonly T[]): Map<T, T | n
   return replacements;
 }
 
-/** `moved to node-3`: the words that follow the name of the instance. */
+/** Returns the phrase that follows the instance name, such as `moved to node-3`. */
 export const describeMove = ({ movedTo, location }: LifecycleEvent): string =>
   movedTo !== undefined ? `moved to ${movedTo}` : location === null ? 'moved' : `moved from ${location}`;

@@ -1,4 +1,3 @@
-/** Instances in order and in numbers. */
 import type { Instance } from '../wire/instance.ts';
 import type { InstanceCounts } from '../wire/vitals.ts';
 
@@ -19,13 +18,11 @@ export const NO_INSTANCES: InstanceCounts = {
   virtualMachines: 0,
 };
 
-/** By project and name. */
 export const compareInstances = (
   a: Pick<Instance, 'project' | 'name'>,
   b: Pick<Instance, 'project' | 'name'>,
 ): number => a.project.localeCompare(b.project) || a.name.localeCompare(b.name);
 
-/** Counts of some instances, by the member they are on. */
 export function countByMember(instances: Iterable<Instance>): Map<string, InstanceCounts> {
   const counts = new Map<string, InstanceCounts>();
   for (const { location, status, type } of instances) {

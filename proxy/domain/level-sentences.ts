@@ -1,11 +1,11 @@
-/** What was the matter while a cluster was not well: the sentence that was said of it when it came to that level. Pure. */
+/** Looks up the verdict sentence that was recorded when a cluster entered a level. */
 import type { RecordedChange } from '../wire/change.ts';
 import type { Trails } from '../wire/series.ts';
 import type { Level } from '../wire/verdict.ts';
 
 /**
- * Tells the sentence to a level that holds at a moment; null: that is not known. It may have begun before the range, and holds on
- * through a gap in the record.
+ * Returns a lookup function for the sentence at a given time, which yields null if the sentence is unknown. A
+ * sentence may predate the range, and stays valid across data gaps.
  */
 export function sentencesOf(
   { levels }: Pick<Trails, 'levels'>,
@@ -22,9 +22,9 @@ export function sentencesOf(
   };
 }
 
-/** Without what differs from one second to the next: of `Quorum is lost: 1 of 3 voters answers us` the first three words. */
+/** Strips counts and durations: `Quorum is lost: 1 of 3 voters reachable` becomes `Quorum is lost`. */
 const headline = (sentence: string): string => /^.+?(?=[:,;.]|\sfor\s|$)/u.exec(sentence)?.[0] ?? sentence;
 
-/** By that sentence what was so: `Quorum was lost`. */
+/** Converts a verdict sentence to a past-tense headline, such as `Quorum was lost`. */
 export const criticalWords = (sentence: string | null): string =>
   sentence === null ? 'The cluster was critical' : headline(sentence).replace(' is ', ' was ');

@@ -1,4 +1,4 @@
-/** The answer to "is this member all right?": the cluster's rules, asked of one member alone. Pure, as `assess` is. */
+/** Computes the verdict for a single member, using the same rules as for the cluster. */
 import { LEVEL_RANK, isMaintenanceNotice } from './assess.ts';
 import { formatDuration } from './duration.ts';
 import { isReadingFresh } from './freshness.ts';
@@ -12,12 +12,12 @@ import type { Level, Quorum, Reason } from '../wire/verdict.ts';
 import { loadPerThread, memoryShare } from './vitals.ts';
 import { type OurWord, isOutOfReach, lxdWord, ourWord, productName } from './witness.ts';
 
-/** How a member stands. `sentence`: one, of what matters most. `reasons`: what there is to know of it, worst first. */
+/** `sentence` describes the most important finding. `reasons` are sorted worst first. */
 export type MemberVerdict = { level: Level; sentence: string; reasons: readonly Reason[] };
 
 const rankOf = ({ level }: Reason): number => LEVEL_RANK[level === 'notice' ? 'ok' : level];
 
-/** Judges one member of a snapshot as it stands at `nowMs` (ms UTC, the proxy's clock). */
+/** `nowMs` is on the proxy's clock. */
 export function assessMember(
   member: Member,
   snapshot: ClusterSnapshot,
@@ -36,7 +36,7 @@ export function assessMember(
   return { level: 'ok', sentence: wellSentence(member, snapshot, reasons, ours, nowMs), reasons };
 }
 
-/** What the rules say of a cluster in which nobody else can be the reason; what is about the cluster is not told here. */
+/** Runs the rules on this member only, and drops cluster-wide reasons. */
 function reasonsOf(member: Member, snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): Reason[] {
   const { seen, ...scene } = situationOf(snapshot, quorum, nowMs);
   const alone: Situation = { ...scene, seen: seen.filter((each) => each.member === member) };
@@ -46,16 +46,16 @@ function reasonsOf(member: Member, snapshot: ClusterSnapshot, quorum: Quorum, no
     .toSorted((a, b) => rankOf(b) - rankOf(a));
 }
 
-/** That LXD calls it Offline is one witness's word; the other's belongs beside it. */
+/** Appends the probe result to an Offline reason, which by itself only reflects the reported status. */
 function withOurs({ code, text }: Reason, ours: OurWord): string {
   if (code !== 'offline' || ours.state !== 'silent') return text;
-  // "no answer" and "no answer, TLS never finishes" say it themselves already.
-  const detail = ours.word.replace(/^no answer(?:, )?/, '');
+  // "no response" would repeat "unreachable", so keep only the detail after it.
+  const detail = ours.word.replace(/^no response(?:, )?/, '');
   const why = detail === '' ? '' : ` (${detail})`;
   return `${text.replace(/\.$/, '')}, and is unreachable${why}.`;
 }
 
-/** Why nothing can be said of the member although nothing is wrong with it; null where it can. */
+/** Explains why the state of a member without problems is unknown. Returns null if the state is known. */
 function whyUnknown(member: Member, snapshot: ClusterSnapshot, ours: OurWord, nowMs: number): string | null {
   const name = member.server_name;
   const says = productName(snapshot.cluster);
@@ -64,8 +64,8 @@ function whyUnknown(member: Member, snapshot: ClusterSnapshot, ours: OurWord, no
   if (!stale && !voided) return null;
   const theirs = stale
     ? `its status in ${says} is ${ageOf(snapshot.parts.members.observedAtMs, nowMs)}`
-    : `${says} shows every member as Offline, which says nothing about it`;
-  if (ours.state === 'answering') return `${name} answers in ${ours.word}; ${theirs}.`;
+    : `${says} shows every member as Offline, so its status is unreliable`;
+  if (ours.state === 'answering') return `${name} responds in ${ours.word}; ${theirs}.`;
   const ourSide = ours.state === 'silent' ? 'it is unreachable' : 'there is no recent probe';
   return `Unknown whether ${name} is up: ${ourSide}, and ${theirs}.`;
 }
@@ -73,7 +73,7 @@ function whyUnknown(member: Member, snapshot: ClusterSnapshot, ours: OurWord, no
 const ageOf = (atMs: number | null, nowMs: number): string =>
   atMs === null ? 'not known yet' : `${formatDuration(nowMs - atMs)} old`;
 
-/** What is so when no rule finds anything worse than a notice. */
+/** The sentence for a member that has at most notices. */
 function wellSentence(
   member: Member,
   snapshot: ClusterSnapshot,
@@ -87,7 +87,7 @@ function wellSentence(
   const state = away === undefined ? `${member.server_name} is online` : away.text.replace(/\.$/, '');
   const answer =
     ours.state !== 'pending'
-      ? ` and answers in ${ours.word}`
+      ? ` and responds in ${ours.word}`
       : isOutOfReach(member.probe)
         ? `; ${ours.word}`
         : ' and has not been probed yet';
@@ -97,7 +97,7 @@ function wellSentence(
   return use === null ? `${state}${answer}.` : `${state}${answer}. ${use}.`;
 }
 
-/** A reason's sentence as the end of another, which names the member already. */
+/** Turns a reason into a clause for a sentence that already names the member. */
 const withoutName = (text: string, name: string): string => {
   const told = text.replace(/\.$/, '');
   const where = ` on ${name}`;
@@ -107,7 +107,7 @@ const withoutName = (text: string, name: string): string => {
 
 const percent = (share: number): string => `${Math.round(share * 100)}%`;
 
-/** How much of a member is in use, by fresh numbers alone; null where there are none. */
+/** Describes load and memory usage. Returns null if there are no fresh metrics. */
 function useOf({ vitals }: Member, { rings }: ClusterSnapshot, nowMs: number): string | null {
   const load = isReadingFresh(vitals.stateAtMs, rings.state, nowMs) ? loadPerThread(vitals) : null;
   const memory = isReadingFresh(vitals.resourcesAtMs, rings.resources, nowMs) ? memoryShare(vitals) : null;

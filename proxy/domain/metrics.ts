@@ -1,9 +1,9 @@
-/** The numbers of a member that are kept over time, and in which whole units. */
+/** The member metrics that are stored in the history. */
 
 /**
- * Kept as whole numbers, so that a roll-up is the exact sum of what it rolls up: a number times `scale`, rounded.
- * `latency`: ms. `answered`: 1 for a probe that was answered, else 0, so that the mean is the part that was. `load*`: over 1, 5
- * and 15 minutes. `memory*`: bytes, as in `Vitals`. `instances`: how many there are. `pool:NAME`: used bytes of a storage pool.
+ * Values are multiplied by `scale` and stored as integers, so that rollups are exact sums. `latency` is in
+ * ms, and memory and `pool:NAME` (used space) are in bytes. `answered` is 1 for a successful probe and 0
+ * otherwise, so its mean is the success rate.
  */
 export const METRICS = {
   latency: { scale: 10 },
@@ -25,7 +25,7 @@ export type Metric = FixedMetric | `pool:${string}`;
 
 export const poolMetric = (pool: string): Metric => `${POOL}${pool}`;
 
-/** The pool that a metric is of; null: it is none of a pool. */
+/** Returns null if the metric is not a pool metric. */
 export const poolOfMetric = (metric: string): string | null =>
   metric.startsWith(POOL) ? metric.slice(POOL.length) : null;
 
@@ -35,6 +35,5 @@ export const isMetric = (name: string): name is Metric =>
 const SCALES: Readonly<Partial<Record<Metric, { scale: number }>>> = METRICS;
 const scaleOf = (metric: Metric): number => SCALES[metric]?.scale ?? POOL_SCALE;
 
-/** A value as it is kept, and back. */
 export const toKept = (metric: Metric, value: number): number => Math.round(value * scaleOf(metric));
 export const fromKept = (metric: Metric, kept: number): number => kept / scaleOf(metric);

@@ -1,16 +1,16 @@
-/** Where a log-in leads to afterwards. */
+/** Validates the redirect target after login. */
 
-/** No site: only to have an address taken apart. */
+/** Placeholder origin for parsing relative URLs. */
 const HERE = 'http://here.invalid';
-/** Longer ones fit in no cookie. */
+/** A longer URL would not fit in a cookie. */
 const LONGEST = 1000;
 
-/** Path, query and fragment of a page of ours; that which begins, where `next` is none, or is of another site. */
+/** Returns the path, query and fragment of `next`, or `/` if it is not a Rollcall page. */
 export function nextIn(next: unknown): string {
-  // A browser takes `//host` and `/\host` for another host, and passes over tabs and line ends.
+  // Browsers treat `//host` and `/\host` as another host, and ignore tabs and line breaks.
   const isPath = typeof next === 'string' && next.length <= LONGEST && /^\/(?![/\\])[^\s\\]*$/.test(next);
   const url = isPath ? URL.parse(next, HERE) : null;
   if (url === null || url.origin !== HERE || /^\/(?:login|api(?:\/.*)?)$/.test(url.pathname)) return '/';
-  // Dots that were taken away may leave two slashes at the beginning.
+  // Resolving dot segments can leave two leading slashes.
   return url.pathname.startsWith('//') ? '/' : url.pathname + url.search + url.hash;
 }

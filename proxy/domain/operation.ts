@@ -1,16 +1,14 @@
-/** What operations tell together. */
 import type { Operation } from '../wire/operation.ts';
 
 export const isFinal = ({ status_code }: Operation): boolean => status_code >= 200;
 
-/** A token waits for somebody to use it: nothing is being done. */
+/** A token operation only waits to be used, so it does not count as running. */
 const isUnderWay = (operation: Operation): boolean => !isFinal(operation) && operation.class !== 'token';
 
-/** How many go on. */
 export const countUnderWay = (operations: readonly Operation[]): number =>
   operations.filter(isUnderWay).length;
 
-/** What goes on first, then tokens, then what has ended; of each the latest first. */
+/** Sorts running operations first, then tokens, then finished operations. Each group is newest first. */
 export const compareOperations = (a: Operation, b: Operation): number =>
   Number(isFinal(a)) - Number(isFinal(b)) ||
   Number(isUnderWay(b)) - Number(isUnderWay(a)) ||
@@ -38,10 +36,13 @@ const begins = ({ createdAtMs }: Operation): number => createdAtMs ?? 0;
 const ends = (operation: Operation): number =>
   isFinal(operation) ? (operation.updatedAtMs ?? Infinity) : Infinity;
 
-/** What LXD before 6 and Incus tell of an evacuation, or of a restoration. */
+/** The progress text of an evacuation or restore in Incus and in LXD before 6. */
 const MOVE = /^Migrating "([^"]+)" in project "([^"]+)" (?:to "([^"]+)"|from "[^"]+")$/;
 
-/** The instance that an evacuation or a restoration moves now, and where to; null: none, or the cluster does not tell. */
+/**
+ * Returns the instance that an evacuation or restore is moving, and its target. Null if there is none or it
+ * is not reported.
+ */
 export function movesNow(
   operation: Operation,
   all: readonly Operation[],
@@ -57,8 +58,9 @@ export function movesNow(
 }
 
 /**
- * The member to which an instance moves that the operation acts on; null: none moves, or it is not known where to. LXD sends it
- * by an operation of class websocket where it was, and has it made anew by a task of another member meanwhile.
+ * Returns the target member of the instance that the operation moves, or null if there is none or it is
+ * unknown. LXD runs a websocket operation on the source and a concurrent task on the target, so the task's
+ * location is the target.
  */
 export function movesTo(operation: Operation, all: readonly Operation[]): string | null {
   const [instance, ...others] = operation.subjects;
@@ -66,7 +68,7 @@ export function movesTo(operation: Operation, all: readonly Operation[]): string
   const ofInstance = all.filter(
     (each) => each.subjects.includes(instance) && begins(each) >= begins(operation),
   );
-  // The instance may have moved on since.
+  // The instance may have moved again since.
   const sending = ofInstance.findLast(
     (each) =>
       each.class === 'websocket' && each.location === operation.location && begins(each) <= ends(operation),

@@ -1,9 +1,10 @@
-/** What a server says of a member, as people say it. */
-
 const NO_HEARTBEAT =
   /^No heartbeat for (?:(\d+)h)?[\d.]+\S*(?: \((\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)(?:\.\d+)? ([+-]\d{4})(?: \S+)?\))?$/;
 
-/** `No heartbeat for 1m12.629149051s (2026-12-19 05:28:53.46 +0000 UTC)` as `Last heartbeat 05:28:53 UTC`; anything else as it is. */
+/**
+ * Shortens `No heartbeat for 1m12.629149051s (2026-12-19 05:28:53.46 +0000 UTC)` to `Last heartbeat 05:28:53
+ * UTC`. Other messages are returned unchanged.
+ */
 export function plainMessage(message: string): string {
   const found = NO_HEARTBEAT.exec(message);
   if (found === null) return message;

@@ -1,10 +1,9 @@
-/** The storage pools of members, added up. Pure. */
 import type { MemberPool } from '../wire/detail.ts';
 import type { PoolTotal } from '../wire/snapshot.ts';
 import type { PoolSpace } from '../wire/vitals.ts';
 import { share } from './vitals.ts';
 
-/** Adds up the pools of all members; a remote one is the same space for everybody, so the fullest view of it stands. */
+/** Sums the pools of all members. A remote pool is shared storage, so it is counted once. */
 export function poolTotals(perMember: readonly (readonly MemberPool[] | null)[]): PoolTotal[] {
   const totals = new Map<string, PoolTotal>();
   for (const list of perMember)
@@ -23,7 +22,7 @@ export function poolTotals(perMember: readonly (readonly MemberPool[] | null)[])
   return [...totals.values()].toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
-/** The one with the least room in proportion; null: there is none. */
+/** Returns the pool with the highest usage ratio, or null for an empty list. */
 export const fullestOf = (spaces: readonly PoolSpace[]): PoolSpace | null =>
   spaces.toSorted(
     (a, b) =>

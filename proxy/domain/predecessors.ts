@@ -1,9 +1,9 @@
-/** Who a member was in an earlier list, whatever it is called now. Pure. */
+/** Matches members between two member lists, across renames. */
 import type { LxdMember } from '../wire/snapshot.ts';
 
 type Listed = Pick<LxdMember, 'server_name' | 'url'>;
 
-/** By address, without those that several have. */
+/** Indexes members by URL, omitting duplicate URLs. */
 const byOwnUrl = <T extends Listed>(members: readonly T[]): Map<string, T> =>
   new Map(
     [...Map.groupBy(members, ({ url }) => url)].flatMap(([url, [one, ...others]]) =>
@@ -11,7 +11,7 @@ const byOwnUrl = <T extends Listed>(members: readonly T[]): Map<string, T> =>
     ),
   );
 
-/** Whether nobody came, left, moved or was renamed, as nearly always. */
+/** Fast check for the common case that names, URLs and order are unchanged. */
 export const isSameList = (before: readonly Listed[], after: readonly Listed[]): boolean =>
   before.length === after.length &&
   after.every(
@@ -19,8 +19,8 @@ export const isSameList = (before: readonly Listed[], after: readonly Listed[]):
   );
 
 /**
- * The same daemon before. Its address tells, for names can be exchanged; where that is new, its name does. Undefined: it was not
- * there.
+ * Returns a function that finds a member in the earlier list. It matches by URL, because names can be
+ * swapped, and falls back to the name if the URL changed.
  */
 export function predecessorsOf<T extends Listed>(
   before: readonly T[],

@@ -1,4 +1,4 @@
-/** How many voters are up, and what that means. dqlite (LXD) and cowsql (Incus) follow the same rule. */
+/** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
 import { isProbeFresh } from './freshness.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
@@ -6,18 +6,18 @@ import { databaseFails, listStands } from './reachability.ts';
 import { upgradeOf } from './upgrade.ts';
 import type { Quorum } from '../wire/verdict.ts';
 
-/** An election takes seconds; from here on (ms) something else keeps the database from answering. */
+/** An election takes seconds. A database outage that lasts longer than this has another cause. */
 export const ELECTION_LIMIT_MS = 60_000;
 
-/** How long (ms) reading the member list has failed; zero while it does not. */
+/** How long requests for the member list have been failing, or 0 if they succeed. */
 export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number {
   const { failingSinceMs } = snapshot.parts.members;
   return failingSinceMs === null ? 0 : nowMs - failingSinceMs;
 }
 
 /**
- * For how long (ms) there could have been an election: since the list fails and a majority of the voters answers us. One
- * that was lost for hours begins anew when it is back.
+ * How long an election could have been running: the time for which the member list has failed while a
+ * majority of voters responded. The timer therefore restarts when a lost quorum returns.
  */
 export function electingMs(snapshot: ClusterSnapshot, nowMs: number): number {
   const voters = snapshot.members.filter(({ roles }) => isVoter(roles));
@@ -28,20 +28,19 @@ export function electingMs(snapshot: ClusterSnapshot, nowMs: number): number {
   return Math.min(listFailingMs(snapshot, nowMs), nowMs - majoritySinceMs);
 }
 
-/** What one witness or both say of one voter. */
 type Presence = 'present' | 'doubtful' | 'gone';
 
 /**
- * While LXD's word counts: a voter that it calls Offline is gone; one that does not answer us is only doubtful,
- * since the path to us may be what is broken; any other is present. An evacuated voter still votes.
- * One that waits for others to be upgraded votes all the while, although it answers nobody.
- * While LXD's word does not count, our own probe alone decides.
+ * If the reported status is reliable, an Offline voter is gone. A failed probe then only makes a voter
+ * doubtful, because the route from Rollcall may be broken. Evacuated voters still vote, as do voters that
+ * wait for an upgrade without responding. If the reported status is unreliable, the probe decides.
  */
 function presenceOf(member: Member, snapshot: ClusterSnapshot, nowMs: number, lxdCounts: boolean): Presence {
   const upgrade = upgradeOf(snapshot);
   if (upgrade?.waiting.includes(member) === true) {
     if (lxdCounts) return 'present';
-    // It is over, and the list fails for a moment: that this one has not answered yet is no sign of a lost quorum.
+    // The member list fails briefly at the end of an upgrade. A voter that has not responded yet does not
+    // indicate lost quorum.
     if (upgrade.left.length === 0 && member.probe.state === 'silent') return 'doubtful';
   }
   const probeFresh = isProbeFresh(member.probe, snapshot, nowMs);
@@ -55,13 +54,12 @@ function presenceOf(member: Member, snapshot: ClusterSnapshot, nowMs: number, lx
 }
 
 /**
- * Every member Offline, the one that answers included: a view without heartbeats. It comes for seconds after an
- * election, and lasts where the leader sends none; either way it says nothing of who is up.
+ * A list in which even the responding member is Offline has no heartbeat data, so its statuses are
+ * meaningless. This occurs for seconds after an election, and persists if the leader sends no heartbeats.
  */
 export const everyoneOffline = (members: readonly Pick<Member, 'status'>[]): boolean =>
   members.length > 0 && members.every((member) => member.status === 'Offline');
 
-/** The voters of the last list, each with what is known of it. */
 function presencesOf(snapshot: ClusterSnapshot, nowMs: number): { member: Member; presence: Presence }[] {
   const lxdCounts =
     listStands(snapshot, nowMs) && !databaseFails(snapshot, nowMs) && !everyoneOffline(snapshot.members);
@@ -70,11 +68,10 @@ function presencesOf(snapshot: ClusterSnapshot, nowMs: number): { member: Member
     .map((member) => ({ member, presence: presenceOf(member, snapshot, nowMs, lxdCounts) }));
 }
 
-/** The voters that nobody doubts. */
+/** The voters that are certainly up. */
 export const presentVoters = (snapshot: ClusterSnapshot, nowMs: number): Member[] =>
   presencesOf(snapshot, nowMs).flatMap(({ member, presence }) => (presence === 'present' ? [member] : []));
 
-/** The state of the cluster database, by the voters of the last list. */
 export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
   const presences = presencesOf(snapshot, nowMs).map(({ presence }) => presence);
   const voters = presences.length;
@@ -87,9 +84,9 @@ export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
 }
 
 /**
- * An answered list proves that quorum holds, whatever we see ourselves; so does an outdated one, which never means a
- * loss. A list that fails while `/1.0` answers means an election as long as enough voters may be up, and a lost quorum
- * otherwise: LXD itself takes 10 s and more to say so.
+ * A successful member list request proves quorum regardless of the probes, and so does a stale view. If the
+ * list fails while `/1.0` responds, the state is an election when enough voters may be up, and lost quorum
+ * otherwise. LXD itself takes 10 s or more to report lost quorum.
  */
 function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFew: boolean): Quorum['state'] {
   if (voters === 0) return 'unknown';
@@ -118,7 +115,7 @@ function quorumSentence(state: Quorum['state'], counts: Counts): string {
   }
 }
 
-/** "2 of 3 voters reachable": while our own probes are all there is to go by. */
+/** Returns "2 of 3 voters reachable". Used when probes are the only source. */
 export const votersReachable = ({ voters, present }: Pick<Quorum, 'voters' | 'present'>): string =>
   `${present} of ${votersInWords(voters)} reachable`;
 
@@ -127,7 +124,7 @@ const votersInWords = (voters: number): string => `${voters} ${voters === 1 ? 'v
 function holdsSentence({ voters, present, needed, headroom }: Counts): string {
   const ofVoters = `${present} of ${votersInWords(voters)}`;
   if (present < needed) {
-    return `Quorum holds, as the member list is answered, but only ${ofVoters} ${present === 1 ? 'is' : 'are'} certain to be up.`;
+    return `Quorum holds, since the member list is available, but only ${ofVoters} ${present === 1 ? 'is' : 'are'} certain to be up.`;
   }
   const more = present < voters ? ' more' : '';
   const outcome =

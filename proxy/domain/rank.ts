@@ -1,6 +1,6 @@
-/** How well what somebody types fits a name. Pure. */
+/** Ranks search results by how well a query matches their names. */
 
-/** What can be found: by its name first, and by the words around it. All in lower case. */
+/** A searchable item, in lowercase. `around` is secondary text, which ranks below the name. */
 export type Target = { name: string; around: string };
 
 export const toTarget = (name: string, around: string): Target => ({
@@ -13,17 +13,17 @@ const PREFIX = 1;
 const WORD_START = 2;
 const INSIDE = 3;
 const SCATTERED = 4;
-/** What begins a word around the name comes after all that is found in one. */
+/** A match in the secondary text ranks below every match in the name. */
 const AROUND = 5;
 
 /**
- * The rank of a target for what was typed, lower is better; null: it does not fit. The whole of it may be found in the
- * name, or else every word of it in the name or around it: then the ranks of the words add up. Nothing typed fits
- * everything alike.
+ * Returns the rank of a target (lower is better), or null if it does not match. Either the whole query
+ * matches the name, or every word matches the name or the secondary text and the word ranks are summed. An
+ * empty query matches all targets equally.
  */
 export const rankOf = (typed: string, target: Target): number | null => rankingBy(typed)(target);
 
-/** The same for many targets. */
+/** Like `rankOf`, but parses the query once for many targets. */
 export function rankingBy(typed: string): (target: Target) => number | null {
   const query = typed.trim().toLowerCase();
   if (query === '') return () => EXACT;
@@ -36,7 +36,7 @@ export function rankingBy(typed: string): (target: Target) => number | null {
   };
 }
 
-/** Null: one of the words is nowhere. */
+/** Returns null if any word does not match. */
 function sumOfRanks(words: readonly string[], target: Target): number | null {
   let sum = 0;
   for (const word of words) {
@@ -51,12 +51,12 @@ function wordRank(word: string, { name, around }: Target): number | null {
   const inName = placeRank(word, name);
   if (inName !== null) return inName;
   if (isScattered(word, name)) return SCATTERED;
-  // A letter or two are inside of some word of nearly everything.
+  // Ignore mid-word matches here, because a short query would match almost every target.
   const nearby = placeRank(word, around);
   return nearby === null || nearby === INSIDE ? null : AROUND + nearby;
 }
 
-/** Where the text holds all of the query in one piece; null: nowhere. */
+/** Ranks a substring match by its position. Returns null if there is no match. */
 function placeRank(query: string, text: string): number | null {
   if (text === query) return EXACT;
   let at = text.indexOf(query);
@@ -66,14 +66,13 @@ function placeRank(query: string, text: string): number | null {
   return INSIDE;
 }
 
-/** A word begins after anything that is neither letter nor digit, and where one of these turns into the other. */
+/** A word starts after a non-alphanumeric character, or at a boundary between letters and digits. */
 function beginsWord(text: string, at: number): boolean {
   const before = text.charAt(at - 1);
   if (!/[\p{L}\p{N}]/u.test(before)) return true;
   return /\p{N}/u.test(before) !== /\p{N}/u.test(text.charAt(at));
 }
 
-/** All letters of the query stand in the text in their order, with others between them. */
 function isScattered(query: string, text: string): boolean {
   let at = -1;
   for (const letter of query) {

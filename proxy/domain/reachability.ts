@@ -1,8 +1,13 @@
-/** Whose word stands right now: who answers, and whether the cluster database does. Everything else builds on this. */
+/**
+ * Determines whether the cluster and its database are responding. The verdict rules build on these checks.
+ */
 import { isFresh, isProbeFresh } from './freshness.ts';
 import type { ClusterSnapshot, FailureKind } from '../wire/snapshot.ts';
 
-/** Whether anything of the cluster answers us now: any question, be it only `GET /1.0`, which needs no database. */
+/**
+ * Whether any recent request to the cluster succeeded, including `GET /1.0`, which does not need the
+ * database.
+ */
 export const somebodyAnswers = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
   [snapshot.parts.server, snapshot.parts.members].some(
     (part) => part.status === 'ok' && isFresh(part, snapshot, nowMs),
@@ -10,13 +15,13 @@ export const somebodyAnswers = (snapshot: ClusterSnapshot, nowMs: number): boole
   snapshot.members.some(({ probe }) => probe.state === 'answering' && isProbeFresh(probe, snapshot, nowMs));
 
 /**
- * Whether the member list can be taken for what is so now: read at most three beats ago. Once reading it fails and
- * nobody else answers either, there is nobody left whose word it could be.
+ * The member list is current if it was read within three poll intervals and at least one server still
+ * responds.
  */
 export const listStands = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
   isFresh(snapshot.parts.members, snapshot, nowMs) && somebodyAnswers(snapshot, nowMs);
 
-/** What keeps the list from being answered although somebody answers `GET /1.0`. */
+/** Member list failures that point to the database when `GET /1.0` still succeeds. */
 const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
   'blocked',
   'timeout',
@@ -24,7 +29,7 @@ const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
   'stale-view',
 ]);
 
-/** Whether the list fails in a way that only the cluster database explains: `/1.0`, which needs none, still answers. */
+/** Whether the member list fails while `/1.0`, which does not need the database, still responds. */
 export function databaseFails(snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { status, failure } = snapshot.parts.members;
   if (status !== 'failed' || failure === null || !DATABASE_FAILURES.has(failure.kind)) return false;

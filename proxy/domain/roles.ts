@@ -1,27 +1,27 @@
-/** Roles as LXD and Incus name them. Pure; the vocabulary differs among versions, so every question is asked here. */
+/**
+ * Interprets member roles. Role names differ between LXD and Incus versions, so all role checks belong here.
+ */
 
-/** A role is what the API says: an open set of strings. */
+/** The API can return roles that are not listed here. */
 type Roles = readonly string[];
 
 /**
- * `database` is a voter up to LXD 6.6 and in Incus; LXD 6.7 calls it `database-voter`, and there the leader
- * holds `database-leader` alone. Source: API extension `clustering_roles`, LXD `cluster_member_role`.
+ * A voter has the role `database` in Incus and up to LXD 6.6. LXD 6.7 uses `database-voter`, and its leader
+ * has only `database-leader`. Source: API extension `clustering_roles`, LXD `cluster_member_role`.
  */
 const VOTER_ROLES: ReadonlySet<string> = new Set(['database', 'database-voter', 'database-leader']);
 
-/** Whether a member with these roles votes in the cluster database's raft group. */
 export const isVoter = (roles: Roles): boolean => roles.some((role) => VOTER_ROLES.has(role));
 
-/** Whether a member with these roles leads the cluster database. */
 export const isLeader = (roles: Roles): boolean => roles.includes('database-leader');
 
-/** Whether voters are listed as they are since LXD 6.7. */
+/** Whether the cluster uses the role names of LXD 6.7 and later. */
 export const areVotersListedApart = (members: readonly { roles: Roles }[]): boolean =>
   members.some(({ roles }) => roles.includes('database-voter'));
 
 /**
- * The roles that a member has whoever leads: leadership comes and goes, and a leader votes, also where that is not listed as
- * a role of its own.
+ * Removes the leader role. Adds the voter role if it was only implied, so that a leader change does not look
+ * like a role change.
  */
 export function rolesWithoutLeading(roles: Roles): Roles {
   if (!isLeader(roles)) return roles;
@@ -29,10 +29,10 @@ export function rolesWithoutLeading(roles: Roles): Roles {
   return isVoter(others) ? others : ['database-voter', ...others];
 }
 
-/** Whether a member with these roles replicates the database without a vote, ready to be promoted. */
+/** A stand-by replicates the database without voting, and can be promoted. */
 export const isStandby = (roles: Roles): boolean => !isVoter(roles) && roles.includes('database-standby');
 
-/** What a member is to the cluster database. A spare holds no copy of it: normal beyond three voters and two stand-bys. */
+/** A spare has no copy of the database. This is normal once a cluster has three voters and two stand-bys. */
 export type DatabaseRole = 'leader' | 'voter' | 'stand-by' | 'spare';
 
 export function databaseRole(roles: Roles): DatabaseRole {
@@ -41,5 +41,5 @@ export function databaseRole(roles: Roles): DatabaseRole {
   return isStandby(roles) ? 'stand-by' : 'spare';
 }
 
-/** How many of `voters` must be up for the cluster database to work: a majority of all of them. */
+/** The number of voters that must be up for the database to work. */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;

@@ -1,7 +1,13 @@
-/** Whether the cluster lists the same of a member as before. Looked at for each of a thousand members with every view. Pure. */
+/**
+ * Checks whether a member's listed fields have changed. This is a hot path: it runs for every member on every
+ * update.
+ */
 import type { Member } from '../wire/snapshot.ts';
 
-/** What the cluster lists of a member; the rest comes from elsewhere, and far more often. One by one, as a loop over names takes ten times as long. */
+/**
+ * Every member field except the probe and the metrics, which change far more often. Accessor functions are
+ * ten times faster than a loop over key names.
+ */
 const LISTED: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ Object.values({
   server_name: (member) => member.server_name,
   url: (member) => member.url,
@@ -21,9 +27,9 @@ const LISTED: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ Object.
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
 const withoutOurs = (member: Member) => ({ ...member, probe: null, vitals: null });
 
-/** By content. Members and probes are plain JSON, built with their keys in one order. */
+/** Deep equality for plain JSON values whose keys are in the same order. */
 export const same = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
-/** By reference first: what has not changed is mostly the very same. */
+/** Compares by reference first, because unchanged values are usually the same objects. */
 export const isListedAlike = (was: Member, is: Member): boolean =>
   was === is || LISTED.every((part) => part(was) === part(is)) || same(withoutOurs(was), withoutOurs(is));

@@ -1,6 +1,7 @@
-/** What stays of a text that a server makes anew at every read: `No heartbeat for 20.3s` is the same as `No heartbeat for 21s`. */
-
-/** The words that have no digit in them. */
+/**
+ * Removes words that contain digits, so that `No heartbeat for 20.3s` and `No heartbeat for 21s` compare as
+ * equal.
+ */
 export const steadyWords = (text: string): string =>
   text
     .split(/\s+/)

@@ -1,16 +1,15 @@
-/** Trails as stretches with both ends, cut to a range. Where nothing was recorded nothing is known, whatever a trail says. */
+/** Converts status history to intervals clipped to a range. Data gaps override the recorded values. */
 import type { Trails } from '../wire/series.ts';
 import { sawNothing } from './recording-gap.ts';
 
-/** What held from `fromMs` on until `toMs`, which is not within. Null: not known. */
+/** A half-open interval that excludes `toMs`. `value` is null if unknown. */
 export type Stretch<T> = { fromMs: number; toMs: number; value: T | null };
 
-/** What of trails tells where a stretch ends, and where nothing is known. */
 type Bounds = Pick<Trails, 'nowMs' | 'toMs' | 'firstMs' | 'blind'>;
 
 /**
- * The stretches of one trail within a range, without a gap between them: what was not looked at is null. They end at
- * `trails.nowMs` where the range goes beyond it, for the future is neither known nor unknown.
+ * Returns contiguous intervals for the range, with null values for unrecorded time. The result never extends
+ * past `history.nowMs`.
  */
 export function stretchesOf<T extends { fromMs: number }>(
   spans: readonly T[],
@@ -30,7 +29,10 @@ export function stretchesOf<T extends { fromMs: number }>(
   return filled(without(told, unrecordedIn(trails, fromMs, toMs)), fromMs, endMs);
 }
 
-/** When nothing was recorded within a range, what came before the first record included; oldest first, none touching another. */
+/**
+ * Returns the unrecorded parts of a range, merged and oldest first. They include the time before recording
+ * started.
+ */
 export function unrecordedIn(
   trails: Bounds,
   fromMs: number,
@@ -52,7 +54,7 @@ export function unrecordedIn(
   return merged;
 }
 
-/** What is left of stretches outside of the holes. Both are in order of time, so each is walked once. */
+/** Subtracts the holes from the intervals in one pass. Both lists must be sorted by time. */
 function without<T>(
   stretches: readonly Stretch<T>[],
   holes: readonly { fromMs: number; toMs: number }[],

@@ -1,8 +1,9 @@
-/** What somebody meant who wrote a name that there is none of. */
 const FURTHEST = 3;
 
-/** The candidate that `word` was probably meant to be, or `undefined` when none is near. Letter case and the
- *  separators `_` and `-` do not count, so `client_cert` finds `clientCert`. */
+/**
+ * Returns the closest candidate for a misspelled word, or undefined if none is close. Ignores case, `_` and
+ * `-`, so `client_cert` finds `clientCert`.
+ */
 export function suggest(word: string, candidates: readonly string[]): string | undefined {
   let best: { candidate: string; distance: number } | undefined;
   for (const candidate of candidates) {
@@ -18,7 +19,7 @@ function plain(word: string): string {
   return word.toLowerCase().replace(/[_-]/g, '');
 }
 
-/** How many letters must be inserted, removed or replaced to get from one word to the other (Levenshtein). */
+/** Levenshtein distance. */
 function editDistance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, column) => column);
   for (const [index, letter] of Array.from(from).entries()) {

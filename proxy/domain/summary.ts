@@ -1,4 +1,4 @@
-/** What a stretch of time comes to, in a few lines: who was away and for how long, who led, what was done. Pure. */
+/** Summarizes a time range in a few lines: outages, leader changes and actions. */
 import type { ChangeKind, RecordedChange } from '../wire/change.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
@@ -15,7 +15,7 @@ import { type Stretch, stretchesOf, unrecordedIn } from './stretches.ts';
 import { shapeOf } from './witness.ts';
 import { sawNothing } from './recording-gap.ts';
 
-/** All that is known of a range. What lies outside of it does no harm. */
+/** The history to summarize. Items outside the range are ignored. */
 export type Happenings = {
   trails: Trails;
   changes: readonly RecordedChange[];
@@ -48,7 +48,7 @@ export type LineKind =
   | 'events'
   | 'notes';
 
-/** `members`: those it is about, by name. `ms`: for how long within the range; null: it took no time. */
+/** `ms` is the duration within the range, or null for instantaneous events. */
 export type Line = {
   kind: LineKind;
   text: string;
@@ -57,7 +57,10 @@ export type Line = {
   ms: number | null;
 };
 
-/** The most important first. Empty: nothing happened, and all of it was recorded. */
+/**
+ * Returns the most important lines first. An empty list means that the range was fully recorded and had no
+ * events.
+ */
 export function summarise(
   { trails, changes, occurrences, notes }: Happenings,
   fromMs: number,
@@ -101,18 +104,17 @@ const uniqueOf = (names: readonly (string | null)[]): string[] => [
   ...new Set(names.flatMap((name) => (name === null || name === '' ? [] : name))),
 ];
 
-/** `node-1, node-2 and 7 more`. */
+/** Formats a list such as `node-1, node-2 and 7 more`. */
 export function listed(names: readonly string[]): string {
   if (names.length <= MAX_NAMES) return names.join(', ');
   return `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} more`;
 }
 
-/** How often something began to be so, for how long it was, and whether it was to the end. */
+/** How often a state occurred, its total duration, and whether it lasted until the end of the range. */
 type Run = { count: number; ms: number; lasts: boolean };
 
 /**
- * By word. What was the same before and after a gap in the record counts once: that it ended meanwhile was not seen. It counts from the
- * beginning of the range, and to its end at most.
+ * Totals the intervals by key. A state that is the same before and after a data gap counts as one occurrence.
  */
 function runsOf<T>(stretches: readonly Stretch<T>[], wordOf: (value: T) => string | null): Map<string, Run> {
   const runs = new Map<string, Run>();
@@ -162,7 +164,7 @@ function memberLines(trails: Trails, fromMs: number, toMs: number): MemberLines 
     const silent = seen.get('silent');
     const wrong = seen.get('wrong');
     if (silent !== undefined) lines.silent.push(line('silent', `${member} unreachable`, silent));
-    if (wrong !== undefined) lines.wrong.push(line('wrong', `wrong answer from ${member}`, wrong));
+    if (wrong !== undefined) lines.wrong.push(line('wrong', `unexpected response from ${member}`, wrong));
   }
   return {
     offline: longestFirst(lines.offline),
@@ -173,7 +175,7 @@ function memberLines(trails: Trails, fromMs: number, toMs: number): MemberLines 
   };
 }
 
-/** The first view of a proxy that has just started knows nothing for a moment. */
+/** Shorter periods are omitted, because the state is always briefly unknown after the proxy starts. */
 const WORTH_TELLING_MS = 1000;
 
 function levelLines(
@@ -199,7 +201,7 @@ function levelLines(
 
 type LevelStretch = Stretch<Trails['levels'][number]>;
 
-/** Each by what was the matter, and with those that did not answer meanwhile. */
+/** Returns one line per cause, with the members that were unreachable at the time. */
 function criticalLines(
   stretches: readonly LevelStretch[],
   trails: Trails,
@@ -246,13 +248,13 @@ function blindLines(trails: Trails, fromMs: number, toMs: number): Line[] {
     lines.push({ kind: 'blind', text, members: [], count: touched.length, ms: ms - beforeMs });
   }
   if (beforeMs >= WORTH_TELLING_MS) {
-    const text = `no data for ${formatMeasured(beforeMs)}: recording had not begun`;
+    const text = `no data for ${formatMeasured(beforeMs)}: recording had not started`;
     lines.push({ kind: 'unrecorded', text, members: [], count: 1, ms: beforeMs });
   }
   return lines;
 }
 
-/** A leader that was only renamed did not move. */
+/** Renaming the leader is not a leader change. */
 function leaderLines(
   trails: Trails,
   changes: readonly RecordedChange[],
@@ -281,7 +283,7 @@ function leaderLines(
   return [{ kind: 'leader', text, members, count: moves.length, ms: null }];
 }
 
-/** One line of what happened at moments, or none. */
+/** Returns one line for a list of instantaneous events, or no line if the list is empty. */
 function momentLine(
   kind: LineKind,
   of: readonly { member: string | null }[],
@@ -292,10 +294,9 @@ function momentLine(
   return [{ kind, text: words(of.length, listed(members)), members, count: of.length, ms: null }];
 }
 
-/** What stands after a colon, where there is anything to say. */
 const colon = (names: string): string => (names === '' ? '' : `: ${names}`);
 
-/** One by one, as who did what is what is looked for; of very many the last are counted. */
+/** Actions are listed individually up to this limit. The rest are only counted. */
 const MAX_ACTIONS = 20;
 
 function actionLines(occurrences: readonly Occurrence[]): Line[] {
@@ -310,7 +311,7 @@ function actionLines(occurrences: readonly Occurrence[]): Line[] {
   const others = actions.slice(MAX_ACTIONS);
   return [
     ...actions.slice(0, MAX_ACTIONS).map((each) => line(describeAction(each.action), [each])),
-    ...(others.length === 0 ? [] : [line(`${counted(others.length, 'more action')} of operators`, others)]),
+    ...(others.length === 0 ? [] : [line(`${counted(others.length, 'more operator action')}`, others)]),
   ];
 }
 
@@ -350,7 +351,7 @@ function membershipLines(changes: readonly RecordedChange[]): Line[] {
   ];
 }
 
-/** Of what is not told by trails and lines of its own, the most telling first. */
+/** Change kinds that have no dedicated line, most important first. */
 const OTHER_KINDS: readonly (readonly [kind: ChangeKind, words: string])[] = [
   ['roles', 'roles'],
   ['version', 'version'],
@@ -363,7 +364,7 @@ const OTHER_KINDS: readonly (readonly [kind: ChangeKind, words: string])[] = [
   ['description', 'description'],
   ['certificate', 'cluster certificate'],
   ['pin', 'pinned certificate'],
-  ['part', 'readable data'],
+  ['part', 'data availability'],
   ['message', 'message'],
 ];
 
@@ -395,7 +396,7 @@ function operationLines(occurrences: readonly Occurrence[]): Line[] {
     ...momentLine(
       'operations',
       of((code) => code === CANCELLED),
-      (count) => `${counted(count, 'operation')} ${count === 1 ? 'was' : 'were'} cancelled`,
+      (count) => `${counted(count, 'operation')} ${count === 1 ? 'was' : 'were'} canceled`,
     ),
     ...momentLine(
       'operations',
@@ -421,7 +422,7 @@ const eventLines = (occurrences: readonly Occurrence[]): Line[] =>
     (count) => counted(count, 'lifecycle event'),
   );
 
-/** A note of a stretch touches the range where it is within it for a while, one of a moment where it lies within. */
+/** Counts the notes whose time or time range overlaps the range. */
 function noteLines(notes: readonly Note[], fromMs: number, toMs: number): Line[] {
   const there = notes.filter(
     (note) =>

@@ -1,4 +1,4 @@
-/** Lengths of time, ms. A day is 24 hours: days of a calendar may be others. */
+/** `DAY_MS` is always 24 hours, whereas calendar days can be shorter or longer. */
 export const SECOND_MS = 1000;
 export const MINUTE_MS = 60 * SECOND_MS;
 export const HOUR_MS = 60 * MINUTE_MS;

@@ -1,22 +1,23 @@
-/** A rolling upgrade, as the member list and our own probes show it. Pure. */
+/** Detects a rolling upgrade from the member list and the probes. */
 import type { ClusterSnapshot, FailureKind, Member } from '../wire/snapshot.ts';
 
 /**
- * `waiting`: those that have the newer version; none while that can't be told yet. `left`: those that are certainly still to be
- * upgraded.
+ * `waiting` lists the members on the newer version, and is empty until they can be identified. `left` lists
+ * the members that certainly still need the upgrade.
  */
 export type Upgrade = { waiting: Member[]; left: Member[] };
 
-/** What LXD's message for a Blocked member says of its version, from 5.21.4 and 6.4 on. */
+/** Since LXD 5.21.4 and 6.4, the message of a Blocked member compares its version with the others. */
 const NEWER = /\bis newer than\b/;
 const OLDER = /\bis older than\b/;
 
-/** Whoever waits takes connections and says nothing on them; one that is being restarted refuses them. */
+/** A waiting member accepts connections but never responds. A restarting member refuses connections. */
 const UNANSWERED: ReadonlySet<FailureKind> = new Set(['timeout', 'tls-timeout']);
 
 /**
- * Who has the newer version. LXD says it at once of all but those that are evacuated or away: of a single one it follows from
- * what is said of the others, and of several our own probes tell, some seconds later.
+ * Returns the members on the newer version. LXD reports this immediately, except for evacuated and offline
+ * members. One such member can be found by elimination. Several are identified by their probes a few seconds
+ * later.
  */
 function waitingAmong(members: readonly Member[]): Member[] {
   const others = members.filter(({ message }) => !OLDER.test(message));
@@ -27,16 +28,18 @@ const isWaiting = ({ message, probe }: Member): boolean =>
   NEWER.test(message) ||
   (probe.state === 'silent' && probe.failure !== null && UNANSWERED.has(probe.failure.kind));
 
-/** What LXD may call members while two of them have different versions: for maintenance and absence have words of their own. */
+/**
+ * The statuses that LXD reports while member versions differ. Evacuated and Offline take precedence over
+ * Blocked.
+ */
 const MIXED_WORDS: ReadonlySet<string> = new Set(['Blocked', 'Evacuated', 'Offline']);
 
-/** Whether it has answered us since then: what it said before tells nothing of now. */
 const hasAnswered = ({ probe }: Member, sinceMs: number): boolean =>
   probe.state === 'answering' && (probe.observedAtMs ?? 0) > sinceMs;
 
 /**
- * Incus calls those Blocked that are behind, and the others Online, although they answer nobody until all have their version.
- * Seen with 6.0.4 and 7.0.2.
+ * Incus reports outdated members as Blocked and upgraded ones as Online, although the upgraded ones do not
+ * respond until all versions match. Observed with 6.0.4 and 7.0.2.
  */
 function waitingInIncus(members: readonly Member[], blocked: readonly Member[]): Member[] {
   const sinceMs = Math.min(...blocked.map(({ statusSince }) => statusSince.atMs));
@@ -48,8 +51,8 @@ function waitingInIncus(members: readonly Member[], blocked: readonly Member[]):
 }
 
 /**
- * Null while there is none. As soon as two members have different versions, LXD calls all of them Blocked that are neither
- * evacuated nor away; and those that have the newer one wait, answering nobody, until all have it.
+ * Returns null if no upgrade is in progress. Once two versions differ, LXD reports every member as Blocked
+ * unless it is evacuated or offline. Upgraded members do not respond until all members are upgraded.
  */
 export function upgradeOf({ cluster, members, parts }: ClusterSnapshot): Upgrade | null {
   const blocked = members.filter(({ status }) => status === 'Blocked');
@@ -60,7 +63,7 @@ export function upgradeOf({ cluster, members, parts }: ClusterSnapshot): Upgrade
     ? newer.length > 0
     : members.length > 1 && members.every(({ status }) => MIXED_WORDS.has(status));
   if (!isMixed) return null;
-  // Whoever has come to answer since the list was read waits no more, and nobody else does.
+  // If a Blocked member started responding after the list was read, the upgrade has finished for all members.
   const listedMs = parts.members.observedAtMs ?? Number.POSITIVE_INFINITY;
   const isOver = blocked.some(({ probe }) => probe.state === 'answering' && probe.since.atMs > listedMs);
   if (isOver) return { waiting: members, left: [] };

@@ -1,8 +1,10 @@
-/** Texts that name people and groups. */
-/** Longer ones are refused, in the settings as at the log-in. */
+/** Maximum length of user and group names, both in the configuration and at login. */
 export const MAX_NAME = 64;
 
-/** As two ways of writing the same are taken for one; null: too long, empty, or with characters that cannot be seen, of which those at the ends are some. */
+/**
+ * Normalizes a name to NFC. Returns null if it is empty, too long, has surrounding whitespace or contains
+ * invisible characters.
+ */
 export function readName(text: string): string | null {
   const name = text.normalize('NFC');
   const isFit = name !== '' && name.trim() === name && name.length <= MAX_NAME && name.isWellFormed();

@@ -1,14 +1,14 @@
-/** Where the voters of the cluster database are, and what the loss of a place would mean for it. Pure. */
+/** Computes how voters are spread over failure domains, and the effect of losing each domain. */
 import { presentVoters } from './quorum.ts';
 import { nameList } from './reasons/words.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { Quorum } from '../wire/verdict.ts';
 
-/** Members that are lost together, such as those of a rack. */
+/** Members that can fail together, such as those in one rack. */
 export type FailureDomain = { name: string; members: Member[]; voters: Member[] };
 
-/** In the order of each one's first member. */
+/** Returns the domains in order of first appearance. */
 export const failureDomains = (members: readonly Member[]): FailureDomain[] =>
   [...Map.groupBy(members, (member) => member.failure_domain)].map(([name, those]) => ({
     name,
@@ -16,23 +16,22 @@ export const failureDomains = (members: readonly Member[]): FailureDomain[] =>
     voters: those.filter((member) => isVoter(member.roles)),
   }));
 
-/** Whether the voters elsewhere are too few, even if all of them are up. */
+/** Whether losing this domain breaks quorum even if all other voters are up. */
 export const holdsTooMany = ({ voters }: FailureDomain, all: number): boolean =>
   all - voters.length < quorumOf(all);
 
 /**
- * What the loss of a failure domain would do. `stops`: the database has too few voters elsewhere. `stops-now`: it has
- * too few as long as some of those elsewhere are missing. `holds`: it goes on. `unknown`: how it stands is not known,
- * or it has stopped already.
+ * The effect of losing a failure domain. `stops` always breaks quorum, whereas `stops-now` does so only
+ * because other voters are currently down. `unknown` means that quorum is unknown or already lost.
  */
 export type Loss = 'stops' | 'stops-now' | 'holds' | 'unknown';
 
 export type DomainSpread = FailureDomain & { loss: Loss };
 
-/** `sentence`: one, of what matters most. `sound`: no domain alone can stop the database, as far as is known. */
+/** `sound` is true if the database is known to survive the loss of any single domain. */
 export type VoterSpread = { domains: DomainSpread[]; sentence: string; sound: boolean };
 
-/** `quorum`: as `assess` finds it at the same moment. */
+/** `quorum` must be assessed at the same `nowMs`. */
 export function voterSpread(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): VoterSpread {
   const present = presentVoters(snapshot, nowMs);
   const domains = failureDomains(snapshot.members).map((domain) => ({
@@ -50,7 +49,7 @@ function lossOf(domain: FailureDomain, present: readonly Member[], quorum: Quoru
   const elsewhere = present.filter((member) => !domain.members.includes(member)).length;
   const lost = present.length - elsewhere;
   if (elsewhere >= quorum.needed) return 'holds';
-  // What holds no voter that is up takes nothing with it, however few are left.
+  // Losing a domain with no running voters has no effect.
   return lost === 0 ? 'holds' : 'stops-now';
 }
 
@@ -64,12 +63,12 @@ function sentenceOf(domains: readonly DomainSpread[], { voters, state }: Quorum)
   const [first, ...rest] = stopping;
   if (first !== undefined) {
     if (rest.length === 0) {
-      return `${first.name} holds ${first.voters.length} of ${voters} ${voters === 1 ? 'voter' : 'voters'}: if it goes, the cluster database stops.`;
+      return `${first.name} holds ${first.voters.length} of ${voters} ${voters === 1 ? 'voter' : 'voters'}: if it fails, the cluster database stops.`;
     }
-    return `If ${anyOf(stopping)} goes, the cluster database stops.`;
+    return `If ${anyOf(stopping)} fails, the cluster database stops.`;
   }
   if (state === 'lost') return 'Quorum is lost: bring voters back, in any failure domain.';
-  if (state !== 'holds') return 'The effect of losing a failure domain is unknown now.';
+  if (state !== 'holds') return 'The effect of losing a failure domain is currently unknown.';
   const fragile = domains.filter(({ loss }) => loss === 'stops-now');
   if (fragile.length === 0) return 'No failure domain alone can stop the cluster database.';
   return `While voters are missing, the loss of ${anyOf(fragile)} stops the cluster database.`;

@@ -1,4 +1,3 @@
-/** Whom a warning is about. */
 import type { Member } from '../wire/snapshot.ts';
 import type { Warning } from '../wire/warning.ts';
 
@@ -7,8 +6,8 @@ const MEMBER_PATH = /^\/1\.0\/cluster\/members\/([^/?]+)/;
 type Known = Pick<Member, 'server_name' | 'url'>;
 
 /**
- * The member in trouble; null: none is named. `location` is the one that noticed: LXD has the leader warn of a member that is away,
- * names no entity, and tells which it is by its address in the message alone.
+ * Returns the member that a warning refers to, or null. `location` is only the reporting member: the leader
+ * raises offline warnings without an entity, and identifies the member only by its address in the message.
  */
 export function memberWarnedOf(warning: Warning, members: readonly Known[]): string | null {
   const [, entity] = MEMBER_PATH.exec(warning.entity_url) ?? [];

@@ -1,6 +1,7 @@
 /**
- * Since when what a verdict names has been wrong. A rule sees one moment, so it can't tell for how long a pool has been full, or
- * that who is back had fallen silent before LXD noticed. What the proxy saw of that is kept with the snapshot. Pure.
+ * Tracks when each problem started. A rule sees only one snapshot, so it cannot know how long a pool has been
+ * full, or that a recovered member stopped responding before LXD noticed. The proxy stores these start times
+ * in `snapshot.began`.
  */
 import { isFresh, isReadingFresh } from '../freshness.ts';
 import type { Began, ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
@@ -9,17 +10,17 @@ import { findReasons } from './rules.ts';
 import { dated } from './situation.ts';
 import { awaySince, earliest } from './words.ts';
 
-/** What `began` calls a reason: one for each member, for the others may be well again before it is. */
+/** A reason has one key per member, because members can recover at different times. */
 const keysOf = ({ code, members }: Reason): string[] =>
   (members.length === 0 ? [''] : members).map((name) => `${code}/${name}`);
 
-/** A reason with the time at which it began, where more is known of that than its rule says. */
+/** Replaces the start time of a reason with the tracked one, if there is one. */
 export function withBeginning(reason: Reason, { began }: Pick<ClusterSnapshot, 'began'>): Reason {
   const first = earliest(keysOf(reason).flatMap((key) => began[key] ?? []));
   return first === undefined ? reason : { ...reason, ...dated(first) };
 }
 
-/** Reasons that follow each other while one thing is wrong: a member is away, or the cluster can't be read. */
+/** Groups of reasons that follow each other during one outage, and therefore share a start time. */
 const AWAY: readonly ReasonCode[] = [
   'silent',
   'evacuated-silent',
@@ -30,8 +31,8 @@ const AWAY: readonly ReasonCode[] = [
 const UNREAD: readonly ReasonCode[] = ['list-failing', 'unreachable'];
 
 /**
- * Since when what is wrong in `snapshot` has been so, where its rules can't tell. `was`: the same of the snapshot `before`. What
- * can't be seen now is not over.
+ * Computes the start times for `snapshot` from `previous`, the start times of `before`. A problem that cannot
+ * currently be observed keeps its entry.
  */
 export function beganAfter(
   before: ClusterSnapshot,
@@ -51,7 +52,7 @@ export function beganAfter(
     for (const key of keysOf(reason)) {
       const name = nameIn(key);
       if (AWAY.includes(code)) {
-        // The rule says the same, unless the member has answered since.
+        // The rule reports the same time, unless the member has responded in between.
         const first = known(AWAY, name) ?? awaySince(then.get(name));
         const own = awaySince(now.get(name));
         if (first !== undefined && own !== undefined && first.atMs < own.atMs) began[key] = first;
@@ -72,7 +73,7 @@ const namedIn = ({ members }: ClusterSnapshot): Named =>
   new Map(members.map((member) => [member.server_name, member]));
 const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1);
 
-/** Whether what `began` calls so would be seen in a snapshot if it were so. */
+/** Whether the snapshot has the data needed to detect the problem with this key. */
 function isSeen(key: string, snapshot: ClusterSnapshot, named: Named): boolean {
   const { members, parts, rings, observedAtMs: nowMs } = snapshot;
   const member = named.get(nameIn(key));

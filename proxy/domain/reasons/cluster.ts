@@ -1,4 +1,4 @@
-/** Rules about what we can read of the cluster at all, and for how much longer we may. */
+/** Rules for access to the cluster: connectivity, trust and certificate expiry. */
 import { formatDuration } from '../duration.ts';
 import { isFresh } from '../freshness.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
@@ -10,11 +10,11 @@ import { about, type Rule } from './situation.ts';
 import { lastRestart } from './upgrade.ts';
 import { DAY_MS } from '../time.ts';
 
-/** How long (ms) before its end a certificate becomes a notice, and then trouble. */
+/** Remaining validity at which a certificate causes a notice, and then a degraded verdict. */
 export const CERTIFICATE_NOTICE_MS = 30 * DAY_MS;
 const CERTIFICATE_TROUBLE_MS = 7 * DAY_MS;
 
-/** There is no member list that stands, and the cluster database alone does not explain it. */
+/** Applies when there is no current member list and a database failure does not explain it. */
 export const outOfReach: Rule = ({ snapshot, quorum, nowMs, product }) => {
   if (listStands(snapshot, nowMs)) return snapshot.members.length === 0 ? [emptyList(product)] : [];
   if (databaseFails(snapshot, nowMs) && quorum.voters > 0) return [];
@@ -24,7 +24,7 @@ export const outOfReach: Rule = ({ snapshot, quorum, nowMs, product }) => {
     about(code, 'unknown', [], text, sinceMs),
   ];
   if (failure === null && members.status === 'pending') {
-    return unknown('waiting', 'Waiting for the first answer from the cluster.');
+    return unknown('waiting', 'Waiting for the first response from the cluster.');
   }
   switch (failure?.kind) {
     case 'pin-mismatch':
@@ -32,9 +32,9 @@ export const outOfReach: Rule = ({ snapshot, quorum, nowMs, product }) => {
     case 'untrusted':
       return unknown('not-trusted', "The cluster does not trust Rollcall's certificate.");
     case 'forbidden':
-      return unknown('not-trusted', "Rollcall's certificate may not read the member list.");
+      return unknown('not-trusted', "Rollcall's certificate is not allowed to read the member list.");
     case 'not-clustered':
-      return unknown('not-clustered', 'The server answers but is not part of a cluster.');
+      return unknown('not-clustered', 'The server responds but is not part of a cluster.');
     default:
       break;
   }
@@ -46,8 +46,8 @@ export const outOfReach: Rule = ({ snapshot, quorum, nowMs, product }) => {
 };
 
 /**
- * The members present another certificate than the pinned one, as after `lxc cluster update-certificate`, and the list still
- * stands: connections from before go on, and nothing is sent by new ones.
+ * Applies when the cluster certificate has changed, as after `lxc cluster update-certificate`, but the member
+ * list is still current. Existing connections keep working, while new ones fail the pin check.
  */
 export const changedUnderneath: Rule = ({ snapshot, nowMs }) =>
   changedCertificate(snapshot) === null || !listStands(snapshot, nowMs)
@@ -70,12 +70,12 @@ function anotherCertificate(
   const so =
     level === 'degraded'
       ? 'only existing connections still work'
-      : `so Rollcall sends ${all ? 'them' : 'it'} nothing`;
-  const text = `${who} another certificate ${which}${level === 'degraded' ? ';' : ','} ${so}.`;
+      : `so Rollcall sends ${all ? 'them' : 'it'} no requests`;
+  const text = `${who} a different certificate ${which}${level === 'degraded' ? ';' : ','} ${so}.`;
   return about('certificate-mismatch', level, [], text, changed?.sinceMs ?? sinceMs);
 }
 
-/** The list was read just now, and since when it has been empty nobody wrote down. */
+/** Has no start time, because the time at which the list became empty is not tracked. */
 const emptyList = (product: string): Reason =>
   about('list-failing', 'unknown', [], `${product} lists no members at all.`);
 
@@ -86,7 +86,10 @@ function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
   return `The member list has not been read for ${formatDuration(nowMs - observedAtMs)}${why}.`;
 }
 
-/** When anything of this cluster last answered (ms UTC); null: never. A member was last heard just before it fell silent. */
+/**
+ * Time of the last response from any server, or null if there was none. For an unreachable member, uses the
+ * time its probe began to fail.
+ */
 function lastHeardMs({ parts, members }: ClusterSnapshot): number | null {
   const times = [parts.members.observedAtMs, parts.server.observedAtMs].filter((time) => time !== null);
   for (const { probe } of members) {
@@ -97,11 +100,11 @@ function lastHeardMs({ parts, members }: ClusterSnapshot): number | null {
 }
 
 function unreachableText(snapshot: ClusterSnapshot, heardMs: number | null, nowMs: number): string {
-  if (heardMs === null) return 'No member of the cluster answers.';
+  if (heardMs === null) return 'No member of the cluster is responding.';
   const age = formatDuration(nowMs - heardMs);
-  // An old snapshot only says that we heard nothing, not that the members said nothing.
+  // A stale snapshot only shows that no data arrived, not that the members failed to respond.
   return isFresh(snapshot, snapshot, nowMs)
-    ? `No member of the cluster has answered for ${age}.`
+    ? `No member of the cluster has responded for ${age}.`
     : `No data from the cluster for ${age}.`;
 }
 
@@ -124,7 +127,7 @@ export const certificates: Rule = ({ snapshot, nowMs }) => {
   });
 };
 
-/** Only while the rest can be read: otherwise it is a small part of a greater trouble. */
+/** Applies only while the member list is readable. Otherwise a more serious reason covers the failure. */
 export const groupsFailing: Rule = ({ snapshot, nowMs }) => {
   const part = snapshot.parts.groups;
   if (part.status !== 'failed' || part.failure === null || isFresh(part, snapshot, nowMs)) return [];

@@ -1,4 +1,4 @@
-/** Rules about the cluster database: whether it works, and what it would take to stop it. */
+/** Rules for the availability and fault tolerance of the cluster database. */
 import { formatDuration } from '../duration.ts';
 import { ELECTION_LIMIT_MS, electingMs, everyoneOffline, listFailingMs, votersReachable } from '../quorum.ts';
 import { isLeader, isVoter } from '../roles.ts';
@@ -11,17 +11,20 @@ import { electionOf } from './election.ts';
 import { about, perWord, type Rule } from './situation.ts';
 import { agree, theyAre } from './words.ts';
 
-/** How long (ms) a change of leader stays worth a notice. */
 const LEADER_NEWS_MS = 5 * 60_000;
 
-/** The member list fails although servers answer: no quorum, an election, or something that lasts longer than one. */
+/**
+ * Applies when servers respond but the member list fails: lost quorum, an election, or a longer database
+ * outage.
+ */
 export const databaseDown: Rule = (scene) => {
   const { snapshot, quorum, nowMs } = scene;
   if (!databaseFails(snapshot, nowMs)) return [];
   const { failingSinceMs, failure } = snapshot.parts.members;
   const failingMs = listFailingMs(snapshot, nowMs);
   const electing = electingMs(snapshot, nowMs) <= ELECTION_LIMIT_MS;
-  // Without a voter known, an election can't be told from a lost quorum; that the list fails is told elsewhere.
+  // With no known voters, an election is indistinguishable from lost quorum. `clusterUnreadable` reports the
+  // failure instead.
   if (electing && quorum.voters === 0) return [];
   if (quorum.state === 'lost') {
     const text = `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`;
@@ -33,20 +36,20 @@ export const databaseDown: Rule = (scene) => {
   }
   if (failure?.kind === 'stale-view') {
     const text =
-      'The member list is outdated: it shows even the answering member as Offline. No heartbeats are recorded.';
+      'The member list is outdated: it shows even the responding member as Offline. No heartbeats are recorded.';
     return [about('all-offline', 'degraded', [], text, failingSinceMs)];
   }
   const reachable =
     quorum.voters > 0 && quorum.present >= quorum.needed ? `, with ${votersReachable(quorum)}` : '';
-  const text = `The cluster database has not answered for ${formatDuration(failingMs)}${reachable}.`;
+  const text = `The cluster database has not responded for ${formatDuration(failingMs)}${reachable}.`;
   return [about('database-silent', 'critical', [], text, failingSinceMs)];
 };
 
-/** A list without heartbeats that is nevertheless read: it says nothing of who is up. */
+/** Applies when the member list is readable but has no heartbeat data. */
 export const allOffline: Rule = ({ snapshot, nowMs, product }) => {
   const read = listStands(snapshot, nowMs) && !databaseFails(snapshot, nowMs);
   if (!read || !everyoneOffline(snapshot.members)) return [];
-  const text = `${product} shows every member as Offline, even the answering one. No heartbeats are recorded.`;
+  const text = `${product} shows every member as Offline, even the responding one. No heartbeats are recorded.`;
   return [about('all-offline', 'degraded', [], text)];
 };
 
@@ -56,7 +59,6 @@ export const noLeader: Rule = ({ snapshot, quorum, product }) => {
   return [about('no-leader', 'degraded', [], text)];
 };
 
-/** Why a member is away; null: it is not. */
 function absenceOf({ status, probe }: Member): 'evacuated' | 'offline' | 'unreachable' | null {
   const shape = shapeOf(status);
   if (shape === 'evacuated' || shape === 'offline') return shape;
@@ -64,8 +66,8 @@ function absenceOf({ status, probe }: Member): 'evacuated' | 'offline' | 'unreac
 }
 
 /**
- * Members whose absence costs the cluster a vote: LXD 6 takes it from those that are evacuated or away, and in a small
- * cluster there is nobody to take it over. An even number of voters is one that nobody would have chosen.
+ * Returns the members whose absence costs the cluster a vote. LXD 6 demotes evacuated and offline voters, and
+ * a small cluster has no member to promote instead. An even number of voters is never intentional.
  */
 function votersMissed({ members }: ClusterSnapshot, { voters }: Quorum): Member[] {
   if (members.length < 3 || voters === 0 || (voters >= 3 && voters % 2 === 1)) return [];
@@ -88,7 +90,8 @@ export const fewVoters: Rule = ({ snapshot, quorum, nowMs, product }) => {
       (member) => absenceOf(member) ?? '',
       (those, absence) => {
         const text = `${theyAre(those)} ${absence} and ${agree(those, 'does', 'do')} not vote: ${outcome}.`;
-        // That others are away is a problem already, and this only what comes of it.
+        // Offline and unreachable members are already reported as problems, so the lost vote is only a
+        // notice.
         const level = headroom === 0 && absence === 'evacuated' ? 'degraded' : 'notice';
         return about('few-voters', level, those, text);
       },
@@ -99,13 +102,13 @@ export const fewVoters: Rule = ({ snapshot, quorum, nowMs, product }) => {
     const text = `${product} lists no voter of the cluster database.`;
     return [about('few-voters', 'degraded', [], text)];
   }
-  // One or two members cannot have three voters: a fact of the set-up, and no fault.
+  // A cluster of one or two members cannot have three voters, so this is not a fault.
   const level = members.length < 3 ? 'notice' : 'degraded';
   const only = quorum.voters === 1 ? 'Only 1 voter: losing it' : 'Only 2 voters: losing either';
   return [about('few-voters', level, [], `${only} stops the cluster database.`)];
 };
 
-/** A failure domain that holds a majority of the voters takes the database with it. Only where there are several. */
+/** Reports a failure domain whose loss would break quorum. Applies only if there are several domains. */
 export const failureDomain: Rule = ({ snapshot, quorum }) => {
   const domains = failureDomains(snapshot.members);
   if (domains.length < 2 || quorum.voters < 3) return [];

@@ -1,18 +1,17 @@
-/** What is said of an election, where the cluster keeps everybody waiting who may be known to it. */
+/** Describes a leader election, during which the cluster blocks authenticated requests. */
 import { areVotersListedApart } from '../roles.ts';
 import { type Situation, membersWhere } from './situation.ts';
 import { theyAre } from './words.ts';
 
 /**
- * Whether the members that do not answer are told of together with the election, and not each as a problem of its own. LXD 6
- * does not even answer `GET /1.0` without a leader, so that nothing is known then but who is there. It is known by that, and
- * by its roles when it answers again and the list does not.
+ * Whether unreachable members are reported as part of the election instead of as separate problems. This
+ * applies to LXD 6, which does not even respond to `GET /1.0` without a leader. It is recognized by that
+ * failure, or by its role names once `/1.0` responds again.
  */
 export const isToldByElection = ({ snapshot, quorum }: Situation): boolean =>
   quorum.state === 'electing' &&
   (snapshot.parts.server.status === 'failed' || areVotersListedApart(snapshot.members));
 
-/** The election in a sentence, and the members that it names. */
 export function electionOf(scene: Situation): { text: string; members: ReturnType<typeof membersWhere> } {
   const silent = isToldByElection(scene) ? membersWhere(scene, (_lxd, ours) => ours.state === 'silent') : [];
   const more =

@@ -1,4 +1,4 @@
-/** Rules about single members: what LXD says of them, what we see of them, and where the two differ. */
+/** Rules for individual members, based on the reported status, the probe, and conflicts between the two. */
 import { isProbeFresh } from '../freshness.ts';
 import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
 import { everyoneOffline } from '../quorum.ts';
@@ -12,7 +12,6 @@ import { type Rule, type Situation, about, membersWhere, perWord, together } fro
 import { agree, awaySince, firstOf, lasting, namesOf, theyAre, theyHave } from './words.ts';
 
 const statusOf = (member: Member): string => member.status;
-/** By whom, where it was no operator. */
 const evacuationOf = ({ status, evacuatedBy }: Member): string =>
   `${status.toLowerCase()}${evacuatedBy === undefined ? '' : ' by the cluster itself'}`;
 const statusSince = (member: Member): Since => member.statusSince;
@@ -22,10 +21,10 @@ const lastProbed = ({ probe }: Member): Since => ({
   witnessed: true,
 });
 
-/** LXD calls a member Offline, and we have no answer that speaks against it. */
+/** Applies when a member is reported Offline and no successful probe contradicts that. */
 export const offline: Rule = (scene) => {
   if (everyoneOffline(scene.snapshot.members)) return [];
-  // One that was upgraded is without a heartbeat for as long as after any start.
+  // An upgraded member has no heartbeat at first, as after any restart.
   const waiting = upgradeOf(scene.snapshot)?.waiting ?? [];
   const down = membersWhere(
     scene,
@@ -37,7 +36,9 @@ export const offline: Rule = (scene) => {
   });
 };
 
-/** LXD calls a member Offline, but it answers us: it has just come back, or something is wrong. */
+/**
+ * Applies when an Offline member responds to probes. It has either just recovered or has a heartbeat problem.
+ */
 export const offlineYetAnswering: Rule = (scene) => {
   const { snapshot, nowMs } = scene;
   if (everyoneOffline(snapshot.members)) return [];
@@ -49,7 +50,7 @@ export const offlineYetAnswering: Rule = (scene) => {
   });
   const unheard = alive.filter((member) => !back.includes(member));
   const isUnheard = together(unheard, (members) => {
-    const says = `${scene.product} says ${theyAre(members)} offline`;
+    const says = `${scene.product} reports that ${theyAre(members)} offline`;
     const text = `${says}, but ${agree(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`;
     return about('offline-yet-answering', 'degraded', members, text, firstOf(members, awaySince));
   });
@@ -57,8 +58,8 @@ export const offlineYetAnswering: Rule = (scene) => {
 };
 
 /**
- * Members that do not answer us. When nobody does, that is said once and for all of them; and an election and an upgrade say
- * it themselves.
+ * Returns unreachable members, except those that a cluster-wide outage, an election or an upgrade already
+ * explains.
  */
 function silentWhere(scene: Situation, test: (lxd: LxdWord) => boolean): Member[] {
   if (!somebodyAnswers(scene.snapshot, scene.nowMs) || isToldByElection(scene)) return [];
@@ -68,16 +69,19 @@ function silentWhere(scene: Situation, test: (lxd: LxdWord) => boolean): Member[
   );
 }
 
-/** A member does not answer us, although LXD calls it something better than Offline. */
+/** Applies when the probe fails although the member is not reported Offline. */
 export const silentThoughListed: Rule = (scene) => {
   const quiet = silentWhere(scene, (lxd) => lxd.shape === 'online' || lxd.shape === 'attention');
   return perWord(quiet, statusOf, (members, status) => {
-    const text = `${namesOf(members)} unreachable${lasting(members, probeSince, scene.nowMs)}; ${scene.product} says ${status}.`;
+    const text = `${namesOf(members)} unreachable${lasting(members, probeSince, scene.nowMs)}; ${scene.product} reports ${status}.`;
     return about('silent', 'degraded', members, text, firstOf(members, awaySince));
   });
 };
 
-/** LXD reports a member in maintenance as such whether it lives or not, so only our probe can tell that it is dead. */
+/**
+ * LXD reports an evacuated member as Evacuated even when it is down, so only the probe can detect the
+ * failure.
+ */
 export const silentInMaintenance: Rule = (scene) => {
   const quiet = silentWhere(scene, (lxd) => lxd.shape === 'evacuated').filter(
     (member) => !isDownForMaintenance(member),
@@ -90,7 +94,7 @@ export const silentInMaintenance: Rule = (scene) => {
   });
 };
 
-/** A member does not answer us, and what LXD says of it is old or without heartbeats, so our word stands alone. */
+/** Applies when the probe fails and the reported status is stale or has no heartbeat data. */
 export const silentUnlisted: Rule = (scene) => {
   const everyone = everyoneOffline(scene.snapshot.members);
   const quiet = silentWhere(scene, (lxd) => lxd.stale || (everyone && lxd.shape === 'offline'));
@@ -100,7 +104,7 @@ export const silentUnlisted: Rule = (scene) => {
   });
 };
 
-/** Our own word of a member is too old to stand. Nothing that was true of it may be shown as if it still were. */
+/** Applies when the last probe is stale, so that an old result is never shown as current. */
 export const unprobed: Rule = (scene) => {
   if (!somebodyAnswers(scene.snapshot, scene.nowMs)) return [];
   return together(
@@ -114,7 +118,7 @@ export const unprobed: Rule = (scene) => {
 
 export const wrongAnswer: Rule = (scene) => {
   const { snapshot, nowMs } = scene;
-  // When it is the cluster's certificate that was changed, that is said once and for all of them.
+  // A changed cluster certificate is reported once for the cluster, not per member.
   const changed = changedCertificate(snapshot) !== null;
   const strangers = membersWhere(scene, (_lxd, ours) => ours.state === 'wrong').filter(
     ({ probe }) => !(changed && probe.failure?.kind === 'pin-mismatch'),
@@ -123,13 +127,13 @@ export const wrongAnswer: Rule = (scene) => {
     strangers,
     ({ probe }) => ourWord(probe, snapshot, nowMs).word,
     (members, word) => {
-      const text = `Wrong answer from ${namesOf(members)}: ${word}.`;
+      const text = `Unexpected response from ${namesOf(members)}: ${word}.`;
       return about('wrong-answer', 'degraded', members, text, firstOf(members, awaySince));
     },
   );
 };
 
-/** Blocked, or a status that we do not know: told in LXD's own words. */
+/** Reports Blocked and unrecognized statuses with the server's own message. */
 export const attention: Rule = (scene) => {
   const isUpgrade = upgradeOf(scene.snapshot) !== null;
   const odd = membersWhere(
@@ -145,13 +149,15 @@ export const attention: Rule = (scene) => {
           'unknown-status',
           'degraded',
           members,
-          `${scene.product} says ${theyAre(members)} "${status}"${why}.`,
+          `${scene.product} reports that ${theyAre(members)} "${status}"${why}.`,
           since,
         );
   });
 };
 
-/** More different messages than this differ because they carry times or names, and would only hide the sentence. */
+/**
+ * With more distinct messages than this, they differ only in times or names and would clutter the sentence.
+ */
 const MESSAGES_TOLD = 2;
 
 function inItsWords(members: readonly Member[]): string {
@@ -161,7 +167,6 @@ function inItsWords(members: readonly Member[]): string {
   return messages.length === 0 || messages.length > MESSAGES_TOLD ? '' : `: ${messages.join('; ')}`;
 }
 
-/** Far slower than it usually is itself, whatever others are. */
 export const slow: Rule = (scene) =>
   together(
     membersWhere(scene, (_lxd, ours) => ours.slow === true),
@@ -169,7 +174,7 @@ export const slow: Rule = (scene) =>
       const longest = Math.max(...members.map(({ probe }) => probe.latencyMs ?? 0));
       const usual = Math.max(...members.map(({ probe }) => probe.slow?.usualMs ?? 0));
       const upTo = agree(members, '', 'up to ');
-      const text = `${namesOf(members)} ${agree(members, 'is', 'are')} slow to answer: ${upTo}${formatLatency(longest)}, usually ${upTo}${formatLatency(usual)}.`;
+      const text = `${namesOf(members)} ${agree(members, 'is', 'are')} slow to respond: ${upTo}${formatLatency(longest)}, usually ${upTo}${formatLatency(usual)}.`;
       const sinceMs = Math.min(...members.map(({ probe }) => probe.slow?.sinceMs ?? scene.nowMs));
       return about('slow', 'notice', members, text, sinceMs);
     },
@@ -189,19 +194,21 @@ export const inMaintenance: Rule = (scene) => {
   });
 };
 
-/** Members of which this machine can't judge, as where they have a network of their own. That is said, and is no fault. */
+/**
+ * Reports members that this machine has no route to, such as those on a private network. This is not a fault.
+ */
 export const notReachable: Rule = (scene) =>
   together(
     membersWhere(scene, (_lxd, ours) => ours.state === 'pending').filter(({ probe }) => isOutOfReach(probe)),
     (members) => {
-      const text = `No route from here to ${namesOf(members)}: only ${scene.product} tells ${agree(members, 'its', 'their')} status.`;
+      const text = `No route from here to ${namesOf(members)}: only ${scene.product} reports ${agree(members, 'its', 'their')} status.`;
       return about('out-of-reach', 'notice', members, text);
     },
   );
 
 /**
- * Of members that answer now: what a dead one ran says nothing. At the end of an upgrade all are back at once, and each tells its
- * new version with one of the next probes.
+ * Compares only responding members. Members that have just recovered are skipped, because after an upgrade it
+ * takes a few probes to read every new version.
  */
 export const mixedVersions: Rule = (scene) => {
   const { snapshot, nowMs } = scene;

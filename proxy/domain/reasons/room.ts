@@ -1,4 +1,4 @@
-/** Rules about room: storage pools and memory that are nearly used up. Only what was read lately counts. */
+/** Rules for nearly full storage pools and memory. Only fresh metrics are considered. */
 import { isReadingFresh } from '../freshness.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
@@ -7,10 +7,10 @@ import { memoryShare, share } from '../vitals.ts';
 import { type Rule, type Situation, about } from './situation.ts';
 import { namesOf } from './words.ts';
 
-/** From which share (0 to 1) on it is a notice, and then trouble. */
+/** Usage thresholds, from 0 to 1. */
 type Limits = { notice: number; degraded: number };
 const POOL_LIMITS: Limits = { notice: 0.9, degraded: 0.95 };
-/** A host can do with little memory left, as long as some is. */
+/** Higher than for pools, because a host can run with little free memory. */
 const MEMORY_LIMITS: Limits = { notice: 0.9, degraded: 0.97 };
 
 function levelOf(used: number, { notice, degraded }: Limits): 'notice' | 'degraded' | null {
@@ -18,13 +18,11 @@ function levelOf(used: number, { notice, degraded }: Limits): 'notice' | 'degrad
   return used >= notice ? 'notice' : null;
 }
 
-/** Whether so much of a pool (0 to 1) is used that it is worth a notice. */
 export const isNearlyFull = (used: number): boolean => used >= POOL_LIMITS.notice;
 
-/** As the page writes shares, but what is not all used is never said to be. */
+/** Rounds like the UI, but shows 100% only if the resource is completely full. */
 const percent = (used: number): string => `${used < 1 ? Math.min(99, Math.round(used * 100)) : 100}%`;
 
-/** `92%`, `92% to 95%`. */
 function range(shares: readonly number[]): string {
   const [least, most] = [percent(Math.min(...shares)), percent(Math.max(...shares))];
   return least === most ? most : `${least} to ${most}`;
@@ -32,7 +30,7 @@ function range(shares: readonly number[]): string {
 
 type Used = { member: Member; used: number };
 
-/** One reason for each level that somebody has reached. */
+/** Returns one reason for each level that at least one member has reached. */
 function perLevel(
   users: readonly Used[],
   limits: Limits,
@@ -53,17 +51,17 @@ function perLevel(
 
 type FullPool = { member: Member; pool: PoolSpace };
 
-/** The fullest pool of each member that told of one lately. */
+/** The fullest pool of each member that has fresh pool metrics. */
 const toldLately = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
   seen.flatMap(({ member }) => {
     const { fullestPool: pool, poolsAtMs } = member.vitals;
     return pool !== null && isReadingFresh(poolsAtMs, snapshot.rings.pools, nowMs) ? [{ member, pool }] : [];
   });
 
-/** Members read the same pool moments apart. */
+/** Tolerance for comparing usage, because members read a shared pool at slightly different times. */
 const ALIKE_SHARE = 0.001;
 
-/** Whether several members tell of one pool, and not each of one of its own by the same name. */
+/** Whether the members report one shared pool rather than local pools with the same name. */
 function isShared(name: string, told: readonly FullPool[], { pools }: ClusterSnapshot): boolean {
   const remote = pools.find((pool) => pool.name === name)?.remote ?? null;
   if (remote !== null) return remote;

@@ -1,4 +1,3 @@
-/** All rules behind a verdict, in the order in which their reasons stand. */
 import { certificates, changedUnderneath, groupsFailing, outOfReach } from './cluster.ts';
 import { allOffline, databaseDown, failureDomain, fewVoters, leaderChanged, noLeader } from './database.ts';
 import { downForMaintenance, evacuationIncomplete, maintenanceRunning } from './maintenance.ts';
@@ -23,7 +22,7 @@ import { fullMemory, fullPools } from './room.ts';
 import { type Rule, type Situation, situationOf } from './situation.ts';
 import { upgrading } from './upgrade.ts';
 
-/** Within a level, a reason of an earlier rule is the worse one. */
+/** Order matters: among reasons of the same level, those from earlier rules are listed first. */
 export const RULES: readonly Rule[] = [
   maintenanceRunning,
   downForMaintenance,
@@ -55,10 +54,9 @@ export const RULES: readonly Rule[] = [
   groupsFailing,
 ];
 
-/** A snapshot as it stands at a moment, and what the rules say of that. */
 export type Found = { scene: Situation; reasons: readonly Reason[] };
 
-/** `nowMs`: ms UTC, the proxy's clock. */
+/** `nowMs` is on the proxy's clock. */
 export function findReasons(snapshot: ClusterSnapshot, nowMs: number): Found {
   const scene = situationOf(snapshot, assessQuorum(snapshot, nowMs), nowMs);
   return { scene, reasons: RULES.flatMap((rule) => rule(scene)) };

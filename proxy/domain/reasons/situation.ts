@@ -1,12 +1,11 @@
-/** What the rules of a verdict are made of: what each sees, and how each says what it found. */
+/** The input of verdict rules, and helpers for building reasons. */
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
 import type { Quorum, Reason, ReasonCode } from '../../wire/verdict.ts';
 import { type LxdWord, type OurWord, lxdWord, ourWord, productName } from '../witness.ts';
 
-/** A member with both witnesses' words of it now. */
 type Seen = { member: Member; lxd: LxdWord; ours: OurWord };
 
-/** What every rule sees. `nowMs`: ms UTC, the proxy's clock. `product`: who speaks of the members, LXD or Incus. */
+/** The input of every rule. `nowMs` is on the proxy's clock, and `product` is "LXD" or "Incus". */
 export type Situation = {
   snapshot: ClusterSnapshot;
   quorum: Quorum;
@@ -15,7 +14,7 @@ export type Situation = {
   seen: readonly Seen[];
 };
 
-/** The scene of a snapshot at `nowMs` (ms UTC): all words are found once, however many rules ask for them. */
+/** Computes each member's reported status and probe status once, for all rules to share. */
 export function situationOf(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): Situation {
   const seen = snapshot.members.map((member) => ({
     member,
@@ -25,10 +24,10 @@ export function situationOf(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: nu
   return { snapshot, quorum, nowMs, product: productName(snapshot.cluster), seen };
 }
 
-/** Looks at a scene and says what an operator should know of it, or nothing. */
+/** Returns an empty list if the rule does not apply. */
 export type Rule = (scene: Situation) => Reason[];
 
-/** A reason about `members`; about the cluster when there are none. */
+/** Creates a reason. An empty `members` list means that it applies to the whole cluster. */
 export const about = (
   code: ReasonCode,
   level: Reason['level'],
@@ -46,17 +45,19 @@ export const about = (
 export const dated = ({ atMs, witnessed }: Since): Pick<Reason, 'sinceMs' | 'witnessed'> =>
   witnessed ? { sinceMs: atMs } : { sinceMs: atMs, witnessed };
 
-/** Members by what both witnesses say of them now. */
 export const membersWhere = ({ seen }: Situation, test: (lxd: LxdWord, ours: OurWord) => boolean): Member[] =>
   seen.filter(({ lxd, ours }) => test(lxd, ours)).map(({ member }) => member);
 
-/** One reason for all members together, or none where there are no members. */
+/** Returns one reason for all the members, or no reason if the list is empty. */
 export const together = (
   members: readonly Member[],
   make: (members: readonly Member[]) => Reason,
 ): Reason[] => (members.length === 0 ? [] : [make(members)]);
 
-/** One reason for all members of which one word is true, such as a status; in the order of each word's first member. */
+/**
+ * Groups members by a key, such as their status, and returns one reason per group in order of first
+ * appearance.
+ */
 export const perWord = (
   members: readonly Member[],
   wordOf: (member: Member) => string,

@@ -1,4 +1,4 @@
-/** Rules about a rolling upgrade: one thing that happens to the cluster, and not as many problems as there are members. */
+/** Rules that report a rolling upgrade as one cluster-wide reason instead of one problem per member. */
 import { formatDuration } from '../duration.ts';
 import { isFresh } from '../freshness.ts';
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
@@ -9,7 +9,7 @@ import { type Rule, about } from './situation.ts';
 import { agree, firstOf, namesOf, theyAre } from './words.ts';
 import { HOUR_MS } from '../time.ts';
 
-/** The restart of the last member, during which nobody answers, takes seconds; from here on (ms) it is something else. */
+/** Restarting the last member takes seconds. An outage that lasts longer than this has another cause. */
 const LAST_RESTART_MS = 10 * 60_000;
 
 const statusSince = (member: Member): Since => member.statusSince;
@@ -18,7 +18,7 @@ const probeSince = (member: Member): Since => member.probe.since;
 export const upgrading: Rule = ({ snapshot, nowMs }) => {
   const upgrade = upgradeOf(snapshot);
   if (upgrade === null || !listStands(snapshot, nowMs) || databaseFails(snapshot, nowMs)) return [];
-  const text = `Upgrade under way: ${progressOf(upgrade)}.`;
+  const text = `Upgrade in progress: ${progressOf(upgrade)}.`;
   const blocked = snapshot.members.filter(({ status }) => status === 'Blocked');
   const reasons = [about('blocked', 'degraded', snapshot.members, text, firstOf(blocked, statusSince))];
   const { waiting, left } = upgrade;
@@ -28,7 +28,7 @@ export const upgrading: Rule = ({ snapshot, nowMs }) => {
   );
   if (since === undefined || left.length === 0 || nowMs - since.atMs < HOUR_MS) return reasons;
   const long = `${namesOf(waiting)} ${agree(waiting, 'has', 'have')} been waiting for ${formatDuration(nowMs - since.atMs)}`;
-  const until = `${agree(waiting, 'it answers', 'they answer')} nobody until ${namesOf(left)} ${agree(left, 'is', 'are')} upgraded`;
+  const until = `${agree(waiting, 'it', 'they')} will not respond until ${namesOf(left)} ${agree(left, 'is', 'are')} upgraded`;
   return [...reasons, about('blocked', 'degraded', waiting, `${long}: ${until}.`, since)];
 };
 
@@ -42,15 +42,18 @@ function progressOf({ waiting, left }: Upgrade): string {
   return `${done} and ${waits}, ${agree(left, 'which is', 'which are')} ${todo}`;
 }
 
-/** Nobody answers while the last member is restarted, for all others wait for it. Null: that does not explain the silence. */
+/**
+ * No member responds while the last one restarts, because all others wait for it. Returns null if that does
+ * not explain the outage.
+ */
 export function lastRestart(snapshot: ClusterSnapshot, heardMs: number | null, nowMs: number): Reason | null {
   const upgrade = upgradeOf(snapshot);
   if (upgrade === null || heardMs === null || nowMs - heardMs > LAST_RESTART_MS) return null;
   const { waiting, left } = upgrade;
   if (waiting.length === 0 || left.length > 1) return null;
   const last = left.length === 0 ? 'the last one' : `${namesOf(left)}, the last one,`;
-  const text = `Upgrade under way: no member answers until ${last} has been restarted.`;
-  // What was so moments ago may still be taken for what is so.
+  const text = `Upgrade in progress: no member responds until ${last} has been restarted.`;
+  // The level stays degraded as long as the member list is fresh.
   const level = isFresh(snapshot.parts.members, snapshot, nowMs) ? 'degraded' : 'unknown';
   return about('blocked', level, left, text, heardMs);
 }

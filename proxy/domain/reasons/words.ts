@@ -1,4 +1,4 @@
-/** Phrases that the sentences of reasons are made of: who, and for how long. */
+/** Phrases for member names and durations in verdict sentences. */
 import { formatDuration } from '../duration.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
@@ -16,8 +16,8 @@ export const namesOf = (members: readonly Member[]): string =>
   nameList(members.map((member) => member.server_name));
 
 /**
- * What follows the worst problem's sentence, for not every place lists the others: the only one as it is; more by their number,
- * and who has them besides.
+ * Returns the text that follows the worst problem, for views that do not list all reasons. A single other
+ * problem is included in full. Several are summarized by their count and the additional members affected.
  */
 export function andOthers(worst: Reason, others: readonly Reason[]): string {
   const [other, ...more] = others;
@@ -25,10 +25,10 @@ export function andOthers(worst: Reason, others: readonly Reason[]): string {
   if (more.length === 0) return ` ${other.text}`;
   const told = new Set(worst.members);
   const who = new Set(others.flatMap(({ members }) => members).filter((name) => !told.has(name)));
-  return ` ${others.length} more problems${who.size === 0 ? '' : `, also at ${nameList([...who])}`}.`;
+  return ` ${others.length} more problems${who.size === 0 ? '' : `, also affecting ${nameList([...who])}`}.`;
 }
 
-/** The form of a word that agrees with how many members it is said of. */
+/** Picks the singular or plural form for the number of members. */
 export const agree = (members: readonly Member[], one: string, many: string): string =>
   members.length === 1 ? one : many;
 
@@ -43,13 +43,13 @@ export const theyHave = (members: readonly Member[]): string =>
 export const earliest = (sinces: readonly Since[]): Since | undefined =>
   sinces.toSorted((a, b) => a.atMs - b.atMs)[0];
 
-/** When the first of `members` came to be so; undefined for no members. */
+/** Returns the earliest start time among the members, or undefined if there is none. */
 export const firstOf = (
   members: readonly Member[],
   sinceOf: (member: Member) => Since | undefined,
 ): Since | undefined => earliest(members.flatMap((member) => sinceOf(member) ?? []));
 
-/** Since when either witness has missed a member; undefined: neither does. */
+/** Returns when the member first went Offline or failed a probe. Undefined if it is up according to both. */
 export const awaySince = (member?: Member): Since | undefined =>
   member &&
   earliest([
@@ -58,8 +58,8 @@ export const awaySince = (member?: Member): Since | undefined =>
   ]);
 
 /**
- * How long `members` have been so, as the end of a sentence: ` for 4 min`, ` for at least 4 min` where it began before
- * this run of the proxy, `, the longest for 4 min` where it is not as long for all of them; nothing within the first second.
+ * Returns a duration suffix such as ` for 4 min`. It uses ` for at least 4 min` if the start was not
+ * observed, and `, the longest for 4 min` if the durations differ.
  */
 export function lasting(
   members: readonly Member[],
@@ -71,7 +71,7 @@ export function lasting(
     .toSorted((a, b) => a.atMs - b.atMs || Number(a.witnessed) - Number(b.witnessed));
   const durations = sinces.map(({ atMs }) => formatDuration(nowMs - atMs));
   const [longest] = durations;
-  // What has only just begun, as every change is when it is recorded, has not lasted yet.
+  // Omit durations under a second, so that a newly recorded change does not read "for 0 s".
   if (longest === undefined || longest === formatDuration(0)) return '';
   const alike = durations.every((duration) => duration === longest);
   const witnessed = alike ? sinces.every((since) => since.witnessed) : sinces[0]?.witnessed === true;
