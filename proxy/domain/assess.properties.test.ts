@@ -21,7 +21,7 @@ import type { Level } from '../wire/verdict.ts';
 
 const verdictOf = (snapshot: ClusterSnapshot) => assess(snapshot, NOW_MS);
 
-/** What an operator may do on seeing a level: rest, wait, or look. Not knowing is no better than knowing the worst. */
+/** How reassuring each level is. `unknown` ranks as low as `critical`. */
 const EASE: Readonly<Record<Level, number>> = { ok: 2, degraded: 1, unknown: 0, critical: 0 };
 
 const older = (timeMs: number | null, byMs: number): number | null =>
@@ -37,7 +37,7 @@ const olderProbe = (member: Member, byMs: number): Member => {
   return { ...member, probe: { ...probe, observedAtMs: older(probe.observedAtMs, byMs), since } };
 };
 
-/** One datum of a snapshot that can be older: a part, a probe, the snapshot itself or a status. */
+/** Selects a timestamp to age: that of a part, a probe, a status or the snapshot. */
 type Ageing = { what: 'server' | 'members' | 'groups' | 'snapshot' | number; byMs: number };
 const ageings: fc.Arbitrary<Ageing> = fc.record({
   what: fc.oneof(fc.constantFrom('server', 'members', 'groups', 'snapshot'), fc.nat(9)),
@@ -53,7 +53,7 @@ function aged(snapshot: ClusterSnapshot, { what, byMs }: Ageing): ClusterSnapsho
   return { ...snapshot, parts: { ...snapshot.parts, [what]: olderPart(snapshot.parts[what], byMs) } };
 }
 
-/** Mostly well, so that a green light is at stake: a few data differ from a cluster that is all right. */
+/** Generates mostly healthy clusters, so that the `ok` level is exercised. */
 const nearlyWell = fc
   .tuple(memberLists, fc.constantFrom(0, BEAT_MS, TOO_OLD_MS), fc.nat(4))
   .map(([odd, ageMs, count]) => {

@@ -68,7 +68,7 @@ describe('the level and the sentence', () => {
     const full = vitals({ fullestPool: { name: 'local', usedBytes: 96, totalBytes: 100 } });
     const troubled = [one, { ...two, vitals: full }, offline('node-3')];
     expect(verdictOf({ members: troubled, certificates }).sentence).toBe(
-      'node-3 has been offline for 4 min. 2 more problems, also at node-2.',
+      'node-3 has been offline for 4 min. 2 more problems, also affecting node-2.',
     );
   });
 
@@ -117,12 +117,12 @@ describe('the level and the sentence', () => {
     const silentOne = [one, two, { ...three, probe: silent({ forMs: SECOND }) }];
     const snapshot = snapshotOf({ members: silentOne });
     const incus = { ...snapshot, cluster: { ...snapshot.cluster, product: 'incus' as const } };
-    expect(assess(snapshot, NOW_MS).sentence).toMatch(/; LXD says Online\.$/);
-    expect(assess(incus, NOW_MS).sentence).toMatch(/; Incus says Online\.$/);
+    expect(assess(snapshot, NOW_MS).sentence).toMatch(/; LXD reports Online\.$/);
+    expect(assess(incus, NOW_MS).sentence).toMatch(/; Incus reports Online\.$/);
   });
 });
 
-/** Scenes that have been so for 5 min, as far as they tell; each is the only thing wrong, or the one that comes first. */
+/** Each scenario has lasted 5 min, and its problem is the only or the worst one. */
 const FOR_MS = 5 * MINUTE;
 const offlineFor = offline('node-3', FOR_MS);
 const silentFor = silent({ forMs: FOR_MS });
@@ -187,7 +187,7 @@ type NoticeCode =
 
 type Scene = readonly [agoMs: number, scene: SceneDiffers];
 
-/** The verdict on the last of these scenes, of which each was seen so long ago, as the proxy sees one after the other. */
+/** Feeds the snapshots in order, each with its age, and returns the start time of the final level. */
 function sinceOf(...scenes: readonly Scene[]): Dated {
   let before = snapshotOf({ members: threeWell().map((each) => ({ ...each, vitals: vitals() })) });
   for (const [agoMs, scene] of scenes) {

@@ -7,7 +7,7 @@ import { someTrails, span, trailsOf } from './testing/trails.ts';
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
 
-/** What there is to say of one member over a whole second. */
+/** The availability of one member over one second. */
 const ofNode = (differs: Partial<Trails>) => availability(trailsOf(differs), 0, 1000).members[0];
 
 describe('availability of a member', () => {
@@ -100,7 +100,7 @@ it('is of the cluster by its verdict', () => {
     availableShare: 600 / 900,
     recordedShare: 0.9,
   });
-  // A cluster that was always well, and has been recorded for a moment.
+  // A healthy cluster whose recording has only just started.
   const young = trailsOf({ levels: [{ fromMs: 0, level: 'ok' }], firstMs: 950 });
   expect(availability(young, 0, 1000).cluster).toMatchObject({ availableShare: 1, recordedShare: 0.05 });
 });
@@ -149,7 +149,6 @@ describe('availability by day', () => {
   });
 });
 
-/** Whether anything was recorded of a moment. */
 const looked = ({ blind, firstMs }: Trails, atMs: number): boolean =>
   firstMs !== null &&
   atMs >= firstMs &&

@@ -13,7 +13,7 @@ describe('a change is told as a phrase after the name of the member', () => {
     ['status', 'Online', 'Offline', 'Online → Offline'],
     ['answering', 'silent', 'answering', 'reachable'],
     ['answering', 'answering', 'silent', 'unreachable'],
-    ['answering', 'answering', 'wrong', 'wrong answer'],
+    ['answering', 'answering', 'wrong', 'unexpected response'],
     ['roles', 'database', '', 'is no longer database voter'],
     ['roles', null, 'database-standby', 'became database stand-by'],
     [
@@ -27,7 +27,7 @@ describe('a change is told as a phrase after the name of the member', () => {
     ['failure-domain', 'default', 'rack-2', 'failure domain default → rack-2'],
     ['description', '', 'loud', 'description none → loud'],
     ['cluster-groups', 'default', 'default, gpu', 'cluster groups default → default, gpu'],
-    ['certificate', PIN, OTHER_PIN, 'presents another certificate: aaaaaaaaaaaa → bbbbbbbbbbbb'],
+    ['certificate', PIN, OTHER_PIN, 'presents a different certificate: aaaaaaaaaaaa → bbbbbbbbbbbb'],
     ['pin', PIN, OTHER_PIN, 'pinned certificate changed: aaaaaaaaaaaa → bbbbbbbbbbbb'],
     ['part', 'member list', 'failed', 'member list: failed'],
     ['verdict', 'ok', 'degraded', 'cluster ok → degraded'],

@@ -30,14 +30,13 @@ const recorded = (id: number): RecordedChange => ({
   sinceMs: null,
 });
 
-/** The newest changes of a run that has recorded `count`, newest first. */
+/** The latest changes after `count` have been recorded, newest first. */
 const changesAfter = (count: number): RecordedChange[] =>
   Array.from({ length: Math.min(count, MAX_CHANGES) }, (_, i) => recorded(count - i));
 
 const eventsAfter = (count: number): RecordedEvent[] =>
   Array.from({ length: Math.min(count, MAX_EVENTS) }, (_, i) => lifecycle(count - i));
 
-/** One that flaps so often, once that is often. */
 const flappingAfter = (times: number): Flapping[] =>
   times < 3 ? [] : [{ member: 'node-1', times, atLeast: false, lastAtMs: NOW_MS }];
 
@@ -49,7 +48,7 @@ const viewOf = (seq: number, members = [one, two, three], changes = 0): ClusterV
   flapping: flappingAfter(changes),
 });
 
-/** Through the wire, as a browser gets it. */
+/** Round-trips a delta through JSON and its schema. */
 const sent = (delta: Delta): Delta => Delta.parse(JSON.parse(JSON.stringify(delta)));
 
 describe('a step', () => {
@@ -147,7 +146,7 @@ describe('a step', () => {
 });
 
 describe('for any two views of one run', () => {
-  /** Some of the members, in any order, so that members come, go and move. */
+  /** A shuffled subset of the members, to cover additions, removals and reordering. */
   const someView = fc.tuple(snapshots, fc.infiniteStream(fc.nat(9))).map(([snapshot, random]) => ({
     ...snapshot,
     members: snapshot.members

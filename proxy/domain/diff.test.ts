@@ -24,11 +24,11 @@ import {
   wrong,
 } from './testing/scenes.ts';
 
-/** What changes from one scene to another, without the verdict, which has tests of its own. */
+/** Excludes verdict changes, which are tested separately. */
 const changesOf = (before: SceneDiffers, after: SceneDiffers): Change[] =>
   diff(snapshotOf(before), snapshotOf(after)).filter(({ kind }) => kind !== 'verdict');
 
-/** What changes as node-3 comes to differ. */
+/** The changes caused by modifying node-3. */
 const turning = (differs: Partial<Member>, from: Partial<Member> = {}): Change[] =>
   changesOf(
     { members: [one, two, { ...three, ...from }] },
@@ -194,13 +194,13 @@ describe('the cluster', () => {
     const changed = { trust: presentedBy('node-1', 'node-2') };
     const kinds = (before: SceneDiffers, after: SceneDiffers) =>
       changesOf(before, after).filter(({ kind }) => kind === 'certificate' || kind === 'pin');
-    const seen = change('certificate', null, PIN, OTHER_PIN, expect.stringContaining('sends nothing'));
+    const seen = change('certificate', null, PIN, OTHER_PIN, expect.stringContaining('sends no requests'));
     expect(kinds(trust(PIN), changed)).toEqual([seen]);
     expect(kinds(changed, changed)).toEqual([]);
-    const accepted = change('pin', null, PIN, OTHER_PIN, 'accepted in the settings');
+    const accepted = change('pin', null, PIN, OTHER_PIN, 'accepted in the configuration');
     expect(kinds(changed, trust(OTHER_PIN))).toEqual([accepted]);
     expect(kinds(changed, trust(PIN)).map(({ after }) => after)).toEqual([PIN]);
-    // One member alone is no cluster, and what was not recorded is no change.
+    // Neither a mismatch on a single member nor an unrecorded pin counts as a change.
     expect(kinds(trust(PIN), { trust: presentedBy('node-1') })).toEqual([]);
     expect(kinds(trust(null), trust(PIN))).toEqual([]);
   });
@@ -232,7 +232,7 @@ describe('for any two snapshots', () => {
   const later = snapshots.map((snapshot) => ({ ...snapshot, observedAtMs: NOW_MS + SECOND }));
   const names = (snapshot: ClusterSnapshot) => snapshot.members.map((each) => each.server_name).toSorted();
 
-  /** Members under other names and addresses, so that some stay, some are renamed and some are new. */
+  /** Randomizes names and addresses to produce unchanged, renamed and new members. */
   const shuffled = fc
     .tuple(later, fc.array(fc.tuple(fc.nat(12), fc.nat(12)), { minLength: 10, maxLength: 10 }))
     .map(([snapshot, spots]) => {

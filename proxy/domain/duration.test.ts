@@ -26,7 +26,7 @@ describe('a duration', () => {
   });
 
   const unitMs: Readonly<Record<string, number>> = { s: S, min: MIN, h: H, d: D };
-  /** What the words amount to, in ms. */
+  /** Parses a formatted duration back to ms. */
   const read = (words: string): number =>
     [...words.matchAll(/(\d+) (s|min|h|d)/g)].reduce(
       (sum, [, count, unit]) => sum + Number(count) * (unitMs[unit ?? ''] ?? NaN),

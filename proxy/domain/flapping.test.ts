@@ -17,7 +17,7 @@ const change = (
   return { id: lastId, atMs: NOW_MS - agoMs, kind, member, before, after, note: null, sinceMs: null };
 };
 
-/** Silent, Offline, answering again and Online: one absence, by both witnesses. */
+/** One outage, as seen by both the probe and the reported status. */
 const absence = (agoMs: number, member = 'node-3'): RecordedChange[] => [
   change(agoMs - 15 * SECOND, 'status', member, 'Offline', 'Online'),
   change(agoMs - 12 * SECOND, 'answering', member, 'silent', 'answering'),
@@ -28,7 +28,7 @@ const absence = (agoMs: number, member = 'node-3'): RecordedChange[] => [
 const absences = (count: number, everyMs = 60 * SECOND): RecordedChange[] =>
   Array.from({ length: count }, (_, index) => absence((index + 1) * everyMs)).flat();
 
-/** By name, of changes whose newest is the first. */
+/** Expects changes newest first, and returns the result by member name. */
 const flappingMembers = (changes: readonly RecordedChange[], nowMs: number): ReadonlyMap<string, Flapping> =>
   new Map(
     watchFlaps(changes)
@@ -124,7 +124,7 @@ describe('leadership flaps', () => {
 
 describe('what is counted as it happens', () => {
   const names = Array.from({ length: 100 }, (_, index) => `node-${index}`);
-  /** All of them at once, six times; the oldest first. */
+  /** Six simultaneous outages of all members, oldest first. */
   const storm = [6, 5, 4, 3, 2, 1].flatMap((minute) =>
     names.flatMap((name) => absence(minute * 60 * SECOND, name).toReversed()),
   );

@@ -9,7 +9,7 @@ describe('three beats are the limit', () => {
     [2000, 6001, false],
     [10_000, 30_000, true],
     [10_000, 30_001, false],
-    // A clock that runs ahead of the proxy's makes nothing old.
+    // A timestamp in the future counts as fresh.
     [2000, -60_000, true],
   ])('with beats of %i ms, what is %i ms old is fresh: %s', (rollCallIntervalMs, ageMs, fresh) => {
     expect(isFresh({ observedAtMs: NOW_MS - ageMs }, { rollCallIntervalMs }, NOW_MS)).toBe(fresh);
@@ -31,7 +31,7 @@ describe('a probe has a beat of its own', () => {
     [2000, 10_000, 30_000, true],
     [2000, 10_000, 30_001, false],
     [10_000, 2000, 30_000, true],
-    // A member that hangs is probed every other beat or less, however short the beats are.
+    // Probes of a hung member take longer than a short poll interval.
     [500, 500, 6000, true],
     [500, 500, 6001, false],
   ])(

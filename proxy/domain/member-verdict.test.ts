@@ -24,7 +24,7 @@ import {
 const one = online('node-1', ['database-leader', 'database']);
 const two = online('node-2');
 
-/** What is said of the third member of a cluster in which the two others are well. */
+/** Assesses the third member of a cluster whose other two members are healthy. */
 function judge(third: Member, differs: SceneDiffers = {}): MemberVerdict {
   const snapshot = snapshotOf({ members: [one, two, third], ...differs });
   return assessMember(third, snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS);
@@ -38,17 +38,17 @@ const memory = (usedGib: number) => ({
 
 describe('a member that is well', () => {
   it.each([
-    ['with no numbers', online('node-3'), 'node-3 is online and answers in 2.4 ms.'],
-    ['that idles', used({}), 'node-3 is online and answers in 2.4 ms. Load 6%, memory 25%.'],
+    ['with no numbers', online('node-3'), 'node-3 is online and responds in 2.4 ms.'],
+    ['that idles', used({}), 'node-3 is online and responds in 2.4 ms. Load 6%, memory 25%.'],
     [
       'with some memory used',
       used(memory(40)),
-      'node-3 is online and answers in 2.4 ms. Load 6%, memory 63%.',
+      'node-3 is online and responds in 2.4 ms. Load 6%, memory 63%.',
     ],
     [
       'with a high load',
       used({ load: [9, 5, 3] }),
-      'node-3 is online and answers in 2.4 ms. Load 113%, memory 25%.',
+      'node-3 is online and responds in 2.4 ms. Load 113%, memory 25%.',
     ],
     [
       'with a pool that is nearly full',
@@ -61,14 +61,16 @@ describe('a member that is well', () => {
       online('node-3', undefined, { probe: notProbed() }),
       'node-3 is online and has not been probed yet.',
     ],
-    ['in maintenance', evacuated('node-3'), 'node-3 has been evacuated for 4 min and answers in 2.4 ms.'],
+    ['in maintenance', evacuated('node-3'), 'node-3 has been evacuated for 4 min and responds in 2.4 ms.'],
   ])('%s', (_what, member, sentence) => {
     expect(judge(member)).toMatchObject({ level: 'ok', sentence });
   });
 
   it('is judged by fresh numbers alone', () => {
     const old = { stateAtMs: NOW_MS - 31 * SECOND, resourcesAtMs: NOW_MS - 31 * SECOND };
-    expect(judge(used({ ...old, load: [9, 9, 9] })).sentence).toBe('node-3 is online and answers in 2.4 ms.');
+    expect(judge(used({ ...old, load: [9, 9, 9] })).sentence).toBe(
+      'node-3 is online and responds in 2.4 ms.',
+    );
     const slow = { rings: { state: { ...ring(), everyMs: MINUTE } } };
     expect(judge(used({ ...old, load: [9, 9, 9] }), slow).sentence).toContain('Load ');
   });
@@ -85,23 +87,23 @@ describe('a member that is not well', () => {
     [
       'offline and hanging',
       offline('node-3', 4 * MINUTE, { probe: silent({ forMs: 4 * MINUTE }, 'tls-timeout') }),
-      'node-3 has been offline for 4 min, and is unreachable (TLS never finishes).',
+      'node-3 has been offline for 4 min, and is unreachable (TLS handshake timed out).',
     ],
     [
       'silent though listed',
       online('node-3', undefined, { probe: silent({ forMs: 12 * SECOND }) }),
-      'node-3 unreachable for 12 s; LXD says Online.',
+      'node-3 unreachable for 12 s; LXD reports Online.',
     ],
     [
       'somebody else',
       online('node-3', undefined, { probe: wrong('other-member') }),
-      'Wrong answer from node-3: another member answers there.',
+      'Unexpected response from node-3: a different member responded.',
     ],
     ['blocked', blocked('node-3', 'Too old'), 'node-3 is blocked: Too old.'],
     [
       'blocked and silent',
       blocked('node-3', 'Too old', { probe: silent({ forMs: 12 * SECOND }) }),
-      'node-3 unreachable for 12 s; LXD says Blocked. node-3 is blocked: Too old.',
+      'node-3 unreachable for 12 s; LXD reports Blocked. node-3 is blocked: Too old.',
     ],
   ])('%s', (_what, member, sentence) => {
     expect(judge(member)).toMatchObject({ level: 'degraded', sentence });
@@ -125,7 +127,7 @@ describe('a member of which one witness says nothing', () => {
   it('says what we see while the list is old', () => {
     expect(judge(online('node-3'), listOld)).toMatchObject({
       level: 'unknown',
-      sentence: 'node-3 answers in 2.4 ms; its status in LXD is 20 s old.',
+      sentence: 'node-3 responds in 2.4 ms; its status in LXD is 20 s old.',
     });
   });
 
@@ -136,7 +138,7 @@ describe('a member of which one witness says nothing', () => {
     if (first === undefined) throw new Error('no member in the scene');
     expect(assessMember(first, snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS)).toMatchObject({
       level: 'unknown',
-      sentence: 'node-1 answers in 2.4 ms; LXD shows every member as Offline, which says nothing about it.',
+      sentence: 'node-1 responds in 2.4 ms; LXD shows every member as Offline, so its status is unreliable.',
     });
   });
 

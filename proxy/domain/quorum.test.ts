@@ -40,8 +40,8 @@ describe('an answered list', () => {
     [5, 5, 'Quorum holds, 5 of 5 voters up: can lose 2.'],
     [4, 5, 'Quorum holds, 4 of 5 voters up: can lose 1 more.'],
     [6, 7, 'Quorum holds, 6 of 7 voters up: can lose 2 more.'],
-    [1, 3, 'Quorum holds, as the member list is answered, but only 1 of 3 voters is certain to be up.'],
-    [2, 5, 'Quorum holds, as the member list is answered, but only 2 of 5 voters are certain to be up.'],
+    [1, 3, 'Quorum holds, since the member list is available, but only 1 of 3 voters is certain to be up.'],
+    [2, 5, 'Quorum holds, since the member list is available, but only 2 of 5 voters are certain to be up.'],
   ])('with %i of %i voters present', (present, voters, sentence) => {
     const headroom = Math.max(0, present - Math.floor(voters / 2) - 1);
     expect(quorumOf({ members: row(present, voters) })).toMatchObject({
@@ -188,7 +188,7 @@ describe('everyoneOffline', () => {
 
 const at = (snapshot: ClusterSnapshot) => assessQuorum(snapshot, NOW_MS);
 
-/** Any number of voters of whom each witness says the same, in any vocabulary. */
+/** Voters whose status and probe agree, with the role names of any server version. */
 const undoubted = fc
   .array(
     fc.tuple(fc.constantFrom(...VOTER_ROLES), fc.constantFrom('Online', 'Evacuated', 'Blocked', 'Odd')),

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rankOf, toTarget } from './rank.ts';
 
-/** Of these names those that fit, the best first. */
+/** Returns the matching names, best first. */
 const found = (typed: string, ...names: string[]): string[] =>
   names
     .map((name) => ({ name, rank: rankOf(typed, toTarget(name, 'prod cluster')) }))

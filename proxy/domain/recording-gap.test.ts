@@ -13,7 +13,7 @@ const momentIn = (cause: BlindCause | null, atMs = LATER_MS): Moment => ({
 });
 
 it('blames nobody for a silence in which nobody asked', () => {
-  // Put together at the moment that is asked for, of what had been seen before.
+  // The snapshot has the requested time, but contains earlier data.
   const known = { ...snapshotOf({ members: threeWell() }), observedAtMs: LATER_MS };
   const { level, sentence, reasons } = assessMoment(known, momentIn('not-running'));
   expect({ level, sentence, reasons }).toEqual({

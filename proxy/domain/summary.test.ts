@@ -11,7 +11,7 @@ const SECOND = 1000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 
-/** Of the first hour of 1970. */
+/** Summarizes the first hour of 1970. */
 const summary = (
   trails: Partial<Trails> = {},
   differs: Partial<Omit<Happenings, 'trails'>> = {},
@@ -62,7 +62,7 @@ describe('members', () => {
       },
       {
         kind: 'wrong',
-        text: 'wrong answer from node-3 once, 2 min 12 s',
+        text: 'unexpected response from node-3 once, 2 min 12 s',
         members: ['node-3'],
         count: 1,
         ms: 2 * MINUTE + 12 * SECOND,
@@ -187,7 +187,7 @@ describe('blind spots', () => {
     expect(summary({ blind })).toEqual([
       {
         kind: 'blind',
-        text: "no data for 4 min: what Rollcall saw could not be recorded; Rollcall's machine was asleep",
+        text: "no data for 4 min: the history could not be written; Rollcall's machine was asleep",
         members: [],
         count: 3,
         ms: 4 * MINUTE,
@@ -196,8 +196,8 @@ describe('blind spots', () => {
   });
 
   it('are not what came before the first record', () => {
-    expect(texts({ firstMs: 30 * MINUTE })).toEqual(['no data for 30 min: recording had not begun']);
-    expect(texts({ firstMs: null })).toEqual(['no data for 1 h: recording had not begun']);
+    expect(texts({ firstMs: 30 * MINUTE })).toEqual(['no data for 30 min: recording had not started']);
+    expect(texts({ firstMs: null })).toEqual(['no data for 1 h: recording had not started']);
   });
 });
 
@@ -271,7 +271,7 @@ describe('changes', () => {
       'roles changed 2x: node-1, b',
       'cluster groups default → default, gpu',
       'node-1: config none → a=1',
-      'readable data changed 2x',
+      'data availability changed 2x',
     ]);
   });
 
@@ -307,7 +307,7 @@ it('tells of operations, warnings, events and notes', () => {
   ];
   expect(texts({}, { occurrences, notes })).toEqual([
     '1 operation failed: Migrating instance',
-    '1 operation was cancelled',
+    '1 operation was canceled',
     '2 operations ended',
     '1 warning began: Offline cluster member',
     '1 warning ended: Offline cluster member',

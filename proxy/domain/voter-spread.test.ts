@@ -19,7 +19,7 @@ import { type Loss, voterSpread } from './voter-spread.ts';
 const spreadOf = (snapshot: ClusterSnapshot) =>
   voterSpread(snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS);
 
-/** `a1 b0`: a voter in rack-a, a member of rack-b that does not vote; `b!`: a voter that is offline. */
+/** In `plan`, `a1` is a voter in rack-a, `b0` is a non-voter in rack-b, and `b!` is an offline voter. */
 const placed = (plan: string): Member[] => {
   const places = plan.split(' ');
   return memberRow(places.length, (name, number) => {
@@ -38,14 +38,14 @@ describe('where the voters are', () => {
     ['a1 b1 c1', 'No failure domain alone can stop the cluster database.', ['holds', 'holds', 'holds'], true],
     [
       'a1 a1 b1',
-      'rack-a holds 2 of 3 voters: if it goes, the cluster database stops.',
+      'rack-a holds 2 of 3 voters: if it fails, the cluster database stops.',
       ['stops', 'holds'],
       false,
     ],
-    ['a1 a1 b1 b1', 'If rack-a or rack-b goes, the cluster database stops.', ['stops', 'stops'], false],
+    ['a1 a1 b1 b1', 'If rack-a or rack-b fails, the cluster database stops.', ['stops', 'stops'], false],
     [
       'a1 b0 c0',
-      'rack-a holds 1 of 1 voter: if it goes, the cluster database stops.',
+      'rack-a holds 1 of 1 voter: if it fails, the cluster database stops.',
       ['stops', 'holds', 'holds'],
       false,
     ],
@@ -97,7 +97,7 @@ describe('where the voters are', () => {
     );
     const old = failed('unreachable', MINUTE);
     expect(spreadOf(snapshotOf({ members, parts: { members: old, server: old } })).sentence).toBe(
-      'The effect of losing a failure domain is unknown now.',
+      'The effect of losing a failure domain is currently unknown.',
     );
   });
 });

@@ -74,8 +74,8 @@ describe('our word', () => {
     ['too old', answering({ ageMs: TOO_OLD_MS }), 'unknown', 'unknown'],
     ['too old also when it was bad', silent({ ageMs: TOO_OLD_MS }), 'unknown', 'unknown'],
     ['a failure', silent({}, 'refused'), 'silent', 'connection refused'],
-    ['a failure of which nothing is known', { ...silent(), failure: null }, 'silent', 'no answer'],
-    ['a stranger', wrong('other-member'), 'wrong', 'another member answers there'],
+    ['a failure of which nothing is known', { ...silent(), failure: null }, 'silent', 'no response'],
+    ['a stranger', wrong('other-member'), 'wrong', 'a different member responded'],
   ])('%s', (_what, probe, state, word) => {
     expect(ourWord(probe, live, NOW_MS)).toEqual({ state, word });
   });
@@ -88,7 +88,7 @@ describe('our word', () => {
 });
 
 it.each([
-  [null, 'answering'],
+  [null, 'responding'],
   [0, '0.0 ms'],
   [0.84, '0.8 ms'],
   [9.94, '9.9 ms'],
@@ -118,37 +118,37 @@ describe('what the two witnesses mean together', () => {
     [
       'online and silent',
       online('a', [], { probe: quiet }),
-      'LXD says Online; unreachable for 12 s (connection refused).',
+      'LXD reports Online; unreachable for 12 s (connection refused).',
     ],
     [
       'evacuated and silent since before we looked',
       evacuated('a', MINUTE, { probe: silent({ forMs: 12 * SECOND, witnessed: false }) }),
-      'LXD says Evacuated; unreachable for at least 12 s (no answer).',
+      'LXD reports Evacuated; unreachable for at least 12 s (no response).',
     ],
     [
       'offline and answering',
       offline('a', MINUTE, { probe: answering() }),
-      'LXD says Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
+      'LXD reports Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
     ],
     [
       'offline and back for as long as a heartbeat may take',
       offline('a', MINUTE, { probe: answering({ forMs: 30 * SECOND }) }),
-      'LXD says Offline; it is back, waiting for its next heartbeat.',
+      'LXD reports Offline; it is back, waiting for its next heartbeat.',
     ],
     [
       'offline and back for longer',
       offline('a', MINUTE, { probe: answering({ forMs: 30 * SECOND + 1 }) }),
-      'LXD says Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
+      'LXD reports Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
     ],
     [
       'online and wrong',
       online('a', [], { probe: wrong('pin-mismatch') }),
-      'LXD says Online; wrong answer: not the pinned certificate.',
+      'LXD reports Online; unexpected response: not the pinned certificate.',
     ],
     [
       'offline and wrong',
       offline('a', MINUTE, { probe: wrong('not-clustered') }),
-      'LXD says Offline; wrong answer: not part of a cluster.',
+      'LXD reports Offline; unexpected response: not part of a cluster.',
     ],
     ['unknown and blocked', member('a', { status: 'Blocked' }), null],
     ['online and not probed', online('a', [], { probe: notProbed() }), null],
@@ -163,7 +163,7 @@ describe('what the two witnesses mean together', () => {
 
   it('names the product', () => {
     const incus = snapshotOf({ cluster: { ...live.cluster, product: 'incus' } });
-    expect(contradiction(online('a', [], { probe: quiet }), incus, NOW_MS)).toMatch(/^Incus says Online;/);
+    expect(contradiction(online('a', [], { probe: quiet }), incus, NOW_MS)).toMatch(/^Incus reports Online;/);
   });
 });
 

@@ -1,18 +1,17 @@
-/** What an operator has a cluster do: the shapes of `/api/clusters/:cluster/actions`. */
+/** Schemas for `/api/clusters/:cluster/actions`. */
 import * as z from 'zod/mini';
 import { InstancePlan } from './instance-plan.ts';
 import { InstancesLeft } from './occurrence.ts';
 
-/** Names as the cluster has them; longer ones there are none. */
 const name = z.string().check(z.minLength(1), z.maxLength(255));
 const text = z.string().check(z.maxLength(10_000));
 const names = z.array(name).check(z.maxLength(1000));
 
 const InstanceName = z.object({ project: name, name });
 
-/** A plain value of each kind: the proxy makes the request to the cluster of it, and nothing else is ever sent. */
+/** The proxy builds each cluster request from one of these values. It never forwards a raw request. */
 export const Action = z.discriminatedUnion('kind', [
-  /** `auto`: as each instance says by `cluster.evacuate`. */
+  /** Mode `auto` follows each instance's `cluster.evacuate` setting. */
   z.object({
     kind: z.literal('evacuate'),
     member: name,
@@ -22,9 +21,9 @@ export const Action = z.discriminatedUnion('kind', [
   }),
   /** Undoes a failed evacuation on a member that is Online again, which the server refuses to restore. */
   z.object({ kind: z.literal('move-back'), member: name }),
-  /** `moveBack`: the instances that had moved away come back; otherwise they stay where they are. */
+  /** If `moveBack` is false, evacuated instances stay on their current members. */
   z.object({ kind: z.literal('restore'), member: name, moveBack: z.boolean() }),
-  /** What is not given stays as it is. `config`: null takes a key away. */
+  /** Omitted fields are unchanged. A null value in `config` removes the key. */
   z.object({
     kind: z.literal('edit-member'),
     member: name,
@@ -35,9 +34,8 @@ export const Action = z.discriminatedUnion('kind', [
     config: z.exactOptional(z.record(name, z.nullable(text))),
   }),
   z.object({ kind: z.literal('rename-member'), member: name, to: name }),
-  /** `force`: it is gone for good, and can't be asked to leave. */
+  /** `force` removes a member that is permanently unreachable. */
   z.object({ kind: z.literal('remove-member'), member: name, force: z.boolean() }),
-  /** Makes a token by which a machine joins. */
   z.object({ kind: z.literal('add-member'), member: name }),
   z.object({ kind: z.literal('create-group'), group: name, description: text, members: names }),
   z.object({
@@ -47,11 +45,11 @@ export const Action = z.discriminatedUnion('kind', [
     members: z.exactOptional(names),
   }),
   z.object({ kind: z.literal('remove-group'), group: name }),
-  /** Also takes a join token back. */
+  /** Also revokes a join token. */
   z.object({ kind: z.literal('cancel-operation'), operation: z.uuid() }),
   z.object({ kind: z.literal('acknowledge-warning'), warning: z.uuid() }),
   z.object({ kind: z.literal('delete-warning'), warning: z.uuid() }),
-  /** `force`: without waiting for it to shut down. */
+  /** `force` skips the graceful shutdown. */
   z.object({
     kind: z.literal('change-instances'),
     change: z.enum(['start', 'stop', 'restart', 'freeze', 'unfreeze']),
@@ -68,8 +66,8 @@ export type Action = z.infer<typeof Action>;
 export type ActionKind = Action['kind'];
 
 /**
- * An action that was begun. `id`: given by whoever asks, so that the same request sent twice begins it once. `by`: null is nobody in
- * particular. `unknown`: it may have been done, but nobody can say.
+ * A started action. The client chooses `id`, which makes retries idempotent. `by` is null for an anonymous
+ * user. The state `unknown` means that the action may or may not have completed.
  */
 export const ActionRun = z.object({
   id: z.string(),
@@ -78,24 +76,24 @@ export const ActionRun = z.object({
   startedAtMs: z.number(),
   endedAtMs: z.nullable(z.number()),
   state: z.enum(['running', 'done', 'failed', 'unknown']),
-  /** The cluster's operation; null: it needs none, or has not told of it yet. */
+  /** The ID of the cluster operation. Null if the action has none, or it is not known yet. */
   operation: z.nullable(z.string()),
-  /** Of an evacuation or a restore: how many instances it concerns, and how many of them are done with. */
+  /** Instance counts for an evacuation or restore. */
   progress: z.nullable(z.object({ done: z.number(), total: z.number() })),
-  /** The instance that moves now, and the member to which; null: none does, or the cluster does not tell. */
+  /** The instance currently being moved. Null if there is none or the cluster does not report it. */
   moving: z._default(
     z.nullable(z.object({ instance: z.string(), project: z.exactOptional(z.string()), to: z.string() })),
     null,
   ),
-  /** What became of them, once it has ended; null: nobody knows. */
+  /** Instance outcomes once the action has ended. Null if unknown. */
   instances: z._default(z.nullable(InstancesLeft), null),
-  /** The names of those that it stopped, as far as they are kept. */
+  /** Names of the instances that the action stopped. The list may be truncated. */
   stopped: z._default(z.array(z.string()), []),
   /** After an evacuation, restore or move-back that did not succeed: where each affected instance was when it ended. */
   placements: z.exactOptional(
     z.array(z.object({ project: z.string(), name: z.string(), location: z.string(), status: z.string() })),
   ),
-  /** Why it failed, in the server's own words, or why nobody knows. */
+  /** The server's error message, or the reason why the result is unknown. */
   message: z.nullable(z.string()),
 });
 export type ActionRun = z.infer<typeof ActionRun>;
@@ -115,18 +113,20 @@ export const ActionRequest = z.object({
 });
 export type ActionRequest = z.infer<typeof ActionRequest>;
 
-/** Its answer. `joinToken`: of `add-member`, told this once and kept nowhere. */
+/** Response to `POST .../actions`. For `add-member`, `joinToken` is returned once and never stored. */
 export const ActionStarted = z.extend(ActionRun, { joinToken: z.nullable(z.string()) });
 export type ActionStarted = z.infer<typeof ActionStarted>;
 
-/** `GET /api/clusters/:cluster/actions/join-tokens`: those by which a machine can still join, without their secrets. */
+/**
+ * Response to `GET /api/clusters/:cluster/actions/join-tokens`: the valid join tokens, without their secrets.
+ */
 export const JoinTokens = z.object({
   tokens: z.array(
     z.object({
-      /** What is cancelled to take it back. */
+      /** Canceling this operation revokes the token. */
       operation: z.string(),
       member: z.string(),
-      /** Null: it does not expire, or that is not known. */
+      /** Null if the token does not expire or its expiry is unknown. */
       expiresAtMs: z.nullable(z.number()),
     }),
   ),
@@ -151,13 +151,16 @@ export const CurrentSettings = z.object({
 });
 export type CurrentSettings = z.infer<typeof CurrentSettings>;
 
-/** What an action will do, from data that was read for this answer. */
+/** The predicted effects of an action, based on freshly read data. */
 export const ActionPreview = z.object({
-  /** What of the action this server leaves to nobody, by the names that its fields have here. */
+  /** Names of the action's fields that this server does not allow to be changed. */
   fixed: z._default(z.array(z.string()), []),
-  /** Why the cluster would refuse it; null: it would not. */
+  /** Why the cluster would reject the action. Null if it would accept it. */
   refusal: z.nullable(z.string()),
-  /** `loss`: something stops or can't be undone; `warning`: allowed, but unwise; `plain`: what happens. The worst first. */
+  /**
+   * Sorted worst first. `loss` is downtime or an irreversible change, `warning` is allowed but risky, and
+   * `plain` is informational.
+   */
   effects: z.array(
     z.object({
       weight: z.enum(['loss', 'warning', 'plain']),
@@ -171,15 +174,15 @@ export const ActionPreview = z.object({
   risks: z._default(Risks, {}),
   /** Set for `edit-member` and `edit-group`. */
   current: z._default(z.nullable(CurrentSettings), null),
-  /** What has to be typed before it begins; null: one press is enough. */
+  /** Text that the user must type to confirm. Null if a click is enough. */
   toType: z.nullable(z.string()),
   observedAtMs: z.number(),
 });
 export type ActionPreview = z.infer<typeof ActionPreview>;
 
 /**
- * `GET /api/clusters/:cluster/actions`. `refusal`: why whoever asks can't act here, and what to do about it; null: they can. `runs`: those
- * under way and those of the last day, the latest first.
+ * Response to `GET /api/clusters/:cluster/actions`. `refusal` explains why the caller cannot run actions, and
+ * is null if they can. `runs` lists running actions and those of the last day, newest first.
  */
 export const ActionsAnswer = z.object({ refusal: z.nullable(z.string()), runs: z.array(ActionRun) });
 export type ActionsAnswer = z.infer<typeof ActionsAnswer>;

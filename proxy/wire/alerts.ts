@@ -1,27 +1,28 @@
-/** Alerts: what is told to whom, and what is not. The shapes of `/api/alerts`, and of what a webhook is sent. */
+/** Schemas for `/api/alerts` and for webhook payloads. */
 import * as z from 'zod/mini';
 import { Level } from './verdict.ts';
 
-/** One outage with all that belongs to it. Texts may hold names and words of the cluster's. */
+/** One outage. Its text can contain untrusted names and messages from the cluster. */
 export const Alert = z.object({
   id: z.string(),
-  /** The key of the cluster. */
+  /** The cluster key. */
   cluster: z.string(),
-  /** The worst that it came to. */
+  /** The worst level reached. */
   level: Level,
-  /** Whom it is about; empty: the cluster as a whole. */
+  /** Empty if the alert applies to the whole cluster. */
   members: z.array(z.string()),
-  /** The reasons of the verdict, as they stood when it was told. */
+  /** The verdict's reasons at the time of the notification. */
   text: z.string(),
   beganAtMs: z.number(),
-  /** Null: it goes on. */
+  /** Null while the alert is active. */
   endedAtMs: z.nullable(z.number()),
 });
 export type Alert = z.infer<typeof Alert>;
 
 /**
- * What a receiver is told; a webhook gets it as it is. `id`: the same when it comes again. `undelivered`: alerts do not reach another
- * receiver. `alert`: null where it is about none. `link`: to the board at that moment; null: `publicUrl` is not set.
+ * A notification, which is also the webhook payload. `id` stays the same across retries. The kind
+ * `undelivered` reports that another channel is failing. `link` opens the dashboard at the time of the alert,
+ * and is null unless `publicUrl` is set.
  */
 export const AlertMessage = z.object({
   id: z.string(),
@@ -34,7 +35,7 @@ export const AlertMessage = z.object({
 });
 export type AlertMessage = z.infer<typeof AlertMessage>;
 
-/** For a time nobody is told of a cluster (null: of any), or of one member of it. */
+/** Suppresses notifications for a cluster or one of its members. A null `cluster` matches all clusters. */
 export const Silence = z.object({
   id: z.string(),
   cluster: z.nullable(z.string()),
@@ -42,7 +43,7 @@ export const Silence = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   why: z.string(),
-  /** Who said so; null: nobody in particular. */
+  /** Null for an anonymous user. */
   by: z.nullable(z.string()),
 });
 export type Silence = z.infer<typeof Silence>;
@@ -57,7 +58,7 @@ export const SilenceDraft = z.object({
 });
 export type SilenceDraft = z.infer<typeof SilenceDraft>;
 
-/** `waiting`: messages that it has not got yet. `problem`: why, as of the last time; null: nothing is wrong. */
+/** `waiting` counts undelivered messages. `problem` is the last delivery error, or null if there is none. */
 export const ChannelState = z.object({
   name: z.string(),
   type: z.string(),
@@ -66,7 +67,7 @@ export const ChannelState = z.object({
 });
 export type ChannelState = z.infer<typeof ChannelState>;
 
-/** `GET /api/alerts`: the newest first. `channels`: empty where nobody is told. */
+/** Response to `GET /api/alerts`, newest first. */
 export const AlertsAnswer = z.object({
   channels: z.array(ChannelState),
   alerts: z.array(Alert),
@@ -74,7 +75,7 @@ export const AlertsAnswer = z.object({
 });
 export type AlertsAnswer = z.infer<typeof AlertsAnswer>;
 
-/** `POST /api/alerts/test`: what became of a message to each. */
+/** Response to `POST /api/alerts/test`, with the delivery result for each channel. */
 export const AlertsTested = z.object({
   channels: z.array(z.object({ name: z.string(), problem: z.nullable(z.string()) })),
 });

@@ -1,11 +1,10 @@
-/** What the proxy and the browser say to each other: the shapes of `/api`. */
+/** Core schemas of `/api`, shared by the proxy and the browser. */
 import * as z from 'zod/mini';
 import { ClusterView, Delta } from './delta.ts';
 import { Moment } from './moment.ts';
 import { SessionViewer } from './session.ts';
 import { Level, Verdict } from './verdict.ts';
 
-/** A cluster in a list: enough to sort by, to judge and to open. */
 export const ClusterSummary = z.object({
   key: z.string(),
   name: z.string(),
@@ -16,50 +15,56 @@ export const ClusterSummary = z.object({
   sentence: z.string(),
   quorumSentence: z.string(),
   memberCount: z.number(),
-  /** Members by LXD's status word. */
+  /** The number of members per reported status. */
   statuses: z.record(z.string(), z.number()),
-  /** When the member list was last read; null: never. */
+  /** When the member list was last read. Null if it never was. */
   observedAtMs: z.nullable(z.number()),
   rollCallIntervalMs: z.number(),
-  /** Of the settings as they are now, such as `site: vienna`; none: there are none. */
+  /** Labels from the current configuration, such as `site: vienna`. */
   labels: z.optional(z.record(z.string(), z.string())),
-  /** The number of its latest change: with another one there is more to be asked for. None: there was no change, or it is the past. */
+  /** Clients refetch changes when this ID changes. Omitted if there are no changes, and for past times. */
   lastChangeId: z.optional(z.number()),
 });
 export type ClusterSummary = z.infer<typeof ClusterSummary>;
 
-/** `GET /api/clusters`. `nowMs` is the proxy's clock, by which all times in the answer are meant. */
+/** Response to `GET /api/clusters`. `nowMs` and all other timestamps use the proxy's clock. */
 export const ClustersAnswer = z.object({ nowMs: z.number(), clusters: z.array(ClusterSummary) });
 export type ClustersAnswer = z.infer<typeof ClustersAnswer>;
 
-/** A cluster at a moment; null: it is live. The page reads no more of the next, for it judges by itself. */
+/**
+ * `moment` is null for live data. The browser parses this subset of `ClusterResponse`, because it computes
+ * the verdict itself.
+ */
 export const ClusterAtMoment = z.extend(ClusterView, { moment: z.nullable(Moment) });
 
 /**
- * `GET /api/clusters/:cluster`. The verdict is that of `snapshot.observedAtMs`. With `?at=` it is of that moment: `seq` is
- * then 0, and `changes` and `events` are the last ones up to it.
+ * Response to `GET /api/clusters/:cluster`, with the verdict at `snapshot.observedAtMs`. With `?at=`, `seq`
+ * is 0, and `changes` and `events` are the latest ones up to that time.
  */
 export const ClusterAnswer = z.extend(ClusterAtMoment, { verdict: Verdict });
 export type ClusterAnswer = z.infer<typeof ClusterAnswer>;
 
-/** Every answer of `/api` from 400 up. `remedy`: what the caller can do about it. */
+/** The body of every `/api` response with status 400 or higher. `remedy` suggests a fix. */
 export const ApiError = z.object({ code: z.string(), message: z.string(), remedy: z.nullable(z.string()) });
 export type ApiError = z.infer<typeof ApiError>;
 
 /**
- * `GET /api/stream?cluster=KEY`: server-sent events, each `event:` one of these, `data:` its JSON.
- * `hello` comes first. `clusters` is the whole list, with every change of it. `view` is a whole cluster: first, and
- * whenever the reader could not keep up or asks to resume from too far back; `delta` is the step to the next one.
- * `beat` comes with every interval, also when nothing else does: a reader that misses three has lost the proxy.
+ * The server-sent events of `GET /api/stream?cluster=KEY`, each with JSON data. `hello` is sent first.
+ * `clusters` carries the full list whenever it changes. `view` carries a full cluster, initially and whenever
+ * the client falls too far behind. `delta` updates that view. `beat` is a heartbeat, and a client that misses
+ * three has lost the connection.
  */
 export const STREAM_EVENTS = {
   hello: z.object({
     nowMs: z.number(),
     version: z.string(),
-    /** Which build of the page this proxy serves; null: none. A page that meets another than before is outdated. */
+    /**
+     * The web build that this proxy serves, or null if it serves none. A change means that the open page is
+     * outdated.
+     */
     build: z.nullable(z.string()),
     beatMs: z.number(),
-    /** Who reads this; not there where nobody has to log in. */
+    /** Omitted if login is disabled. */
     viewer: z.optional(SessionViewer),
   }),
   clusters: ClustersAnswer,

@@ -1,4 +1,4 @@
-/** Who did what: the shapes of `/api/audit`. */
+/** Schemas for `/api/audit`. */
 import * as z from 'zod/mini';
 import { Way } from './session.ts';
 
@@ -20,22 +20,22 @@ export const AuditKind = z.enum([
 ]);
 export type AuditKind = z.infer<typeof AuditKind>;
 
-/** All texts are from outside, and cut to a length. */
+/** All text fields are untrusted and truncated. */
 export const AuditEntry = z.object({
   id: z.number(),
   atMs: z.number(),
   kind: AuditKind,
-  /** Of whom it is told: of a log-in that was refused, the name that was tried. Null: of nobody in particular. */
+  /** The user name, or the attempted name for a rejected login. Null for an anonymous user. */
   name: z.nullable(z.string()),
   by: Way,
-  /** Where from: an IP address, or `command line`. */
+  /** An IP address, or `command line`. */
   address: z.string(),
-  /** What more there is to say: the note, why it was refused. */
+  /** Additional context, such as the affected note or the reason for a rejection. */
   detail: z.nullable(z.string()),
 });
 export type AuditEntry = z.infer<typeof AuditEntry>;
 
-/** `GET /api/audit`: the newest first. `next`: the cursor of the next page. */
+/** Response to `GET /api/audit`, newest first. `next` is the cursor of the next page. */
 export const AuditAnswer = z.object({
   fromMs: z.number(),
   toMs: z.number(),

@@ -1,4 +1,3 @@
-/** One thing that became different between two polls. */
 import * as z from 'zod/mini';
 
 export const ChangeKind = z.enum([
@@ -26,27 +25,29 @@ export const ChangeKind = z.enum([
 ]);
 export type ChangeKind = z.infer<typeof ChangeKind>;
 
-/** Values are words for people: a status, a list of roles, a level. Null: there was none, or there is none now. */
+/**
+ * A difference between two polls. `before` and `after` are display strings, and are null if the value did not
+ * exist.
+ */
 export const Change = z.object({
   atMs: z.number(),
   kind: ChangeKind,
-  /** The member it is about (by its name after the change); null: the cluster. */
+  /** The member's name after the change. Null for a cluster-wide change. */
   member: z.nullable(z.string()),
   before: z.nullable(z.string()),
   after: z.nullable(z.string()),
-  /** Evidence in the server's or the probe's own words, such as LXD's `message`. */
+  /** Supporting detail from the server or the probe, such as LXD's `message`. */
   note: z.nullable(z.string()),
   /**
-   * Null: it was seen as it happened, at `atMs`. Otherwise nobody was looking from then on, and it was found at `atMs`: it
-   * happened at some time in between.
+   * Null if the change was observed live. Otherwise it occurred during a data gap between `sinceMs` and
+   * `atMs`.
    */
   sinceMs: z.nullable(z.number()),
 });
 export type Change = z.infer<typeof Change>;
 
-/** A change as the proxy recorded it; `id` rises, also from one run of the proxy to the next. */
+/** `id` increases monotonically, even across proxy restarts. */
 export const RecordedChange = z.extend(Change, { id: z.number() });
 export type RecordedChange = z.infer<typeof RecordedChange>;
 
-/** How many changes a view holds. */
 export const MAX_CHANGES = 200;

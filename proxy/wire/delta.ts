@@ -1,4 +1,4 @@
-/** How a stream says what became of a cluster: all of it once, then only the members that differ. */
+/** The stream sends one full cluster view, followed by deltas. */
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { RecordedEvent } from './event.ts';
@@ -8,16 +8,15 @@ import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
 import { Vitals } from './vitals.ts';
 import { Warning } from './warning.ts';
 
-/** A cluster as a page holds it: the latest snapshot and what changed since the proxy began to watch. */
+/** The latest snapshot of a cluster, with its recent changes and events. */
 export const ClusterView = z.object({
-  /** Rises by one with each snapshot; equal numbers of one run mean equal content. */
+  /** Increments with each snapshot. Within one proxy process, equal numbers imply equal content. */
   seq: z.number(),
   snapshot: ClusterSnapshot,
-  /** Newest first; the proxy keeps the last `MAX_CHANGES`. */
+  /** The last `MAX_CHANGES` changes, newest first. */
   changes: z.array(RecordedChange),
-  /** LXD's own events, newest first; the proxy keeps the last `MAX_EVENTS`. */
+  /** The last `MAX_EVENTS` lifecycle events, newest first. */
   events: z.array(RecordedEvent),
-  /** Who goes away and comes back again and again, as it was with this snapshot. */
   flapping: z.array(Flapping),
 });
 export type ClusterView = z.infer<typeof ClusterView>;
@@ -25,25 +24,25 @@ export type ClusterView = z.infer<typeof ClusterView>;
 /** A probe's `latencyMs` and `observedAtMs`. */
 const Pulse = z.tuple([z.nullable(z.number()), z.nullable(z.number())]);
 
-/** The step from snapshot `from` to snapshot `seq`. */
+/** The difference between snapshot `from` and snapshot `seq`. */
 export const Delta = z.object({
   from: z.number(),
   seq: z.number(),
   frame: SnapshotFrame,
-  /** Names in list order, where members came, went or moved; null where they did not. */
+  /** Member names in list order. Null if the membership and order are unchanged. */
   order: z.nullable(z.array(z.string())),
-  /** Members of which LXD says something new. */
+  /** Members that are new or whose listed fields changed. */
   members: z.array(Member),
-  /** By name: probes of members of which LXD says nothing new. */
+  /** Changed probes of the other members, by name. */
   probes: z.record(z.string(), Probe),
   /**
-   * By name: latency and time of probes that found what the one before had found. Nearly all of a stream is these, so
-   * they are as short as can be.
+   * Probes in which only the latency and time changed, by member name. These make up most of the stream, so
+   * they are compact.
    */
   pulses: z.record(z.string(), Pulse),
-  /** By name: new numbers of members of which LXD says nothing new. */
+  /** Changed metrics of members that are not in `members`, by name. */
   vitals: z.record(z.string(), Vitals),
-  /** These and `flapping`: null where they are as they were. */
+  /** `operations`, `warnings` and `flapping` are null if unchanged. */
   operations: z.nullable(z.array(Operation)),
   warnings: z.nullable(z.array(Warning)),
   /** Recorded since `from`, newest first. */

@@ -1,12 +1,12 @@
-/** What is known of one member beyond what everybody is sent: asked for by its page, part by part. */
+/** Member details that are not in the snapshot. The member page requests them on demand. */
 import * as z from 'zod/mini';
 import { Hardware } from './hardware.ts';
 import { Instance } from './instance.ts';
 import { PartState } from './snapshot.ts';
 
 /**
- * What a member says of itself, in LXD's names. Source: `GET /1.0`, `environment`, read with every probe.
- * Null: the server does not say (an API extension that it lacks).
+ * Source: `environment` of `GET /1.0`, read with every probe. A field is null if the server lacks its API
+ * extension.
  */
 export const ServerFacts = z.object({
   server: z.string(),
@@ -26,19 +26,19 @@ export const ServerFacts = z.object({
   os_version: z.string(),
   architectures: z.array(z.string()),
   addresses: z.array(z.string()),
-  /** Of instances: `lxc`, `lxc | qemu`. */
+  /** Instance drivers, such as `lxc` or `lxc | qemu`. */
   driver: z.string(),
   driver_version: z.string(),
   instance_types: z.array(z.string()),
   firewall: z.string(),
   project: z.string(),
-  /** The storage drivers in use, `zfs | dir`, and their versions. */
+  /** The storage drivers in use, such as `zfs | dir`. */
   storage: z.string(),
   storage_version: z.string(),
   storage_supported_drivers: z.array(
     z.object({ Name: z.string(), Version: z.string(), Remote: z.boolean() }),
   ),
-  /** SHA-256 of the certificate that the member presents, which is the cluster's, hex. */
+  /** Hex SHA-256 of the cluster certificate, as presented by this member. */
   certificate_fingerprint: z.string(),
   api_status: z.string(),
   api_version: z.string(),
@@ -47,12 +47,13 @@ export const ServerFacts = z.object({
 });
 export type ServerFacts = z.infer<typeof ServerFacts>;
 
-/** Bytes, counts; inodes are 0 where the driver has none. */
+/** Bytes or inodes. Inode counts are 0 if the driver has none. */
 const Usage = z.object({ used: z.number(), total: z.number() });
 
 /**
- * Source: `GET /1.0/cluster/members/NAME/state`, asked of the member itself; API extension `cluster_member_state`.
- * Null: the member does not say, or says what can't be. Bytes; `uptime` in seconds since the host was booted; `processes` counts threads too and wraps at 65,536.
+ * Source: `GET /1.0/cluster/members/NAME/state` on the member itself, API extension `cluster_member_state`.
+ * Missing and invalid values are null. Sizes are in bytes, and `uptime` is in seconds since the host booted.
+ * `processes` includes threads and wraps at 65,536.
  */
 export const MemberState = z.object({
   sysinfo: z.object({
@@ -85,7 +86,7 @@ export const NO_SYSINFO: MemberState['sysinfo'] = {
   logical_cpus: null,
 };
 
-/** A storage pool of the cluster. Source: `GET /1.0/storage-pools?recursion=1`. */
+/** Source: `GET /1.0/storage-pools?recursion=1`. */
 export const StoragePool = z.object({
   name: z.string(),
   driver: z.string(),
@@ -96,8 +97,8 @@ export const StoragePool = z.object({
 export type StoragePool = z.infer<typeof StoragePool>;
 
 /**
- * A pool as one member sees it. `pool` null: the list of pools could not be read. `remote`: the driver keeps it outside
- * of the members, so that every member reports the same space; null: not known.
+ * A pool as reported by one member. `pool` is null if the pool list could not be read. `remote` is true for
+ * shared storage, where every member reports the same space, and null if unknown.
  */
 export const MemberPool = z.object({
   name: z.string(),
@@ -108,7 +109,7 @@ export const MemberPool = z.object({
 });
 export type MemberPool = z.infer<typeof MemberPool>;
 
-/** How one part of a member's detail stands, and its last good value. */
+/** The fetch state of one part, with its last successfully read value. */
 const part = <T extends z.ZodMiniType>(value: T) => z.object({ part: PartState, value: z.nullable(value) });
 
 /** `GET /api/clusters/:cluster/members/:member`. */
@@ -124,6 +125,6 @@ export type MemberDetail = z.infer<typeof MemberDetail>;
 export const HardwareAnswer = part(Hardware);
 export type HardwareAnswer = z.infer<typeof HardwareAnswer>;
 
-/** `GET /api/clusters/:cluster/members/:member/instances`; by project and name. */
+/** `GET /api/clusters/:cluster/members/:member/instances`, sorted by project and name. */
 export const InstancesAnswer = part(z.array(Instance));
 export type InstancesAnswer = z.infer<typeof InstancesAnswer>;

@@ -1,33 +1,35 @@
-/** Links by which a screen reads the walls of some clusters, and nothing else: the shapes of `/api/displays`. */
+/**
+ * Schemas for `/api/displays`. A display link gives a screen read-only access to the walls of selected
+ * clusters.
+ */
 import * as z from 'zod/mini';
 
-/** `all`, or the keys of some. */
+/** `all`, or a list of cluster keys. */
 export const DisplayClusters = z.union([z.literal('all'), z.array(z.string())]);
 export type DisplayClusters = z.infer<typeof DisplayClusters>;
 
-/** Times are ms UTC; null: that has not happened. */
+/** A timestamp is null if the event has not occurred. */
 export const Display = z.object({
   id: z.string(),
-  /** Text of whoever made it. */
+  /** Untrusted user input. */
   name: z.string(),
   clusters: DisplayClusters,
   madeAtMs: z.number(),
-  /** The name of whoever made it; null: nobody in particular. */
+  /** Null for an anonymous user. */
   madeBy: z.nullable(z.string()),
-  /** When its link was opened for the first time. */
   firstUsedAtMs: z.nullable(z.number()),
-  /** When a screen was last there, to the hour. */
+  /** Accurate to one hour. */
   lastSeenAtMs: z.nullable(z.number()),
   revokedAtMs: z.nullable(z.number()),
 });
 export type Display = z.infer<typeof Display>;
 
-/** `GET /api/displays`: also those that were revoked, of the last 400 days; the newest first. */
+/** Response to `GET /api/displays`, newest first. Includes links that were revoked in the last 400 days. */
 export const DisplaysAnswer = z.object({ displays: z.array(Display) });
 export type DisplaysAnswer = z.infer<typeof DisplaysAnswer>;
 
 export const MAX_DISPLAY_NAME = 64;
-/** More keys than any settings name. */
+/** Higher than any realistic number of configured clusters. */
 const MAX_CLUSTERS = 200;
 
 /** Body of `POST /api/displays`. */
@@ -40,7 +42,7 @@ export const DisplayDraft = z.object({
 });
 export type DisplayDraft = z.infer<typeof DisplayDraft>;
 
-/** What it is answered with. `token`: this once, and never again. */
+/** Response to `POST /api/displays`. The token is returned only once. */
 export const DisplayMade = z.object({ display: Display, token: z.string() });
 export type DisplayMade = z.infer<typeof DisplayMade>;
 

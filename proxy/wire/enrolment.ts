@@ -1,41 +1,48 @@
-/** Enrolment from the page. */
+/** Schemas for enrolling a cluster from the web UI. */
 import * as z from 'zod/mini';
 import { Grant } from './grant.ts';
 
-/** Tokens are some hundred characters. */
+/** A token is typically a few hundred characters long. */
 const MAX_TOKEN_CHARS = 10_000;
 const MAX_NAME_CHARS = 63;
 
-/** `token`: what the cluster printed, a secret. `name`: what to call the cluster; null: after its product. */
+/**
+ * `token` is the secret trust token from the cluster. If `name` is null, the cluster is named after its
+ * product.
+ */
 export const EnrolmentDraft = z.object({
   token: z.string().check(z.minLength(1), z.maxLength(MAX_TOKEN_CHARS)),
   name: z.nullable(z.string().check(z.minLength(1), z.maxLength(MAX_NAME_CHARS))),
 });
 export type EnrolmentDraft = z.infer<typeof EnrolmentDraft>;
 
-/** That it can be done here, and which file the cluster will stand in. `endsDemo`: the simulated cluster is shown, and ends for it. */
+/**
+ * Returned if enrollment is available. The cluster will be added to `configFile`. `endsDemo` is true if it
+ * will replace the demo cluster.
+ */
 export const EnrolmentOffer = z.object({ configFile: z.string(), endsDemo: z.boolean() });
 export type EnrolmentOffer = z.infer<typeof EnrolmentOffer>;
 
-/** What came of it. Lists are of things, in words. */
+/** The result of an enrollment. The permission lists contain display strings. */
 export const Enrolment = z.object({
   name: z.string(),
-  /** By which addresses name the cluster. */
+  /** The cluster's ID in URLs. */
   key: z.string(),
   product: z.enum(['lxd', 'incus']),
   version: z.string(),
-  /** How many members there are. */
   members: z.number(),
   grant: z.nullable(Grant),
   mayRead: z.array(z.string()),
   mayNotRead: z.array(z.string()),
   mayChange: z.array(z.string()),
-  /** One sentence each: it may change something; something else would be better. Null: nothing to say. */
+  /**
+   * `warning` is set if the certificate has write access. `better` recommends a safer setup, if there is one.
+   */
   warning: z.nullable(z.string()),
   better: z.nullable(z.string()),
-  /** What was written. */
+  /** The files that were written. */
   files: z.array(z.string()),
-  /** Why Rollcall has to be started again for it, one sentence; null: it is served within seconds. */
+  /** Why Rollcall must be restarted. Null if the cluster is loaded automatically within seconds. */
   restart: z.nullable(z.string()),
 });
 export type Enrolment = z.infer<typeof Enrolment>;

@@ -1,19 +1,22 @@
-/** What LXD itself told of as it happened: its lifecycle events, without their free-form context. */
+/** LXD lifecycle events, without their free-form context. */
 import * as z from 'zod/mini';
 
 /** Source: `GET /1.0/events?type=lifecycle`. */
 export const LifecycleEvent = z.object({
   atMs: z.number(),
-  /** What happened, in LXD's own word: `instance-started`, `cluster-member-updated`. An open set. */
+  /** LXD's event name, such as `instance-started` or `cluster-member-updated`. New values can appear. */
   action: z.string(),
-  /** What it happened to, as a path of the API without its query. */
+  /** The API path of the affected entity, without the query string. */
   source: z.string(),
-  /** The last part of `source`, decoded: the name of the instance, the member, the pool. */
+  /** The decoded last segment of `source`, such as an instance name. */
   subject: z.string(),
   project: z.nullable(z.string()),
-  /** The member that acted, which need not be the one acted upon; null: the server is not clustered, or does not say. */
+  /**
+   * The member that performed the action, which may differ from the affected member. Null if not reported or
+   * not clustered.
+   */
   location: z.nullable(z.string()),
-  /** Who asked for it, by name and protocol; null: nobody, or LXD does not say. */
+  /** Null if the event has no requestor or LXD does not report one. */
   requestor: z.nullable(z.object({ username: z.string(), protocol: z.string(), address: z.string() })),
   /** For `instance-renamed`: the old name. */
   previousName: z.exactOptional(z.string()),
@@ -24,9 +27,8 @@ export const LifecycleEvent = z.object({
 });
 export type LifecycleEvent = z.infer<typeof LifecycleEvent>;
 
-/** An event as this run of the proxy recorded it; `id` rises by one. */
+/** `id` increments with each event that this proxy process records. */
 export const RecordedEvent = z.extend(LifecycleEvent, { id: z.number() });
 export type RecordedEvent = z.infer<typeof RecordedEvent>;
 
-/** How many events a view holds. */
 export const MAX_EVENTS = 200;

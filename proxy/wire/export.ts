@@ -1,4 +1,3 @@
-/** What was recorded of a stretch of time, as one file of JSON: `GET /api/clusters/:cluster/export?format=json`. */
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { Note } from './history.ts';
@@ -7,18 +6,17 @@ import { Trails } from './series.ts';
 import { ClusterIdentity } from './snapshot.ts';
 import { Verdict } from './verdict.ts';
 
-/** Lists have the oldest first. */
+/** Response to `GET /api/clusters/:cluster/export?format=json`. Lists are sorted oldest first. */
 export const ExportAnswer = z.object({
   cluster: ClusterIdentity,
   fromMs: z.number(),
   toMs: z.number(),
   madeAtMs: z.number(),
-  /** Older changes or events of the range are left out, as there are too many for one file. */
+  /** True if older changes or events were omitted to limit the file size. */
   cut: z.boolean(),
-  /** On the moments at both ends of the range; null: nothing had been recorded by then. */
+  /** The verdicts at both ends of the range. Null if recording had not started by then. */
   start: z.nullable(Verdict),
   end: z.nullable(Verdict),
-  /** In words. */
   summary: z.array(z.string()),
   trails: Trails,
   changes: z.array(RecordedChange),

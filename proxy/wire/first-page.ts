@@ -1,28 +1,28 @@
-/** The first answer of a page, rendered by the proxy: what it is made from, which the browser goes on from, and what it is. */
+/** The input and output of server-side rendering. The browser hydrates from the same data. */
 import type { ClustersAnswer } from './api.ts';
 import type { ClusterView } from './delta.ts';
 import type { Moment } from './moment.ts';
 import type { SessionViewer } from './session.ts';
 
 export type FirstPage = {
-  /** Of the page, below the path of Rollcall, with its query. Another than was asked for where that leads to it. */
+  /** Path and query, relative to Rollcall's base path. After a redirect, this is the target URL. */
   url: string;
-  /** The list, as this viewer may see it, with the proxy's time. */
+  /** Only the clusters that this viewer may access. */
   clusters: ClustersAnswer;
-  /** The cluster that the page shows, at the moment of its URL; null: only the list. */
+  /** The cluster at the time given in the URL. Null if the page shows only the cluster list. */
   cluster: (ClusterView & { moment?: Moment | null }) | null;
   viewer: SessionViewer | null;
-  /** The viewer's zone and colours, as the page itself keeps them in a cookie. Text from outside. */
+  /** The viewer's time zone and theme, from a cookie. Untrusted input. */
   appearance: string;
 };
 
-/** `css`: of single elements. */
+/** `css` contains the styles of individual elements. */
 export type RenderedPage = { html: string; css: string };
 
-/** What vite builds of the page for the proxy. */
+/** The interface of the server bundle that Vite builds. */
 export type PageRenderer = {
-  /** Of the document's root element, as names and values: known before anything is rendered. */
+  /** Attributes of the root element, which are available before rendering. */
   attributesOf(page: FirstPage): Readonly<Record<string, string>>;
-  /** `root`: the path of its host below which browsers find Rollcall. */
+  /** `root` is the base path under which Rollcall is served. */
   renderPage(page: FirstPage, root: string): Promise<RenderedPage>;
 };

@@ -1,9 +1,8 @@
-/** Who goes away and comes back again and again. */
 import * as z from 'zod/mini';
 
 /**
- * `member`: null is leadership of the cluster database. `times`: how often the member went away, or leadership moved. `atLeast`:
- * what happened earlier is not known, so it may have been more. `lastAtMs`: of its last change.
+ * A member that repeatedly goes down, or repeated leader changes if `member` is null. `atLeast` means that
+ * `times` is a lower bound, because earlier history is unavailable.
  */
 export const Flapping = z.object({
   member: z.nullable(z.string()),

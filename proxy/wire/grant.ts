@@ -1,10 +1,10 @@
-/** What a cluster grants the certificate that Rollcall comes with. */
+/** The permissions of Rollcall's client certificate. */
 import * as z from 'zod/mini';
 
 /**
- * `restricted`: to what is in `projects`, besides reading the cluster; `unrestricted`: everything; `identity`: of LXD's
- * fine-grained authorization, what `groups` may. Lists that mean nothing for a kind are empty.
- * Source: `GET /1.0/auth/identities/current` (`access_management_tls`), otherwise `GET /1.0/certificates/{fingerprint}`.
+ * A `restricted` certificate can read the cluster and access `projects`. An `identity` has the permissions of
+ * its `groups` under LXD's fine-grained authorization. Lists that do not apply are empty. Source: `GET
+ * /1.0/auth/identities/current` (`access_management_tls`), otherwise `GET /1.0/certificates/{fingerprint}`.
  */
 export const Grant = z.object({
   kind: z.enum(['restricted', 'unrestricted', 'identity']),

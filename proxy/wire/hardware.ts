@@ -1,20 +1,17 @@
 /**
- * What a member is made of. LXD's names; bytes, and clock frequencies in MHz, link speeds in Mbit/s.
- * Source: `GET /1.0/resources`, API extensions `resources`, `resources_v2`, `resources_system` and their like.
- * A field that is missing or makes no sense costs that field alone: '' for a text, null for anything else.
+ * A member's hardware, with LXD's field names. Sizes are in bytes, frequencies in MHz and link speeds in
+ * Mbit/s. A missing or invalid field becomes '' (strings) or null instead of failing the parse. Source: `GET
+ * /1.0/resources`, API extensions `resources`, `resources_v2`, `resources_system` and related ones.
  */
 import * as z from 'zod/mini';
 
-/**
- * Bytes, seconds, counts and the like, as a server can mean them. An unsigned difference that went below zero comes as nearly
- * 2^64.
- */
+/** A non-negative quantity. The upper bound rejects unsigned underflows, which arrive as values near 2^64. */
 export const Amount = z.number().check(z.refine((value) => value >= 0 && value < 2 ** 63));
 
 const text = z.catch(z.string(), '');
 const number = z.catch(z.nullable(Amount), null);
 const flag = z.catch(z.nullable(z.boolean()), null);
-/** An item that is no such thing costs itself alone. */
+/** Drops invalid items instead of rejecting the whole list. */
 const list = <T extends z.ZodMiniType>(item: T) =>
   z.catch(z.array(item), ({ input }: { input?: unknown } = {}) =>
     (Array.isArray(input) ? input : []).flatMap((each) => {
@@ -53,7 +50,6 @@ const MemoryNode = z.object({
   hugepages_total: number,
 });
 
-/** What devices on a bus have in common. */
 const device = {
   driver: text,
   driver_version: text,
@@ -64,16 +60,19 @@ const device = {
   numa_node: number,
   pci_address: text,
 };
-/** Virtual functions, as counts: each of them is a card again. */
+/** Counts only, because each virtual function is itself a card. */
 const sriov = maybe(z.object({ current_vfs: number, maximum_vfs: number }));
 
-/** A kind of virtual card that a card can be shared as, by the id that `mdev` of a device takes. API extension `resources_gpu_mdev`. */
+/**
+ * A virtual GPU profile, keyed by the ID used in a device's `mdev` option. API extension
+ * `resources_gpu_mdev`.
+ */
 const MediatedDevice = z.object({
   api: text,
   name: text,
   description: text,
   available: number,
-  /** Those in use, by UUID. */
+  /** UUIDs of the devices in use. */
   devices: list(z.string()),
 });
 
@@ -158,7 +157,7 @@ const UsbDevice = z.object({
 const PciDevice = z.object({
   ...device,
   iommu_group: number,
-  /** What the vendor wrote into it: part and serial numbers, by two letters. */
+  /** Vital product data, such as part and serial numbers, keyed by two-letter codes. */
   vpd: maybe(z.object({ product_name: text, entries: map(z.string()) })),
 });
 

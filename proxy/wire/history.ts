@@ -1,11 +1,13 @@
-/** The answers about the past: `/api/clusters/:cluster/changes` and its neighbours. Lists have the newest first. */
+/**
+ * Schemas for the history endpoints, such as `/api/clusters/:cluster/changes`. Lists are sorted newest first.
+ */
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { Occurrence } from './occurrence.ts';
 
 /**
- * `next`: the cursor of what comes after (is older than) this page; null: that was all. `unreadable`: how many that belong to
- * this page were recorded and can't be read by this version of Rollcall.
+ * `next` is the cursor of the next (older) page, or null on the last page. `unreadable` counts the stored
+ * rows of this page that this version of Rollcall cannot parse.
  */
 const page = {
   fromMs: z.number(),
@@ -18,11 +20,11 @@ const page = {
 export const ChangesAnswer = z.object({ ...page, changes: z.array(RecordedChange) });
 export type ChangesAnswer = z.infer<typeof ChangesAnswer>;
 
-/** A change among those of other clusters. `cluster`: its key. */
+/** A change with the key of its cluster. */
 export const ClusterChange = z.extend(RecordedChange, { cluster: z.string() });
 export type ClusterChange = z.infer<typeof ClusterChange>;
 
-/** `GET /api/changes?from&to&cluster&label&level&member&kind&text&limit&cursor`: of all clusters. */
+/** `GET /api/changes?from&to&cluster&label&level&member&kind&text&limit&cursor`, across all clusters. */
 export const AllChangesAnswer = z.object({ ...page, changes: z.array(ClusterChange) });
 export type AllChangesAnswer = z.infer<typeof AllChangesAnswer>;
 
@@ -33,8 +35,8 @@ export type EventsAnswer = z.infer<typeof EventsAnswer>;
 const Column = z.array(z.nullable(z.number()));
 
 /**
- * A number of a member over time, in the units of `METRICS`. All columns are of one length; the value at `i` is of the step
- * that begins at `fromMs + i * stepMs`. Null: nothing was measured in it.
+ * One metric of a member, in the units of `METRICS`. All columns have the same length, and index `i` covers
+ * the step that starts at `fromMs + i * stepMs`. A step without samples is null.
  */
 export const SampleColumns = z.object({
   member: z.string(),
@@ -56,30 +58,31 @@ export const SamplesAnswer = z.object({
 });
 export type SamplesAnswer = z.infer<typeof SamplesAnswer>;
 
-/** The longest text of a note, characters. */
 export const MAX_NOTE_LENGTH = 20_000;
 
-/** What somebody wrote about a moment (`toMs` null) or a stretch of time, in Markdown. */
+/** A Markdown note on a time range, or on a single time if `toMs` is null. */
 export const Note = z.object({
   id: z.number(),
-  /** Rises by one with each edit; an edit names the one that it is based on. */
+  /** Increments with each edit. An edit must specify the revision that it is based on. */
   revision: z.number(),
   fromMs: z.number(),
   toMs: z.nullable(z.number()),
   text: z.string(),
-  /** Null: nobody had to log in to write it. */
+  /** Null if the note was written without a login. */
   author: z.nullable(z.string()),
   createdAtMs: z.number(),
-  /** When this revision was written. */
   editedAtMs: z.number(),
   deleted: z.boolean(),
 });
 export type Note = z.infer<typeof Note>;
 
-/** `GET .../notes?from&to`: those that touch the range, by when they begin. Deleted ones only with `&deleted=true`. */
+/**
+ * `GET .../notes?from&to`: the notes that overlap the range, sorted by start time. `&deleted=true` includes
+ * deleted notes.
+ */
 export const NotesAnswer = z.object({ notes: z.array(Note) });
 export type NotesAnswer = z.infer<typeof NotesAnswer>;
 
-/** `GET .../notes/:id/revisions`: all that the note ever said, the newest first. */
+/** `GET .../notes/:id/revisions`, newest first. */
 export const RevisionsAnswer = z.object({ revisions: z.array(Note) });
 export type RevisionsAnswer = z.infer<typeof RevisionsAnswer>;

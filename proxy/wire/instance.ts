@@ -7,9 +7,9 @@ export const Instance = z.object({
   project: z.string(),
   /** `container` or `virtual-machine`. */
   type: z.string(),
-  /** Running, Stopped, Frozen, Error, Starting, ...: an open set. */
+  /** For example Running, Stopped, Frozen, Error or Starting. New values can appear. */
   status: z.string(),
-  /** The member it is on. */
+  /** The member that hosts the instance. */
   location: z.string(),
   architecture: z.string(),
   description: z.string(),
@@ -17,9 +17,9 @@ export const Instance = z.object({
   stateful: z.boolean(),
   profiles: z.array(z.string()),
   createdAtMs: z.nullable(z.number()),
-  /** When it was started last; null: never. For a running one its uptime counts from here. */
+  /** The last start time, from which uptime is computed. Null if the instance was never started. */
   lastUsedAtMs: z.nullable(z.number()),
-  /** Those that its devices give it; one that it got by itself is not known. */
+  /** Addresses configured on the instance's devices. Dynamically assigned addresses are not included. */
   addresses: z.exactOptional(z.array(z.string())),
   /** The member that a restore will move it back to (`volatile.evacuate.origin`). */
   evacuatedFrom: z.exactOptional(z.string()),

@@ -1,27 +1,26 @@
-/** How somebody can log in, and why that failed: the shapes of `/api/session`. Most pages do without them. */
+/** Schemas for `/api/session`. They are separate from `session.ts` because most pages do not need them. */
 import * as z from 'zod/mini';
 import { SessionViewer } from './session.ts';
 
-/** How somebody can log in by a page of ours. */
 export const LogInWay = z.enum(['password', 'oidc']);
 export type LogInWay = z.infer<typeof LogInWay>;
 
-/** Why somebody whom a trusted reverse proxy named in a header is not let in. */
+/** Why a user was rejected by trusted header authentication. */
 export const VouchingRefusal = z.enum(['no-role', 'doubled-header', 'garbled-header']);
 export type VouchingRefusal = z.infer<typeof VouchingRefusal>;
 
-/** Why a log-in by a provider failed, as `problem` in the address of the page where one logs in. */
+/** Why an OIDC login failed. Passed to the login page in the `problem` query parameter. */
 export const LogInProblem = z.enum([
-  /** There, whoever logs in did not go on, or may not. */
+  /** The user canceled the login, or the provider denied it. */
   'cancelled',
-  /** It took too long, was begun in another browser, or was used already. */
+  /** The login timed out, was started in another browser, or was already used. */
   'expired',
-  /** The answer is not to this log-in, or does not prove to be the provider's. */
+  /** The response belongs to another login or failed verification. */
   'wrong-answer',
   'provider-away',
-  /** The provider and the settings here do not fit. */
+  /** Rollcall's configuration does not match the provider's. */
   'not-set-up',
-  /** The provider's clock and ours differ. */
+  /** The provider's clock differs from the proxy's. */
   'clock',
   'no-role',
   'no-name',
@@ -30,8 +29,9 @@ export const LogInProblem = z.enum([
 export type LogInProblem = z.infer<typeof LogInProblem>;
 
 /**
- * `GET /api/session`. `viewer`: null where nobody is known. `ways` is empty where nobody has to log in, or nobody can by a
- * page of ours. `provider`: what to call that of `oidc`, null without one. `refused`: why whoever a reverse proxy named is not known.
+ * Response to `GET /api/session`. `viewer` is null for an unauthenticated client. `ways` lists the methods
+ * that the login page offers, if any. `provider` is the label of the OIDC provider. `refused` is set if
+ * trusted header authentication rejected the user.
  */
 export const SessionAnswer = z.object({
   viewer: z.nullable(SessionViewer),

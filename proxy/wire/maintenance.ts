@@ -1,4 +1,4 @@
-/** The latest evacuation or restore of a member, whoever started it. */
+/** The latest evacuation or restore of a member, including those started outside Rollcall. */
 import * as z from 'zod/mini';
 
 /** `total`: instances affected. `stopped`: those that were running and are now stopped on the evacuated member. */

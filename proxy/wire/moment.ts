@@ -1,48 +1,48 @@
-/** What a past moment is worth: whether anybody looked then, and since when there is a record at all. */
+/** Describes how well the history covers a point in time. */
 import * as z from 'zod/mini';
 
 /**
- * Why there is nothing to be known of a stretch of time. `not-running`: the proxy was not. `unanswered`: it was, and no
- * member gave it a list. `asleep`: its machine slept, or it hung. `not-recorded`: it saw, but could not write it down.
+ * The cause of a data gap. `unanswered` means that the proxy ran but no member returned the member list.
+ * `asleep` also covers a hung process. `not-recorded` means that writing to the store failed.
  */
 export const BlindCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded']);
 export type BlindCause = z.infer<typeof BlindCause>;
 
-/** A cause as a sentence without its end. */
+/** Clauses without final punctuation, for use inside sentences. */
 export const BLIND_CAUSE_WORDS: Readonly<Record<BlindCause, string>> = {
   'not-running': 'Rollcall was stopped',
-  unanswered: 'the cluster gave no member list',
+  unanswered: 'the cluster returned no member list',
   asleep: "Rollcall's machine was asleep",
-  'not-recorded': 'what Rollcall saw could not be recorded',
+  'not-recorded': 'the history could not be written',
 };
 
-/** A stretch of time in which no change could be seen. `toMs` null: it goes on. */
+/** A period in which changes could not be observed. `toMs` is null while it is ongoing. */
 export const BlindSpot = z.object({ fromMs: z.number(), toMs: z.nullable(z.number()), cause: BlindCause });
 export type BlindSpot = z.infer<typeof BlindSpot>;
 
 /**
- * The moment that an answer is of. `recorded`: as it was. `blind`: what was known last before the blind spot that it lies
- * in. `before`: nothing had been recorded of the cluster by then.
+ * The time that a response refers to. In state `blind`, the time is in a data gap and the response has the
+ * last data before it. In state `before`, recording had not started yet.
  */
 export const Moment = z.object({
   atMs: z.number(),
   state: z.enum(['recorded', 'blind', 'before']),
   blind: z.nullable(BlindSpot),
-  /** The first moment of which there is a record; null: there is none. */
+  /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
-  /** Of what was recorded and belongs to the answer, how much this version of Rollcall can't read, so that it is missing. */
+  /** The number of stored rows that were omitted because this version of Rollcall cannot parse them. */
   unreadable: z.number(),
 });
 export type Moment = z.infer<typeof Moment>;
 
 /**
- * How recording goes. `failing`: the board is live, and what it shows is not being kept, since `sinceMs`.
- * `firstMs`: since when there is a record; null: there is none yet.
+ * In state `failing`, the dashboard is live but no history has been stored since `sinceMs`. `firstMs` is the
+ * start of the history, or null if it is empty.
  */
 export const Recording = z.object({
   state: z.enum(['recording', 'failing']),
   sinceMs: z.nullable(z.number()),
-  /** For people, such as "the disk is full"; null: nothing is wrong. */
+  /** A display message, such as "the disk is full". Null while recording works. */
   reason: z.nullable(z.string()),
   firstMs: z.nullable(z.number()),
 });

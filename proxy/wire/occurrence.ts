@@ -1,22 +1,19 @@
-/**
- * What happened in a cluster at a moment, as it is kept: events, operations that ended, warnings that came and went, and what operators had
- * it do.
- */
+/** Events in the history: lifecycle events, finished operations, warnings and operator actions. */
 import * as z from 'zod/mini';
 import { LifecycleEvent } from './event.ts';
 import { Operation } from './operation.ts';
 import { Warning } from './warning.ts';
 
-/** `member`: the one it is about, or else the one that acted; null: neither is known. */
+/** `member` is the affected member, or else the acting member. Null if both are unknown. */
 const common = { id: z.number(), atMs: z.number(), member: z.nullable(z.string()) };
 
-/** What became of the instances of a member that was evacuated or restored: how many are elsewhere now, stopped, or run again. */
+/** How many instances an evacuation or restore moved, stopped and started. */
 export const InstancesLeft = z.object({ moved: z.number(), stopped: z.number(), started: z.number() });
 export type InstancesLeft = z.infer<typeof InstancesLeft>;
 
 /**
- * What an operator had the cluster do, at its end. `verb`, `what`: as `partsOfAction` has them. `by` null: nobody in particular. `message`: why it
- * failed, or why nobody knows. `instances` null: it is about none, or that is not known.
+ * A finished operator action. `verb` and `what` come from `partsOfAction`. `by` is null for an anonymous
+ * user. `message` explains a failed or unknown result. `instances` is null if not applicable or unknown.
  */
 const EndedAction = z.object({
   id: z.string(),
@@ -27,14 +24,17 @@ const EndedAction = z.object({
   state: z.enum(['done', 'failed', 'unknown']),
   message: z.nullable(z.string()),
   instances: z.nullable(InstancesLeft),
-  /** The names of those that it stopped, as far as they are kept. */
+  /** Names of the instances that the action stopped. The list may be truncated. */
   stopped: z.exactOptional(z.array(z.string())),
 });
 
-/** A plain union: the other kind would be in the first script of the page, for a few of them an answer. */
+/**
+ * A plain union, because `discriminatedUnion` would enlarge the initial bundle and a response has only a few
+ * of these items.
+ */
 export const Occurrence = z.union([
   z.object({ ...common, kind: z.literal('lifecycle'), event: LifecycleEvent }),
-  /** At its end; it began at `operation.createdAtMs`. */
+  /** `atMs` is the end time, and `operation.createdAtMs` is the start time. */
   z.object({ ...common, kind: z.literal('operation'), operation: Operation }),
   z.object({ ...common, kind: z.literal('warning'), phase: z.enum(['began', 'ended']), warning: Warning }),
   z.object({ ...common, kind: z.literal('action'), action: EndedAction }),

@@ -1,12 +1,12 @@
-/** What is found among all clusters: the shapes of `/api/search`. */
+/** Schemas for `/api/search`, which searches all clusters. */
 import * as z from 'zod/mini';
 
-/** `cluster`: its key. `location`: the member that an instance is on. */
+/** `cluster` is the cluster key. */
 const FoundMember = z.object({ cluster: z.string(), name: z.string() });
 export const FoundInstance = z.extend(FoundMember, { project: z.string(), location: z.string() });
 export type FoundInstance = z.infer<typeof FoundInstance>;
 
-/** `GET /api/search?text&except`: the best first. `more`: how many fit besides. */
+/** Response to `GET /api/search?text&except`, best match first. `more` counts the omitted matches. */
 export const SearchAnswer = z.object({
   members: z.array(FoundMember),
   instances: z.array(FoundInstance),

@@ -1,17 +1,17 @@
-/** The numbers of a member over time. Gaps are nulls, never bridged. */
+/** Time series of a member's metrics. Gaps are null and are never interpolated. */
 import * as z from 'zod/mini';
 import { BlindSpot } from './moment.ts';
 
-/** `hour`: steps of 10 s. `day`: 3 min. `week`: 15 min. `month` (30 days): 1 h. */
+/** The steps are 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);
 export type SeriesRange = z.infer<typeof SeriesRange>;
 
 const Column = z.array(z.nullable(z.number()));
 
 /**
- * Columns of equal length; the value at `i` is of the step that begins at `fromMs + i * stepMs`. Latency: the mean and
- * the longest of the probes that were answered, ms. Load: over one minute. Bytes as in `MemoryUse`. `answered`: which part of
- * the probes was answered, 0 to 1. The last values of a step stand for it, but for those of probes.
+ * All columns have the same length, and index `i` covers the step that starts at `fromMs + i * stepMs`. The
+ * latency columns are the mean and maximum of successful probes, and `answered` is the success rate from 0 to
+ * 1. The other columns use the last value in the step. `load` is the one-minute average.
  */
 export const Series = z.object({
   nowMs: z.number(),
@@ -28,39 +28,46 @@ export const Series = z.object({
 });
 export type Series = z.infer<typeof Series>;
 
-/** A stretch of time in which both witnesses said the same of a member. It ends where the next begins. */
+/**
+ * An interval in which a member's reported status and probe state were constant. It ends at the start of the
+ * next one.
+ */
 export const Span = z.object({
   fromMs: z.number(),
-  /** LXD's status word; null: it was not known, or we were not looking. */
+  /** The reported status. Null if unknown or not recorded. */
   status: z.nullable(z.string()),
-  /** `unknown`: we were not looking. `absent`: it was no member of the cluster, by LXD's word neither (`status` null). */
+  /**
+   * The probe state. `unknown` means not recorded. `absent` means not a member of the cluster, and `status`
+   * is then null.
+   */
   ours: z.enum(['pending', 'answering', 'silent', 'wrong', 'unknown', 'absent']),
-  /** It answered, but far more slowly than it usually did. */
+  /** The member responded much more slowly than usual. */
   slow: z.exactOptional(z.literal(true)),
 });
 export type Span = z.infer<typeof Span>;
 
 /**
- * Stretches of time, oldest first: `GET /api/clusters/:cluster/trails?from&to`; the last 24 hours without these. The first
- * of each list holds at `fromMs`, and may have begun before; a list that is empty begins after `toMs`.
+ * Response to `GET /api/clusters/:cluster/trails?from&to`, by default for the last 24 hours. Lists are sorted
+ * oldest first. The first item applies at `fromMs` and may start earlier. An empty list means that its data
+ * starts after `toMs`.
  */
 export const Trails = z.object({
   nowMs: z.number(),
   fromMs: z.number(),
   toMs: z.number(),
-  /** Since when anything has been recorded of the cluster; null: nothing has. */
+  /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
-  /** By name, of all members that there were within the range, also of those that have left. */
+  /** Keyed by member name. Includes members that left during the range. */
   members: z.record(z.string(), z.array(Span)),
-  /** In which nobody looked, oldest first. */
+  /** Data gaps, oldest first. */
   blind: z.array(BlindSpot),
-  /** Who led the cluster database; null: not known. */
+  /** `member` is null while the leader is unknown. */
   leaders: z.array(z.object({ fromMs: z.number(), member: z.nullable(z.string()) })),
   levels: z.array(
     z.object({
       fromMs: z.number(),
       level: z.enum(['ok', 'degraded', 'critical', 'unknown']),
-      /** Of the first that is known, unless it is ok: what was said of the cluster then. */
+      /** The verdict sentence. Set only on the first known level, and only if that level is not ok. */
       sentence: z.exactOptional(z.string()),
     }),
   ),

@@ -1,33 +1,36 @@
 /**
- * What newer servers do for a cluster besides running it: `GET /api/clusters/:cluster/services`. Asked for when somebody wants
- * to see it, and not recorded.
+ * Schemas for `GET /api/clusters/:cluster/services`: optional features of newer servers. They are fetched on
+ * demand and not recorded.
  */
 import * as z from 'zod/mini';
 
-/** `refused`: our certificate may not read it. `unsupported`: this server does not have it. `value` is empty then. */
+/**
+ * `refused` means that Rollcall's certificate lacks permission. `value` is empty if the part is refused or
+ * unsupported.
+ */
 const part = <T extends z.ZodMiniType>(item: T) =>
   z.object({
     state: z.enum(['ok', 'refused', 'unsupported', 'failed']),
     value: z.array(item),
   });
 
-/** Another cluster that this one knows. Source: `GET /1.0/cluster/links`, LXD, API extension `cluster_links`. */
+/** A link to another cluster. Source: `GET /1.0/cluster/links`, LXD, API extension `cluster_links`. */
 export const ClusterLink = z.object({
   name: z.string(),
   description: z.string(),
-  /** Its servers, and whether they answer, in LXD's word: Active, Unreachable, ... */
+  /** The servers of the linked cluster, with a status such as Active or Unreachable. */
   members: z.array(z.object({ address: z.string(), status: z.string() })),
 });
 export type ClusterLink = z.infer<typeof ClusterLink>;
 
-/** Instances that belong together, or apart. Source: `GET /1.0/placement-groups`, LXD. */
+/** Instances that must be placed together or apart. Source: `GET /1.0/placement-groups`, LXD. */
 export const PlacementGroup = z.object({
   name: z.string(),
   project: z.string(),
   policy: z.string(),
   rigor: z.string(),
   instances: z.number(),
-  /** How reality breaks the policy, as a sentence; null: it does not, or that is not known. */
+  /** Describes how the current placement violates the policy. Null if no violation is known. */
   broken: z.nullable(z.string()),
 });
 export type PlacementGroup = z.infer<typeof PlacementGroup>;
@@ -36,20 +39,22 @@ export type PlacementGroup = z.infer<typeof PlacementGroup>;
 export const Replicator = z.object({
   name: z.string(),
   project: z.string(),
-  /** The cluster link that it copies to. */
+  /** The name of the target cluster link. */
   link: z.string(),
   schedule: z.string(),
   lastRunAtMs: z.nullable(z.number()),
   lastRunStatus: z.string(),
-  /** By its schedule it should have run twice since. */
+  /** True if two scheduled runs were missed. */
   overdue: z.boolean(),
 });
 export type Replicator = z.infer<typeof Replicator>;
 
-/** Instances are moved when the load differs too much. Source: server configuration of Incus, `cluster.rebalance.*`. */
+/**
+ * Automatic instance migration to balance load. Source: Incus server configuration, `cluster.rebalance.*`.
+ */
 export const Rebalancing = z.object({
   everyMin: z.number(),
-  /** By how many per cent the load of two members has to differ. */
+  /** The load difference between two members that triggers a migration. */
   thresholdPercent: z.number(),
 });
 export type Rebalancing = z.infer<typeof Rebalancing>;
@@ -59,7 +64,7 @@ export const Services = z.object({
   links: part(ClusterLink),
   placementGroups: part(PlacementGroup),
   replicators: part(Replicator),
-  /** One, or none where it is off. */
+  /** Has one item if rebalancing is enabled, and none otherwise. */
   rebalancing: part(Rebalancing),
 });
 export type Services = z.infer<typeof Services>;

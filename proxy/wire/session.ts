@@ -1,14 +1,13 @@
-/** Who somebody is. */
 import * as z from 'zod/mini';
 
-/** A viewer reads. An operator writes notes, too, and reads what is said of others. */
+/** A viewer has read access. An operator can also write notes and see information about other users. */
 export const Role = z.enum(['viewer', 'operator']);
 export type Role = z.infer<typeof Role>;
 
-/** How somebody became known. `open`: nobody has to be. `token`: a program that sends one. */
+/** `open` means that login is disabled. `token` is an API token. */
 export const Way = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
 export type Way = z.infer<typeof Way>;
 
-/** Whoever asks. `name`: null where that is nobody in particular. */
+/** The authenticated client. `name` is null for an anonymous user. */
 export const SessionViewer = z.object({ name: z.nullable(z.string()), role: Role, by: Way });
 export type SessionViewer = z.infer<typeof SessionViewer>;

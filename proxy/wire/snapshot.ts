@@ -1,7 +1,6 @@
 /**
- * What one roll call saw. Fields that LXD reports keep LXD's names (`server_name`, `failure_domain`);
- * what Rollcall adds is camelCase, so a reader can tell by whose word a value is.
- * Times are integer milliseconds since 1970 UTC, by the proxy's clock.
+ * The result of one poll. Fields from LXD keep their snake_case names, and fields that Rollcall adds are
+ * camelCase. Timestamps are Unix time in integer milliseconds, on the proxy's clock.
  */
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
@@ -12,15 +11,17 @@ import { Trust } from './trust.ts';
 import { Vitals } from './vitals.ts';
 import { Warning } from './warning.ts';
 
-/** Since when something has been so. `witnessed`: the proxy saw it begin; otherwise it already was so at `atMs`. */
+/**
+ * The start of a state. If `witnessed` is false, the state was first observed at `atMs` and may have started
+ * earlier.
+ */
 export const Since = z.object({ atMs: z.number(), witnessed: z.boolean() });
 export type Since = z.infer<typeof Since>;
 
 /**
- * Why something could not be had from a server.
- * `blocked`: the call is accepted and kept waiting, as every member does while the cluster database elects a leader.
- * `stale-view`: an answer in which the answering member calls itself Offline, as they come right after an election.
- * `lxd-error`: the server answered with an error of its own (5xx), as it does without quorum.
+ * Why a request failed. `blocked` means that the server accepted the request but stalled, as during a leader
+ * election. `stale-view` is a response in which the responding member lists itself as Offline, as happens
+ * right after an election. `lxd-error` is a 5xx response, as returned without quorum.
  */
 export const FailureKind = z.enum([
   'refused',
@@ -43,14 +44,13 @@ export const FailureKind = z.enum([
 ]);
 export type FailureKind = z.infer<typeof FailureKind>;
 
-/** A failure as the page shows it. `message` is for people and never branched on. */
+/** `message` is for display only. Branch on `kind`. */
 export const Failure = z.object({ kind: FailureKind, message: z.string() });
 export type Failure = z.infer<typeof Failure>;
 
 /**
- * How one part of a roll call stands. A part that is not `ok` keeps its last good value; `observedAtMs` is that
- * value's own time (null: never had one).
- * `refused`: our certificate may not read it. `unsupported`: this server does not offer it.
+ * The state of one part of a poll. A part that is not `ok` keeps its last good value, which was read at
+ * `observedAtMs` (null if never). `refused` means that Rollcall's certificate lacks permission.
  */
 export const PartState = z.object({
   status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
@@ -61,24 +61,26 @@ export const PartState = z.object({
 export type PartState = z.infer<typeof PartState>;
 
 /**
- * Our own witness of a member: TLS connect and `GET /1.0` at the member itself, asking nobody else.
- * `silent`: nothing answered. `wrong`: something answered that is not this member of this cluster
- * (another certificate, another name, a member that was removed, garbage). `pending`: nothing can be said of it, since it has
- * not been probed yet, or, with a `failure`, since this machine has no way to it.
+ * Rollcall's direct check of a member: a TLS connection and `GET /1.0`. `silent` means no response. `wrong`
+ * means an unexpected response, such as a different certificate or name, a removed member or an invalid body.
+ * `pending` means not probed yet or, if `failure` is set, that there is no route to the member.
  */
 export const Probe = z.object({
   state: z.enum(['pending', 'answering', 'silent', 'wrong']),
-  /** Time from the request to the whole answer; null unless answering. */
+  /** Time until the full response arrived. Null unless the state is `answering`. */
   latencyMs: z.nullable(z.number()),
-  /** `environment.server_version` of the last answer. */
+  /** `environment.server_version` from the last response. */
   version: z.nullable(z.string()),
   failure: z.nullable(Failure),
-  /** When the last probe ended; null before the first. */
+  /** When the last probe finished. Null before the first probe. */
   observedAtMs: z.nullable(z.number()),
   since: Since,
-  /** Where it answers, if not at its own `url`: that may be in a network of the members' own. */
+  /**
+   * The URL at which the member responded, if it differs from the listed `url`, which may be on a private
+   * network.
+   */
   url: z.exactOptional(z.string()),
-  /** It answers, but for some time far more slowly than it usually does. */
+  /** Set while the member consistently responds much more slowly than usual. */
   slow: z.exactOptional(z.object({ usualMs: z.number(), sinceMs: z.number() })),
 });
 export type Probe = z.infer<typeof Probe>;
@@ -87,11 +89,11 @@ export type Probe = z.infer<typeof Probe>;
 export const LxdMember = z.object({
   server_name: z.string(),
   url: z.string(),
-  /** Leader, voter or stand-by; not "the database works here". */
+  /** True for a leader, voter or stand-by. It does not indicate database health. */
   database: z.boolean(),
-  /** An open set: Online, Offline, Evacuated, Blocked, Evacuating, Restoring, and what may come. */
+  /** Online, Offline, Evacuated, Blocked, Evacuating or Restoring. New values can appear. */
   status: z.string(),
-  /** Free text whose figures change at every read; shown as it is, never parsed, and compared by its other words alone. */
+  /** Free text. Comparisons ignore its numbers, which change on every read. */
   message: z.string(),
   architecture: z.string(),
   roles: z.array(z.string()),
@@ -102,12 +104,12 @@ export const LxdMember = z.object({
 });
 export type LxdMember = z.infer<typeof LxdMember>;
 
-/** A member by both witnesses, side by side and never merged, with its numbers. */
+/** A member with its reported status, probe and metrics. The status and the probe are never merged. */
 export const Member = z.extend(LxdMember, {
   statusSince: Since,
   probe: Probe,
   vitals: Vitals,
-  /** It was no operator who evacuated it: the cluster did, since it was away for too long (`cluster.healing_threshold`). */
+  /** Set if the cluster evacuated the member automatically after `cluster.healing_threshold`. */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
   /** Removed shortly after the member is back in service. */
   maintenance: z.exactOptional(Maintenance),
@@ -125,15 +127,15 @@ export const ClusterGroup = z.object({
 export type ClusterGroup = z.infer<typeof ClusterGroup>;
 
 /**
- * What is asked more seldom than the roll is called, so that it costs the cluster next to nothing. `everyMs`: how often
- * at present; it grows where an answer takes the cluster long.
+ * The state of a slow poll, which runs less often to limit the load on the cluster. `everyMs` is the current
+ * interval, which grows when responses are slow.
  */
 export const RingState = z.extend(PartState, { everyMs: z.number() });
 export type RingState = z.infer<typeof RingState>;
 
 /**
- * `state`, `resources`, `pools`: of each member, asked at its own address; here what is so for all of them, such as that
- * the server does not offer it. `events`: whether we hear the cluster's events as they happen.
+ * `state`, `resources` and `pools` are polled on each member, and these entries hold their cluster-wide
+ * state. `events` is the state of the event stream.
  */
 export const Rings = z.object({
   state: RingState,
@@ -147,8 +149,8 @@ export const Rings = z.object({
 export type Rings = z.infer<typeof Rings>;
 
 /**
- * Space of a storage pool in the whole cluster, as far as it is known. A remote pool is one for all members, which all
- * report alike, so it counts once; the others are added up. `members`: how many of them told.
+ * The known space of a pool across the cluster. A remote pool is counted once, and local pools are summed.
+ * `members` counts the members that reported it.
  */
 export const PoolTotal = z.object({
   name: z.string(),
@@ -160,66 +162,67 @@ export const PoolTotal = z.object({
 });
 export type PoolTotal = z.infer<typeof PoolTotal>;
 
-/** Which cluster it is, and who spoke for it. Nulls: not known yet. */
+/** Nullable fields are null until the cluster has reported them. */
 export const ClusterIdentity = z.object({
-  /** The cluster's id in URLs: its name in the configuration. */
+  /** The cluster's ID in URLs, which is its name in the configuration. */
   key: z.string(),
   name: z.string(),
-  /** A simulated cluster: everything about it is made up, and every page must say so. */
+  /** True for a simulated cluster. Every page must label it as such. */
   demo: z.boolean(),
   product: z.nullable(z.enum(['lxd', 'incus'])),
   serverVersion: z.nullable(z.string()),
-  /** The member whose word the list is: `environment.server_name` of the one that answered. */
+  /** The `environment.server_name` of the member that returned the member list. */
   answeringMember: z.nullable(z.string()),
   clustered: z.nullable(z.boolean()),
-  /** We could be an identity that may only view (LXD: `access_management_tls`). */
+  /** The server supports read-only TLS identities (LXD API extension `access_management_tls`). */
   hasIdentities: z.exactOptional(z.literal(true)),
 });
 export type ClusterIdentity = z.infer<typeof ClusterIdentity>;
 
-/** Who leads the cluster database, and whom it took over from if this run saw that. */
+/** The database leader. `previous` is null unless this proxy process observed the change. */
 export const Leadership = z.object({ member: z.string(), since: Since, previous: z.nullable(z.string()) });
 export type Leadership = z.infer<typeof Leadership>;
 
-/** Since when what a verdict names has been wrong, by what it is and `/` and whose: see `proxy/domain/reasons/began.ts`. */
+/** The start time of each problem, keyed by `code/member`. See `proxy/domain/reasons/start-times.ts`. */
 export const Began = z.record(z.string(), Since);
 export type Began = z.infer<typeof Began>;
 
-/** Not looked into here: the shapes of all kinds of actions would be in the first script of the page. */
+/** Not validated, to keep the action schemas out of the initial bundle. */
 const ShownRun: z.ZodMiniType<ActionRun> = z.any();
 
-/** All of a snapshot but its lists of members, operations and warnings: small, so that a stream can send it whole with every beat. */
+/**
+ * A snapshot without its members, operations and warnings. It is small enough to send in full with every
+ * delta.
+ */
 export const SnapshotFrame = z.object({
   cluster: ClusterIdentity,
-  /** When this snapshot was put together; each part and probe has its own, older time. */
+  /** When the snapshot was assembled. Each part and probe has its own, earlier timestamp. */
   observedAtMs: z.number(),
-  /** When this run of the proxy began to watch: nothing before it is known. */
+  /** When this proxy process started polling the cluster. */
   watchedSinceMs: z.number(),
   rollCallIntervalMs: z.number(),
   probeIntervalMs: z.number(),
   parts: z.object({ server: PartState, cluster: PartState, members: PartState, groups: PartState }),
   rings: Rings,
   groups: z.array(ClusterGroup),
-  /** By name. */
+  /** Sorted by name. */
   pools: z.array(PoolTotal),
   leadership: z.nullable(Leadership),
   certificates: z.object({
-    /** End of our client certificate's validity. */
     clientNotAfterMs: z.nullable(z.number()),
-    /** End of the cluster certificate's validity, as presented. */
     serverNotAfterMs: z.nullable(z.number()),
   }),
   trust: Trust,
   recording: Recording,
   began: Began,
-  /** What operators have the cluster do: actions under way, and those that have just ended, the latest first. */
+  /** Running and recently finished actions, newest first. */
   actions: z.exactOptional(z.array(ShownRun)),
 });
 export type SnapshotFrame = z.infer<typeof SnapshotFrame>;
 
 /**
- * What one roll call saw. Members stand in the order of joining, as LXD lists them; operations the latest first,
- * those under way before those that have just ended; warnings the worst first.
+ * Members are in join order, as LXD lists them. Operations are sorted running first, then newest first.
+ * Warnings are sorted worst first.
  */
 export const ClusterSnapshot = z.extend(SnapshotFrame, {
   members: z.array(Member),

@@ -1,32 +1,32 @@
-/** Tokens by which programs read, and write where they may: the shapes of `/api/tokens`. */
+/** Schemas for `/api/tokens`, which manages API tokens. */
 import * as z from 'zod/mini';
 import { DisplayClusters, DisplayDraft } from './display.ts';
 import { Role } from './session.ts';
 
-/** Times are ms UTC; null: that has not happened, or never will. */
+/** `lastUsedAtMs` is null for an unused token, and `expiresAtMs` is null if the token never expires. */
 export const Token = z.object({
   id: z.string(),
-  /** Text of whoever made it. No two have the same. */
+  /** Unique among tokens. Untrusted user input. */
   name: z.string(),
   role: Role,
   clusters: DisplayClusters,
   madeAtMs: z.number(),
-  /** The name of whoever made it; null: nobody in particular. */
+  /** Null for an anonymous user. */
   madeBy: z.nullable(z.string()),
-  /** To the hour. */
+  /** Accurate to one hour. */
   lastUsedAtMs: z.nullable(z.number()),
   expiresAtMs: z.nullable(z.number()),
 });
 export type Token = z.infer<typeof Token>;
 
-/** `GET /api/tokens`: those that are not revoked, the newest first. */
+/** Response to `GET /api/tokens`, newest first. Revoked tokens are excluded. */
 export const TokensAnswer = z.object({ tokens: z.array(Token) });
 export type TokensAnswer = z.infer<typeof TokensAnswer>;
 
-/** Body of `POST /api/tokens`. `forMs`: how long it holds, from 1 s to 3650 days; null: until it is revoked. */
+/** Body of `POST /api/tokens`. `forMs` is the lifetime, from 1 s to 3650 days, or null for no expiry. */
 export const TokenDraft = z.object({ ...DisplayDraft.shape, role: Role, forMs: z.nullable(z.number()) });
 export type TokenDraft = z.infer<typeof TokenDraft>;
 
-/** What it is answered with. `secret`: this once, and never again. */
+/** Response to `POST /api/tokens`. The secret is returned only once. */
 export const TokenMade = z.object({ token: Token, secret: z.string() });
 export type TokenMade = z.infer<typeof TokenMade>;

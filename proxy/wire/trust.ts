@@ -1,11 +1,11 @@
-/** By what the cluster is known, and what it lets us do. */
+/** The pinned cluster certificate and the permissions of Rollcall's certificate. */
 import * as z from 'zod/mini';
 import { Grant } from './grant.ts';
 
 /**
- * A certificate other than the pinned one, which servers of the cluster presented when they were last connected to. They are
- * sent nothing. `by`: the members that present it, by name, or the URLs of servers while no member is known.
- * `sinceMs`: when it was first seen by this run.
+ * A certificate that servers presented instead of the pinned one. Rollcall sends no requests to these
+ * servers. `by` lists their member names, or their URLs if no members are known. `sinceMs` is when this proxy
+ * process first saw the certificate.
  */
 export const OtherCertificate = z.object({
   /** SHA-256: 64 lower-case hexadecimal digits. */
@@ -17,15 +17,15 @@ export const OtherCertificate = z.object({
 export type OtherCertificate = z.infer<typeof OtherCertificate>;
 
 export const Trust = z.object({
-  /** SHA-256 of the certificate that the cluster is known by (pinned); null: of then it is not known. */
+  /** SHA-256 of the pinned certificate. Null if it was not recorded for that time. */
   pin: z.nullable(z.string()),
-  /** What our certificate may; null: the cluster has not said. */
+  /** Null if the cluster has not reported it. */
   grant: z.nullable(Grant),
-  /** Those that most present first. */
+  /** Sorted by the number of members that present them, highest first. */
   others: z.array(OtherCertificate),
   /**
-   * By whose word the pin is no longer that of the settings, in the run that saw it change: the cluster's own, over a
-   * connection that still matched, or that of the authority in the settings.
+   * Set if this proxy process replaced the configured pin. Either the cluster announced the new certificate
+   * over a trusted connection, or the configured certificate authority issued it.
    */
   pinBy: z.exactOptional(z.enum(['cluster', 'authority'])),
 });

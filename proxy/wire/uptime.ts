@@ -1,10 +1,15 @@
-/** For how much of the last days a cluster was available, and each member reachable. */
+/** Cluster availability and member reachability over recent days. */
 import * as z from 'zod/mini';
 
-/** Shares, 0 to 1; null: there was no such time. `up`: of the time that was recorded. `recorded`: of all of it. */
+/**
+ * `up` is a share of the recorded time, and `recorded` is a share of the whole range. Both range from 0 to 1,
+ * and are null if the denominator is 0.
+ */
 const UpShare = z.object({ up: z.nullable(z.number()), recorded: z.nullable(z.number()) });
 
-/** `GET /api/clusters/:cluster/uptime`. The shortest range first; each ends at `nowMs`. */
+/**
+ * Response to `GET /api/clusters/:cluster/uptime`. Ranges are sorted shortest first, and all end at `nowMs`.
+ */
 export const Uptime = z.object({
   nowMs: z.number(),
   ranges: z.array(z.object({ days: z.number(), cluster: UpShare, members: z.record(z.string(), UpShare) })),

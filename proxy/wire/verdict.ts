@@ -1,7 +1,7 @@
-/** The answer to "is my cluster all right?", as data. */
+/** The health assessment of a cluster. */
 import * as z from 'zod/mini';
 
-/** `unknown` is a state of its own: neither well nor down, and never shown as either. */
+/** `unknown` must never be shown as healthy or as down. */
 export const Level = z.enum(['ok', 'degraded', 'critical', 'unknown']);
 export type Level = z.infer<typeof Level>;
 
@@ -43,25 +43,25 @@ export const ReasonCode = z.enum([
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 
-/** One thing that an operator should know. A `notice` leaves the cluster's level as it is. */
+/** One finding behind a verdict. A `notice` does not affect the cluster's level. */
 export const Reason = z.object({
   code: ReasonCode,
   level: z.enum(['notice', 'degraded', 'critical', 'unknown']),
-  /** The members it is about, in the order of the list; empty when it is about the cluster. */
+  /** The affected members, in list order. Empty for a cluster-wide reason. */
   members: z.array(z.string()),
-  /** One sentence, to be shown as it is. */
+  /** A complete sentence for display. */
   text: z.string(),
-  /** When it began; null: that is not known. */
+  /** Null if the start time is unknown. */
   sinceMs: z.nullable(z.number()),
-  /** It was so already at `sinceMs`, and nobody saw it begin. */
+  /** Set if the start was not observed, so the problem may predate `sinceMs`. */
   witnessed: z.exactOptional(z.literal(false)),
 });
 export type Reason = z.infer<typeof Reason>;
 
 /**
- * How the cluster database stands. `electing`: for a minute at most, then `unknown`, for no election takes that long.
- * `present`: voters that nobody doubts. `headroom`: how many more voters may be lost before the database stops,
- * counted from `present`, so it never promises more than was seen; never negative.
+ * The state of the cluster database. `electing` becomes `unknown` after a minute, because no election takes
+ * that long. `present` counts the voters that are certainly up. `headroom` is how many of them can fail
+ * before the database stops, and is never negative.
  */
 export const Quorum = z.object({
   state: z.enum(['holds', 'electing', 'lost', 'unknown']),
@@ -75,7 +75,7 @@ export type Quorum = z.infer<typeof Quorum>;
 
 export const Verdict = z.object({
   level: Level,
-  /** One sentence: the worst there is to say, or that all is well. */
+  /** Describes the worst problem, or states that the cluster is healthy. */
   sentence: z.string(),
   quorum: Quorum,
   /** Worst first. */

@@ -1,10 +1,10 @@
 /**
- * The numbers of a member that an overview shows. They come on slower rings than the roll call, each with a time of its
- * own; what is more is in the member's detail. Null: not known, or the server does not tell.
+ * The member metrics shown on the overview. They come from slow polls, each with its own timestamp. A value
+ * is null if it is unknown or not reported.
  */
 import * as z from 'zod/mini';
 
-/** Instances of a member by LXD's status, and by kind. `other`: statuses that are none of these, such as Starting. */
+/** Instance counts by status and by type. `other` covers the remaining statuses, such as Starting. */
 export const InstanceCounts = z.object({
   running: z.number(),
   stopped: z.number(),
@@ -16,13 +16,12 @@ export const InstanceCounts = z.object({
 });
 export type InstanceCounts = z.infer<typeof InstanceCounts>;
 
-/** Space of a storage pool as one member sees it, bytes. */
 export const PoolSpace = z.object({ name: z.string(), usedBytes: z.number(), totalBytes: z.number() });
 export type PoolSpace = z.infer<typeof PoolSpace>;
 
 /**
- * `usedBytes` is `/1.0/resources` `memory.used`, without the page cache. `freeBytes` is sysinfo's `free_ram`, which
- * counts the page cache as used, so that it is small on a healthy host, too.
+ * `usedBytes` is `memory.used` from `/1.0/resources`, which excludes the page cache. `freeBytes` is sysinfo's
+ * `free_ram`, which counts the page cache as used and is therefore low even on a healthy host.
  */
 const MemoryUse = z.object({
   totalBytes: z.number(),
@@ -33,18 +32,17 @@ const MemoryUse = z.object({
 export const Vitals = z.object({
   /** When load, uptime and free memory were read; API extension `cluster_member_state`. */
   stateAtMs: z.nullable(z.number()),
-  /** Over 1, 5 and 15 minutes. */
+  /** Load averages over 1, 5 and 15 minutes. */
   load: z.nullable(z.tuple([z.number(), z.number(), z.number()])),
-  /** Of the host since it was booted, seconds; not of the daemon. */
+  /** Uptime of the host, not of the daemon. */
   uptimeS: z.nullable(z.number()),
   /** When used memory and the number of CPUs were read, from `/1.0/resources`. */
   resourcesAtMs: z.nullable(z.number()),
-  /** Logical CPUs: what a load is measured against. */
+  /** The number of logical CPUs. */
   cpuThreads: z.nullable(z.number()),
   memory: z.nullable(MemoryUse),
   poolsAtMs: z.nullable(z.number()),
   fullestPool: z.nullable(PoolSpace),
-  /** Null while the instances are not known. */
   instances: z.nullable(InstanceCounts),
 });
 export type Vitals = z.infer<typeof Vitals>;

@@ -22,7 +22,7 @@ testReasons(
         'before anything has answered',
         { members: [], parts: { members: pendingPart, server: pendingPart } },
         'unknown',
-        'Waiting for the first answer from the cluster.',
+        'Waiting for the first response from the cluster.',
       ],
     ],
     unreachable: [
@@ -36,7 +36,7 @@ testReasons(
           parts: { members: failed('blocked', MINUTE), server: failed('timeout', 40 * SECOND) },
         },
         'unknown',
-        'No member of the cluster has answered for 40 s.',
+        'No member of the cluster has responded for 40 s.',
       ],
       [
         'counted from the last probe that was answered',
@@ -45,15 +45,15 @@ testReasons(
           parts: { members: failed('blocked', MINUTE), server: failed('timeout', 40 * SECOND) },
         },
         'unknown',
-        'No member of the cluster has answered for 20 s.',
+        'No member of the cluster has responded for 20 s.',
       ],
       [
         'when nothing ever answered',
         { members: [], parts: { members: failed('refused', null), server: failed('refused', null) } },
         'unknown',
-        'No member of the cluster answers.',
+        'No member of the cluster is responding.',
       ],
-      ['as soon as nothing answers', cutOff, 'unknown', 'No member of the cluster has answered for 5 s.'],
+      ['as soon as nothing answers', cutOff, 'unknown', 'No member of the cluster has responded for 5 s.'],
       [
         'counted from the last answer of any kind',
         {
@@ -61,7 +61,7 @@ testReasons(
           parts: { members: failed('blocked', MINUTE), server: failed('timeout', 40 * SECOND) },
         },
         'unknown',
-        'No member of the cluster has answered for 20 s.',
+        'No member of the cluster has responded for 20 s.',
       ],
       [
         'when the snapshot itself has grown old, of which the members are not to blame',
@@ -82,7 +82,7 @@ testReasons(
           parts: { members: failed('pin-mismatch', null), server: failed('pin-mismatch', null) },
         },
         'unknown',
-        'The server presents another certificate than the pinned one, so Rollcall sends it nothing.',
+        'The server presents a different certificate than the pinned one, so Rollcall sends it no requests.',
       ],
       [
         'with both fingerprints, once most members present another',
@@ -91,7 +91,7 @@ testReasons(
           trust: presentedBy('node-1', 'node-2'),
         },
         'unknown',
-        'The members present another certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa), so Rollcall sends them nothing.',
+        'The members present a different certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa), so Rollcall sends them no requests.',
       ],
       [
         'before any member is known, by the server that is asked',
@@ -101,13 +101,13 @@ testReasons(
           trust: presentedBy('https://10.0.0.1:8443'),
         },
         'unknown',
-        'The server presents another certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa), so Rollcall sends it nothing.',
+        'The server presents a different certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa), so Rollcall sends it no requests.',
       ],
       [
         'while connections from before go on',
         { trust: presentedBy('node-1', 'node-2', 'node-3') },
         'degraded',
-        'The members present another certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa); only existing connections still work.',
+        'The members present a different certificate (bbbbbbbbbbbb) than the pinned one (aaaaaaaaaaaa); only existing connections still work.',
       ],
     ],
     'not-trusted': [
@@ -121,7 +121,7 @@ testReasons(
         'when our certificate is known but may not read the list',
         { members: [], parts: { members: failed('forbidden', null) } },
         'unknown',
-        "Rollcall's certificate may not read the member list.",
+        "Rollcall's certificate is not allowed to read the member list.",
       ],
     ],
     'not-clustered': [
@@ -129,7 +129,7 @@ testReasons(
         'when the server stands alone',
         { members: [], parts: { members: failed('not-clustered', null) } },
         'unknown',
-        'The server answers but is not part of a cluster.',
+        'The server responds but is not part of a cluster.',
       ],
     ],
     'list-failing': [
@@ -137,7 +137,7 @@ testReasons(
         'once the list is too old, while members answer',
         { parts: { members: failed('garbage', 12 * SECOND) } },
         'unknown',
-        'The member list has not been read for 12 s: unreadable answer.',
+        'The member list has not been read for 12 s: invalid response.',
       ],
       [
         'when the list is old without having failed',
@@ -149,7 +149,7 @@ testReasons(
         'when the database fails before any member is known',
         { members: [], parts: { members: failed('lxd-error', null, 10 * SECOND) } },
         'unknown',
-        'The member list has never been read: the server answers with an error.',
+        'The member list has never been read: the server returned an error.',
       ],
       ['when the list is empty', { members: [] }, 'unknown', 'LXD lists no members at all.'],
     ],
@@ -196,7 +196,7 @@ testReasons(
         'while the list is read',
         { parts: { groups: failed('lxd-error', 12 * SECOND) } },
         'notice',
-        'Cluster groups could not be read: the server answers with an error.',
+        'Cluster groups could not be read: the server returned an error.',
       ],
     ],
   },

@@ -51,7 +51,7 @@ testReasons(
         'with no more voters than are needed',
         listFailing('lxd-error', 2, 2 * MINUTE),
         'critical',
-        'The cluster database has not answered for 2 min, with 2 of 3 voters reachable.',
+        'The cluster database has not responded for 2 min, with 2 of 3 voters reachable.',
       ],
       [
         'with voters of whom nothing is known',
@@ -60,19 +60,19 @@ testReasons(
           parts: { members: failed('lxd-error', 2 * MINUTE) },
         },
         'critical',
-        'The cluster database has not answered for 2 min.',
+        'The cluster database has not responded for 2 min.',
       ],
       [
         'when no election takes that long',
         listFailing('lxd-error', 3, 2 * MINUTE),
         'critical',
-        'The cluster database has not answered for 2 min, with 3 of 3 voters reachable.',
+        'The cluster database has not responded for 2 min, with 3 of 3 voters reachable.',
       ],
       [
         'also when no voter was ever known',
         { members: [], parts: { members: failed('lxd-error', null, 2 * MINUTE) } },
         'critical',
-        'The cluster database has not answered for 2 min.',
+        'The cluster database has not responded for 2 min.',
       ],
     ],
     'all-offline': [
@@ -80,13 +80,13 @@ testReasons(
         'when every member is listed as Offline',
         { members: threeWell().map((each) => ({ ...each, status: 'Offline' })) },
         'degraded',
-        'LXD shows every member as Offline, even the answering one. No heartbeats are recorded.',
+        'LXD shows every member as Offline, even the responding one. No heartbeats are recorded.',
       ],
       [
         'when outdated lists do not end',
         listFailing('stale-view', 3, 2 * MINUTE),
         'degraded',
-        'The member list is outdated: it shows even the answering member as Offline. No heartbeats are recorded.',
+        'The member list is outdated: it shows even the responding member as Offline. No heartbeats are recorded.',
       ],
     ],
     'no-leader': [

@@ -6,7 +6,7 @@ import { NOW_MS, SECOND, notProbed, offline, online, snapshotOf } from '../testi
 const failure = { kind: 'timeout', message: 'no connection' } as const;
 const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };
 const apart = third(online('node-3', undefined, { probe }));
-const told = 'No route from here to node-3: only LXD tells its status.';
+const told = 'No route from here to node-3: only LXD reports its status.';
 
 testReasons(
   { 'out-of-reach': [['a member that nobody can probe from here', apart, 'notice', told, ['node-3']]] },

@@ -23,7 +23,7 @@ const memory = (usedGib: number): Partial<Vitals> => ({
 });
 const having = (member: Member, numbers: Partial<Vitals>): Member => ({ ...member, vitals: vitals(numbers) });
 
-/** Three members with these numbers, one after the other. */
+/** Three members with the given metrics, in order. */
 const with3 = (...numbers: Partial<Vitals>[]): SceneDiffers => ({
   members: [one, two, three].map((member, index) => having(member, numbers[index] ?? {})),
 });
@@ -142,7 +142,7 @@ describe('of any use of any number of members', () => {
     fc.assert(
       fc.property(uses, (gib) => {
         const members = memberRow(gib.length, (name, number) =>
-          // Of different sizes, so that nobody takes them for one.
+          // The sizes differ so that the pools are not detected as one shared pool.
           having(online(name), pool(gib[number - 1] ?? 0, 'local', 1000 + number)),
         );
         const told = verdictOf({ members }).reasons.filter(({ code }) => code === 'pool-full');

@@ -22,7 +22,7 @@ const newer = (name: string, waitsForMs: number) =>
   });
 const leader = older('node-1', ['database-leader']);
 const progress =
-  'Upgrade under way: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
+  'Upgrade in progress: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
 
 testReasons(
   {
@@ -38,7 +38,7 @@ testReasons(
         'all but one have it',
         { members: [leader, newer('node-2', 4 * MINUTE), newer('node-3', MINUTE)] },
         'degraded',
-        'Upgrade under way: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.',
+        'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.',
         ['node-1', 'node-2', 'node-3'],
       ],
       [
@@ -85,14 +85,14 @@ testReasons(
           ],
         },
         'degraded',
-        'Upgrade under way: node-1 is still to be upgraded.',
+        'Upgrade in progress: node-1 is still to be upgraded.',
         ['node-1', 'node-2', 'node-3'],
       ],
       [
         'LXD says of nobody who is behind',
         { members: ['node-1', 'node-2', 'node-3'].map((name) => blocked(name, 'Needs updating')) },
         'degraded',
-        'Upgrade under way: the members run different versions.',
+        'Upgrade in progress: the members run different versions.',
         ['node-1', 'node-2', 'node-3'],
       ],
     ],
@@ -115,7 +115,7 @@ it('one that has waited for an hour is a problem of its own', () => {
   const { sentence, reasons, quorum } = verdictOf({
     members: [leader, newer('node-2', 60 * MINUTE), older('node-3')],
   });
-  const halted = 'node-2 has been waiting for 1 h: it answers nobody until node-1 and node-3 are upgraded.';
+  const halted = 'node-2 has been waiting for 1 h: it will not respond until node-1 and node-3 are upgraded.';
   expect(sentence).toBe(`${progress} ${halted}`);
   expect(reasons[1]).toMatchObject({
     level: 'degraded',

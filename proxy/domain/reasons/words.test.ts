@@ -16,7 +16,7 @@ describe('nameList', () => {
   });
 });
 
-/** Members that have been so for each of these times (ms). */
+/** Creates one member for each status age, in ms. */
 const lastingFor = (...ages: number[]) =>
   memberRow(ages.length, (name, number) =>
     online(name, [], { statusSince: { atMs: NOW_MS - (ages[number - 1] ?? 0), witnessed: true } }),

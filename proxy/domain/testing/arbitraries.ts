@@ -24,7 +24,7 @@ import {
   wrong,
 } from './scenes.ts';
 
-/** Every way in which LXD and Incus write down that a member votes, the leader's first. */
+/** Every role combination that marks a voter in LXD or Incus. The leader's combinations come first. */
 export const VOTER_ROLES: readonly (readonly string[])[] = [
   ['database-leader', 'database'],
   ['database-leader'],
@@ -105,7 +105,7 @@ const memberFacts = fc.record({
   ),
 });
 
-/** Members with 0 to 7 voters in any vocabulary, at most one leader, and up to three that do not vote. */
+/** Up to seven voters, including at most one leader, and up to three non-voters. */
 export const memberLists: fc.Arbitrary<Member[]> = fc
   .record({
     voters: fc.array(fc.tuple(fc.constantFrom(...VOTER_ROLES.slice(2)), memberFacts), { maxLength: 7 }),
@@ -133,7 +133,9 @@ const operationLists = fc.constantFrom<Operation[]>(
 );
 const warningLists = fc.constantFrom<Warning[]>([], [warning('w')], [warning('w', { count: 2 })]);
 
-/** Snapshots of any members in any state of the parts, as consistent as a poller makes them: none listed, none known. */
+/**
+ * Random snapshots that the poller could produce: there are no members unless the member list has been read.
+ */
 export const snapshots = fc
   .record({
     members: memberLists,

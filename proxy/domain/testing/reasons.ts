@@ -1,4 +1,4 @@
-/** How rules are tested: each by scenes, with the sentence that it says of them or none. */
+/** Helpers for table-driven tests of verdict rules. */
 import { describe, expect, it } from 'vitest';
 import { assess } from '../assess.ts';
 import type { FailureKind, Member } from '../../wire/snapshot.ts';
@@ -14,7 +14,7 @@ import {
   threeWell,
 } from './scenes.ts';
 
-/** A scene, and the reason that must come of it; `members` where it is about some. */
+/** A scenario and the reason that it must produce. */
 export type Said = [
   when: string,
   scene: SceneDiffers,
@@ -23,7 +23,7 @@ export type Said = [
   members?: string[],
 ];
 
-/** A reason that must not come of a scene. */
+/** A scenario and a reason that it must not produce. */
 export type Unsaid = [code: ReasonCode, when: string, scene: SceneDiffers];
 
 export const verdictOf = (scene: SceneDiffers): Verdict => assess(snapshotOf(scene), NOW_MS);
@@ -42,27 +42,27 @@ export function testReasons(said: Partial<Record<ReasonCode, Said[]>>, unsaid: U
   });
 }
 
-/** Three voters of which the first leads, and all are well. */
+/** Three healthy voters. The first is the leader. */
 export const one = online('node-1', ['database-leader', 'database']);
 export const two = online('node-2');
 export const three = online('node-3');
 
-/** A cluster of which two members are well, and the third one is this. */
+/** A cluster of two healthy members and the given one. */
 export const third = (member: Member): SceneDiffers => ({ members: [one, two, member] });
 
-/** A member that is well and has no part in the cluster database. */
+/** A healthy member with no database role. */
 export const spare = (name: string, differs: Partial<Member> = {}): Member => online(name, [], differs);
 
-/** What makes a member one that stopped answering us 12 s ago. */
+/** Overrides for a member that stopped responding 12 s ago. */
 export const silentNow = { probe: silent({ forMs: 12 * SECOND }) };
 
-/** A cluster none of which answers us any more. */
+/** A cluster in which no member responds. */
 export const cutOff = {
   members: threeWell().map((each) => ({ ...each, probe: silent({ forMs: 5 * SECOND }) })),
   parts: { members: failed('timeout', 5 * SECOND), server: failed('timeout', 5 * SECOND) },
 };
 
-/** A cluster whose list has failed for `forMs`, while the first `up` of its three voters answer us. */
+/** A cluster whose member list has failed for `forMs`, while the first `up` of its three voters respond. */
 export const listFailing = (kind: FailureKind, up: number, forMs: number): SceneDiffers => ({
   members: threeWell().map((each, index) => (index < up ? each : { ...each, probe: silent({ forMs }) })),
   parts: { members: failed(kind, forMs) },

@@ -1,4 +1,4 @@
-/** Snapshots for tests, built from what matters in each: everything not said is well, and was seen at `NOW_MS`. */
+/** Test factories for snapshots. By default, all data is healthy and was observed at `NOW_MS`. */
 import type {
   ClusterSnapshot,
   FailureKind,
@@ -14,7 +14,7 @@ import { NO_TRUST, type Trust } from '../../wire/trust.ts';
 import { NO_VITALS, type Vitals } from '../../wire/vitals.ts';
 import type { Warning } from '../../wire/warning.ts';
 
-/** What the members of this name present in place of the pinned certificate. */
+/** Trust state in which the named members present a different certificate. */
 export const presentedBy = (...by: string[]): Trust => ({
   pin: PIN,
   grant: null,
@@ -23,18 +23,17 @@ export const presentedBy = (...by: string[]): Trust => ({
 export const PIN = `aaaaaaaaaaaa${'0'.repeat(52)}`;
 export const OTHER_PIN = `bbbbbbbbbbbb${'0'.repeat(52)}`;
 
-/** The moment at which scenes are judged. */
 export const NOW_MS = Date.UTC(2026, 10, 23, 3, 12, 7);
 export const BEAT_MS = 2000;
 export const SECOND = 1000;
 export const MINUTE = 60_000;
 export const DAY = 86_400_000;
 
-/** The oldest age (ms) that still counts as live. */
+/** The maximum age that still counts as fresh. */
 export const STILL_FRESH_MS = 3 * BEAT_MS;
 export const TOO_OLD_MS = STILL_FRESH_MS + 1;
 
-/** How long ago scenes began, unless they say otherwise. */
+/** The default start time of every state. */
 const LONG_AGO_MS = NOW_MS - DAY;
 
 const failureOf = (kind: FailureKind) => ({ kind, message: `${kind} happened` });
@@ -53,7 +52,7 @@ export const pendingPart: PartState = {
   failingSinceMs: null,
 };
 
-/** A part that has failed since its value grew old, or for `forMs`; `ageMs` null: it never had a value. */
+/** A part that has failed for `forMs`. `ageMs` is the age of its last value, or null if it never had one. */
 export const failed = (kind: FailureKind, ageMs: number | null, forMs = ageMs ?? 0): PartState => ({
   status: 'failed',
   failure: failureOf(kind),
@@ -61,7 +60,7 @@ export const failed = (kind: FailureKind, ageMs: number | null, forMs = ageMs ??
   failingSinceMs: NOW_MS - forMs,
 });
 
-/** Since when a probe has its state, and when it was last seen so: both as ages in ms. */
+/** `forMs` is the duration of the probe's state, and `ageMs` is the age of the last probe. */
 type Ages = { forMs?: number; ageMs?: number; witnessed?: boolean };
 
 const probeOf = (state: Probe['state'], { forMs = DAY, ageMs = 0, witnessed = true }: Ages): Probe => ({
@@ -90,7 +89,7 @@ export const notProbed = (forMs = 0): Probe => ({
 
 export const GIB = 2 ** 30;
 
-/** The numbers of a member that is well and little used, read at `NOW_MS`. */
+/** Metrics of a healthy, lightly loaded member. */
 export const vitals = (differs: Partial<Vitals> = {}): Vitals => ({
   stateAtMs: NOW_MS,
   load: [0.5, 0.4, 0.3],
@@ -136,7 +135,7 @@ export const warning = (uuid: string, differs: Partial<Warning> = {}): Warning =
   ...differs,
 });
 
-/** As the leader gives one of a member that is away: only its address says which. */
+/** The leader's warning about an offline member, which is identified only by its address. */
 export const heartbeatWarning = (uuid: string, about: string, differs: Partial<Warning> = {}): Warning =>
   warning(uuid, {
     last_message: `Failed to send heartbeat request: Put "https://${about}.example:8443/internal/database": context deadline exceeded`,
@@ -172,7 +171,7 @@ export const lifecycle = (id: number, differs: Partial<RecordedEvent> = {}): Rec
   ...differs,
 });
 
-/** A member with any status; a voter unless `roles` say otherwise. */
+/** The member is a voter by default. */
 export function member(name: string, differs: Partial<Member> = {}): Member {
   const { roles = ['database'] } = differs;
   return {
@@ -197,7 +196,7 @@ export function member(name: string, differs: Partial<Member> = {}): Member {
 export const online = (name: string, roles?: string[], differs: Partial<Member> = {}): Member =>
   member(name, roles === undefined ? differs : { ...differs, roles });
 
-/** The status another one than Online, for `forMs`, seen to begin. */
+/** A member that changed from Online to `status`, `forMs` ago. */
 const turned = (
   name: string,
   status: string,
@@ -217,29 +216,28 @@ export const evacuated = (name: string, forMs = 4 * MINUTE, differs: Partial<Mem
 export const blocked = (name: string, message: string, differs: Partial<Member> = {}): Member =>
   turned(name, 'Blocked', message, 4 * MINUTE, differs);
 
-/** Three members that are well: the leader and two more voters. */
+/** Three healthy voters. The first is the leader. */
 export const threeWell = (): Member[] => [
   online('node-1', ['database-leader', 'database']),
   online('node-2'),
   online('node-3'),
 ];
 
-/** `node-1` (leader) to `node-N`, all of them voters: every one as `make` has it, by its number from 1. */
+/** Creates `node-1` to `node-N` by calling `create` with each name and its 1-based number. */
 export const memberRow = (count: number, make: (name: string, number: number) => Member): Member[] =>
   Array.from({ length: count }, (_, index) => make(`node-${index + 1}`, index + 1));
 
-/** A ring that was heard, `ageMs` ago, and is asked every 10 s. */
+/** A slow poll with a 10 s interval that last succeeded `ageMs` ago. */
 export const ring = (ageMs = 0): RingState => ({ ...ok(ageMs), everyMs: 10 * SECOND });
 
 type Parts = Partial<ClusterSnapshot['parts']>;
 type Rings = Partial<ClusterSnapshot['rings']>;
-/** What of a snapshot is not as in every other scene. */
 export type SceneDiffers = Partial<Omit<ClusterSnapshot, 'parts' | 'rings'>> & {
   parts?: Parts;
   rings?: Rings;
 };
 
-/** A snapshot of these members, in which everything else is well. */
+/** Creates a healthy snapshot with the given overrides. */
 export function snapshotOf({ parts = {}, rings = {}, ...differs }: SceneDiffers = {}): ClusterSnapshot {
   return {
     cluster: {

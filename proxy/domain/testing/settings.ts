@@ -1,4 +1,4 @@
-/** Settings for tests: one cluster, restricted, on loopback, well. */
+/** Test settings: one healthy cluster with a restricted certificate, served on loopback. */
 import type { ClusterSettings, LogInSettings, SettingsAnswer } from '../../wire/settings.ts';
 import { DAY, NOW_MS, PIN } from './scenes.ts';
 
@@ -19,7 +19,7 @@ export const clusterSettings = (differs: Partial<ClusterSettings> = {}): Cluster
   ...differs,
 });
 
-/** By accounts alone. */
+/** Password accounts only. */
 export const LOG_IN: LogInSettings = {
   accounts: { operator: 1, viewer: 2 },
   provider: null,

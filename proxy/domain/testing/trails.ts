@@ -1,9 +1,11 @@
-/** Trails for tests: written out, and random ones with short times, so that a naive model can walk every millisecond. */
+/**
+ * Status histories for tests. The random ones are short, so that a naive model can check every millisecond.
+ */
 import * as fc from 'fast-check';
 import type { BlindSpot } from '../../wire/moment.ts';
 import type { Span, Trails } from '../../wire/series.ts';
 
-/** Trails of the first second of 1970, recorded from its beginning and seen from its end. */
+/** A fully recorded history of the first second of 1970. */
 export const trailsOf = (differs: Partial<Trails> = {}): Trails => ({
   nowMs: 1000,
   fromMs: 0,
@@ -24,7 +26,7 @@ export const span = (
 
 const moments = fc.integer({ min: 0, max: 100 });
 
-/** Things that begin at rising moments. */
+/** Items with ascending start times. */
 const rising = <T extends object>(of: fc.Arbitrary<T>): fc.Arbitrary<(T & { fromMs: number })[]> =>
   fc
     .uniqueArray(moments, { maxLength: 8 })
@@ -57,7 +59,7 @@ const blindLists: fc.Arbitrary<BlindSpot[]> = fc
       .map(({ fromMs, ms, open, cause }) => ({ fromMs, toMs: open ? null : fromMs + ms, cause })),
   );
 
-/** Of 0 to 100 ms. */
+/** Covers 0 to 100 ms. */
 export const someTrails: fc.Arbitrary<Trails> = fc.record({
   nowMs: fc.integer({ min: 60, max: 140 }),
   fromMs: fc.constant(0),
