@@ -24,10 +24,10 @@ export const loadCompare =
     return null;
   };
 
-/** A cluster at two moments, side by side: what is not the same. */
+/** Compares a cluster's state at two times. */
 export function ComparePage() {
   const { cluster = '' } = useParams();
-  // Two other moments are another comparison, from which one may come back.
+  // Each change adds a browser history entry, so Back returns to the previous comparison.
   const [compared, setCompared] = useParam(COMPARED, { preventScrollReset: true });
   const { data: now } = useSuspenseQuery(clusterQuery(cluster));
   usePageTitle('Compare', now.snapshot.cluster.name);
@@ -77,7 +77,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
         <span>{formatMeasured(range.toMs - range.fromMs)} apart</span>
         {range.fromMs < range.toMs && !unrecorded && (
           <Link to={reviewPaths.timelineOf(cluster, range)} className="text-accent hover:underline">
-            What happened in between
+            View timeline for this range
           </Link>
         )}
       </p>
@@ -92,7 +92,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
   );
 }
 
-/** The address names no moment to compare with. */
+/** Shown when the URL has no `before` time. */
 function ChooseFirst({ onChoose }: { onChoose(atMs: number): void }) {
   return (
     <section
@@ -100,7 +100,8 @@ function ChooseFirst({ onChoose }: { onChoose(atMs: number): void }) {
       className="flex flex-col gap-3 rounded-md border border-line bg-surface px-5 py-4"
     >
       <p className="text-soft">
-        Choose a time to compare with now. The timeline can also compare both ends of a selection.
+        Choose a time to compare with now. You can also select a range on the timeline and compare its start
+        and end.
       </p>
       <MomentField onGo={onChoose} />
     </section>

@@ -7,27 +7,27 @@ import { LongText } from '../../ui/LongText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { type Group, groupsOf } from './groups.ts';
 
-/** What is not the same, and apart from it the numbers that moved far. */
+/** Lists state differences and significant metric changes in separate panels. */
 export function Differences({ differences }: { differences: readonly Difference[] }) {
   const facts = useMemo(() => groupsOf(differences.filter(({ kind }) => kind === 'fact')), [differences]);
   const numbers = useMemo(() => groupsOf(differences.filter(({ kind }) => kind === 'number')), [differences]);
   return (
     <>
       <GroupsPanel
-        title="What differs"
+        title="Differences"
         groups={facts}
-        nothing="No difference, apart from load, memory and storage: large changes in those are listed below."
+        nothing="No differences. Significant changes in load, memory and storage are listed separately below."
       />
       <GroupsPanel
-        title="Large changes in numbers"
+        title="Metric changes"
         groups={numbers}
-        nothing="Load, memory, storage and instances changed little."
+        nothing="No significant changes in load, memory, storage or instances."
       />
     </>
   );
 }
 
-/** More groups than this are shown when somebody asks for them. */
+/** Additional groups are hidden until the user expands the list. */
 const FIRST_GROUPS = 100;
 
 type GroupsPanelProps = { title: string; groups: readonly Group[]; nothing: string };
@@ -44,7 +44,7 @@ function GroupsPanel({ title, groups, nothing }: GroupsPanelProps) {
         <table className="block w-full text-left">
           <thead className="sr-only">
             <tr>
-              <th scope="col">What</th>
+              <th scope="col">Field</th>
               <th scope="col">Before</th>
               <th scope="col">After</th>
             </tr>
@@ -70,7 +70,7 @@ function GroupRows({ group: { member, differences } }: { group: Group }) {
     <tbody className="block border-t border-line py-1.5 first-of-type:border-t-0">
       <tr className="block px-5 py-1">
         <th scope="rowgroup" colSpan={3} className="block font-semibold">
-          {member === null ? 'The cluster' : <MemberLink name={member} />}
+          {member === null ? 'Cluster' : <MemberLink name={member} />}
         </th>
       </tr>
       {differences.map(({ path, label, before, after }) => (

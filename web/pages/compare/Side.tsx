@@ -19,7 +19,7 @@ type SideProps = {
   onGo(atMs: number): void;
 };
 
-/** One of the two moments: when it was, what it is worth, and what there was to say of the cluster then. */
+/** One side of the comparison: its time, the quality of the data and the cluster status at that time. */
 export function Side({ title, cluster, at, onGo }: SideProps) {
   const zone = useZone();
   const presentMs = useNow('live');
@@ -36,7 +36,7 @@ export function Side({ title, cluster, at, onGo }: SideProps) {
           to={{ pathname: `/clusters/${encodeURIComponent(cluster)}`, search }}
           className="ml-auto text-sm text-accent hover:underline"
         >
-          Show the cluster {at === 'live' ? 'now' : 'then'}
+          View cluster {at === 'live' ? 'now' : 'at this time'}
         </Link>
       }
     >

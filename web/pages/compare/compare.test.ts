@@ -28,7 +28,7 @@ import {
 } from '~domain/testing/scenes.ts';
 
 const compare = (a: ClusterSnapshot, b: ClusterSnapshot) => compareThen({ snapshot: a }, { snapshot: b });
-/** What is told, as `member, label: before → after`. */
+/** Formats each difference as `member, label: before → after`. */
 const told = (a: ClusterSnapshot, b: ClusterSnapshot): string[] =>
   compare(a, b).map(
     ({ member: name, label, before, after }) =>
@@ -71,7 +71,7 @@ it('tells every field of LXD’s that differs, and none that does not', () => {
       const paths = compare(of(a), of(b))
         .filter(({ path }) => path[0] === 'members')
         .map(({ path }) => path.slice(2).join(' '));
-      // What `Online` and `Evacuated` say already is not said again.
+      // The message is omitted for `Online` and `Evacuated`, where it only repeats the status.
       const said = (lxd: LxdMember) => ({ ...lxd, message: lxd.status === 'Offline' ? lxd.message : null });
       const fields = new Map<string, unknown>(Object.entries(said(b)));
       const expected = Object.entries(said(a)).flatMap(([field, value]) =>
@@ -85,7 +85,7 @@ it('tells every field of LXD’s that differs, and none that does not', () => {
   );
 });
 
-it('finds who came, left and was renamed', () => {
+it('detects added, removed and renamed members', () => {
   const a = snapshotOf({
     members: [online('node-1', ['database-leader', 'database']), online('b'), online('c')],
   });
@@ -97,8 +97,8 @@ it('finds who came, left and was renamed', () => {
     compare(a, b).map(({ path, member: name, before, after }) => [path.join('/'), name, before, after]),
   ).toEqual([
     ['members/d/server_name', 'd', 'b', 'd'],
-    ['members/e', 'e', null, 'a member'],
-    ['members/c', 'c', 'a member', null],
+    ['members/e', 'e', null, 'member'],
+    ['members/c', 'c', 'member', null],
   ]);
 });
 
@@ -110,7 +110,7 @@ it('finds nobody gone where no member had given a list', () => {
   expect(compare(b, a).filter(({ member: name }) => name !== null)).toEqual([]);
 });
 
-describe('a member', () => {
+describe('member', () => {
   it('that tells nothing of itself any more differs by that alone', () => {
     const known = { ...NO_VITALS, cpuThreads: 8 };
     expect(told(oneOf({ vitals: known }), oneOf({ vitals: NO_VITALS }))).toEqual([]);
@@ -230,7 +230,7 @@ describe('the cluster', () => {
       cluster: { ...a.cluster, serverVersion: '6.2', answeringMember: 'node-2' },
       leadership: { member: 'node-2', since: { atMs: NOW_MS - DAY, witnessed: true }, previous: 'node-1' },
       parts: { groups: failed('forbidden', 0) },
-      // The last has not been asked for yet, which is no difference.
+      // The operations poll is still pending, which is not a difference.
       rings: {
         instances: { ...ring(), status: 'refused' },
         operations: { ...ring(), status: 'pending' },
@@ -239,10 +239,10 @@ describe('the cluster', () => {
     });
     expect(told(a, b).filter((line) => !line.startsWith('cluster status'))).toEqual([
       'server version: 6.1 → 6.2',
-      'answered by: node-1 → node-2',
+      'responding member: node-1 → node-2',
       'leader: node-1 → node-2',
-      'list of cluster groups: ok → failed',
-      'list of instances: ok → refused',
+      'cluster group list: ok → failed',
+      'instance list: ok → refused',
       'cluster certificate expires: - → 2027-12-28T03:12:07.000Z',
     ]);
   });

@@ -1,4 +1,4 @@
-/** What is not the same at two moments, field by field: what a reviewer asks of the minute before and the minute after. Pure. */
+/** Compares two cluster snapshots field by field, for example from before and after an incident. */
 import { grantWords } from '~domain/grant.ts';
 import { changedCertificate } from '~domain/trust.ts';
 import { assess } from '~domain/assess.ts';
@@ -14,7 +14,7 @@ import { memberFacts } from './member-facts.ts';
 
 type Then = Pick<ClusterThen, 'snapshot' | 'moment'>;
 
-/** The cluster's own first, then member by member in the order of the later list, those that left at the end. */
+/** Members are listed in the order of the later snapshot, followed by those that left. */
 export function compare(before: Then, after: Then): Difference[] {
   const [a, b] = [before.snapshot, after.snapshot];
   const members = [...b.members, ...a.members];
@@ -29,7 +29,7 @@ export function compare(before: Then, after: Then): Difference[] {
   ];
 }
 
-/** The sentences tell durations, which differ always: they are told where what they are about differs. */
+/** The sentences contain durations, which always differ, so compare the underlying data instead. */
 function verdictFacts({ snapshot, moment = null }: Then): Fact[] {
   const { level, sentence, reasons, quorum } =
     moment === null ? assess(snapshot, snapshot.observedAtMs) : assessMoment(snapshot, moment);
@@ -54,15 +54,15 @@ const PARTS = [
   ['server', '/1.0'],
   ['cluster', 'cluster'],
   ['members', 'member list'],
-  ['groups', 'list of cluster groups'],
+  ['groups', 'cluster group list'],
 ] as const;
 const RINGS = [
-  ['state', 'state of members'],
-  ['resources', 'hardware of members'],
+  ['state', 'member state'],
+  ['resources', 'member hardware'],
   ['pools', 'storage pools'],
-  ['instances', 'list of instances'],
-  ['operations', 'list of operations'],
-  ['warnings', 'list of warnings'],
+  ['instances', 'instance list'],
+  ['operations', 'operation list'],
+  ['warnings', 'warning list'],
   ['events', 'events'],
 ] as const;
 
@@ -85,10 +85,10 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
     fact('cluster.product', 'product', cluster.product),
     fact('cluster.serverVersion', 'server version', cluster.serverVersion),
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
-    fact('cluster.answeringMember', 'answered by', cluster.answeringMember),
+    fact('cluster.answeringMember', 'responding member', cluster.answeringMember),
     fact('leadership', 'leader', leadership?.member ?? null),
     ...PARTS.map(([part, label]) => fact(`parts.${part}`, label, partWord(snapshot, part))),
-    // What has not been asked for yet, as right after a start of the proxy, is no other than it was.
+    // A pending poll, for example just after the proxy starts, is not a difference.
     ...RINGS.map(([ring, label]) => {
       const { status } = rings[ring];
       return measured(`rings.${ring}`, label, status === 'pending' ? null : status);
@@ -101,7 +101,10 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
   ];
 }
 
-/** A list of members that was old at its moment says nothing of it, however well it was read. */
+/**
+ * Flags a member list that was already stale at the time of the snapshot, even if it was fetched
+ * successfully.
+ */
 function partWord(snapshot: ClusterSnapshot, part: keyof ClusterSnapshot['parts']): string {
   const { status, observedAtMs } = snapshot.parts[part];
   const isOld = part === 'members' && observedAtMs !== null;
@@ -129,7 +132,10 @@ const poolFacts = ({ name, driver, usedBytes, totalBytes }: PoolTotal): Fact[] =
   },
 ];
 
-/** A member whose name is new and whose URL is not was renamed. Where no list had been read nobody had come or gone. */
+/**
+ * A member with a new name and the same URL was renamed. If either snapshot has no member list, members are
+ * not compared.
+ */
 function compareMembers(a: ClusterSnapshot, b: ClusterSnapshot): Difference[] {
   if ([a, b].some(({ parts }) => parts.members.observedAtMs === null)) return [];
   const stayed = new Set(b.members.map((member) => member.server_name));
@@ -148,8 +154,8 @@ function compareMembers(a: ClusterSnapshot, b: ClusterSnapshot): Difference[] {
 const presence = ({ server_name: name }: Member): Fact => ({
   path: ['members', name],
   member: name,
-  label: 'in the cluster',
-  text: 'a member',
+  label: 'membership',
+  text: 'member',
 });
 
 function warningFact(warning: Warning, members: readonly Member[]): Fact {

@@ -1,23 +1,22 @@
-/** Two snapshots are compared by the facts that each consists of: what differs is told, in words. Pure. */
+/** Compares two snapshots that have been flattened into lists of facts. */
 
-/** What is known of something. */
 export type Told = {
-  /** Null: there is none. */
+  /** Null if the value is absent. */
   text: string | null;
-  /** What has to differ, where the words tell more than that, or less. */
+  /** Compared instead of `text`, when the text has too much or too little detail. */
   data?: unknown;
-  /** The number that it is, and which steps of it are news. */
+  /** A numeric value, and the test for whether a change in it is significant. */
   step?: { value: number; isFar(was: number, is: number): boolean };
-  /** Where there is none, it is not known: that is no difference. */
+  /** If set, a null `text` means unknown and never counts as a difference. */
   measured?: true;
-  /** Moves all the time, and is told only where it moved far. */
+  /** Marks a metric that fluctuates constantly and is reported only on a significant change. */
   kind?: 'number';
 };
 
-/** `path`: where it stands in the snapshot; by that the same fact is found in the other. `member`: by name; none: the cluster. */
+/** `path` identifies the same fact in both snapshots. `member` is absent for cluster-wide facts. */
 export type Fact = Told & { path: readonly string[]; label: string; member?: string };
 
-/** `before`, `after`: in words; null: there was none, or there is none. */
+/** `before` and `after` are display text, or null if the value was absent at that time. */
 export type Difference = {
   kind: 'fact' | 'number';
   path: readonly string[];
@@ -27,7 +26,7 @@ export type Difference = {
   after: string | null;
 };
 
-/** In the order of the later facts, and then what is not there any more. */
+/** Returns the differences in the order of `after`, followed by the facts that were removed. */
 export function differences(before: readonly Fact[], after: readonly Fact[]): Difference[] {
   const [was, is] = [byPath(before), byPath(after)];
   return [...new Set([...is.keys(), ...was.keys()])].flatMap((key): Difference[] => {
@@ -47,7 +46,7 @@ const NONE: Told = { text: null };
 function differ(a: Told = NONE, b: Told = NONE): boolean {
   if ((a.measured ?? b.measured) && (a.text === null || b.text === null)) return false;
   if (a.step !== undefined && b.step?.isFar(a.step.value, b.step.value)) return true;
-  // Compared as data: two lists that read the same in words need not be the same.
+  // Compare the data, because different lists can have the same display text.
   return JSON.stringify(dataOf(a)) !== JSON.stringify(dataOf(b));
 }
 
@@ -60,7 +59,7 @@ export const yesNo = (flag: boolean | null): string | null => (flag === null ? n
 
 export const isoTime = (atMs: number): string => new Date(atMs).toISOString();
 
-/** A number of which only a far step is news. */
+/** Creates a numeric value that differs only when `isSignificant` returns true. */
 export const measured = (
   value: number | null,
   words: (value: number) => string,
@@ -72,7 +71,10 @@ export const measured = (
 
 const MANY_POINTS = 5;
 
-/** A share, 0 to 1. It is news where it has moved by many points, as it is told. */
+/**
+ * Creates a percentage from a fraction between 0 and 1. The threshold applies to the rounded value that is
+ * displayed.
+ */
 export const measuredShare = (share: number | null): Told => ({
   ...measured(
     share === null ? null : Math.round(share * 100),

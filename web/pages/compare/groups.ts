@@ -1,11 +1,10 @@
-/** Differences by what they are of. Pure. */
 import type { Difference } from './difference.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
-/** `member` null: the cluster. */
+/** `member` is null for cluster-wide differences. */
 export type Group = { member: string | null; differences: Difference[] };
 
-/** The cluster first, then the members by name, each with its differences in the order that they came in. */
+/** Groups the differences, preserving their order. The cluster comes first, then the members by name. */
 export function groupsOf(differences: readonly Difference[]): Group[] {
   const groups = new Map<string | null, Difference[]>();
   for (const difference of differences) {

@@ -1,4 +1,4 @@
-/** What there is to compare of a member: every field of LXD's, our own witness, and numbers. Pure. */
+/** Lists a member's comparable facts: its LXD fields, probe results and metrics. */
 import { type Fact, type Told, isoTime, measured, measuredShare, yesNo } from './difference.ts';
 import { totalInstances } from '~domain/instance.ts';
 import { plainMessage } from '~domain/plain-message.ts';
@@ -13,24 +13,24 @@ const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'confi
 const OUR_WORDS: Readonly<Record<OurWord['state'], string | null>> = {
   answering: 'yes',
   silent: 'no',
-  wrong: 'wrong answer',
+  wrong: 'unexpected response',
   pending: null,
   unknown: null,
 };
 
-/** A clock that is adjusted moves the moment of the boot, but not by this much. */
+/** Clock adjustments shift the computed boot time, but by less than this. */
 const BOOT_TOLERANCE_MS = 60_000;
-/** A load moved far by a quarter of what the CPUs can do; by two where their number is not known. */
+/** A load change is significant at a quarter of the CPU count, or at 2 if the CPU count is unknown. */
 const FAR_OF_CPUS = 0.25;
 const FAR_LOAD = 2;
-/** A latency moved far where it is this many times the other, and not by a trifle. */
+/** A latency change is significant only if it reaches both this ratio and the absolute threshold. */
 const FAR_TIMES = 3;
 const FAR_LATENCY_MS = 50;
 
 const isFarLatency = (was: number, is: number): boolean =>
   Math.max(was, is) >= FAR_TIMES * Math.min(was, is) && Math.abs(is - was) >= FAR_LATENCY_MS;
 
-/** `other`: the same member at the other moment. `name`: by which it is told. */
+/** `other` is the same member in the other snapshot. `name` is the name to list the facts under. */
 export function memberFacts(member: Member, frame: SnapshotFrame, other: Member, name: string): Fact[] {
   const { probe, vitals } = member;
   const config = new Map(Object.entries(member.config));
@@ -50,7 +50,7 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
       text: OUR_WORDS[ourWord(probe, frame, frame.observedAtMs).state],
       measured: true,
     }),
-    // That no answer came in time is said by that already.
+    // A timeout is already covered by the "reachable" fact.
     fact(['probe', 'failure'], 'probe error', { text: failure === failureWord('timeout') ? null : failure }),
     fact(['probe', 'version'], 'server version', { text: probe.version, measured: true }),
     fact(['vitals', 'cpuThreads'], 'logical CPUs', {
@@ -96,7 +96,7 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
   ];
 }
 
-/** Roles and groups are sets. */
+/** Arrays such as roles and groups are sorted, because their order is irrelevant. */
 function lxdTold(member: Member, field: string): Told {
   const value = new Map<string, unknown>(Object.entries(member)).get(field);
   if (field === 'message') return { text: messageOf(member) };
@@ -106,13 +106,13 @@ function lxdTold(member: Member, field: string): Told {
   return { text: data.join(', '), data };
 }
 
-/** What `Online` and `Evacuated` say already is not said again. */
+/** The message is omitted for `Online` and `Evacuated`, where it only repeats the status. */
 function messageOf({ status, message }: Member): string | null {
   const shape = shapeOf(status);
   return shape === 'online' || shape === 'evacuated' ? null : plainMessage(message);
 }
 
-/** Another pool is news, however full it is. */
+/** A different pool counts as a change, regardless of its usage. */
 function poolTold(pool: Member['vitals']['fullestPool']): Told {
   const told = measuredShare(pool && share(pool.usedBytes, pool.totalBytes));
   return pool === null ? told : { ...told, text: `${pool.name}, ${told.text}`, data: pool.name };

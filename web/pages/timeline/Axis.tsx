@@ -6,7 +6,7 @@ import { AXIS_PX } from './geometry.ts';
 import { TICK_LABEL_PX } from './useTicks.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 
-/** Of another day than any on the line, so that the day is always named. */
+/** Passed to `formatDay` as "now". No tick falls on the epoch day, so the date is never omitted. */
 const NO_DAY_MS = 0;
 
 type AxisProps = {
@@ -16,7 +16,7 @@ type AxisProps = {
   ticks: readonly Tick[];
 };
 
-/** The times, with the day where one begins; the zone stands before them. */
+/** Tick labels for the time axis. Ticks at midnight show the date instead of the time. */
 export function Axis({ bounds, widthPx, stepMs, ticks }: AxisProps) {
   const zone = useZone();
   return ticks.map(({ atMs, midnight }) => {

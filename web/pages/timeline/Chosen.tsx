@@ -12,8 +12,8 @@ const button = 'text-accent underline decoration-edge underline-offset-3 hover:d
 type ChosenProps = { cluster: string; at: At; view: TimelineView; memory: Memory };
 
 /**
- * The moment that is chosen and the stretch of time that is marked, and what can be done with them. The moment stands above every
- * page, so where room is short it is not said again.
+ * Shows the selected time and the selected range, with their actions. The selected time is hidden on narrow
+ * screens because the bar above every page also shows it.
  */
 export function Chosen({ cluster, at, view, memory }: ChosenProps) {
   const paths = usePaths();
@@ -22,10 +22,10 @@ export function Chosen({ cluster, at, view, memory }: ChosenProps) {
   return (
     <div className="flex shrink-0 flex-wrap gap-x-6 border-b border-line bg-accent-tint px-5 py-1.5 text-sm">
       {at !== 'live' && (
-        <Line label="Chosen time" className="max-sm:hidden">
+        <Line label="Selected time" className="max-sm:hidden">
           <Moment atMs={at} nowMs={nowMs} />
           <Link to={paths.cluster(cluster)} className={button}>
-            The cluster then
+            View cluster at this time
           </Link>
           <button type="button" className={button} onClick={() => view.setAt('live')}>
             Clear
@@ -47,7 +47,7 @@ function Marked({ selection: { fromMs, toMs }, view, memory }: MarkedProps) {
         {formatDuration(toMs - fromMs)}
       </span>
       <button type="button" className={button} onClick={() => view.setPeriod(between(fromMs, toMs, memory))}>
-        Zoom to it
+        Zoom to selection
       </button>
       <button type="button" className={button} onClick={() => view.setSelection(null)}>
         Clear selection

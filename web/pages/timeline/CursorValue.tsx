@@ -19,7 +19,7 @@ import { type Cursor, type Told, cursorMs, happeningsNear, heldAt } from './curs
 import type { Happening } from './happening.ts';
 import type { MemberRow, TimelineData } from './timeline-data.ts';
 
-/** How near a happening must be to be meant, pixels. */
+/** Events within this distance of the cursor are included in the readout. */
 const NEAR_PX = 6;
 
 type CursorValueProps = {
@@ -28,11 +28,11 @@ type CursorValueProps = {
   bounds: Bounds;
   widthPx: number;
   memory: Memory;
-  /** The keys are marking a stretch of time. */
+  /** True while a range is being selected with the keyboard. */
   marking: boolean;
 };
 
-/** What stands at the cursor, in words: in one line that is always there, so that nothing moves when something is pointed at. */
+/** Describes the data under the cursor. The line is always rendered, so hovering causes no layout shift. */
 export function CursorValue({ cursor, scene, bounds, widthPx, memory, marking }: CursorValueProps) {
   const zone = useZone();
   const atMs = cursor === null ? 0 : cursorMs(cursor, bounds, widthPx);
@@ -40,22 +40,22 @@ export function CursorValue({ cursor, scene, bounds, widthPx, memory, marking }:
     happeningsNear(happenings, atMs, bounds, widthPx, NEAR_PX);
   return (
     <p
-      aria-label="Reading"
+      aria-label="Cursor details"
       role="status"
       aria-live={cursor?.by === 'keys' ? 'polite' : 'off'}
       className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-b border-line px-5 py-2 max-sm:h-20 max-sm:content-start max-sm:overflow-hidden max-sm:text-sm"
     >
       {cursor === null ? (
         <span className="text-soft">
-          Point at a lane to read it, click to choose that time, drag to select a time range.
-          <span className="max-md:hidden"> Zoom with the wheel or + and −; ? lists all keys.</span>
+          Hover for details, click to select a time, or drag to select a time range.
+          <span className="max-md:hidden"> Scroll or press + and − to zoom. Press ? for shortcuts.</span>
         </span>
       ) : (
         <>
           <span className="font-medium whitespace-nowrap">{formatInstant(atMs, zone, memory.nowMs)}</span>
-          {marking && <span className="text-accent">selecting: s ends it</span>}
+          {marking && <span className="text-accent">Press s to finish selecting</span>}
           {atMs < memory.firstMs ? (
-            <span className="text-soft">before the first record</span>
+            <span className="text-soft">before history starts</span>
           ) : (
             <Row row={cursor.row} atMs={atMs} near={near} scene={scene} />
           )}
@@ -80,10 +80,10 @@ type RowProps = {
 };
 
 const NOTHING_WORDS = {
-  events: 'No event.',
-  operations: 'No operation.',
-  warnings: 'No warning.',
-  alerts: 'No alert.',
+  events: 'No events.',
+  operations: 'No operations.',
+  warnings: 'No warnings.',
+  alerts: 'No alerts.',
   notes: 'Notes',
 } as const;
 const NOT_KNOWN = 'No data for this time.';
@@ -134,43 +134,42 @@ function MemberReading({ member, atMs, near, scene }: MemberReadingProps) {
     <>
       <Foreign text={name} className="one-line max-w-80 font-medium" />
       <All told={isThere ? [...said, ...seen] : said} none={NOT_KNOWN} nowMs={nowMs} />
-      {stretchAt(scene.leaders, atMs)?.value === name && <span>leads the cluster database</span>}
+      {stretchAt(scene.leaders, atMs)?.value === name && <span>database leader</span>}
       <All told={near(scene.happeningsOf(name))} nowMs={nowMs} />
     </>
   );
 }
 
-/** The clock, with the day where it is another than today; the zone stands before it in the line. */
+/** Formats a time without its zone, and adds the date unless it is today. */
 function shortTime(atMs: number, zone: Zone, nowMs: number): string {
   const day = formatDay(atMs, zone, nowMs);
   return day === null ? formatClock(atMs, zone) : `${day}, ${formatClock(atMs, zone)}`;
 }
 
-/** When it was, or from when to when and for how long. */
+/** Formats the time of an event, or its start, end and duration. */
 function timeWords({ atMs, endMs, sinceMs, atLeast = false }: Told, zone: Zone, nowMs: number): string {
   const from = shortTime(atMs, zone, nowMs);
   if (sinceMs !== null) return `between ${shortTime(sinceMs, zone, nowMs)} and ${from}`;
   if (endMs === atMs) return from;
   const long = `${atLeast ? 'at least ' : ''}${formatDuration((endMs ?? nowMs) - atMs)}`;
   if (endMs === null) return `since ${from}, ${long}`;
-  // The end has a day of its own only where that is another than the beginning's.
+  // Include the end date only if it differs from the start date.
   const sameDay = formatDay(endMs, zone, atMs) === null;
   return `${from} to ${shortTime(endMs, zone, sameDay ? endMs : nowMs)}, ${long}`;
 }
 
-/** How many fit into the line. */
+/** Only this many entries fit on one line. */
 const MOST = 2;
 
 type AllProps = {
   told: readonly Told[];
-  /** It is not said elsewhere whom they are about. */
+  /** Whether to prefix each entry with its member's name. */
   named?: boolean;
-  /** What is said where there are none. */
+  /** Placeholder for an empty list. */
   none?: ReactNode;
   nowMs: number;
 };
 
-/** What was so at that moment, or happened around it. */
 function All({ told, named = false, none = null, nowMs }: AllProps) {
   const zone = useZone();
   if (told.length === 0) return none !== null && <span className="text-soft">{none}</span>;

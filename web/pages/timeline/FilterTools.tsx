@@ -13,7 +13,7 @@ const KIND_WORDS: Readonly<Record<TimelineKind, string>> = {
   status: 'Status in LXD or Incus',
   answers: 'Reachability',
   verdict: 'Cluster status',
-  leader: 'Leader of the cluster database',
+  leader: 'Database leader',
   members: 'Members joining and leaving',
   roles: 'Roles',
   config: 'Configuration and versions',
@@ -25,7 +25,6 @@ const KIND_WORDS: Readonly<Record<TimelineKind, string>> = {
 
 type FilterToolsProps = { filter: TimelineFilter; onChange(filter: TimelineFilter): void };
 
-/** Of whom and of what something is shown. */
 export function FilterTools({ filter, onChange }: FilterToolsProps) {
   const { kinds } = filter;
   return (
@@ -46,10 +45,10 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
       <div>
         <Button look="tool" popoverTarget="timeline-kinds">
           <Icon name="columns" className="size-3.5" />
-          {kinds.length === 0 ? 'All kinds' : `${kinds.length} of ${TIMELINE_KINDS.length} kinds`}
+          {kinds.length === 0 ? 'All types' : `${kinds.length} of ${TIMELINE_KINDS.length} types`}
         </Button>
         <fieldset id="timeline-kinds" popover="auto" className="popover-menu">
-          <legend className="sr-only">Kinds</legend>
+          <legend className="sr-only">Event types</legend>
           {TIMELINE_KINDS.map((kind) => (
             <label key={kind} className="flex items-center gap-2.5 rounded-sm px-2.5 py-1 hover:bg-hover">
               <input
@@ -66,7 +65,7 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
             onClick={() => onChange({ ...filter, kinds: [] })}
             className="mt-1 w-full border-t border-line px-2.5 pt-2 pb-1 text-left"
           >
-            All kinds
+            All types{' '}
           </Button>
         </fieldset>
       </div>

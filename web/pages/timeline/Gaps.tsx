@@ -3,10 +3,10 @@ import type { TimelineData } from './timeline-data.ts';
 
 type GapsProps = Pick<TimelineData, 'gaps'> & { bounds: Bounds; widthPx: number };
 
-/** However short, a gap can be seen. */
+/** Minimum width, so that very short gaps stay visible. */
 const LEAST_PX = 2;
 
-/** Hatched over everything: whatever is drawn there, Rollcall did not see it. Why, the row of the verdict says. */
+/** Draws hatching over all rows where Rollcall collected no data. The cluster status row shows the cause. */
 export function Gaps({ gaps, bounds, widthPx }: GapsProps) {
   const pieces = piecesOf(
     gaps,

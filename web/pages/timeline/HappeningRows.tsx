@@ -7,7 +7,7 @@ type RowProps = { bounds: Bounds; widthPx: number; happenings: readonly Happenin
 
 const BOTTOM_PX = HEAD_ROW_PX - 5;
 
-/** Everything that happened at a moment, as ticks: the more at a time, the higher. */
+/** Draws instantaneous events as ticks. Nearby events merge into one taller tick. */
 export function TicksRow({ happenings, bounds, widthPx }: RowProps) {
   return (
     <svg aria-hidden="true" width={widthPx} height={HEAD_ROW_PX} className="absolute inset-0">
@@ -24,19 +24,20 @@ export function TicksRow({ happenings, bounds, widthPx }: RowProps) {
   );
 }
 
-/** So many may be seen to go on at a time. */
+/** Maximum number of concurrent bars stacked in one row. */
 const DEEP = 3;
 const BAR_PX = 6;
 const STEP_PX = 8;
 
-/** How a bar looks: what ended badly is marked as such. */
 const LOOKS = [
   { shape: null, className: 'fill-soft opacity-70' },
   { shape: 'attention', className: 'fill-[url(#timeline-attention)]' },
   { shape: 'offline', className: 'fill-offline-mark' },
 ] as const;
 
-/** What took a while, as bars: below each other where they go on at the same time. One that goes on has no end. */
+/**
+ * Draws events that have a duration as bars, stacking those that overlap. Ongoing events extend to `endMs`.
+ */
 export function BarsRow({ happenings, bounds, widthPx, endMs }: RowProps & { endMs: number }) {
   const bars = barsOf(happenings, bounds, widthPx, endMs);
   return (
@@ -57,7 +58,10 @@ export function BarsRow({ happenings, bounds, widthPx, endMs }: RowProps & { end
 
 type Bar = { x: number; end: number; deep: number; shape: Happening['shape'] };
 
-/** Those in sight; what lies within a bar of its kind is not drawn again, so there are never more than pixels. */
+/**
+ * Lays out the visible bars. When the stack is full, a bar covered by another of the same style is skipped,
+ * which bounds the bar count by the row width.
+ */
 function barsOf(happenings: readonly Happening[], bounds: Bounds, widthPx: number, endMs: number): Bar[] {
   const ends: number[] = [];
   const bars: Bar[] = [];

@@ -30,7 +30,7 @@ type HeadRowsProps = {
   notes(line: Line): ReactNode;
 };
 
-/** The times and the rows of the whole cluster, which stay in sight. */
+/** The sticky header: the time axis and the cluster-wide rows. */
 export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
   const { drawn, moving, scene, ticks, stepMs, labelPx, chosenRow, notes } = props;
   const line = { bounds: drawn.bounds, widthPx: drawn.widthPx };

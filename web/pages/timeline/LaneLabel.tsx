@@ -9,12 +9,12 @@ type LaneLabelProps = {
   to: string;
   shape: Shape;
   word: string;
-  /** `left`: it is not in the cluster any more. */
+  /** `left` means that the member is no longer in the cluster. */
   role: 'leader' | 'left' | null;
   widthPx: number;
 };
 
-/** Whose lane it is, and how that member stands at the end of what is shown. */
+/** Shows a member's name and its status at the end of the visible range. */
 export const LaneLabel = memo(function LaneLabel({ name, to, shape, word, role, widthPx }: LaneLabelProps) {
   return (
     <div
@@ -27,7 +27,7 @@ export const LaneLabel = memo(function LaneLabel({ name, to, shape, word, role, 
           <Foreign text={word} />
         </span>
       </span>
-      {/* The name goes first: what has no room beside it is on a second line, which nobody sees. */}
+      {/* The name has priority. If the role does not fit, it wraps onto a second line that is clipped. */}
       <span className="flex h-5 min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-3 overflow-clip [overflow-clip-margin:4px]">
         <Link
           to={to}

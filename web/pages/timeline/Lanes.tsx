@@ -30,27 +30,27 @@ type LanesProps = {
   scene: TimelineData;
   cluster: string;
   view: TimelineView;
-  /** What the period of the view means in this second. */
+  /** The view's period, resolved against the current time. */
   bounds: Bounds;
   memory: Memory;
-  /** The moment that was chosen. */
+  /** The selected time. */
   at: At;
   hand: Hand;
-  /** What stands in the row of the notes. */
+  /** Renders the content of the notes row. */
   notes(line: Line): ReactNode;
 };
 
 const LABEL_PX = { wide: 184, narrow: 112 } as const;
 const NARROW_PX = 640;
 
-/** A lane for each member below the rows of the whole cluster; only those in sight are in the document. */
+/** Renders one lane per member below the cluster-wide rows. The lanes are virtualized. */
 export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand, notes }: LanesProps) {
   const paths = usePaths();
   const navigate = useNavigate();
   const scroller = useRef<HTMLDivElement>(null);
   const { ref, size } = useSize();
   const [cursor, setCursor] = useState<Cursor | null>(null);
-  /** Where the keys began to mark. */
+  /** Start of the keyboard selection in progress, or null if there is none. */
   const [markedMs, setMarkedMs] = useState<number | null>(null);
   const { filter } = view;
   const labelPx = (size?.widthPx ?? 0) < NARROW_PX ? LABEL_PX.narrow : LABEL_PX.wide;
@@ -127,7 +127,7 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
     }
     return true;
   };
-  /** One thing at a time, the latest first. */
+  /** Each press of Escape clears one piece of state, starting with the most transient. */
   const leave = (): void => {
     if (gestures.brush !== null) gestures.cancel();
     else if (markedMs !== null) setMarkedMs(null);
@@ -151,7 +151,7 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
       })),
     [first, last, headPx, rowPx],
   );
-  // While it is being moved, nothing stands still long enough to be read.
+  // Hide the cursor during a pan or zoom, when the values change too quickly to read.
   const read = moving ? null : cursor;
   const readMs = read === null ? null : cursorMs(read, bounds, widthPx);
   const onLine = (atMs: number): number => toPx(atMs, drawn.bounds, drawn.widthPx);
@@ -172,7 +172,7 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
         ref={scroller}
         role="application"
         aria-roledescription="timeline"
-        aria-label="Lanes: up and down go from lane to lane, left and right from change to change"
+        aria-label="Lanes: use the up and down arrows to move between lanes, and left and right to move between changes"
         tabIndex={0}
         onKeyDown={(event) => {
           const ours = event.target === event.currentTarget;

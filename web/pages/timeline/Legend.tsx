@@ -11,13 +11,12 @@ const STATUSES: readonly (readonly [Shape, string])[] = [
   ['online', 'Online'],
   ['offline', 'Offline'],
   ['evacuated', 'Evacuated'],
-  ['attention', 'any other'],
+  ['attention', 'other status'],
   ['unknown', 'unknown'],
 ];
 
 const only = (shape: Shape) => new Map([[shape, [{ x: 1, end: SWATCH_PX - 1 }]]]);
 
-/** What the forms on the lanes mean. */
 export function Legend({ product }: { product: string }) {
   return (
     <ul aria-label="Legend" className="flex flex-wrap items-center gap-x-4 gap-y-0.5 text-sm text-soft">
@@ -41,7 +40,7 @@ export function Legend({ product }: { product: string }) {
       <Entry words="failed operation, critical alert">
         <path d="M1 9h20v6h-20z" className="fill-offline-mark" />
       </Entry>
-      <Entry words="warning, other alert, cancelled operation">
+      <Entry words="warning, other alert, canceled operation">
         <path d="M1 9h20v6h-20z" className="fill-[url(#timeline-attention)]" />
       </Entry>
       <li className="flex items-center gap-1.5">

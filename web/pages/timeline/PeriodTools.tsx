@@ -3,25 +3,25 @@ import type { Bounds } from '../../lib/stretches.ts';
 import { PERIOD, type Period, type Range, type TimelineView } from '../../url/period.ts';
 import { type Memory, closer, moved, wider } from './bounds.ts';
 
-/** Up to now. */
+/** Builds a preset for a range that ends now. */
 const last = (range: Range, word: string, title: string) => ({
   value: { kind: 'last', range } satisfies Period,
   word,
   title,
 });
 const CHOICES = [
-  last('15m', '15 min', 'The last 15 minutes'),
-  last('1h', '1 h', 'The last hour'),
-  last('6h', '6 h', 'The last 6 hours'),
-  last('24h', '24 h', 'The last 24 hours'),
-  last('7d', '7 d', 'The last 7 days'),
-  last('30d', '30 d', 'The last 30 days'),
-  last('all', 'all', 'All since the first record'),
+  last('15m', '15 min', 'Last 15 minutes'),
+  last('1h', '1 h', 'Last hour'),
+  last('6h', '6 h', 'Last 6 hours'),
+  last('24h', '24 h', 'Last 24 hours'),
+  last('7d', '7 d', 'Last 7 days'),
+  last('30d', '30 d', 'Last 30 days'),
+  last('all', 'all', 'All recorded history'),
 ];
 
 type PeriodToolsProps = { view: TimelineView; bounds: Bounds; memory: Memory };
 
-/** Which stretch of time is shown: up to now, or steps from there. */
+/** Time range presets, with buttons to pan and zoom. */
 export function PeriodTools({ view: { period, setPeriod }, bounds, memory }: PeriodToolsProps) {
   const middleMs = period.kind === 'last' ? bounds.toMs : (bounds.fromMs + bounds.toMs) / 2;
   const steps: readonly (readonly [string, Period | null])[] = [
@@ -32,10 +32,10 @@ export function PeriodTools({ view: { period, setPeriod }, bounds, memory }: Per
   ];
   return (
     <div className="flex flex-wrap items-center gap-2">
-      <ParamLinks label="Range up to now" param={PERIOD} choices={CHOICES} />
+      <ParamLinks label="Time range" param={PERIOD} choices={CHOICES} />
       <div
         role="group"
-        aria-label="Move in time"
+        aria-label="Pan and zoom"
         className="flex h-7 shrink-0 rounded-sm border border-line text-sm"
       >
         {steps.map(([word, next]) => (

@@ -5,7 +5,7 @@ import type { Recorded } from './useRecord.ts';
 
 type RecordNoteProps = { record: Recorded; memory: Memory; bounds: Bounds };
 
-/** Since when there is a record, and what of it is not shown. */
+/** Shows when the history starts and warns if the displayed data is incomplete. */
 export function RecordNote({ record, memory, bounds }: RecordNoteProps) {
   const { cutAtMs, unreadable, pending, failure } = record;
   const { firstMs, nowMs } = memory;
@@ -13,23 +13,23 @@ export function RecordNote({ record, memory, bounds }: RecordNoteProps) {
     <div className="text-sm text-faint">
       <p>
         Recorded since <Moment atMs={firstMs} nowMs={nowMs} />; no earlier data.{' '}
-        <span role="status">{pending && failure === null && 'Loading the history…'}</span>
+        <span role="status">{pending && failure === null && 'Loading history…'}</span>
       </p>
       {failure !== null && (
         <p role="alert" className="text-ink">
-          The history could not be read, so some of it may be missing here: {failure.message}
+          Could not load history, so the timeline may be incomplete: {failure.message}
         </p>
       )}
       {unreadable > 0 && (
         <p className="text-ink">
-          This version of Rollcall cannot read {unreadable} {unreadable === 1 ? 'record' : 'records'} of this
-          time, so some of it is missing here.
+          This version of Rollcall cannot read {unreadable} {unreadable === 1 ? 'record' : 'records'} in this
+          time range, so the timeline is incomplete.
         </p>
       )}
       {cutAtMs !== null && cutAtMs > bounds.fromMs && (
         <p className="text-soft">
-          Too much to show: some of what happened before <Moment atMs={cutAtMs} nowMs={nowMs} /> is missing
-          here. Zoom in to see it.
+          Too many events to show. Some events before <Moment atMs={cutAtMs} nowMs={nowMs} /> are hidden. Zoom
+          in to see them.
         </p>
       )}
     </div>

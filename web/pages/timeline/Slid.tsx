@@ -5,13 +5,13 @@ import { SLID } from './useSlide.ts';
 type SlidProps = {
   drawn: Drawn;
   moving: boolean;
-  /** Where the visible line begins within the row. */
+  /** Offset of the plot area from the left edge of the row. */
   leftPx: number;
   className?: string;
   children: ReactNode;
 };
 
-/** What stands on the line, cut at the ends of what is visible, and slid with it. */
+/** A layer that `useSlide` transforms during a pan or zoom. Its content is clipped to the plot area. */
 export function Slid({ drawn, moving, leftPx, className = '', children }: SlidProps) {
   return (
     <div

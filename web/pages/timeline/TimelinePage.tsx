@@ -40,17 +40,17 @@ export const loadTimeline =
     return null;
   };
 
-/** The lanes are there first. */
+/** Loaded lazily so that the lanes render first. */
 const Review = lazy(async () => ({ default: (await import('./review/Review.tsx')).Review }));
 
-/** What is reviewed is summed up anew so seldom while it moves on with the time. */
+/** How often the review is recomputed while the range follows the current time. */
 const REVIEW_STEP_MS = 10_000;
 
-/** What is known of the past of a cluster: every member, the leader and the verdict, side by side. */
+/** Shows a cluster's history: member status, database leader and cluster status on one time axis. */
 export function TimelinePage() {
   const { cluster = '' } = useParams();
   const at = useAt();
-  // Whatever moment is chosen: a timeline reaches to now.
+  // Use live data even when a past time is selected, because the timeline extends to the present.
   const { view: board, verdict, nowMs } = useBoard(cluster, 'live');
   const { snapshot } = board;
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
@@ -60,7 +60,7 @@ export function TimelinePage() {
   const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
   const memory: Memory = { firstMs, nowMs };
   const wanted = boundsOf(view.period, memory);
-  // The same for all that is drawn in this second, so that what has not changed need not be drawn again.
+  // Keep the object identity stable so that memoized children do not re-render.
   const bounds = useMemo(() => ({ fromMs: wanted.fromMs, toMs: wanted.toMs }), [wanted.fromMs, wanted.toMs]);
   const record = useRecord(cluster, fetchRangeOf(bounds, memory), board, nowMs);
   const { told, trails, live } = record;
@@ -95,7 +95,7 @@ export function TimelinePage() {
     [trails, live, told, record.cutAtMs, reviewToMs],
   );
   const selection = useUnchanged(view.selection);
-  // What is taken along says so, too.
+  // Mark demo data in copied and printed reports too.
   const name = snapshot.cluster.name + (snapshot.cluster.demo ? ' (DEMO)' : '');
   const product = productName(snapshot.cluster);
   const chosenMs = at === 'live' ? null : at;
@@ -166,7 +166,7 @@ export function TimelinePage() {
           <p className="px-5 py-6 text-center text-soft">
             {there.length === 0
               ? 'No data for this time.'
-              : 'No problems recorded for these members in this time.'}
+              : 'No problems recorded for these members in this time range.'}
           </p>
         )}
         <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">

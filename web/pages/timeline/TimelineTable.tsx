@@ -17,16 +17,16 @@ type TimelineTableProps = {
   past: Past;
   filter: TimelineFilter;
   bounds: Bounds;
-  /** Whether `bounds` move on with the time. */
+  /** Whether `bounds` follows the current time. */
   live: boolean;
   nowMs: number;
 };
 
-/** So often a list that moves on with the time is put together anew. */
+/** How often the entries are rebuilt while the range follows the current time. */
 const LIVE_STEP_MS = 10_000;
 const COLUMNS = ['from', 'who', 'what', 'lasting'] as const;
 
-/** All that the lanes show, as a table. */
+/** Shows the same data as the lanes, in a table. */
 export function TimelineTable({ scene, past, filter, bounds, live, nowMs }: TimelineTableProps) {
   const step = (atMs: number, round: (steps: number) => number): number =>
     live ? round(atMs / LIVE_STEP_MS) * LIVE_STEP_MS : atMs;
@@ -34,7 +34,7 @@ export function TimelineTable({ scene, past, filter, bounds, live, nowMs }: Time
   const names = scene.rows.map(({ name }) => name).join('\n');
   const entries = useMemo(
     () => entriesOf(scene, { fromMs, toMs }, filter),
-    // oxlint-disable-next-line react/exhaustive-deps -- a scene is new each second; what it lists changes with these
+    // oxlint-disable-next-line react/exhaustive-deps -- the timeline data is rebuilt every second, but the entries depend only on these values
     [past, names, filter, fromMs, toMs],
   );
   return (
@@ -55,27 +55,23 @@ export function TimelineTable({ scene, past, filter, bounds, live, nowMs }: Time
 const keyOf = ({ key }: Happening): string => key;
 const guessPx = (_entry: Happening, stacked: boolean): number => (stacked ? 63 : 35);
 
-/** `endMs`: of what goes on, so far. */
+/** The duration of an ongoing entry is measured up to `endMs`. */
 const looksUntil = (endMs: number): Readonly<Record<(typeof COLUMNS)[number], TableColumn<Happening>>> => ({
   from: {
-    label: 'From',
+    label: 'Start',
     track: '13rem',
     narrow: 'text-soft max-md:col-span-4',
     cell: ({ atMs }, nowMs) => <Moment atMs={atMs} nowMs={nowMs} />,
   },
   who: {
-    label: 'Who',
+    label: 'Member',
     track: 'minmax(0,1fr)',
     narrow: 'max-md:order-2 max-md:col-span-3',
     cell: ({ member }) =>
-      member === null ? (
-        <span className="font-normal text-soft">the cluster</span>
-      ) : (
-        <MemberLink name={member} />
-      ),
+      member === null ? <span className="font-normal text-soft">Cluster</span> : <MemberLink name={member} />,
   },
   what: {
-    label: 'What',
+    label: 'Event',
     track: 'minmax(0,2fr)',
     narrow: 'max-md:order-3 max-md:col-span-3',
     cell: ({ shape, text, by }) => (
@@ -91,7 +87,7 @@ const looksUntil = (endMs: number): Readonly<Record<(typeof COLUMNS)[number], Ta
     ),
   },
   lasting: {
-    label: 'How long',
+    label: 'Duration',
     track: '11rem',
     narrow: 'text-soft max-md:order-1 max-md:col-span-2 max-md:text-right',
     cell({ atMs, endMs: ownEndMs }, nowMs) {

@@ -6,7 +6,6 @@ import { Grid } from '../../components/lanes/Overlays.tsx';
 import type { TimelineData } from './timeline-data.ts';
 import type { Line } from './slide.ts';
 
-/** Which of the lanes are in sight, and where. */
 export type Sighted = { index: number; top: number };
 
 type TracksProps = {
@@ -21,7 +20,7 @@ type TracksProps = {
   topPx: number;
 };
 
-/** All that is drawn of the members: their lanes, and who led. */
+/** Draws the member lanes and the leader line. */
 export const Tracks = memo(function Tracks(props: TracksProps) {
   const { line, scene, ticks, sighted, shown, leader, firstMs, rowPx, topPx } = props;
   return (

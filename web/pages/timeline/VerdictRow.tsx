@@ -12,7 +12,7 @@ const BANDS = statusBands(HEAD_ROW_PX);
 
 type VerdictRowProps = Pick<TimelineData, 'levels' | 'gaps'> & { bounds: Bounds; widthPx: number };
 
-/** The verdict over time, and why there is none where Rollcall saw nothing. */
+/** Draws the cluster status over time and labels each data gap with its cause. */
 export function VerdictRow({ levels, gaps, bounds, widthPx }: VerdictRowProps) {
   const unseen = (atMs: number): boolean => indexAt(gaps, atMs) >= 0;
   return (

@@ -4,18 +4,17 @@ import type { Hand } from './gesture.ts';
 
 const HANDS = ['mark', 'move'] as const satisfies readonly Hand[];
 const HAND_WORDS = { mark: 'Select', move: 'Pan' } as const;
-const LANE_WORDS = { all: 'All members', changed: 'With trouble' } as const;
+const LANE_WORDS = { all: 'All members', changed: 'With problems' } as const;
 const FORM_WORDS = { lanes: 'Lanes', table: 'Table' } as const;
 
 type ViewToolsProps = { view: TimelineView; hand: Hand; onHand(hand: Hand): void };
 
-/** What a mouse does on the lanes, which members are shown, and in which form. */
 export function ViewTools({ view, hand, onHand }: ViewToolsProps) {
   return (
     <div className="ml-auto flex flex-wrap items-center gap-2 max-sm:ml-0">
       {view.form === 'lanes' && (
         <Choice
-          label="What dragging does"
+          label="Drag mode"
           of={HANDS}
           words={HAND_WORDS}
           chosen={hand}
@@ -24,13 +23,13 @@ export function ViewTools({ view, hand, onHand }: ViewToolsProps) {
         />
       )}
       <Choice
-        label="Which members"
+        label="Members to show"
         of={LANE_CHOICES}
         words={LANE_WORDS}
         chosen={view.lanes}
         onChoose={view.setLanes}
       />
-      <Choice label="Form" of={FORMS} words={FORM_WORDS} chosen={view.form} onChoose={view.setForm} />
+      <Choice label="View" of={FORMS} words={FORM_WORDS} chosen={view.form} onChoose={view.setForm} />
     </div>
   );
 }

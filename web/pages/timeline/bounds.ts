@@ -1,4 +1,4 @@
-/** The stretch of time that a period asks for, and the steps from one to the next. Pure. */
+/** Resolves a period to time bounds, and computes the pan and zoom steps. */
 import type { Bounds } from '../../lib/stretches.ts';
 import type { Period, Range } from '../../url/period.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
@@ -12,15 +12,17 @@ const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {
   '30d': 30 * DAY_MS,
 };
 
-/** A minute at least: of less there would be nothing to see. */
 const SHORTEST_PRESET_MS = MINUTE_MS;
-/** A roll call comes every two seconds: nothing is finer than that. */
+/** Zoom limit. Members are polled every two seconds, so a shorter range would add no detail. */
 const SHORTEST_MS = 10_000;
 
-/** All that there can be something of: from the first record on. */
+/** The time range that can have data, from the first record to now. */
 export type Memory = { firstMs: number; nowMs: number };
 
-/** What is shown. A preset does not begin before there is anything to remember. */
+/**
+ * Resolves a period to the visible range. A preset starts no earlier than the first record, but spans at
+ * least a minute.
+ */
 export function boundsOf(period: Period, { firstMs, nowMs }: Memory): Bounds {
   if (period.kind === 'between') return { fromMs: period.fromMs, toMs: period.toMs };
   const sinceMs = period.range === 'all' ? firstMs : nowMs - RANGE_MS[period.range];
@@ -29,25 +31,31 @@ export function boundsOf(period: Period, { firstMs, nowMs }: Memory): Bounds {
 
 const asPeriod = ({ fromMs, toMs }: Bounds): Period => ({ kind: 'between', fromMs, toMs });
 
-/** Between two moments, whichever comes first, within what is remembered, and never too short to be looked at. */
+/**
+ * Returns the period between two times given in either order, kept within the history and at least
+ * `MIN_RANGE_MS` long.
+ */
 export function between(aMs: number, bMs: number, memory: Memory): Period {
   const lengthMs = Math.max(Math.abs(bMs - aMs), SHORTEST_MS);
   const middleMs = (aMs + bMs) / 2;
   return asPeriod(placed(middleMs - lengthMs / 2, lengthMs, memory));
 }
 
-/** The stretch `lengthMs` long that begins nearest to `fromMs` and lies within what is remembered. */
+/** Returns the range of `lengthMs` within the history that starts closest to `fromMs`. */
 function placed(fromMs: number, lengthMs: number, { firstMs, nowMs }: Memory): Bounds {
   const latestMs = Math.max(firstMs, nowMs - lengthMs);
   const startMs = Math.round(Math.min(Math.max(fromMs, firstMs), latestMs));
   return { fromMs: startMs, toMs: Math.round(startMs + lengthMs) };
 }
 
-/** Moved by `byMs`, as far as there is something. */
+/** Shifts the range by `byMs`, stopping at either end of the history. */
 export const panned = ({ fromMs, toMs }: Bounds, byMs: number, memory: Memory): Bounds =>
   placed(fromMs + byMs, toMs - fromMs, memory);
 
-/** `factor` times as long, with `aroundMs` staying where it is; from ten seconds to all that there is. */
+/**
+ * Scales the range by `factor` around `aroundMs`. The length is clamped between `MIN_RANGE_MS` and the whole
+ * history.
+ */
 export function zoomed({ fromMs, toMs }: Bounds, aroundMs: number, factor: number, memory: Memory): Bounds {
   const longestMs = Math.max(memory.nowMs - memory.firstMs, SHORTEST_PRESET_MS);
   const lengthMs = Math.min(Math.max((toMs - fromMs) * factor, SHORTEST_MS), longestMs);
@@ -55,20 +63,20 @@ export function zoomed({ fromMs, toMs }: Bounds, aroundMs: number, factor: numbe
   return placed(aroundMs - share * lengthMs, lengthMs, memory);
 }
 
-/** Half of its length earlier (-1) or later (1). Null: there is nothing more that way. */
+/** Shifts the range earlier (-1) or later (1) by half its length. Returns null at the end of the history. */
 export function moved(bounds: Bounds, direction: -1 | 1, memory: Memory): Period | null {
   const atTheEnd = direction === -1 ? bounds.fromMs <= memory.firstMs : bounds.toMs >= memory.nowMs;
   if (atTheEnd) return null;
   return asPeriod(panned(bounds, (direction * (bounds.toMs - bounds.fromMs)) / 2, memory));
 }
 
-/** Half as long around `aroundMs`. Null: it is as short as it gets. */
+/** Halves the range and centers it on `aroundMs`. Returns null at the minimum length. */
 export function closer({ fromMs, toMs }: Bounds, aroundMs: number, memory: Memory): Period | null {
   const lengthMs = Math.max((toMs - fromMs) / 2, SHORTEST_MS);
   return lengthMs >= toMs - fromMs ? null : asPeriod(placed(aroundMs - lengthMs / 2, lengthMs, memory));
 }
 
-/** Twice as long. All of it, once there is no more. Null: it is all of it. */
+/** Doubles the range, up to the whole history. Returns null if the whole history is already visible. */
 export function wider({ fromMs, toMs }: Bounds, memory: Memory): Period | null {
   const lengthMs = (toMs - fromMs) * 2;
   if (fromMs <= memory.firstMs && toMs >= memory.nowMs) return null;

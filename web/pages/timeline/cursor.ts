@@ -1,23 +1,26 @@
-/** What the timeline says of one moment in one row, and where the keys lead next. Pure. */
+/** Looks up the data under the cursor and the stops for keyboard navigation. */
 import { type Bounds, type Stretch, indexAt, momentsIn, toMs, toPx, within } from '../../lib/stretches.ts';
 import { type Happening, held } from './happening.ts';
 
 /**
- * What is looked at. Rows count from the first of the cluster's down. A pointer stays where it is while the time moves on
- * below it; what the keys have reached moves on with the time.
+ * Row 0 is the first cluster-wide row. A pointer cursor is anchored to a pixel, so it stays still as time
+ * advances. A keyboard cursor is anchored to a timestamp, so it moves with the data.
  */
 export type Cursor = { row: number; by: 'pointer'; px: number } | { row: number; by: 'keys'; atMs: number };
 
-/** The moment that a cursor stands at, within `bounds`. */
+/** Returns the time under the cursor, clamped to `bounds`. */
 export function cursorMs(cursor: Cursor, bounds: Bounds, widthPx: number): number {
   const atMs = cursor.by === 'pointer' ? toMs(cursor.px, bounds, widthPx) : cursor.atMs;
   return Math.min(Math.max(atMs, bounds.fromMs), bounds.toMs - 1);
 }
 
-/** `atLeast`: it was so already when it was first seen. */
+/** `atLeast` is set when the state predates its first observation, so the duration is a lower bound. */
 export type Told = Happening & { atLeast?: boolean };
 
-/** What held at a moment; empty: nothing is known. `nowMs`: what lasts until then goes on. */
+/**
+ * Returns the state at `atMs`, or an empty array if there is no data. An interval that reaches `nowMs` is
+ * ongoing.
+ */
 export function heldAt<T>(
   stretches: readonly Stretch<T>[],
   atMs: number,
@@ -30,7 +33,7 @@ export function heldAt<T>(
   return [{ ...held(stretch, nowMs, { kind: 'status', ...say(stretch.value) }), atLeast: index === 0 }];
 }
 
-/** Happenings that began within `nearPx` of a moment, and those that were going on then. */
+/** Returns the events that were in progress at `atMs` or within `nearPx` of it. */
 export function happeningsNear(
   happenings: readonly Happening[],
   atMs: number,
@@ -46,7 +49,7 @@ export function happeningsNear(
   );
 }
 
-/** The moments within `bounds` at which something begins or happens, in order: the keys go from one to the next. */
+/** Returns the sorted times within `bounds` at which an interval starts or an event occurs. */
 export function stopsOf(
   stretches: readonly (readonly Bounds[])[],
   happenings: readonly Happening[],
@@ -59,7 +62,7 @@ export function stopsOf(
   return [...new Set([...begun, ...happened])].toSorted((a, b) => a - b);
 }
 
-/** The stop before or after a moment; the moment itself where there is none. */
+/** Returns the previous (-1) or next (1) stop, or `atMs` if there is none. */
 export function nextStop(stops: readonly number[], atMs: number, direction: -1 | 1): number {
   const next = direction === 1 ? stops.find((stop) => stop > atMs) : stops.findLast((stop) => stop < atMs);
   return next ?? atMs;

@@ -1,22 +1,22 @@
-/** What is asked of the past so that a stretch of time can be shown, and a little more on either side. Pure. */
+/** Computes the history range to request: the visible range plus a margin on each side. */
 import type { Bounds } from '../../lib/stretches.ts';
 import type { Memory } from './bounds.ts';
 import { HOUR_MS } from '~domain/time.ts';
 
-/** The proxy answers about no more than this at once, and keeps no more unless it is told to. */
+/** The longest range that the proxy accepts in one request, which is also its default retention. */
 const LONGEST_MS = 400 * 24 * HOUR_MS;
-/** So long after an hour is over, nothing of it is still on its way. */
+/** Records can arrive late, so an hour is considered final only after this delay. */
 const LATE_MS = 2 * 60_000;
 
 /**
- * `over` is a stretch that will not change any more, `tail` one that reaches to now and grows, null where it is not shown. They do
- * not overlap.
+ * `closed` is the part that can no longer change. `tail` is the part that extends to now and keeps growing.
+ * They do not overlap, and each is null if it is not needed.
  */
 export type FetchRange = { over: Bounds | null; tail: { fromMs: number } | null };
 
 /**
- * Begins and ends at round times, so that a small step asks for nothing new. What is shown may be moved by a quarter of its
- * length before anything is missing.
+ * Snaps the range to a grid so that a small pan needs no new request. The margin is at least a quarter of the
+ * visible length.
  */
 export function fetchRangeOf({ fromMs, toMs }: Bounds, { firstMs, nowMs }: Memory): FetchRange {
   const lengthMs = toMs - fromMs;

@@ -3,9 +3,9 @@ import type { Bounds } from '../../lib/stretches.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 
 /**
- * `endMs` is `atMs` for what took no time, and null for what goes on. `sinceMs`: it was found at `atMs`, and nobody had
- * looked since then; null: it was seen. `member`: the one it is about; null: the cluster. `by`: who asked for it, where that is
- * known. `shape`: how it ended, where not well. `key` tells them apart.
+ * An event on the timeline. `endMs` equals `atMs` for an instantaneous event and is null for an ongoing one.
+ * If the event was detected after a data gap, `sinceMs` is the last observation before it. `member` is null
+ * for a cluster-wide event. `by` is the requester, if known. `shape` is set only for a problem.
  */
 export type Happening = {
   key: string;
@@ -21,7 +21,7 @@ export type Happening = {
 
 type Told = Partial<Happening> & Pick<Happening, 'kind' | 'text'>;
 
-/** What happened at a moment, and took no time unless that is told. */
+/** Creates an event, which is instantaneous unless `endMs` is given. */
 export const happening = (told: Told & Pick<Happening, 'key' | 'atMs'>): Happening => ({
   endMs: told.atMs,
   sinceMs: null,
@@ -31,7 +31,7 @@ export const happening = (told: Told & Pick<Happening, 'key' | 'atMs'>): Happeni
   ...told,
 });
 
-/** What was so for a while. `untilMs`: what lasts until then goes on. */
+/** Creates an event from an interval. An interval that reaches `untilMs` is ongoing. */
 export const held = ({ fromMs, toMs }: Bounds, untilMs: number, told: Told): Happening =>
   happening({
     key: `${fromMs} ${told.member ?? ''} ${told.text}`,

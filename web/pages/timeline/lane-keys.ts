@@ -1,17 +1,16 @@
-/** What the keys do on the lanes. Pure. */
+/** Maps key presses on the lanes to actions. */
 import type { Bounds } from '../../lib/stretches.ts';
 import type { Period } from '../../url/period.ts';
 import { type Memory, closer, moved, wider } from './bounds.ts';
 import { nextStop, stopsOf } from './cursor.ts';
 import type { MemberRow, TimelineData } from './timeline-data.ts';
 
-/** How many rows are turned over at once. */
+/** Number of rows that Page Up and Page Down skip. */
 const PAGE_ROWS = 10;
 
-/** Where the keys are. */
 export type Place = { row: number; atMs: number };
 
-/** What a key asks for. `mark`: one end of a selection is here, or the other. */
+/** The `mark` action sets the start of a selection, or its end if one is in progress. */
 export type Wish =
   | { kind: 'go'; place: Place }
   | { kind: 'period'; period: Period }
@@ -23,7 +22,7 @@ export type Wish =
 
 type Where = { scene: TimelineData; bounds: Bounds; memory: Memory };
 
-/** `shift`: with the key. Null: the key means nothing here. */
+/** Returns null if the key has no binding. */
 export function wishOf(
   key: string,
   shift: boolean,
@@ -106,7 +105,6 @@ function stopsIn(row: number, scene: TimelineData, bounds: Bounds): number[] {
   }
 }
 
-/** Of all lanes together. */
 const allStops = (scene: TimelineData, bounds: Bounds): number[] =>
   stopsOf(
     [scene.levels, scene.leaders, ...scene.rows.flatMap((row) => linesOf(row, scene))],

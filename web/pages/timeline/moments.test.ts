@@ -113,9 +113,9 @@ describe('an operation', () => {
     expect(only({ occurrences: [ended(401, 'Cancelled')] })).toMatchObject([{ shape: 'attention' }]);
   });
 
-  it('that is under way has no end, and has ended once the record says so', () => {
+  it('has no end time until its completion is recorded', () => {
     const present = { ...NOTHING, operations: [operation('a')] };
-    expect(only({ present })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (under way)' }]);
+    expect(only({ present })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (in progress)' }]);
     expect(only({ present, occurrences: [ended(200, 'Success')] })).toMatchObject([{ endMs: NOW_MS }]);
   });
 });

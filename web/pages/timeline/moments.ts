@@ -1,4 +1,4 @@
-/** What happened, by everybody's word: at single moments, or for a while. Ticks and bars on the lanes. Pure. */
+/** Merges changes, lifecycle events, operations, warnings and alerts into one list of timeline events. */
 import type { Alert } from '~wire/alerts.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
@@ -13,7 +13,7 @@ import { type Happening, happening } from './happening.ts';
 import { actionSpans, operationSpans } from './operations.ts';
 import { warningSpans } from './warnings.ts';
 
-/** What was recorded of a stretch of time, and what the present tells of itself; null: it is not in that stretch. */
+/** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
 export type RecordAndPresent = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
@@ -48,10 +48,13 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   maintenance: 'operations',
 };
 
-/** These are drawn as stretches. */
+/** These changes are drawn as intervals on the lanes, so they are not listed as events. */
 const DRAWN: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'leader', 'verdict']);
 
-/** What happened to a member is on its lane; anything else on that of the one that acted. */
+/**
+ * An event about a member goes on that member's lane. Other events go on the lane of the member that handled
+ * them.
+ */
 const MEMBERS = '/1.0/cluster/members/';
 
 const fromChange = (change: RecordedChange): Happening =>
@@ -64,7 +67,9 @@ const fromChange = (change: RecordedChange): Happening =>
     text: describeChange(change),
   });
 
-/** An event has one number in the record and another in the view: it is what it says. */
+/**
+ * The same event has different IDs in the history and the live view, so the key is built from its content.
+ */
 const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
   `event-${atMs} ${action} ${project} ${source}`;
 
@@ -92,7 +97,7 @@ function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): H
   });
 }
 
-/** Everything that happened and is not drawn otherwise, each once, by when it began, oldest first. */
+/** Returns the deduplicated events, sorted by start time, oldest first. */
 export function happeningsOf({ changes, occurrences, alerts, present }: RecordAndPresent): Happening[] {
   const heard = [
     ...(present?.events ?? []),

@@ -1,4 +1,4 @@
-/** Operations, and actions of operators, as stretches of time: from when they were asked for until they ended. Pure. */
+/** Converts operations and operator actions to timeline events that span from request to completion. */
 import { type ToldAction, describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
@@ -10,7 +10,10 @@ import { type Happening, happening } from './happening.ts';
 const FAILURE = 400;
 const SUCCESS = 200;
 
-/** Those that ended, by the record, and those of now: the latest word on each is what counts. */
+/**
+ * Combines live and recorded operations. Recorded ones come last, so they win when the caller deduplicates by
+ * key.
+ */
 export function operationSpans(
   occurrences: readonly Occurrence[],
   present: readonly Operation[],
@@ -28,7 +31,7 @@ export function operationSpans(
   return [...now, ...told].filter((span) => span !== null);
 }
 
-/** `endMs` null: it is under way. Null: nobody says when it was. */
+/** `endMs` is null for a running operation. Returns null if the operation has no timestamp. */
 function toSpan(operation: Operation, endMs: number | null, member: string | null): Happening | null {
   const atMs = operation.createdAtMs ?? endMs;
   if (atMs === null) return null;
@@ -45,15 +48,15 @@ function toSpan(operation: Operation, endMs: number | null, member: string | nul
   });
 }
 
-/** `Creating instance web-1: Failure, no space left`. How it went is said where it did not go well. */
+/** Includes the outcome unless the operation succeeded: `Creating instance web-1: Failure, no space left`. */
 function words(operation: Operation): string {
   const { description, status, status_code: code, err } = operation;
   const what = [description, ...subjectLabels(operation)].join(' ');
-  if (code < SUCCESS) return `${what} (under way)`;
+  if (code < SUCCESS) return `${what} (in progress)`;
   return code === SUCCESS ? what : `${what}: ${[status, err].filter((part) => part !== '').join(', ')}`;
 }
 
-/** What operators had the cluster do, by the record, and what they have it do now. */
+/** Combines live and recorded operator actions. */
 export function actionSpans(occurrences: readonly Occurrence[], present: readonly ActionRun[]): Happening[] {
   const told = occurrences.flatMap((occurrence) =>
     occurrence.kind === 'action' ? [toActionSpan(occurrence.action, occurrence.atMs, occurrence.member)] : [],
@@ -74,7 +77,7 @@ function toActionSpan(action: TimedAction, endMs: number | null, member: string 
     atMs: startedAtMs,
     endMs,
     member,
-    // By whom is the first word of the sentence.
+    // `by` is omitted because the description starts with the user's name.
     text: [describeAction(action), message].filter((part) => part !== null).join(': '),
     shape: state === 'failed' ? 'offline' : state === 'unknown' ? 'attention' : null,
   });

@@ -5,7 +5,7 @@ import { type Drawn, drawnExactly, drawnWidely, outgrown, slideOf } from './slid
 
 const line = { bounds: { fromMs: 1000, toMs: 2000 }, widthPx: 500 };
 
-/** Where a moment is seen that was drawn and then slid. */
+/** Returns the on-screen position of a timestamp after the slide transform. */
 const seenAt = (atMs: number, drawn: Drawn, visible: typeof line): number => {
   const { movePx, scale } = slideOf(drawn, visible);
   return drawn.leftPx + movePx + scale * toPx(atMs, drawn.bounds, drawn.widthPx);

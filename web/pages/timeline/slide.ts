@@ -1,19 +1,21 @@
-/** How what is drawn is slid and stretched to stand for something else, so that it need not be drawn anew. Pure. */
+/**
+ * Computes the CSS transform that pans and zooms already rendered content, which avoids a re-render per
+ * frame.
+ */
 import type { Bounds } from '../../lib/stretches.ts';
 
-/** A stretch of time on a line of so many pixels. */
+/** Maps a time range to a width in pixels. */
 export type Line = { bounds: Bounds; widthPx: number };
 
-/** `leftPx`: where the drawn line begins, seen from where the visible one does. */
+/** The rendered range. `leftPx` is its offset from the left edge of the visible range. */
 export type Drawn = Line & { leftPx: number };
 
-/** As much again as is visible, on either side: half of that. */
+/** Extra width to render on each side, as a fraction of the visible width. */
 const SPARE = 0.5;
 
-/** Exactly what is visible. */
 export const drawnExactly = (line: Line): Drawn => ({ ...line, leftPx: 0 });
 
-/** More than is visible, so that it can be slid. */
+/** Extends the range on both sides, so that it can be panned without a re-render. */
 export function drawnWidely({ bounds: { fromMs, toMs }, widthPx }: Line): Drawn {
   const spareMs = (toMs - fromMs) * SPARE;
   return {
@@ -23,12 +25,12 @@ export function drawnWidely({ bounds: { fromMs, toMs }, widthPx }: Line): Drawn 
   };
 }
 
-/** First stretched by `scale`, from its own beginning, and then moved. */
+/** Scale from the left edge first, then translate. */
 export type Slide = { movePx: number; scale: number };
 
 const lengthOf = ({ fromMs, toMs }: Bounds): number => toMs - fromMs;
 
-/** What makes of `drawn` what `visible` stands for. */
+/** Returns the transform that aligns the rendered range with the visible one. */
 export function slideOf(drawn: Drawn, { bounds, widthPx }: Line): Slide {
   const pxPerMs = widthPx / lengthOf(bounds);
   return {
@@ -37,10 +39,10 @@ export function slideOf(drawn: Drawn, { bounds, widthPx }: Line): Slide {
   };
 }
 
-/** Stretched further than this, it looks wrong. */
+/** Content looks distorted beyond this scale factor. */
 const MOST_STRETCHED = 1.3;
 
-/** Whether it has to be drawn anew: there is something to be seen that is not drawn, or it would be stretched too far. */
+/** Whether part of the visible range is not rendered, or the content would be scaled too far. */
 export function outgrown(drawn: Drawn, visible: Line): boolean {
   const { scale } = slideOf(drawn, visible);
   const { fromMs, toMs } = visible.bounds;

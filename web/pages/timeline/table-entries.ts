@@ -1,4 +1,4 @@
-/** The timeline as a list: everything that is drawn and wanted, the newest first. Pure. */
+/** Flattens the timeline into filtered table entries, newest first. */
 import { LEVEL_LOOKS } from '../../lib/levels.ts';
 import { type Bounds, type Stretch, within } from '../../lib/stretches.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
@@ -29,12 +29,12 @@ export function entriesOf(scene: TimelineData, bounds: Bounds, filter: TimelineF
     })),
     ...told('leader', leaders, (member) => ({
       member,
-      text: member === null ? 'leader unknown' : 'leads the cluster database',
+      text: member === null ? 'leader unknown' : 'database leader',
     })),
     ...rows.flatMap((row) => {
       const { name: member, status, ours } = row.lane;
       const lane = scene.laneOf(row);
-      // What closes a lane is no news: that nothing more has been heard yet.
+      // Drop the trailing intervals that `endLane` adds. They only mean that no newer data has arrived.
       const said = lane.status.slice(0, status.length);
       const seen = lane.ours.slice(0, ours.length).filter(({ value }) => value !== 'absent');
       return [
@@ -50,11 +50,12 @@ export function entriesOf(scene: TimelineData, bounds: Bounds, filter: TimelineF
       ({ atMs, endMs }) => atMs < bounds.toMs && Math.max(endMs ?? Infinity, atMs + 1) > bounds.fromMs,
     ),
   ];
-  // That nobody looked is told whatever is wanted: without it, nothing would look like no change.
+  // Data gaps ignore the type and member filters. Otherwise, missing data would look like a period without
+  // changes.
   const unseen = told('verdict', blind, (cause) => ({ text: BLIND_CAUSE_WORDS[cause], shape: 'unknown' }));
   return [
     ...unseen.filter(({ text }) => wantsWords({ ...filter, member: '' }, null, text)),
     ...entries.filter((entry) => wantsHappening(filter, entry)),
-    // What is of one moment stays in its order: the cluster's first, then by member.
+    // The sort is stable, so for equal times the cluster's entries come before the members'.
   ].toSorted((a, b) => b.atMs - a.atMs);
 }

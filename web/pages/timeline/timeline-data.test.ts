@@ -185,7 +185,8 @@ describe('the table', () => {
     const entries = entriesOf(scene, bounds, ALL);
     const times = entries.map(({ atMs }) => atMs);
     expect(times).toEqual(times.toSorted((a, b) => b - a));
-    // A status and an answer of each, two more of each of node-2, the verdict, the leader and what happened.
+    // One status and one probe entry per member, two more of each for node-2, the verdict, the leader and one
+    // event.
     expect(entries).toHaveLength(30 * 2 + 2 * 2 + 2 + 1);
     expect(entries.slice(0, 3).map(({ kind }) => kind)).toEqual(['status', 'answers', 'events']);
   });

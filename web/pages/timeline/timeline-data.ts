@@ -1,4 +1,4 @@
-/** Everything that the timeline shows, put together once for all its parts. Pure. */
+/** Builds the data model that all timeline components share. */
 import type { ClusterView } from '~wire/delta.ts';
 import type { BlindSpot } from '~wire/moment.ts';
 import type { Trails } from '~wire/series.ts';
@@ -20,16 +20,16 @@ import {
 import { type RecordAndPresent, happeningsOf } from './moments.ts';
 import { wantsHappening } from './filter.ts';
 
-/** `member` null: it is not in the cluster now. */
+/** `member` is null if the member is no longer in the cluster. */
 export type MemberRow = { name: string; member: Member | null; lane: Lane };
 
 export type Row = { kind: HeadRow } | { kind: 'member'; member: MemberRow };
 
-/** What does not change from second to second. */
+/** The part of the timeline data that does not change on each clock tick. */
 export type Past = {
-  /** Whether the present goes on from where this ends. */
+  /** Whether the range extends to now and continues with live data. */
   live: boolean;
-  /** Up to when it is told of. */
+  /** End of the loaded range. */
   toMs: number;
   names: readonly string[];
   laneOf(name: string): Lane;
@@ -37,7 +37,7 @@ export type Past = {
   leaders: readonly Stretch<string | null>[];
   blind: readonly BlindSpot[];
   happenings: readonly Happening[];
-  /** Null: those of the cluster. */
+  /** Cluster-wide events are stored under the null key. */
   byMember: ReadonlyMap<string | null, Happening[]>;
   byRow: ReadonlyMap<HeadRow, Happening[]>;
 };
@@ -50,11 +50,11 @@ const NOTHING: Pick<Trails, 'toMs' | 'blind' | 'members' | 'leaders' | 'levels'>
   levels: [],
 };
 
-/** Of all that happened, some kinds have a row of their own. */
+/** Operations, warnings and alerts have their own rows. All other kinds share the events row. */
 const rowOf = (kind: TimelineKind): HeadRow =>
   kind === 'operations' || kind === 'warnings' || kind === 'alerts' ? kind : 'events';
 
-/** Of what trails and others tell, what the filter wants. */
+/** Combines the status history with the events that match the filter. */
 export function pastOf(
   trails: Trails | null,
   live: boolean,
@@ -77,7 +77,6 @@ export function pastOf(
   };
 }
 
-/** The cluster as it stands in this second. */
 export type Present = { view: Pick<ClusterView, 'snapshot'>; verdict: Verdict; nowMs: number };
 
 export type TimelineData = {
@@ -85,29 +84,31 @@ export type TimelineData = {
   headRows: readonly HeadRow[];
   levels: readonly Stretch<Level>[];
   leaders: readonly Stretch<string | null>[];
-  /** `open`: it goes on, as far as is known. */
+  /** Data gaps. `open` is true if a gap has no known end. */
   blind: readonly (Stretch<BlindSpot['cause']> & { open: boolean })[];
-  /** Of the blind spots those in which Rollcall saw nothing at all: they hide what is drawn there. */
+  /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
   gaps: TimelineData['blind'];
   happenings: readonly Happening[];
   nowMs: number;
-  /** Until when there is something to be drawn. */
+  /** End of the available data. */
   endMs: number;
   happeningsOf(member: string): readonly Happening[];
   happeningsIn(row: HeadRow): readonly Happening[];
-  /** Until when the witnesses of a member were heard. */
+  /** Returns the times of the member's latest reported status and latest probe. */
   heard(row: MemberRow): LastSeen;
-  /** The lane of a member as it stands in this second. */
+  /** Returns the member's lane, extended to `endMs`. */
   laneOf(row: MemberRow): Lane;
-  /** Of the cluster's rows and the members' together. */
   rowCount: number;
-  /** Rows count from the first of the cluster's down; null: there is none. */
+  /** Index 0 is the first cluster-wide row. Returns null if the index is out of range. */
   rowAt(index: number): Row | null;
 };
 
 const NONE: readonly Happening[] = [];
 
-/** Which rows of the cluster the filter leaves. Notes are not filtered, and alerts are seldom. */
+/**
+ * Returns the cluster-wide rows to show. Notes are never filtered out. Alerts are rare, so their row appears
+ * only when there are any.
+ */
 function headRowsOf(filter: TimelineFilter, { byRow }: Past): HeadRow[] {
   const events = (['members', 'roles', 'config', 'events'] as const).some((kind) => wants(filter, kind));
   const wanted: Readonly<Record<HeadRow, boolean>> = {
@@ -121,7 +122,7 @@ function headRowsOf(filter: TimelineFilter, { byRow }: Past): HeadRow[] {
   return HEAD_ROWS.filter((row) => wanted[row]);
 }
 
-/** The scene of this second, of members by these names in this order. */
+/** Builds the timeline data for the current time, with one row per name in the given order. */
 export function sceneOf(
   names: readonly string[],
   past: Past,

@@ -14,45 +14,43 @@ import {
   turned,
 } from './gesture.ts';
 
-/** What is being marked, pixels on the line. */
+/** A selection in progress, in pixels from the left edge of the plot area. */
 export type Brush = { startPx: number; endPx: number };
 
-/** After the last turn of a wheel, this long (ms) until what is shown then is asked for. */
+/** Debounce delay between the last wheel event and committing the new range. */
 const SETTLED_AFTER_MS = 180;
 
 type GestureOptions = {
-  /** What is shown right now. */
   visible(): Bounds;
   widthPx: number;
-  /** Where the line begins within the element. */
+  /** Offset of the plot area from the left edge of the element. */
   leftPx: number;
   memory: Memory;
   hand: Hand;
-  /** The lanes show these bounds from now on, though nothing of it is in the address yet. */
+  /** Called with the new bounds during a pan or zoom, before the URL is updated. */
   onMove(bounds: Bounds): void;
-  /** They stay like that. */
+  /** Called when the pan or zoom ends. */
   onSettled(): void;
   onMarked(brush: Brush): void;
   onPressed(px: number): void;
 };
 
-/** What has begun and not ended. */
 type Begun = {
   manner: Manner;
-  /** By pointer, where each is now. */
+  /** Current position of each pointer, by pointer ID. */
   fingers: Map<number, number>;
   startPx: number;
-  /** Where everything was when it began. */
+  /** The visible range when the gesture started. */
   bounds: Bounds;
-  /** Of two fingers, where they came down. */
+  /** Finger positions at the start of a pinch, or null if the gesture is not a pinch. */
   pinchedFrom: Fingers | null;
   moved: boolean;
   longPress: ReturnType<typeof setTimeout> | undefined;
 };
 
 /**
- * Lets a line be moved, looked at more closely and marked: by a mouse, whose wheel goes closer and, with Shift or sideways, along; and by
- * fingers, of which one moves, two go closer, and one that has stayed for a while marks.
+ * Handles pan, zoom and selection gestures. The mouse wheel zooms, or pans when scrolled horizontally or with
+ * Shift. On a touch screen, one finger pans, two fingers zoom and a long press starts a selection.
  */
 export function useGestures(element: RefObject<HTMLElement | null>, options: GestureOptions) {
   const { visible, widthPx, leftPx, memory, hand } = options;
@@ -71,7 +69,7 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
   const turn = useEffectEvent((event: WheelEvent): boolean => {
     const px = pxOf(event);
     const wanted = turnOf(event);
-    // Beside the line the wheel is the browser's, and so is what makes the whole page larger.
+    // Keep the browser's default behavior over the labels, and for page zoom with Ctrl or Meta.
     if (px < 0 || event.ctrlKey || event.metaKey) return false;
     options.onMove(turned(wanted, px, { bounds: visible(), widthPx }, memory));
     return true;
@@ -87,7 +85,7 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
       clearTimeout(timer);
       timer = setTimeout(settle, SETTLED_AFTER_MS);
     };
-    // React's own listeners may not keep the page from scrolling.
+    // React's wheel listeners are passive, so they cannot prevent scrolling.
     line.addEventListener('wheel', onWheel, { passive: false });
     return () => {
       clearTimeout(timer);
@@ -147,7 +145,7 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
         clearTimeout(open.longPress);
         open.moved = true;
         if (open.manner === 'wait') open.manner = 'move';
-        // From here on it is ours, also where it leaves the line.
+        // Capture the pointer so that the drag continues outside the element.
         event.currentTarget.setPointerCapture(event.pointerId);
       }
       if (open.manner === 'mark') setBrush({ startPx: open.startPx, endPx: px });
@@ -167,13 +165,13 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
         options.onMarked({ startPx: open.startPx, endPx: px });
       }
     },
-    /** The browser takes it: the page is scrolled. */
+    /** Fires when the browser takes over the touch to scroll the page. */
     onPointerCancel(): void {
       const open = begun.current;
       end();
       if (open?.moved === true && open.manner === 'move') options.onSettled();
     },
-    /** A finger that stays asks for no menu. */
+    /** A long press starts a selection, so it must not open the context menu. */
     onContextMenu(event: { preventDefault(): void }): void {
       if (begun.current !== null) event.preventDefault();
     },

@@ -20,13 +20,13 @@ import type { RecordAndPresent } from './moments.ts';
 import { joinedTrails } from './review/joined-trails.ts';
 
 /**
- * What was recorded of a stretch of time. `cutAtMs`: of what happened before there is not all, as it was too much; null: it is
- * all there. `unreadable`: how many changes and events are missing because the proxy can't read them. `pending`: not all of it
- * has come. `failure`: why some of it is not to be had.
+ * The loaded history of a time range. If the response was truncated, entries before `cutAtMs` may be missing.
+ * `unreadable` counts the changes and events that the proxy could not parse. `pending` and `failure` apply if
+ * any of the requests is loading or has failed.
  */
 export type Recorded = {
   trails: Trails | null;
-  /** Whether they reach to now, from where the present speaks for itself. */
+  /** Whether the range extends to now and continues with live data. */
   live: boolean;
   told: RecordAndPresent;
   cutAtMs: number | null;
@@ -38,7 +38,7 @@ export type Recorded = {
 const NO_ALERTS: readonly Alert[] = [];
 const NOBODY: ClusterView['snapshot']['members'] = [];
 
-/** Reads the record, and keeps what was there while another stretch of it is on its way. */
+/** Loads the history, and keeps the previous data while a new range is loading. */
 export function useRecord(
   cluster: string,
   { over, tail }: FetchRange,
@@ -51,7 +51,7 @@ export function useRecord(
   const trails = useMemo(() => joinedTrails([older.trails, newer.trails], 0), [older.trails, newer.trails]);
   const { changes, events } = view;
   const { operations, warnings, actions } = view.snapshot;
-  // Only warnings need them, and they are new with every poll.
+  // Only warnings need the members. The array changes on every poll, which would invalidate the memo below.
   const members = warnings.length === 0 ? NOBODY : view.snapshot.members;
   const reachesNow = tail !== null;
   const { data: alerts = NO_ALERTS } = useQuery(clusterAlertsQuery(cluster));
@@ -104,7 +104,7 @@ type Part = {
 
 const NOWHERE: AskedRange = { fromMs: 0, toMs: 0, tail: null };
 
-/** Null: nothing of it is wanted. */
+/** A null range disables the queries. */
 function usePart(cluster: string, asked: AskedRange | null): Part {
   const enabled = asked !== null;
   const range = asked ?? NOWHERE;
@@ -125,14 +125,14 @@ function usePart(cluster: string, asked: AskedRange | null): Part {
   };
 }
 
-/** Where the newer was cut short, the older does not follow it. */
+/** If the newer list is truncated, it does not connect to the older one, so its cutoff applies. */
 const cutOf = (older: Listed<unknown> | undefined, newer: Listed<unknown> | undefined): number | null =>
   newer?.cutAtMs ?? older?.cutAtMs ?? null;
 
-/** So seldom is asked again for what still grows, however much happens; what comes in between is on the stream. */
+/** Minimum interval between refetches of the live tail. The event stream delivers updates in between. */
 const AGAIN_MS = 10_000;
 
-/** By what it is told that there is more to be asked for than a moment ago. */
+/** Returns a key that changes whenever there may be new history to fetch. */
 function tailOf({ changes, events, snapshot }: ClusterView): string {
   const operations = snapshot.operations.map(({ id, status_code: code }) => `${id} ${code}`);
   const warnings = snapshot.warnings.map(({ uuid }) => uuid);

@@ -3,7 +3,7 @@ import type { Bounds } from '../../lib/stretches.ts';
 import type { Period } from '../../url/period.ts';
 import { type Drawn, type Line, drawnExactly, drawnWidely, outgrown, slideOf } from './slide.ts';
 
-/** Less than this part of what is shown is no step. */
+/** Movements smaller than this fraction of the visible range are ignored. */
 const NO_STEP = 1 / 2000;
 
 const same = (a: Bounds, b: Bounds): boolean =>
@@ -11,22 +11,22 @@ const same = (a: Bounds, b: Bounds): boolean =>
 
 export type Sliding = {
   drawn: Drawn;
-  /** What was visible when it was drawn. */
+  /** The visible range at the last render. */
   bounds: Bounds;
   moving: boolean;
-  /** What is visible right now. */
+  /** Returns the current visible range, including movement since the last render. */
   visible(): Bounds;
   move(bounds: Bounds): void;
-  /** Stays as it is: now the address says so, too, and what is not there yet is asked for. */
+  /** Commits the visible range to the URL, which fetches any missing data. */
   settle(): void;
 };
 
-/** Marks what is slid, within the element. */
+/** Attribute that marks the descendants to transform. */
 export const SLID = 'data-slid';
 
 /**
- * Shows `settled`, which `period` means in this second, and lets it be moved: what is drawn is slid by the browser, without anything
- * being made anew, for as long as there is enough of it.
+ * Pans and zooms the timeline with CSS transforms, and re-renders only when the rendered range no longer
+ * suffices. `committed` is `period` resolved against the current time.
  */
 export function useSlide(
   element: RefObject<HTMLElement | null>,
@@ -38,7 +38,7 @@ export function useSlide(
   const key = JSON.stringify(period);
   const [moved, setMoved] = useState<{ key: string; bounds: Bounds } | null>(null);
   const latest = useRef<{ key: string; bounds: Bounds } | null>(null);
-  // The address has followed, or gone somewhere else.
+  // The period in the URL has changed, so discard the local range.
   if (moved !== null && moved.key !== key) setMoved(null);
   const moving = moved !== null && moved.key === key;
   const bounds = moving ? moved.bounds : settled;
@@ -54,7 +54,7 @@ export function useSlide(
     for (const slid of element.current?.querySelectorAll<HTMLElement>(`[${SLID}]`) ?? [])
       slid.style.transform = transform;
   };
-  // What has just been drawn may have been moved on meanwhile.
+  // The range may have moved again since this render started.
   useLayoutEffect(slide);
 
   return {

@@ -3,10 +3,9 @@ import { type Ticks, timeTicks } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import type { Line } from './slide.ts';
 
-/** Room for a time with its seconds. */
+/** Wide enough for a time with seconds. */
 export const TICK_LABEL_PX = 88;
 
-/** Where round times stand on a line. */
 export function useTicks({ bounds, widthPx }: Line): Ticks {
   const zone = useZone();
   return useMemo(

@@ -1,4 +1,4 @@
-/** Warnings as stretches of time: from when they came until they went. Pure. */
+/** Converts warnings to timeline events that span from when they were raised until they cleared. */
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Warning } from '~wire/warning.ts';
 import { type Happening, happening } from './happening.ts';
@@ -7,7 +7,10 @@ import type { Member } from '~wire/snapshot.ts';
 
 type WarningOccurrence = Extract<Occurrence, { kind: 'warning' }>;
 
-/** What began is taken to go on until its end is told of; what is there now and was not told of has been since it was first seen. */
+/**
+ * A warning is ongoing until its end is recorded. A live warning with no recorded start begins at
+ * `firstSeenAtMs`.
+ */
 export function warningSpans(
   occurrences: readonly Occurrence[],
   present: readonly Warning[],

@@ -5,28 +5,30 @@ import { holdsAll, largestFitting } from './fit.ts';
 
 type FittingListProps = {
   label?: string;
-  /** What matters most comes first. */
+  /** Ordered by priority, most important first. */
   entries: readonly ReactElement[];
-  /** How many there are, where those are not all. */
+  /** Total number of items, if `entries` is already truncated. */
   count?: number;
-  /** Which of them is always shown. */
+  /** Index of the entry that is always shown. */
   keep?: number;
-  /** What may be said of those that there is no room for. */
+  /** Appended to "and N more" if it fits. */
   more?: string;
-  /** How large its letters may become where there is room, in percent of those around it. */
+  /** Maximum font size, as a percentage of the inherited size. */
   mostPercent?: number;
   style?: CSSProperties;
   className: string;
 };
 
-/** Where not even one entry would fit, letters become smaller, down to this. */
+/** Minimum font size, used when not even one entry fits at 100%. */
 const SHRUNK_PERCENT = 20;
 
-/** Whether an entry is among the first `shown`, of which one is always `keep`. */
+/** Whether an entry is one of the `shown` visible entries, which always include the pinned one. */
 const isShown = (index: number, shown: number, keep: number): boolean =>
   index === keep || index < (keep < shown ? shown : shown - 1);
 
-/** As many entries as fit, in letters as large as all of them have room for; and how many there are besides. */
+/**
+ * Shows as many entries as fit, at the largest possible font size, followed by a count of the hidden ones.
+ */
 export function FittingList({
   label,
   entries,
@@ -39,7 +41,8 @@ export function FittingList({
 }: FittingListProps) {
   const ref = useRef<HTMLUListElement>(null);
   const [fitted, setFitted] = useState<{ of: typeof entries; shown: number } | null>(null);
-  // All of them are drawn whenever there are new ones, and before anybody sees that, those that fit.
+  // When the entries change, render all of them for measurement, then trim the list before the browser
+  // paints.
   const measured = fitted?.of === entries;
   const hydrating = useHydrating();
   const shown = measured ? fitted.shown : entries.length;

@@ -2,26 +2,30 @@ import { createContext, use, useLayoutEffect, useRef } from 'react';
 import { clip } from '../../lib/foreign.ts';
 import { fittingText } from './fit.ts';
 
-/** Whatever changes whenever what is below it may have another size. */
+/** Changing this context's value makes every `FittingText` below the provider measure itself again. */
 export const FittedAnew = createContext<unknown>(null);
 
 type FittingTextProps = {
-  /** The same in fewer words each time; an empty one where nothing is better than a part of it. */
+  /**
+   * Alternatives from longest to shortest. End with an empty string to show no text instead of a truncated
+   * one.
+   */
   texts: readonly string[];
   className?: string;
-  /** Words of ours, which are no name. */
+  /** Set for Rollcall's own labels, which need no bidirectional isolation. */
   plain?: boolean;
 };
 
-/** More than any line shows. */
+/** Longer than any line that fits on screen. */
 const LONGEST = 300;
 
-/** One line with the first of these texts that there is room for; where there is none, the last without its middle. */
+/** Shows the first text that fits on one line. If none fits, the last is truncated in the middle. */
 export function FittingText({ texts, className = '', plain = false }: FittingTextProps) {
   use(FittedAnew);
   const ref = useRef<HTMLElement>(null);
   const clipped = texts.map((text) => clip(text, LONGEST));
-  // Each time that it is drawn: it may say something else, and in another room. React leaves a text alone that it knows already.
+  // Runs on every render because the text or the available width may have changed. Editing the text node is
+  // safe because React rewrites it only when `clipped[0]` changes.
   useLayoutEffect(() => {
     const text = ref.current?.firstChild;
     if (ref.current !== null && text instanceof Text) text.data = fittingText(clipped, ref.current);

@@ -7,7 +7,7 @@ import { WallCluster } from './WallCluster.tsx';
 import { useWatchedSummary } from './useWatched.ts';
 import type { WallSummary } from './wall-summary.ts';
 
-/** The board of a cluster, as soon as the stream has brought it. */
+/** Subscribes to a cluster and shows its dashboard once the stream delivers data. */
 export function Followed({ summary }: { summary: WallSummary }) {
   useFollow(summary.key);
   const { data } = useQuery({ ...clusterQuery(summary.key), enabled: false });
@@ -18,7 +18,7 @@ export function Followed({ summary }: { summary: WallSummary }) {
   );
 }
 
-/** In its place until then: what the list of clusters says. */
+/** Shows the summary from the cluster list until the full data arrives. */
 function Awaited({ summary }: { summary: WallSummary }) {
   useLevelTitle(summary.level, summary.name);
   useWatchedSummary(summary);
@@ -29,7 +29,7 @@ function Awaited({ summary }: { summary: WallSummary }) {
   );
 }
 
-/** Has the stream bring a cluster that is not shown yet, so that its turn begins with its board. */
+/** Subscribes to the next cluster in the rotation, so that its data is ready when it is shown. */
 export function FollowedAhead({ cluster }: { cluster: string }) {
   useFollow(cluster);
   useQuery({ ...clusterQuery(cluster), enabled: false });

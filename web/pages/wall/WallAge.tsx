@@ -6,13 +6,13 @@ import type { Board } from '../../components/useBoard.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { useZone } from '../../url/display.tsx';
 
-/** A list that is late by no more than this part of a beat is on its way. */
+/** The member list is overdue after this many poll intervals. */
 const ON_ITS_WAY = 1.5;
 
 /**
- * A bar that is full while member lists come, drains once one is overdue, and is empty when the last is too old to stand; and
- * the same in words. Only data fill it: what drains it is an animation that no script has to keep going, and that no clock
- * begins anew.
+ * Shows the age of the data as text and as a bar. The bar is full while member lists arrive on time, drains
+ * when one is overdue, and is empty when the data is stale. A CSS animation drains it, so it keeps moving if
+ * scripts stop. Only new data restarts the animation.
  */
 export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: Board }) {
   const { snapshot } = view;
@@ -20,7 +20,8 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: B
   const zone = useZone();
   const { observedAtMs } = snapshot.parts.members;
   const limitMs = staleAfterMs(snapshot);
-  // The proxy's clock was set back since: how old it is nobody knows, so it has nothing left.
+  // A timestamp in the future means that the proxy's clock was set back. The age is unknown, so treat the
+  // data as stale.
   const fromLater = observedAtMs !== null && observedAtMs - nowMs > limitMs;
   const ageMs = observedAtMs === null || fromLater ? limitMs : Math.max(0, nowMs - observedAtMs);
   const overdueMs = ON_ITS_WAY * snapshot.rollCallIntervalMs;
@@ -29,7 +30,7 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: B
       animationDuration: `${limitMs - overdueMs}ms`,
       animationDelay: `${overdueMs - ageMs}ms`,
     }),
-    // As old as it was when it came: from there on it drains by itself.
+    // `ageMs` is omitted on purpose: the animation starts from the age on arrival and then runs on its own.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
     [observedAtMs, limitMs, overdueMs, fromLater],
   );
@@ -39,7 +40,7 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: B
   const age = fromLater ? 'age unknown' : `${formatDuration(ageMs)} old`;
   return (
     <p
-      aria-label="Age of the data"
+      aria-label="Data age"
       style={{ height: '1.7em' }}
       className="relative flex shrink-0 items-center overflow-hidden bg-sunken px-[0.75em] whitespace-nowrap"
     >

@@ -15,7 +15,7 @@ import { isDimmed } from './night.ts';
 import { wallRuns } from './wall-runs.ts';
 import { useWallDisplay } from './wall-display.ts';
 
-/** How a cluster stands, to be read from across a room. It fills what holds it. */
+/** A cluster's dashboard, sized to be read from across a room. It fills its container. */
 export function WallBoard({ cluster }: { cluster: string }) {
   const board = useBoard(cluster);
   const { view, verdict, stale } = board;
@@ -45,7 +45,7 @@ export function WallBoard({ cluster }: { cluster: string }) {
 
 const textOf = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
 
-/** What operators have the cluster do, in a line: the latest with what goes on, and how many more there are. */
+/** One line with the first action, its progress and the number of other actions. */
 function WallActions({ runs }: { runs: readonly ActionRun[] }) {
   const [latest, ...others] = runs;
   if (latest === undefined) return null;
@@ -65,14 +65,14 @@ function WallActions({ runs }: { runs: readonly ActionRun[] }) {
   );
 }
 
-/** Takes away most of the light at night, from the board and from what is beside it. */
+/** Dims the whole screen during the configured night hours. */
 function WallNight({ board: { view, verdict, nowMs } }: { board: Board }) {
   const { night, zone } = useWallDisplay();
   const { data } = useQuery({ ...clustersQuery(), enabled: false });
   const levels = [verdict.level, ...(data?.clusters ?? []).map(({ level }) => level)];
   const changedAtMs = view.changes[0]?.atMs ?? null;
   if (!isDimmed({ night, zone, nowMs, levels, changedAtMs })) return null;
-  // It has to reach beyond a picture that is moved.
+  // The overlay extends past the edges to cover the pixel shift.
   return (
     <div aria-hidden="true" data-dimmed className="wall-night pointer-events-none fixed -inset-2 z-20" />
   );

@@ -8,13 +8,13 @@ const CHANGES = 3;
 
 type WallChangesProps = { view: Pick<ClusterView, 'changes' | 'flapping'>; nowMs: number };
 
-/** The last changes: what is long over steps back. What is wrong now stands out elsewhere. */
+/** Lists the most recent changes, with older ones dimmed. Current problems are highlighted elsewhere. */
 export function WallChanges({ view, nowMs }: WallChangesProps) {
   const zone = useZone();
   const told = recentChanges(view, nowMs, CHANGES);
   return (
-    <ol aria-label="Last changes" style={{ flex: '1 1 17em' }} className="wall-changes min-w-0">
-      {told.length === 0 && <li className="text-soft">Nothing has changed so far.</li>}
+    <ol aria-label="Recent changes" style={{ flex: '1 1 17em' }} className="wall-changes min-w-0">
+      {told.length === 0 && <li className="text-soft">No changes yet.</li>}
       {told.map((each) => {
         const { key, atMs, words, member } = each;
         return (
@@ -26,7 +26,8 @@ export function WallChanges({ view, nowMs }: WallChangesProps) {
             {member !== null && (
               <FittingText texts={subjectsOf(each)} className="max-w-[40%] shrink-0 font-semibold" />
             )}{' '}
-            {/* Without its middle, what somebody became would read as what they were: the first part alone is true. */}
+            {/* Truncating the middle could make the previous state read as the new one, so fall back to
+                the first clause. */}
             <FittingText texts={[words, ...words.split(', ', 1)]} />
           </li>
         );

@@ -5,7 +5,7 @@ import { WallSentence } from './WallSentence.tsx';
 import { useWallDisplay } from './wall-display.ts';
 import { type WallSummary, levelLook } from './wall-summary.ts';
 
-/** A cluster among others: its name, its level as a form and, where there is room, a word, and its sentence. */
+/** A compact cluster card with the name, status icon, status label (if it fits) and verdict sentence. */
 export function WallCluster({ summary }: { summary: WallSummary }) {
   const look = levelLook(summary);
   const { unitPx, unit = `${unitPx}px` } = useWallDisplay();
@@ -15,7 +15,7 @@ export function WallCluster({ summary }: { summary: WallSummary }) {
       style={{ padding: '0.4em' }}
       className={`${TONES[look.past ? 'unknown' : look.shape]} ${summary.level === 'critical' ? 'loud' : 'tint-tone'} min-w-0 flex-1 border-l-[0.35em] border-l-(--glow) ${summary.level === 'ok' ? '[--tint:6%]' : '[--tint:12%]'} ${summary.level === 'unknown' ? 'hatched text-soft' : ''}`}
     >
-      {/* Names are whole rather than larger. */}
+      {/* Cap the font size so that names are not truncated. */}
       <header
         style={{ fontSize: `min(1em, ${unit})` }}
         className="flex items-center gap-[0.4em] leading-[1.3]"

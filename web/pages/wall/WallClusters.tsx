@@ -5,15 +5,15 @@ import { WallTogether } from './WallTogether.tsx';
 import { useSummaries } from './useSummaries.ts';
 import { useWallDisplay } from './wall-display.ts';
 
-/** All clusters: together on one screen, or one after the other. A single one has all of it. */
+/** Shows all clusters, either on one screen or in rotation. A single cluster fills the screen. */
 export function WallClusters() {
   const { rotateMs } = useWallDisplay();
   const nowMs = useNow();
   const { clusters, untilMs } = useSummaries();
   const [worst, ...others] = clusters;
-  if (worst === undefined) return <Prose title="No cluster yet">Add one in rollcall.yaml.</Prose>;
+  if (worst === undefined) return <Prose title="No clusters">Add one in rollcall.yaml.</Prose>;
   if (rotateMs !== null && others.length > 0) {
-    // Where nothing new can come nobody has another turn: what is on the screen is what was seen last.
+    // Pause the rotation when the data is stale, so that the screen stays on the last cluster shown.
     return <WallRotation clusters={clusters} periodMs={rotateMs} nowMs={Math.min(nowMs, untilMs)} />;
   }
   return <WallTogether worst={worst} others={others} />;

@@ -7,17 +7,16 @@ import { usePageFailure } from '../usePageFailure.ts';
 import { WallKnown } from './WallKnown.tsx';
 import { WallLoggedOut } from './WallLoggedOut.tsx';
 
-/** How often a wall tries again. */
 const RETRY_MS = 20_000;
 
-/** Letters on a screen without a board: what can be read from afar, and on a narrow one what fits. */
+/** Font sizes that are readable from a distance and still fit on a narrow screen. */
 const TITLE = 'max(9vmin, 4.5vh)';
 const TEXT = 'max(4.5vmin, 2.3vh)';
 
-/** In the place of a board that could not be loaded: to be read from afar, and that nobody has to do anything for it. */
+/** Error screen for a wall that failed to load. It is readable from a distance and retries automatically. */
 export function WallFailed() {
   const { error, title, unknownCluster, why, remedy, thrown } = usePageFailure();
-  // Before a wall nobody is there: whatever it was, it is tried again for ever.
+  // A wall is unattended, so retry indefinitely on any error.
   useEffect(() => {
     const timer = setTimeout(reloadWhenAnswered, RETRY_MS);
     return () => clearTimeout(timer);
@@ -40,7 +39,7 @@ export function WallFailed() {
       </p>
       {thrown !== null && <p className="line-clamp-2 wrap-anywhere text-soft">{thrown}</p>}
       {unknownCluster && <WallKnown />}
-      <p className="text-soft">This screen tries again by itself, every {RETRY_MS / 1000} seconds.</p>
+      <p className="text-soft">Retrying automatically every {RETRY_MS / 1000} seconds.</p>
     </main>
   );
 }

@@ -14,7 +14,7 @@ import { toWallMembers } from './wall-members.ts';
 
 const FOOT = { gap: '0.6em 1.5em', padding: '0.5em min(0.75em, 5cqw)' } as const;
 
-/** What changed last, how much the database can bear, the time, and how old all of it is: as far as there is room. */
+/** Shows recent changes, quorum headroom, the clock and the data age, as space allows. */
 export function WallFoot({ board }: { board: Board }) {
   const { view, verdict, stale, nowMs } = board;
   const { show } = useWallDisplay();
@@ -34,12 +34,15 @@ export function WallFoot({ board }: { board: Board }) {
 
 type HeadroomProps = { snapshot: ClusterSnapshot; verdict: Verdict; stale: boolean; nowMs: number };
 
-/** The forms of more could not be told apart. */
+/** With more voters, the icons would be too small to distinguish. */
 const MOST_VOTERS = 7;
 const NOBODY: ReadonlySet<string> = new Set();
 const NO_MARKS: ReadonlyMap<string, Mark> = new Map();
 
-/** Each voter as the worse of its witnesses has it, while they are few, and how many more of them may go. */
+/**
+ * Shows how many more voters the cluster can lose. Each voter's icon is the worse of its reported status and
+ * probe result.
+ */
 function Headroom({ snapshot, verdict: { quorum }, stale, nowMs }: HeadroomProps) {
   const ordered = snapshot.members
     .filter(({ roles }) => ['leader', 'voter'].includes(databaseRole(roles)))
@@ -71,7 +74,7 @@ function Headroom({ snapshot, verdict: { quorum }, stale, nowMs }: HeadroomProps
 function headroomWords({ state, headroom }: Quorum): string {
   switch (state) {
     case 'holds':
-      return headroom === 0 ? "can't lose any" : `can lose ${headroom} more`;
+      return headroom === 0 ? 'none to spare' : `can lose ${headroom} more`;
     case 'electing':
       return 'electing';
     case 'lost':
@@ -92,7 +95,7 @@ function Clock({ nowMs }: { nowMs: number }) {
         {formatClock(nowMs, zone)}
       </span>
       <span className="mt-[0.2em] text-soft">
-        {/* No day is that of the epoch, so it is always written out. */}
+        {/* Passing the epoch as "now" forces the date to be shown. */}
         {formatDay(nowMs, zone, 0)} · {zoneName(nowMs, zone)}
       </span>
     </time>

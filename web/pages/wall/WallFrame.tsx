@@ -16,12 +16,13 @@ import './wall.css';
 
 export { WallFailed } from './WallFailed.tsx';
 
-/** A screen without controls: all of it is the board, as its address wants it. Keys work there, too. */
+/** Full-screen layout without controls, configured by URL parameters. Keyboard shortcuts still work. */
 export function WallFrame() {
   useStream();
   useStayKnown();
   useEffect(() => {
-    // A link that differs from this page by its token alone loads nothing by itself.
+    // Opening a link that differs only in its token changes the hash without loading the page, so reload
+    // explicitly.
     const enter = (): void => {
       if (takeDisplayToken()) location.reload();
     };
@@ -62,17 +63,20 @@ export function WallFrame() {
   );
 }
 
-/** More would leave the board no room; who mends these sees the others then. */
+/** More errors would leave no room for the dashboard. The rest appear once these are fixed. */
 const MOST = 4;
 
-/** What of the address cannot be read: said for as long as it is so, since whoever set it up will look, and nobody later. */
+/**
+ * Lists invalid URL parameters. The list stays visible until they are fixed, so that it is noticed during
+ * setup.
+ */
 function SettingProblems({ problems }: { problems: readonly SettingProblem[] }) {
   if (problems.length === 0) return null;
   const rest = problems.length - MOST;
   return (
     <ul
       role="alert"
-      aria-label="Settings that are not valid"
+      aria-label="Invalid settings"
       className="wall-note border-b-2 border-attention wrap-anywhere"
     >
       {problems.slice(0, MOST).map(({ name, value, remedy }) => (
@@ -91,19 +95,22 @@ function SettingProblems({ problems }: { problems: readonly SettingProblem[] }) 
 const LONGEST = 24;
 const shortened = (value: string): string => (value.length > LONGEST ? `${value.slice(0, LONGEST)}…` : value);
 
-/** For whoever came here by the menu: seen while a pointer is in use. The link of a display opens nothing but walls. */
+/**
+ * An exit link for users who opened the wall from the menu, visible while the pointer is active. It is hidden
+ * for display links, which can only open walls.
+ */
 function WayBack() {
   const idle = useIdle();
   const paths = usePaths();
   const { cluster } = useParams();
   const viewer = useViewer();
-  // Before that it is not known whether it is a display.
+  // Until the stream is live, it is unknown whether the viewer uses a display link.
   const known = useConnection().state === 'live';
   if (idle || !known || viewer?.by === 'display') return null;
   return (
     <nav className="fixed top-3 left-1/2 z-20 -translate-x-1/2 rounded-md border border-edge bg-surface text-lg text-ink">
       <Link to={cluster === undefined ? paths.home : paths.cluster(cluster)} className="block px-5 py-2.5">
-        Leave the wall
+        Exit wall
       </Link>
     </nav>
   );

@@ -3,10 +3,10 @@ import { Link, useLocation } from 'react-router';
 import { clustersQuery } from '../../api/queries.ts';
 import { Foreign } from '../../ui/Foreign.tsx';
 
-/** More would leave no room for what is wrong. */
+/** More links would leave no room for the error message. */
 const MOST = 6;
 
-/** The walls that there are, for who set this one up: each with the settings of this address. */
+/** Links to the wall of each configured cluster, preserving the current URL parameters. */
 export function WallKnown() {
   const { search } = useLocation();
   const { data } = useQuery(clustersQuery());

@@ -3,7 +3,10 @@ import { onHost, pagePath } from '../../url/root.ts';
 
 const OF_DISPLAYS: readonly string[] = ['display-revoked', 'unknown-display', 'too-many-attempts'];
 
-/** A wall that nobody is logged in at, or that has no right to be one: to be read from afar, with what to do for who comes near. */
+/**
+ * Shown when there is no session or the display link was rejected. The heading is readable from a distance,
+ * and smaller text explains the fix.
+ */
 export function WallLoggedOut({ code }: { code: string | null }) {
   const refused = code !== null && OF_DISPLAYS.includes(code);
   const revoked = code === 'display-revoked';
@@ -17,7 +20,7 @@ export function WallLoggedOut({ code }: { code: string | null }) {
         {refused ? (
           <>
             {revoked ? 'This screen can no longer show the clusters.' : 'It may be incomplete.'} An operator
-            can make a new one on Rollcall’s page <b>/help/wall</b>; open that here.
+            can create a new link at <b>/help/wall</b>. Open it on this screen.
           </>
         ) : (
           <>
@@ -30,7 +33,7 @@ export function WallLoggedOut({ code }: { code: string | null }) {
       </p>
       {refused && (
         <p style={{ fontSize: '3.5vmin' }} className="leading-[1.3] text-faint">
-          This screen keeps trying the old one.
+          Still retrying the current link.
         </p>
       )}
     </main>

@@ -15,10 +15,10 @@ import { type WallMember, toWallMembers, troubled } from './wall-members.ts';
 import { commonDomain, shortName } from './wall-names.ts';
 import { NUMBER_KINDS, type NumberKind } from './wall-numbers.ts';
 
-/** Whatever the verdict needs, they always have some room. */
+/** Reserves a minimum height for the members, even if the verdict is long. */
 const ROOM = { flex: '1 0 max(6em, 20cqh + 1.5em)', padding: 'min(0.75em, 5cqw)' } as const;
 
-/** All members at once, in the form that their number leaves room for. */
+/** Shows all members, in the most detailed layout that fits. */
 export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board: Board }) {
   const { snapshot } = view;
   const sorted = useMemo(
@@ -29,7 +29,7 @@ export function WallMembers({ board: { view, verdict, stale, nowMs } }: { board:
     const none = `${productName(snapshot.cluster)} lists no members.`;
     return (
       <p style={ROOM} className="text-soft">
-        {listStands(snapshot, nowMs) ? none : 'No member has been seen yet.'}
+        {listStands(snapshot, nowMs) ? none : 'No member data yet.'}
       </p>
     );
   }
@@ -49,19 +49,25 @@ const fullOnes = ({ reasons }: Verdict): ReadonlySet<string> =>
     ),
   );
 
-/** Those that any of the members has. */
+/** Returns the metrics that at least one member reports. */
 const kindsOf = (members: readonly WallMember[]): NumberKind[] =>
   NUMBER_KINDS.filter((kind) => members.some(({ numbers }) => numbers.some((each) => each.kind === kind)));
 
-/** How much of the room those in trouble have who are named above or beside all, and what they should have, em. */
+/**
+ * Minimum and maximum share of the area for the problem list above or beside the grid, and its preferred size
+ * in em.
+ */
 const ABOVE = { least: 0.34, most: 0.5, wantedEm: 3 } as const;
 const BESIDE = { least: 0.2, most: 0.36, roundNameEm: 3 } as const;
-/** Bold letters are wider. */
+/** Width of bold text relative to regular text. */
 const BOLD = 1.05;
 
 type Room = { widthPx: number; heightPx: number; nameEm: number };
 
-/** While nobody has measured it: what is left of the screen between the verdict and the foot, and how wide a letter is. */
+/**
+ * Estimates used before the first measurement: the share of the screen between the verdict and the footer,
+ * and the character width.
+ */
 const UNMEASURED = { width: 0.97, height: 0.5, letterEm: 0.62 } as const;
 
 function Arranged({ members }: { members: readonly WallMember[] }) {
@@ -71,7 +77,7 @@ function Arranged({ members }: { members: readonly WallMember[] }) {
   const ref = useRef<HTMLDivElement>(null);
   const [measured, setRoom] = useState<Room | null>(null);
   const hydrating = useHydrating();
-  // Each time that it is drawn: the verdict above may need more room.
+  // Measure again on every update, because the verdict above may have changed height.
   useLayoutEffect(() => {
     if (ref.current === null) return;
     const { clientWidth: widthPx, clientHeight: heightPx } = ref.current;

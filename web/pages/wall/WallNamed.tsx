@@ -4,10 +4,10 @@ import { FittingText } from './FittingText.tsx';
 import { type WallMember, troubleWords } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
 
-/** More than there is room for on any screen. */
+/** More than fit on any screen. */
 const MOST = 100;
 
-/** High enough for two lines each, where there is room. */
+/** Rows grow to two lines if there is room. */
 const ROWS = {
   gridTemplateColumns: 'repeat(auto-fit, minmax(min(11em, 100%), 1fr))',
   gridAutoRows: 'minmax(1.4em, 3em)',
@@ -16,14 +16,17 @@ const ROWS = {
 
 type WallNamedProps = { members: readonly WallMember[]; domain: string };
 
-/** Those in trouble by name, the worst first, as many as there is room for; with two lines for each where they all have them. */
+/**
+ * Lists as many members with problems as fit, worst first. Entries use two lines if there is room for all of
+ * them to do so.
+ */
 export function WallNamed({ members, domain }: WallNamedProps) {
   const past = members.every(({ worse }) => worse.past);
   return (
     <FittingList
-      label="In trouble"
+      label="Members with problems"
       count={members.length}
-      more={past ? ' were in trouble' : ' in trouble'}
+      more={past ? ' had problems' : ' affected'}
       style={ROWS}
       className="grid flex-1"
       entries={members.slice(0, MOST).map((member) => (

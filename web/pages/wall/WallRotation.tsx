@@ -8,7 +8,10 @@ import { type Interruption, type Turn, interrupting, levelsOf, turnAt } from './
 
 type WallRotationProps = { clusters: readonly WallSummary[]; periodMs: number; nowMs: number };
 
-/** One cluster after the other as its board, below a strip with all of them. `clusters`: the worst first; `nowMs`: of the turn. */
+/**
+ * Cycles through the cluster dashboards, below a strip that lists all clusters. `clusters` is sorted worst
+ * first, and `nowMs` drives the rotation.
+ */
 export function WallRotation({ clusters, periodMs, nowMs }: WallRotationProps) {
   const turn = useTurn(clusters, periodMs, nowMs);
   if (turn === null) return null;
@@ -36,7 +39,10 @@ export function WallRotation({ clusters, periodMs, nowMs }: WallRotationProps) {
   );
 }
 
-/** A cluster by its form and name; what is not well with its level in words. `shown`: how much of its turn is over; null: it has none. */
+/**
+ * A cluster's icon and name, plus its status unless it is healthy. `progress` runs from 0 to 1 for the
+ * current cluster and is null for the others.
+ */
 function Entry({ cluster, shown }: { cluster: WallSummary; shown: number | null }) {
   const { shape, past, word } = levelLook(cluster);
   return (
@@ -56,7 +62,10 @@ function Entry({ cluster, shown }: { cluster: WallSummary; shown: number | null 
   );
 }
 
-/** Whose turn it is now; a change for the worse is shown at once, and has a whole turn. Null: there is no cluster. */
+/**
+ * Returns the current rotation slot, or null if there are no clusters. A cluster that gets worse is shown
+ * immediately, for a full period.
+ */
 function useTurn(clusters: readonly WallSummary[], periodMs: number, nowMs: number): Turn | null {
   const [interruption, setInterruption] = useState<Interruption | null>(null);
   const [before, setBefore] = useState(clusters);

@@ -11,8 +11,9 @@ import { WallDisplayContext, readablePx, unmeasured } from './wall-display.ts';
 type WallScreenProps = { settings: WallSettings; notes: ReactNode; children: ReactNode };
 
 /**
- * The glass: all of the window, kept awake, without a cursor, and nothing on it in one place for ever. `notes`: about the
- * screen itself. They take room from what is below them, and not the size from its letters, which are to be read from as far.
+ * Fills the window, keeps the screen awake, hides the idle cursor and shifts pixels to prevent burn-in.
+ * `notes` are notices about the screen itself. They reduce the space for the content but not its font size,
+ * because the viewing distance is the same.
  */
 export function WallScreen({ settings, notes, children }: WallScreenProps) {
   useWakeLock();
@@ -21,7 +22,7 @@ export function WallScreen({ settings, notes, children }: WallScreenProps) {
   const { ref: roomRef, size: room } = useSize();
   const fonts = useFonts();
   const [rendered] = useState(useHydrating());
-  // All below is fitted anew when this is another one.
+  // Descendants measure themselves again whenever this object changes.
   const display = useMemo(
     () =>
       room !== null && glass !== null
@@ -54,7 +55,7 @@ export function WallScreen({ settings, notes, children }: WallScreenProps) {
   );
 }
 
-/** How often fonts have come: whatever was measured before is of another size since. */
+/** Counts font loads. Each load invalidates earlier text measurements. */
 function useFonts(): number {
   const [fonts, setFonts] = useState(0);
   useEffect(() => {

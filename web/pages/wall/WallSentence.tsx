@@ -1,17 +1,20 @@
 import { splitAtNames } from '../../lib/foreign.ts';
 import { turnedWords } from '../../lib/turned-words.ts';
 
-/** The end of "prod-node-4": some browsers break the line before the figure. */
+/** Matches the end of a name such as "prod-node-4", which some browsers break before the digit. */
 const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;
 
-/** A sentence on a wall, where no name leads anywhere: what is written from right to left turns nothing round but itself. */
+/**
+ * Renders a sentence without links. Right-to-left names are isolated so that they do not reorder the
+ * surrounding text.
+ */
 export function WallSentence({ text }: { text: string }) {
   return splitAtNames(text, turnedWords(text)).map((piece, index) =>
     piece.name ? <bdi key={index}>{piece.text}</bdi> : <Plain key={index} text={piece.text} />,
   );
 }
 
-/** Numbered names stay on one line where they fit. */
+/** Keeps numbered names on one line if they fit. */
 function Plain({ text }: { text: string }) {
   return text.split(NUMBERED).map((part, index) =>
     index % 2 === 0 ? (

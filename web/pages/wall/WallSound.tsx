@@ -10,7 +10,9 @@ import { type ChimeState, chimeFor } from './chime-for.ts';
 
 const GESTURES = ['keydown', 'pointerdown'] as const;
 
-/** Sounds when the level of what is shown changes: of the cluster in the address, or the worst of all. */
+/**
+ * Plays a chime when the status changes. Follows the cluster in the URL, or the worst status of all clusters.
+ */
 export function WallSound() {
   const { cluster } = useParams();
   const nowMs = useNow();
@@ -29,7 +31,7 @@ export function WallSound() {
     chimes.current = made;
     const listening = new AbortController();
     const wake = async (): Promise<void> => {
-      // Where it is not allowed this never comes to an end, and nobody waits for it.
+      // This promise stays pending while the autoplay policy blocks audio, so callers do not await it.
       await made.wake();
       setSilent(!made.canSound());
     };
@@ -54,7 +56,7 @@ export function WallSound() {
   if (!silent) return null;
   return (
     <p role="status" className="wall-note border-b border-line text-soft">
-      Sound starts with the first key or click: until then this browser stays silent.
+      The browser has blocked sound. Press a key or click to enable it.
     </p>
   );
 }

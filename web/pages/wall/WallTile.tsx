@@ -9,7 +9,7 @@ import { NUMBER_KINDS, type NumberKind, type WallNumber } from './wall-numbers.t
 type WallTileProps = {
   member: WallMember;
   grid: MemberGrid;
-  /** The numbers that there are of some member. */
+  /** The metrics that at least one member reports. */
   kinds: readonly NumberKind[];
   domain: string;
 };
@@ -21,7 +21,7 @@ const FORMS = {
   tile: 'flex-col justify-center gap-[0.3em] rounded-md px-[0.5em]',
 } as const;
 
-/** A member in the form that there is room for. What is well is quiet: only what is not has a colour of its own. */
+/** Renders a member in the grid's layout. Only members with problems get a background color. */
 export function WallTile({
   member,
   grid: { form, numbers, perRow, tells, fontPx, unitPx },
@@ -35,9 +35,9 @@ export function WallTile({
   const words = trouble > 0 ? [...troubleWords(member), ''] : [status];
   return (
     <li
-      // Another change begins the motion anew, and nothing else does.
+      // The key restarts the highlight animation when the member changes again.
       key={mark?.changedAtMs}
-      // A frame around who has just got into trouble.
+      // Outlines a member that has just developed a problem.
       data-mark={trouble > 0 && mark?.kind === 'fresh' ? 'fresh' : undefined}
       aria-label={`${name}: ${status}; ${witness}${late}`}
       className={`flex min-w-0 overflow-hidden whitespace-nowrap ${FORMS[form]} ${lookOf(worse, form === 'heat')}`}
@@ -72,14 +72,14 @@ export function WallTile({
 }
 
 function lookOf({ shape, past }: MemberShape, heat: boolean): string {
-  // The whole board is hatched then, or what is said of it is old: nothing on it is brighter than before.
+  // Stale data gets a muted style, so that it never stands out more than it did when live.
   if (past) return 'border border-edge border-dashed bg-surface';
   if (shape === 'online') return heat ? 'bg-surface' : 'border border-line bg-surface';
   if (shape === 'offline') return `${TONES[shape]} loud border-2 border-(--glow)`;
   return `${TONES[shape]} tint-tone border-2 border-(--glow) ${heat ? '[--tint:24%]' : '[--tint:14%]'}`;
 }
 
-/** `em`: in sizes of the letters of the name. */
+/** `em` is relative to the font size of the member name. */
 function Small({ em = SMALL.tile, children }: { em?: number; children: ReactNode }) {
   return (
     <p style={{ fontSize: `${em}em` }} className="flex items-baseline gap-[0.45em]">
@@ -90,7 +90,7 @@ function Small({ em = SMALL.tile, children }: { em?: number; children: ReactNode
 
 type WitnessesProps = { member: WallMember; beside: boolean };
 
-/** What LXD says and what we see, beside or below each other and never merged. */
+/** Shows the reported status and the probe result as separate values, side by side or stacked. */
 function Witnesses({ member, beside }: WitnessesProps) {
   const { status, word, answer, seen, seenState, slow, leader } = member;
   return (
@@ -110,12 +110,12 @@ function Witnesses({ member, beside }: WitnessesProps) {
   );
 }
 
-/** From here on the verdict, too, has a word for what is nearly full. */
+/** Matches the threshold at which the verdict reports a resource as nearly full. */
 const NEARLY_ALL = 0.9;
 
 type NumbersProps = { numbers: readonly WallNumber[]; kinds: readonly NumberKind[]; perRow: number };
 
-/** What the machine has to do, each number in its place, with how much of all there is it takes as a bar. */
+/** Shows each metric in a fixed position, with a utilization bar. */
 function Numbers({ numbers, kinds, perRow }: NumbersProps) {
   return (
     <div

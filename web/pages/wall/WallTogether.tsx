@@ -7,10 +7,10 @@ import { type WallSummary, besideBoard, countLooks } from './wall-summary.ts';
 
 type WallTogetherProps = { worst: WallSummary; others: readonly WallSummary[] };
 
-/** More than there is room for beside a board: the others are counted. */
+/** More than fit in the sidebar. Additional clusters are only counted. */
 const MOST_NAMED = 12;
 
-/** All clusters on one screen: the worst as its board, the others beside it. */
+/** Shows the dashboard of the worst cluster, with the other clusters in a sidebar. */
 export function WallTogether({ worst, others }: WallTogetherProps) {
   const upright = isUpright(useWallDisplay());
   return (
@@ -25,7 +25,7 @@ export function WallTogether({ worst, others }: WallTogetherProps) {
           className="flex min-h-0 min-w-0 shrink-0 flex-col gap-[0.4em] bg-sunken"
         >
           <FittingList
-            more=", none of them worse"
+            more=", none worse"
             mostPercent={220}
             className="flex min-h-0 flex-1 flex-col gap-[0.4em]"
             count={others.length}
@@ -42,7 +42,6 @@ export function WallTogether({ worst, others }: WallTogetherProps) {
   );
 }
 
-/** How many clusters there are of each status. */
 function Counts({ clusters }: { clusters: readonly WallSummary[] }) {
   return (
     <ul aria-label="All clusters" className="flex shrink-0 flex-wrap gap-x-[0.8em]">

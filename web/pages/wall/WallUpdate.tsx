@@ -5,8 +5,8 @@ import { cachedView, clustersQuery } from '../../api/queries.ts';
 import { isTime } from './calm.ts';
 
 /**
- * Has a newer build of the page wait for a moment in which nobody misses anything, of any cluster: for as long as this is a wall,
- * whichever board it shows, and however often that is another one.
+ * Defers the reload for a new build until no cluster has changed recently, so that viewers do not miss a
+ * change. It stays mounted for the lifetime of the wall, across rotations.
  */
 export function WallUpdate() {
   const updates = useUpdates();
@@ -20,7 +20,7 @@ export function WallUpdate() {
     const clusters = data?.clusters ?? [];
     const levels = clusters.map(({ key, level }) => `${key} ${level}`).join('\n');
     const { levels: before } = turned.current;
-    // Of clusters that no board has been shown of the levels are all that is known.
+    // For clusters whose dashboard has not been shown, level changes are the only available sign of activity.
     if (levels !== before) turned.current = { levels, atMs: before === '' ? -Infinity : nowMs };
     const sinceMs = updates.waitingSinceMs();
     if (sinceMs === null || !live) return;

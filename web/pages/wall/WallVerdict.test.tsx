@@ -26,7 +26,7 @@ const fullSince = (agoMs: number, witnessed = true) => ({
 
 const textOf = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '');
 
-/** What both say of a scene. */
+/** Renders the verdict for a snapshot on both the wall and the overview. */
 function saidOf(scene: SceneDiffers) {
   const snapshot = snapshotOf(scene);
   const verdict = assess(snapshot, NOW_MS);

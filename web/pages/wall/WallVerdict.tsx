@@ -18,10 +18,13 @@ const GROUNDS = {
   unknown: 'tint-tone [--tint:6%]',
 } as const;
 
-/** The letters of the sentence, in percent of those that can just be read: what they may shrink to before words are lost. */
+/**
+ * Font sizes of the sentence, as a percentage of the smallest readable size. It shrinks below `min` only to
+ * avoid clipping.
+ */
 const SENTENCE = { shrunk: 20, least: 115, most: 400 } as const;
 
-/** The same while nobody has measured what fits: so many letters at the most, and what they have room for. */
+/** Estimates used before the first measurement, as pairs of maximum sentence length and font size. */
 const UNMEASURED = [
   [42, 400],
   [95, 290],
@@ -29,25 +32,28 @@ const UNMEASURED = [
   [Infinity, SENTENCE.least],
 ] as const;
 
-/** As high as is usual; higher where its words need it. */
+/** The banner grows beyond this height only if the text needs it. */
 const USUAL = '27cqh';
 const PAD = 'min(0.7em, 5cqw)';
 
-/** As the overview says it; where the page itself has heard nothing, since when. */
+/**
+ * Returns the start of the current status, as on the overview page. For stale data without one, uses the time
+ * of the last member list.
+ */
 function sinceOf({ view, verdict, stale }: Board): Dated {
   const since = levelSince(verdict);
   return since.sinceMs === null && stale ? { sinceMs: view.snapshot.parts.members.observedAtMs } : since;
 }
 
-/** The sentence, and what is said below it; null: it says the same. */
+/** Returns the headline and the line below it, which is null if it would repeat the headline. */
 function wordsOf({ verdict, view }: Board): { sentence: string; below: string | null } {
   const { quorum } = verdict;
   const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
-  // What there is one more of is named: nobody can ask a wall.
+  // If there is exactly one other problem, spell it out, because a wall has no details to expand.
   const isEvacuating = verdict.reasons.some(({ code }) => code === 'evacuating');
   const names = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
   return {
-    // There is always room for the beginning of the sentence.
+    // The demo label goes first, where it is never clipped.
     sentence: keepUnits(
       (view.snapshot.cluster.demo ? 'DEMO: ' : '') + (names ? worst.text : verdict.sentence),
     ),
@@ -55,7 +61,7 @@ function wordsOf({ verdict, view }: Board): { sentence: string; below: string | 
   };
 }
 
-/** The answer, as large as its words allow. */
+/** Shows the verdict at the largest font size that fits. */
 export function WallVerdict({ board }: { board: Board }) {
   const { verdict, view, stale, nowMs } = board;
   const look = LEVEL_LOOKS[verdict.level];
@@ -75,7 +81,8 @@ export function WallVerdict({ board }: { board: Board }) {
       heading.style.fontSize = `${percent}%`;
       return holdsAll(box);
     };
-    // In its usual height, and in more where the sentence needs it; where there is not enough, what is below it goes first.
+    // Try the default height first, then let the banner grow. If the sentence still does not fit, hide the
+    // line below it before shrinking the font.
     if (line.current !== null) line.current.hidden = false;
     box.style.maxHeight = USUAL;
     const usual = fits(SENTENCE.least);

@@ -1,15 +1,15 @@
-/** When a wall may be replaced by a newer one of itself. Pure. */
+/** Decides when a wall may reload to pick up a new build. */
 
-/** So long nothing may have changed: whoever looks is not to miss the end of something. */
+/** Required time without changes, so that viewers do not miss the end of an incident. */
 const CALM_MS = 2 * 60_000;
-/** A page of another build than its proxy's is not kept longer than this. */
+/** Upper limit on how long the page may run a different build than the proxy. */
 const AT_LATEST_MS = 15 * 60_000;
 
 type Moment = {
   nowMs: number;
-  /** Of the last change that is known; -Infinity: none. */
+  /** Time of the last known change, or -Infinity if there is none. */
   changedAtMs: number;
-  /** Since when the newer one has been waiting. */
+  /** When the new build was detected. */
   sinceMs: number;
 };
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Level } from '~wire/verdict.ts';
 import { type ChimeState, chimeFor } from './chime-for.ts';
 
-/** What is heard of levels, each at its second. */
+/** Returns the chime played for each level in a timed sequence. */
 function hear(...levels: readonly (readonly [second: number, level: Level])[]) {
   let heard: ChimeState | null = null;
   return levels.map(([second, level]) => {

@@ -1,9 +1,9 @@
-/** The sounds of a wall: two soft tones, told apart by whether they rise or fall. */
+/** Synthesizes the wall's two-tone chimes. */
 
-/** `worse` falls, `better` rises, `blind` is the same twice: there are no data. */
+/** `worse` falls in pitch and `better` rises. `blind` repeats one tone and means that there is no data. */
 export type Chime = 'worse' | 'better' | 'blind';
 
-/** Hz. */
+/** Frequencies in Hz. */
 const TONES: Readonly<Record<Chime, readonly [number, number]>> = {
   worse: [660, 440],
   better: [440, 660],
@@ -11,14 +11,14 @@ const TONES: Readonly<Record<Chime, readonly [number, number]>> = {
 };
 const TONE_S = 0.35;
 const BETWEEN_S = 0.4;
-/** Of what the machine can do. */
+/** Gain, from 0 to 1. */
 const VOLUME = 0.12;
 const FADE_S = 0.05;
 
 export type Chimes = {
-  /** False: the browser keeps silent until somebody has pressed a key or clicked (its autoplay policy). */
+  /** False while the browser's autoplay policy blocks audio, until the first key press or click. */
   canSound(): boolean;
-  /** Asks for it again, as after a key or a click. */
+  /** Tries to resume audio. Call it after a user gesture. */
   wake(): Promise<void>;
   play(chime: Chime): void;
   close(): void;

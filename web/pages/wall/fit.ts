@@ -1,10 +1,13 @@
-/** What there is room for, by asking the browser: for whatever has to be whole on a screen that nobody can scroll. */
+/** Measures content to fit it on a screen that cannot be scrolled. */
 
-/** Whether all that is in an element can be seen, but for a rounding. */
+/** Whether the element's content fits without overflow, allowing 1 px for rounding. */
 export const holdsAll = (element: Element): boolean =>
   element.scrollWidth <= element.clientWidth + 1 && element.scrollHeight <= element.clientHeight + 1;
 
-/** The largest whole number between two that fits, `least` where none does; it is the last that is tried. */
+/**
+ * Binary search for the largest integer that fits, or `min` if none does. The last call to `fits` is always
+ * with the result, so its side effects remain applied.
+ */
 export function largestFitting(least: number, most: number, fits: (value: number) => boolean): number {
   if (fits(most)) return most;
   let [low, high] = [least, most - 1];
@@ -19,7 +22,7 @@ export function largestFitting(least: number, most: number, fits: (value: number
 
 let pen: OffscreenCanvasRenderingContext2D | null = null;
 
-/** Gives the width of any text in the letters of an element, px. */
+/** Returns a function that measures text width in pixels, using the element's font. */
 export function widthsIn(element: Element): (text: string) => number {
   const { fontWeight, fontSize, fontFamily } = getComputedStyle(element);
   const font = `${fontWeight} ${fontSize} ${fontFamily}`;
@@ -31,10 +34,13 @@ export function widthsIn(element: Element): (text: string) => number {
   };
 }
 
-/** How much of the room for a name that is too long goes to its beginning: names of a cluster differ at their ends. */
+/**
+ * Share of a truncated name taken from its start. The end gets more because member names usually differ
+ * there.
+ */
 const HEAD = 0.35;
 
-/** The first of these texts that fits into the width of an element; where none does, the last without its middle. */
+/** Returns the first text that fits the element's width. If none fits, truncates the last in the middle. */
 export function fittingText(texts: readonly string[], element: Element): string {
   const roomPx = element.clientWidth;
   const widthOf = widthsIn(element);

@@ -129,7 +129,7 @@ describe('the last changes', () => {
     );
     const view = { changes: moves, flapping: [flapping(null, 3)] };
     expect(recentChanges(view, NOW_MS, 3).map(({ words }) => words)).toEqual([
-      'Leader changed 3x in 10 min, last to node-1',
+      'Leader changed 3x in 10 min, latest: node-1',
     ]);
   });
 

@@ -1,17 +1,20 @@
-/** What on a board has changed of late: it stands out, settles, and stays marked until it has been steady for a while. Pure. */
+/**
+ * Tracks recently changed members. A change is highlighted at first, then stays marked until the member is
+ * stable.
+ */
 import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
 import type { Flapping } from '~wire/flapping.ts';
 import type { Member } from '~wire/snapshot.ts';
 
-/** For so long a change stands out. */
+/** How long a change is highlighted. */
 const FRESH_MS = 60_000;
-/** So long a member has to be steady until nothing is left of it. */
+/** A member's mark is removed after this long without a change. */
 export const STEADY_MS = 10 * 60_000;
 
-/** `changedAtMs`: of its last change. `flapping` null: it does not. */
+/** `changedAtMs` is the time of the latest change. `flapping` is null unless the member is flapping. */
 export type Mark = { kind: 'fresh' | 'recent'; changedAtMs: number; flapping: Flapping | null };
 
-/** What of a member can be seen on its tile, or would be looked for there. */
+/** The kinds of change that are relevant to a member's tile. */
 const SEEN: ReadonlySet<ChangeKind> = new Set<ChangeKind>([
   'member-added',
   'member-renamed',
@@ -23,8 +26,8 @@ const SEEN: ReadonlySet<ChangeKind> = new Set<ChangeKind>([
 ]);
 
 /**
- * By the member's name; who is not in it has been steady. `changes`: the newest first; where they are cut off after so many, the
- * `members` themselves tell since when both witnesses have said of them what they say.
+ * Returns marks by member name, omitting stable members. `changes` must be newest first. If that list is
+ * truncated, the status and probe timestamps in `members` fill in the missing changes.
  */
 export function marksOf(
   changes: readonly RecordedChange[],

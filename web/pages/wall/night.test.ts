@@ -25,7 +25,7 @@ describe('night', () => {
   });
 
   it('keeps to the clocks of the zone when these are changed', () => {
-    // Berlin: summer time ended at 01:00Z on 25 October and begins at 01:00Z on 29 March.
+    // In Berlin, daylight saving time in 2026 runs from 01:00Z on March 29 to 01:00Z on October 25.
     for (const [summer, winter] of [
       ['2026-10-24', '2026-10-26'],
       ['2026-07-01', '2027-01-15'],
@@ -35,7 +35,7 @@ describe('night', () => {
       expect(isNight(overMidnight, at(`${winter}T20:59:59Z`), 'Europe/Berlin')).toBe(false);
       expect(isNight(overMidnight, at(`${winter}T21:00:00Z`), 'Europe/Berlin')).toBe(true);
     }
-    // In the night in which clocks are set forward, 02:30 is not there, and 03:00 is night all the same.
+    // When clocks move forward, 02:30 is skipped, but 03:00 still counts as night.
     expect(isNight({ fromMin: 150, toMin: 240 }, at('2027-03-28T01:00:00Z'), 'Europe/Berlin')).toBe(true);
   });
 });

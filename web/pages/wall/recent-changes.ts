@@ -1,4 +1,7 @@
-/** The last changes as a wall tells them: what flaps is one line, so that it does not push out everything else. Pure. */
+/**
+ * Summarizes recent changes for the wall. Flapping is collapsed into one line so that it does not displace
+ * other changes.
+ */
 import { MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
@@ -6,7 +9,10 @@ import type { Flapping } from '~wire/flapping.ts';
 import { flapCount } from '~domain/flapping.ts';
 import { type Zone, formatClock, formatDay } from '../../lib/instant.ts';
 
-/** `others`: how many more did the same with it; `atLeast`: there may have been more of them. */
+/**
+ * `others` counts the additional members with the same change. If `atLeast` is set, that count is a lower
+ * bound.
+ */
 export type RecentChange = {
   key: string;
   atMs: number;
@@ -16,15 +22,15 @@ export type RecentChange = {
   words: string;
 };
 
-/** What many members do within a beat or two is one thing that happened. */
+/** Identical changes to several members within this window (about two polls) are grouped into one line. */
 const TOGETHER_MS = 5000;
 
-/** With more of them that flap than this, all of them are one line. */
+/** If more members than this are flapping, they share one line. */
 const FLAPPING_APART = 2;
 
 /**
- * A line as it grows. `others`: who did the same, as far as their changes are among the last. `known`: how many others it is
- * about, where that is known without them; null: it is not.
+ * A line under construction. `others` collects the members found with the same change. If `otherCount` is not
+ * null, it overrides the size of that set.
  */
 type Line = {
   key: string;
@@ -35,7 +41,7 @@ type Line = {
   known: number | null;
 };
 
-/** The newest first, `most` of them. */
+/** Returns up to `limit` lines, newest first. */
 export function recentChanges(
   { changes, flapping }: Pick<ClusterView, 'changes' | 'flapping'>,
   nowMs: number,
@@ -44,7 +50,7 @@ export function recentChanges(
   const flappers = new Map(flapping.map((each) => [each.member, each]));
   const lines = new Map<string, Line>();
   for (const change of changes) {
-    // The verdict stands above, larger than any line.
+    // The verdict is already shown in the banner.
     if (change.kind === 'verdict') continue;
     const line = flappingLine(change, flappers) ?? singleLine(change);
     const { member } = change;
@@ -52,7 +58,7 @@ export function recentChanges(
     if (alike !== undefined && member !== null) alike.others.add(member);
     else if (!lines.has(line.key) && lines.size < most) lines.set(line.key, line);
   }
-  // Where earlier changes are not known, there may have been more of them.
+  // If the list is truncated, groups near the cutoff may be incomplete.
   const cutMs = changes.length >= MAX_CHANGES ? (changes.at(-1)?.atMs ?? nowMs) : -Infinity;
   return [...lines.values()].map(({ key, atMs, member, words, others, known }) => ({
     key,
@@ -73,7 +79,7 @@ const singleLine = (change: RecordedChange): Line => ({
   known: null,
 });
 
-/** The line that tells of another member who did the same just then. */
+/** Finds the line of another member that had the same change at about the same time. */
 const alikeAmong = (lines: Iterable<Line>, { member, words, atMs }: Line): Line | undefined =>
   [...lines].find(
     (each) =>
@@ -83,14 +89,14 @@ const alikeAmong = (lines: Iterable<Line>, { member, words, atMs }: Line): Line 
       each.atMs - atMs <= TOGETHER_MS,
   );
 
-/** The line that a change is told in which is one of many; null: it is told for itself. */
+/** Returns the collapsed line for a change that is part of flapping, or null for any other change. */
 function flappingLine(
   { kind, member, atMs }: RecordedChange,
   flappers: ReadonlyMap<string | null, Flapping>,
 ): Line | null {
   const leader = flappers.get(null);
   if (kind === 'leader' && leader !== undefined) {
-    const words = `Leader changed ${flapCount(leader)}, last to ${member ?? 'nobody'}`;
+    const words = `Leader changed ${flapCount(leader)}, latest: ${member ?? 'none'}`;
     return { key: 'leadership', atMs, member: null, words, others: new Set(), known: 0 };
   }
   const own = member === null ? undefined : flappers.get(member);
@@ -107,11 +113,11 @@ function flappingLine(
   };
 }
 
-/** When it was, `03:12:07`, with its day where that is over: the zone stands beside the clock. */
+/** Formats a time as `03:12:07`, with the date unless it is today. The zone is shown next to the clock. */
 export const timeOf = (atMs: number, zone: Zone, nowMs: number): string =>
   [formatDay(atMs, zone, nowMs), formatClock(atMs, zone)].filter((part) => part !== null).join(' ');
 
-/** Who did it, in fewer words each time. */
+/** Returns labels for the affected members, from longest to shortest. */
 export function subjectsOf({ member, others, atLeast }: RecentChange): string[] {
   if (member === null) return [];
   if (others === 0) return [member];

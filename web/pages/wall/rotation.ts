@@ -1,16 +1,21 @@
-/** Whose turn it is on a screen that shows one cluster after the other: by the clock, so that all screens agree. Pure. */
+/**
+ * Chooses the cluster to show on a rotating wall. The choice depends on the clock, so all screens stay in
+ * sync.
+ */
 import { LEVEL_RANK } from '~domain/assess.ts';
 import type { Level } from '~wire/verdict.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import type { WallSummary } from './wall-summary.ts';
 
-/** `shown`: 0 to 1, how much of its turn is over. */
+/** `progress` is the elapsed share of the period, from 0 to 1. */
 export type Turn = { cluster: WallSummary; next: WallSummary; shown: number };
 
-/** What breaks in: a cluster that has just become one of the worst, until then. */
+/** A cluster that has just become one of the worst overrides the rotation until `untilMs`. */
 export type Interruption = { key: string; untilMs: number };
 
-/** Those who take turns: everybody while all are well, otherwise only those that are the worst, in the order of their names. */
+/**
+ * Returns the clusters that share the worst level, sorted by name. If all are healthy, that is all of them.
+ */
 export function takingTurns(clusters: readonly WallSummary[]): WallSummary[] {
   const worst = Math.max(...clusters.map(({ told }) => LEVEL_RANK[told.level]));
   return clusters
@@ -18,7 +23,7 @@ export function takingTurns(clusters: readonly WallSummary[]): WallSummary[] {
     .toSorted((a, b) => compareNatural(a.name, b.name));
 }
 
-/** Null: there is no cluster. */
+/** Returns null if there are no clusters. */
 export function turnAt(
   clusters: readonly WallSummary[],
   periodMs: number,
@@ -48,8 +53,8 @@ export const levelsOf = (clusters: readonly WallSummary[]): Levels =>
   new Map(clusters.map(({ key, told }) => [key, told.level]));
 
 /**
- * The cluster that breaks in: one that was better in `before` and is among the worst now. Of several, the first by name; the
- * others have their turns. One that was not there before breaks in only if it is not well.
+ * Returns the first cluster, by name, that got worse since `before` and is now among the worst. A new cluster
+ * is treated as previously healthy.
  */
 export function interrupting(before: Levels, clusters: readonly WallSummary[]): WallSummary | null {
   return (

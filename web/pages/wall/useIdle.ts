@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react';
 
-/** For how long what a pointer brings out stays after it was used. */
 const AFTER_MS = 3000;
 
-/** Whether no pointer has been used for a while; none has when the page begins. */
+/** Whether the pointer has been inactive for `IDLE_TIMEOUT_MS`. Initially true. */
 export function useIdle(): boolean {
   const [idle, setIdle] = useState(true);
   useEffect(() => {

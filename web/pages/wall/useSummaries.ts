@@ -4,7 +4,10 @@ import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { type WallSummary, lastsUntilMs, wallSummaries } from './wall-summary.ts';
 
-/** All clusters as they stand in this second, the worst of what was told first; and until when the list is the present, ms UTC. */
+/**
+ * Returns the cluster summaries, sorted by last reported level (worst first), and the time at which the list
+ * becomes stale.
+ */
 export function useSummaries(): { clusters: readonly WallSummary[]; untilMs: number } {
   const nowMs = useNow();
   const proxyLost = useConnection().state === 'lost';

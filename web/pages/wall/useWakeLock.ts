@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 
-/** After a refusal, as while the battery is low. */
+/** Delay after a rejected request, for example on low battery. */
 const AGAIN_AFTER_MS = 60_000;
 
 /**
- * Keeps the screen from being turned off. The browser takes the lock back whenever it likes, and always when the page is
- * hidden; it is asked for again then. Browsers give none over plain HTTP but on localhost (Screen Wake Lock API).
+ * Keeps the screen on with the Screen Wake Lock API, which requires HTTPS or localhost. The browser can
+ * release the lock at any time and always does when the page is hidden, so the hook requests it again.
  */
 export function useWakeLock(): void {
   useEffect(() => {

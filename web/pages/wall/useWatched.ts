@@ -12,13 +12,16 @@ import { pagePath } from '../../url/root.ts';
 
 const begunWith = readBrowserClocks();
 
-/** Of the two clocks of a browser the one that went further: one stops while the machine sleeps, the other may be set back. */
+/**
+ * Uses the clock that advanced more. The monotonic clock stops during sleep, and the wall clock can be set
+ * back.
+ */
 function elapsedMs(): number {
   const { monotonicMs, wallMs } = readBrowserClocks();
   return Math.max(monotonicMs - begunWith.monotonicMs, wallMs - begunWith.wallMs);
 }
 
-/** One for the document: it has to be there when the tree of components is not. */
+/** Created at module level so that it keeps running if the React tree crashes. */
 const watchdog = createWatchdog({
   now: elapsedMs,
   isWall: () => pagePath().startsWith('/wall'),
@@ -26,13 +29,13 @@ const watchdog = createWatchdog({
   recover: () => reloadWhenAnswered(),
 });
 
-/** Tells the watchdog of every drawing of a board. */
+/** Reports each render of a dashboard to the watchdog. */
 export function useWatched({ view: { snapshot }, stale, nowMs }: Board): void {
   const { cluster, observedAtMs } = snapshot;
   useDrawn({ cluster: cluster.key, observedAtMs, fresh: !stale, limitMs: staleAfterMs(snapshot) }, nowMs);
 }
 
-/** The same of what stands in the place of a board that has not come yet. */
+/** Reports each render of the placeholder that is shown while a dashboard loads. */
 export function useWatchedSummary(summary: ClusterSummary): void {
   const { key: cluster, observedAtMs, level } = summary;
   useDrawn({ cluster, observedAtMs, fresh: level !== 'unknown', limitMs: staleAfterMs(summary) }, useNow());
@@ -40,7 +43,7 @@ export function useWatchedSummary(summary: ClusterSummary): void {
 
 type Shown = Omit<Drawn, 'since' | 'observedAtMs'> & { observedAtMs: number | null };
 
-/** Once with each tick, when what was drawn has become a frame. */
+/** Sends one heartbeat per clock tick, on the animation frame after the render. */
 function useDrawn({ cluster, observedAtMs, fresh, limitMs }: Shown, nowMs: number): void {
   const zone = useZone();
   useLayoutEffect(() => {

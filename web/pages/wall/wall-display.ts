@@ -3,12 +3,13 @@ import type { Size } from '../../ui/useSize.ts';
 import { WALL_DEFAULTS, type WallSettings } from '../../url/wall-settings.ts';
 
 /**
- * `room`: what there is of the screen for boards. `unitPx`: the size of the smallest letters that must be read, of which everything on
- * a board is a multiple; `unit`: the same for style sheets. `fonts`: how often some have come.
+ * `area` is the space available for dashboards. `unitPx` is the smallest readable font size, and all
+ * dashboard sizes are multiples of it. `unit` is the same size as a CSS length. `fonts` counts font loads, to
+ * trigger new measurements.
  */
 export type WallDisplay = WallSettings & { room: Size; unitPx: number; unit?: string; fonts?: number };
 
-/** What a component is on: a screen with the settings of the address, or with those that are being tried out. */
+/** Describes the screen being rendered: either the real wall or the preview on the setup page. */
 export const WallDisplayContext = createContext<WallDisplay>({
   ...WALL_DEFAULTS,
   room: { widthPx: 0, heightPx: 0 },
@@ -19,10 +20,13 @@ export const useWallDisplay = (): WallDisplay => use(WallDisplayContext);
 
 export const isUpright = ({ room }: WallDisplay): boolean => room.heightPx > room.widthPx;
 
-/** From five metres, letters of this part of the screen's height can just be read. */
+/** The smallest font size that is readable from five meters, as a fraction of the screen height. */
 const READABLE = 1 / 45;
 
-/** What is taken for the screen while nobody has measured it: letters fit any other of the same form, for their unit does. */
+/**
+ * Assumed until the screen is measured. The unit is in `vh`, so the layout fits any screen with this aspect
+ * ratio.
+ */
 const USUAL_SCREEN: Size = { widthPx: 1920, heightPx: 1080 };
 
 export const unmeasured = (settings: WallSettings): WallDisplay => ({
@@ -32,6 +36,6 @@ export const unmeasured = (settings: WallSettings): WallDisplay => ({
   unit: `calc(100vh * ${READABLE * settings.scale})`,
 });
 
-/** The size of the smallest letters that must be read on a screen, px. */
+/** Returns the smallest readable font size for a screen. */
 export const readablePx = ({ heightPx }: Size, { scale }: WallSettings): number =>
   Math.ceil(heightPx * READABLE * scale);

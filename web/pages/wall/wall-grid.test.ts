@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { memberGrid } from './wall-grid.ts';
 
-/** What the members have of a wide and of an upright screen, and the size of the smallest letters that must be read there. */
+/** The member area and the smallest readable font size on a landscape and a portrait screen. */
 const WIDE = { area: { widthPx: 1884, heightPx: 590 }, unitPx: 24 };
 const UPRIGHT = { area: { widthPx: 1016, heightPx: 860 }, unitPx: 43 };
 const gridFor = (count: number, { area, unitPx } = WIDE, numbers = 4) =>

@@ -1,33 +1,40 @@
-/** How members are arranged in the room that a board has for them, in the most telling form that can be read. Pure. */
+/** Chooses the most detailed member layout that is still readable in the available area. */
 import type { Size } from '../../ui/useSize.ts';
 
 /**
- * `tile`: name, both witnesses, and numbers where there is room. `pair`: name and LXD's word. `line`: the name. `heat`: the
- * form alone; whoever is in trouble is named beside it.
+ * A `tile` shows the name, reported status, probe result and any metrics that fit. A `pair` shows the name
+ * and reported status, and a `line` only the name. `heat` shows only an icon, and members with problems are
+ * listed separately.
  */
 type Form = {
   form: 'tile' | 'pair' | 'line' | 'heat';
-  /** How many of a member's numbers there are at most, and how many beside each other; so are both witnesses where it is all. */
+  /**
+   * Maximum number of metrics, in total and per row. If all fit in one row, the status and probe result also
+   * share a row.
+   */
   numbers: number;
   perRow: number;
-  /** Whether whoever is in trouble has room for a word about it. */
+  /** Whether a cell has room to describe the member's problem. */
   tells: boolean;
-  /** What a cell needs, in sizes of the letters of its name: at least, round the name, and of the height. */
+  /** Minimum cell width, padding around the name and cell height, relative to the name's font size. */
   widthEm: number;
   besideEm: number;
   heightEm: number;
-  /** How large these letters must be, in units; and how high a cell, where a word about trouble is in letters of one unit. */
+  /**
+   * Minimum font size and cell height, as multiples of `unitPx`. The height leaves room for a problem label
+   * of one unit.
+   */
   least: number;
   leastHigh?: number;
 };
 
-/** Lines below the name of a tile are smaller, and must be read as well; those of a pair, likewise. */
+/** Relative font size of the lines below the name. These lines must also be readable. */
 export const SMALL = { tile: 0.78, pair: 0.9 } as const;
 
 const TILE = { form: 'tile', tells: true, besideEm: 2.6, least: 1 / SMALL.tile } as const;
 const PLAIN = { numbers: 0, perRow: 0 } as const;
 const LINE = { form: 'line', ...PLAIN, widthEm: 4, besideEm: 2.4 } as const;
-/** The most telling first. */
+/** Ordered from most to least detailed. */
 const FORMS: readonly Form[] = [
   { ...TILE, numbers: 4, perRow: 2, widthEm: 10.6, heightEm: 6.8 },
   { ...TILE, numbers: 4, perRow: 4, widthEm: 20, heightEm: 4.4 },
@@ -35,7 +42,7 @@ const FORMS: readonly Form[] = [
   { ...TILE, numbers: 0, perRow: 0, widthEm: 10.6, heightEm: 4.1 },
   { form: 'pair', ...PLAIN, tells: true, widthEm: 9.6, besideEm: 2.6, heightEm: 2.45, least: 1 / SMALL.pair },
   { ...LINE, tells: true, widthEm: 7.6, heightEm: 1.75, least: 1, leastHigh: 2.6 },
-  // Whoever is not well is named elsewhere, too, so that the others may be read from nearer by.
+  // Members with problems are listed separately, so this layout can use a smaller font.
   { ...LINE, tells: false, heightEm: 1.75, least: 0.66 },
 ];
 const HEAT: Form = {
@@ -56,16 +63,16 @@ export type MemberGrid = Form & {
   unitPx: number;
 };
 
-/** Letters need not grow beyond this, in units. */
+/** Maximum font size, as a multiple of `unitPx`. */
 const LARGEST = 3.2;
-/** What empty cells cost, as a share of the letters' size: full rows are calmer than slightly larger letters. */
+/** Score penalty for empty cells. Full rows look better than a slightly larger font. */
 const GAPS_COST = 0.5;
-/** Names longer than this are cut rather than have everything shrink, em. */
+/** Longer names are truncated instead of shrinking the whole grid. */
 const LONGEST_NAME_EM = 17;
-/** A screen that is narrower than this, in units, is one that is nearer. */
+/** A screen narrower than this many units is assumed to be viewed from closer up. */
 const NARROW = 45;
 
-/** `nameEm`: of the widest name; `numbers`: how many there are of each member. */
+/** `nameEm` is the width of the longest name, and `metricCount` is the number of metrics per member. */
 export function memberGrid(
   count: number,
   nameEm: number,
@@ -82,7 +89,7 @@ export function memberGrid(
   return largest(HEAT, count, 0, area, unitPx);
 }
 
-/** The arrangement in which letters are largest. */
+/** Finds the column count that gives the largest font, after the penalty for empty cells. */
 function largest(form: Form, count: number, nameEm: number, area: Size, unitPx: number): MemberGrid {
   const widthEm = Math.max(form.widthEm, Math.min(nameEm, LONGEST_NAME_EM) + form.besideEm);
   const gapEm = count <= 12 ? 0.4 : count <= 60 ? 0.28 : 0.14;

@@ -38,7 +38,7 @@ describe('a member on the wall', () => {
     expect(onWall(all).map(({ name, status, seen, leader }) => [name, status, seen, leader])).toEqual([
       ['a', 'Online', '2.4 ms', true],
       ['b', 'Online', 'unreachable', false],
-      ['c', 'Online', 'wrong answer', false],
+      ['c', 'Online', 'bad response', false],
       ['d', 'Offline 4 min', 'unreachable', false],
       ['e', 'Evacuated 2 min', '2.4 ms', false],
     ]);
@@ -62,11 +62,11 @@ describe('a member on the wall', () => {
     expect(onWall(all).map(troubleWords)).toEqual([
       ['2.4 ms'],
       ['unreachable', 'silent'],
-      ['wrong answer', 'wrong'],
+      ['bad response', 'wrong'],
       ['Offline 4 min', 'Offline'],
       ['Evacuated 2 min', 'Evacuated'],
     ]);
-    expect(onWall([well])[0]?.answer).toBe('answers in 2.4 ms');
+    expect(onWall([well])[0]?.answer).toBe('latency 2.4 ms');
   });
 
   it('says what we see where the word of LXD would hide it', () => {
@@ -105,7 +105,7 @@ describe('a member on the wall', () => {
 });
 
 describe('a member on a wall whose data are old', () => {
-  /** Nothing came for a minute: neither lists nor probes. */
+  /** No member list or probe result has arrived for a minute. */
   const old = { parts: { members: failed('timeout', MINUTE) }, stale: true };
   const gone = (member: Member): Member => ({
     ...member,
@@ -131,7 +131,7 @@ describe('a member on a wall whose data are old', () => {
   it('is named with what was wrong when it was seen last, the worst first', () => {
     expect(troubled(onWall(all.map(gone), old)).map((each) => [each.name, troubleWords(each)])).toEqual([
       ['d', ['was Offline', 'was Offline']],
-      ['c', ['was Online, gave a wrong answer', 'gave a wrong answer', 'was wrong']],
+      ['c', ['was Online, had a bad response', 'had a bad response', 'was wrong']],
       ['b', ['was Online, was unreachable', 'was unreachable', 'was silent']],
       ['e', ['was Evacuated', 'was Evacuated']],
     ]);
@@ -154,7 +154,7 @@ describe('a member on a wall whose data are old', () => {
     expect(drawnAs(all, noList)).toEqual(['was unknown', 'offline', 'attention', 'offline', 'was evacuated']);
     expect(troubled(onWall(all, noList)).map((each) => [each.name, troubleWords(each)[0]])).toEqual([
       ['d', 'was Offline'],
-      ['c', 'was Online, wrong answer'],
+      ['c', 'was Online, bad response'],
       ['b', 'was Online, unreachable'],
       ['e', 'was Evacuated'],
     ]);

@@ -1,4 +1,4 @@
-/** Members as a wall shows them, in few words. Pure. */
+/** Builds the icons and short labels for members on the wall. */
 import { formatDuration } from '~domain/duration.ts';
 import { flapCount } from '~domain/flapping.ts';
 import { isDownForMaintenance, isEvacuationIncomplete } from '~domain/maintenance.ts';
@@ -17,66 +17,68 @@ import {
 import type { Mark } from './marks.ts';
 import { type WallNumber, numbersOf } from './wall-numbers.ts';
 
-/** How something is drawn. `past`: as what was, without a colour of its own; who was online is not known to be anything now. */
+/**
+ * A status icon. `past` marks stale data, which is drawn without color. A stale Online status is drawn as
+ * unknown.
+ */
 export type MemberShape = { shape: Shape; past: boolean };
 
 export type WallMember = {
   name: string;
-  /** LXD's word. */
+  /** Icon for the reported status. */
   lxd: MemberShape;
-  /** The worse of the two witnesses, for what has room for one form only. */
+  /** The worse of the reported status and the probe result, for layouts with only one icon. */
   worse: MemberShape;
-  /** LXD's word now; for how long, where it is not Online. Of old data: what it was. */
+  /** The reported status, with its duration unless it is Online. Stale data reads "was ...". */
   status: string;
-  /** The same without how long. */
+  /** The status without its duration. */
   word: string;
-  /** What our own probe sees, or saw last, in few words; and in more. */
+  /** Short and long labels for the latest probe result. */
   seen: string;
   answer: string;
   seenState: OurWord['state'];
-  /** Against its own usual time. */
+  /** Whether the latency is high compared with this member's baseline. */
   slow: boolean;
-  /** What our probe finds wrong, or found last. */
+  /** The current probe failure, or the last known one if the data is stale. */
   unrest: Unrest;
   leader: boolean;
-  /** What its machine has to do and to give, as far as it is known and not old. */
+  /** Excludes unknown and stale metrics. */
   numbers: WallNumber[];
-  /** Some of that is full, and the verdict says so. */
+  /** Whether the verdict reports the member's memory or storage as full. */
   isFull: boolean;
-  /** What has changed about it of late; null: it has been steady. */
+  /** Null if the member has not changed recently. */
   mark: Mark | null;
-  /** Higher is worse; 0: nothing is wrong, or was when it was seen last. */
+  /** Higher is worse. Zero means no problem in the latest data. */
   trouble: number;
 };
 
 const OURS: Readonly<Record<Exclude<OurWord['state'], 'answering'>, string>> = {
   silent: 'unreachable',
-  wrong: 'wrong answer',
+  wrong: 'bad response',
   pending: 'not probed yet',
   unknown: 'no data',
 };
 
-/** Of a probe that is old. */
+/** Labels for a stale probe result. */
 const SAW: Readonly<Record<NonNullable<Unrest>, string>> = {
   silent: 'was unreachable',
-  wrong: 'gave a wrong answer',
+  wrong: 'had a bad response',
 };
 
-/** What flaps needs eyes, however it stands in this second. */
+/** A flapping member needs attention regardless of its current status. */
 const FLAPPING_TROUBLE = 35;
 const FULL_TROUBLE = 25;
 
-/** `stale`: the verdict is that nothing is known, so that nothing on the board may look like the present. */
+/** `stale` is true when the verdict is unknown. No member may then appear to be live. */
 type WallMoment = {
   snapshot: ClusterSnapshot;
   nowMs: number;
   stale: boolean;
   marks: ReadonlyMap<string, Mark>;
-  /** Whose storage or memory the verdict names as full. */
+  /** Names of the members whose storage or memory the verdict reports as full. */
   full: ReadonlySet<string>;
 };
 
-/** These members of a snapshot, in the same order. */
 export function toWallMembers(members: readonly Member[], sight: WallMoment): WallMember[] {
   const saw = lastUnrest(sight.snapshot);
   return members.map((member) => toWallMember(member, sight, saw));
@@ -96,7 +98,7 @@ function toWallMember(
   const isFull = full.has(member.server_name);
   const unrest = lxd.stale ? saw(probe) : unrestOf(state);
   const shape = lxd.stale ? shapeOf(member.status) : lxd.shape;
-  // That somebody does not answer us can be known while the list is old.
+  // A probe failure can be current even when the member list is stale.
   const past = lxd.stale && (stale || unrestOf(state) === null);
   const seen = seenWord(member, state, unrest);
   const worse =
@@ -116,7 +118,7 @@ function toWallMember(
     seen,
     answer:
       state === 'answering' && probe.latencyMs !== null
-        ? `answers in ${formatLatency(probe.latencyMs)}${probe.slow ? ', slow' : ''}`
+        ? `latency ${formatLatency(probe.latencyMs)}${probe.slow ? ', slow' : ''}`
         : seen,
     seenState: state,
     slow: ours.slow === true,
@@ -138,7 +140,7 @@ const drawn = (shape: Shape, past: boolean): MemberShape => ({
   past,
 });
 
-/** `restless`: it flaps, is full or slow. */
+/** `hasWarning` is true if the member is flapping, full or slow. */
 function worseOf(shape: Shape, unrest: Unrest, restless: boolean): Shape {
   if (unrest === 'silent') return 'offline';
   if (unrest === 'wrong' && shape !== 'offline') return 'attention';
@@ -161,7 +163,7 @@ function seenWord({ probe }: Member, state: OurWord['state'], unrest: Unrest): s
   return state === 'unknown' && unrest !== null ? SAW[unrest] : OURS[state];
 }
 
-/** What is wrong with a member, or was, in words that are shorter each time. */
+/** Returns labels for the member's current or last known problem, from longest to shortest. */
 export function troubleWords({
   lxd,
   worse,
@@ -185,7 +187,7 @@ export function troubleWords({
   return besides === null ? [status, word] : [`${status}, ${besides}`, `${word}, ${besides}`, word];
 }
 
-/** `disk 97%` */
+/** Returns a label such as `disk 97%`. */
 function fullest(numbers: readonly WallNumber[]): string {
   const [most] = numbers
     .filter(({ kind }) => kind === 'mem' || kind === 'disk')
@@ -193,28 +195,27 @@ function fullest(numbers: readonly WallNumber[]): string {
   return most === undefined ? 'full' : `${most.kind} ${most.value}`;
 }
 
-/** What our probe sees that LXD's word alone would hide; null: nothing. */
+/** Returns the probe result if the reported status does not already imply it, otherwise null. */
 function unexpected(shape: Shape, seenState: OurWord['state'], unrest: Unrest, seen: string): string | null {
   if (unrest === 'wrong') return seen;
   if (shape === 'offline') return seenState === 'answering' ? 'reachable' : null;
   return unrest === 'silent' ? seen : null;
 }
 
-/** Those who need eyes, the worst first. */
+/** Returns the members with problems, worst first. */
 export const troubled = (members: readonly WallMember[]): WallMember[] =>
   members.filter((member) => member.trouble > 0).toSorted((a, b) => b.trouble - a.trouble);
 
-/** What is shown of old data: the last that was known of each member, and nothing that came of the data's end itself. Pure. */
-
-/** What our probe found wrong with a member; null: nothing. */
+/** Null means that the probe found no problem. */
 type Unrest = 'silent' | 'wrong' | null;
 
 const unrestOf = (state: Probe['state'] | 'unknown'): Unrest =>
   state === 'silent' || state === 'wrong' ? state : null;
 
 /**
- * What our probe saw last of a member whose word in the list is old. Where nobody answers, it is the way to all of them that is
- * cut, and only who was silent while there was a list is told apart from the others.
+ * Returns a lookup for probe failures while the member list is stale. If no member responds, Rollcall has
+ * probably lost its connection to the cluster, so only failures that started before the last member list
+ * count.
  */
 function lastUnrest(snapshot: ClusterSnapshot): (probe: Probe) => Unrest {
   const someAnswered = snapshot.members.some(({ probe }) => probe.state === 'answering');

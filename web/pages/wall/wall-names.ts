@@ -1,8 +1,6 @@
-/** Names of machines on a wall, without what all of them have in common. Pure. */
-
 /**
- * The domain that all names end in, with its dot: `.dc2.example.net`; empty where they do not. A single name has nothing in
- * common with others.
+ * Returns the domain suffix that all names share, such as `.dc2.example.net`. Returns an empty string if
+ * there is none or there is only one name.
  */
 export function commonDomain(names: readonly string[]): string {
   const [first, ...others] = names;
@@ -14,10 +12,9 @@ export function commonDomain(names: readonly string[]): string {
       domain = next === -1 ? '' : domain.slice(next);
     }
   }
-  // Of each something has to be left.
+  // Stripping the suffix must not leave any name empty.
   return names.some((name) => name.length === domain.length) ? '' : domain;
 }
 
-/** A name without the domain that all have in common. */
 export const shortName = (name: string, domain: string): string =>
   domain === '' ? name : name.slice(0, -domain.length);

@@ -1,18 +1,22 @@
-/** What the machine of a member has to do and to give, as figures that can be read from afar. Pure. */
 import { isReadingFresh } from '~domain/freshness.ts';
 import type { RingState, Rings } from '~wire/snapshot.ts';
 import type { Vitals } from '~wire/vitals.ts';
 import { loadPerThread, memoryShare, share } from '~domain/vitals.ts';
 import { formatCount, formatLoad, formatShare } from '../../lib/units.ts';
 
-/** In few letters, the most telling first. `running`: how many instances are. */
+/**
+ * These values are also the on-screen labels, in priority order. `running` is the number of running
+ * instances.
+ */
 export const NUMBER_KINDS = ['load', 'mem', 'disk', 'running'] as const;
 export type NumberKind = (typeof NUMBER_KINDS)[number];
 
-/** `part`: of all there is, 0 to 1 or more; null where there is no such whole. */
+/**
+ * `utilization` is a fraction of capacity and can exceed 1. It is null if the metric has no known capacity.
+ */
 export type WallNumber = { kind: NumberKind; value: string; part: number | null };
 
-/** Those that are known and not old. */
+/** Returns the member's metrics, omitting unknown and stale ones. */
 export function numbersOf(
   vitals: Vitals,
   { state, resources, pools, instances }: Rings,

@@ -57,7 +57,7 @@ describe('clusters on a wall', () => {
     ]);
     expect(sentencesOf(old)).toEqual([
       'Last known: delta is critical.',
-      // Of this one nothing was known before, either.
+      // This cluster was already unknown before the connection was lost.
       expect.stringMatching(/^No data for 6 s/),
       'Last known: gamma is degraded.',
       'Last known: beta is degraded.',

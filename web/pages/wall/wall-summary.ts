@@ -1,4 +1,4 @@
-/** Clusters as a wall shows them: how they stand, and what was told of them last. Pure. */
+/** Cluster summaries for the wall, with both the current and the last reported status. */
 import type { ClusterSummary, ClustersAnswer } from '~wire/api.ts';
 import { worstFirst } from '~domain/cluster-summary.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
@@ -6,12 +6,15 @@ import { LEVEL_LOOKS } from '../../lib/levels.ts';
 import { pageSummary } from '../../lib/page-verdict.ts';
 import type { MemberShape } from './wall-members.ts';
 
-/** `told`: by the proxy, however long that is ago. Its order and its turn a cluster has by that. */
+/**
+ * `reported` is the proxy's last report, regardless of its age. It determines the sort order and the
+ * rotation.
+ */
 export type WallSummary = ClusterSummary & { told: Pick<ClusterSummary, 'level' | 'sentence'> };
 
 /**
- * All of a list as they stand at `nowMs`, the worst of what was told first: that the proxy is away makes none of them worse than
- * the others, so that nothing moves on a screen that shows what was.
+ * Evaluates each summary at `nowMs`. Sorts by the last reported level, worst first, so that the order does
+ * not change when the connection to the proxy is lost.
  */
 export function wallSummaries(
   { clusters, nowMs: listedAtMs }: ClustersAnswer,
@@ -24,11 +27,14 @@ export function wallSummaries(
   });
 }
 
-/** Until when a list can be shown as the present, ms UTC; after that it is what was. */
+/** Returns the time at which the cluster list becomes stale. */
 export const lastsUntilMs = ({ clusters, nowMs }: ClustersAnswer): number =>
   nowMs + Math.max(0, ...clusters.map(staleAfterMs));
 
-/** The level of a cluster as a form and a word: as it is, or `was Degraded` where only what was is known. */
+/**
+ * Returns the icon and label for a cluster's level. A problem known only from stale data reads, for example,
+ * `was Degraded`.
+ */
 export function levelLook({
   level,
   told,
@@ -39,7 +45,7 @@ export function levelLook({
   return { shape: was.shape, past: true, word: `was ${was.word}` };
 }
 
-/** How many clusters look alike, in their order. */
+/** Counts the clusters with each status label, in order of first appearance. */
 export const countLooks = (
   clusters: readonly WallSummary[],
 ): (ReturnType<typeof levelLook> & { count: number })[] =>
@@ -47,7 +53,10 @@ export const countLooks = (
     alike.slice(0, 1).map((look) => ({ ...look, count: alike.length })),
   );
 
-/** A cluster beside the board of another, which says already why nothing is known now. */
+/**
+ * Shows the last known status for a stale cluster in the sidebar. The main dashboard already explains why the
+ * data is stale.
+ */
 export const besideBoard = (summary: WallSummary): WallSummary =>
   isPast(summary) ? { ...summary, sentence: `Last known: ${summary.told.sentence}` } : summary;
 

@@ -10,7 +10,7 @@ const drawn = (observedAtMs: number, fresh = true, cluster = 'prod'): Drawn => (
   since: '',
 });
 
-/** Each drawing with the moment at which it was made. */
+/** Applies a sequence of timed heartbeats. */
 const after = (...drawings: readonly (readonly [atMs: number, what: Drawn])[]): Watched => {
   let watched: Watched | null = null;
   for (const [atMs, what] of drawings) watched = afterDrawing(watched, what, atMs);
@@ -27,7 +27,7 @@ describe('a board is trusted', () => {
 
   it('no longer once it is not drawn any more', () => {
     expect(isBroken(after([0, drawn(100)], [2000, drawn(2100)]), 9001)).toBe(true);
-    // However honest it was.
+    // This applies even if the dashboard had marked its data as stale.
     expect(isBroken(after([0, drawn(100, false)]), 7001)).toBe(true);
   });
 

@@ -1,44 +1,48 @@
 /**
- * Looks after a wall from outside of what draws it. A board that is not drawn any more, or that goes on to call old data live, is
- * covered, whatever the reason; and where no script runs at all, an animation does it that each sign of life begins anew.
+ * Monitors the wall from outside React. Shows an overlay if the dashboard stops rendering or keeps presenting
+ * stale data as live. If scripts stop entirely, a delayed CSS animation shows the overlay. Each heartbeat
+ * restarts that delay.
  */
 
-/** What a board has just drawn. Times are by the proxy's clock, ms UTC. */
+/** Describes one render of a dashboard. Timestamps use the proxy's clock. */
 export type Drawn = {
-  /** Whose board it is. */
   cluster: string;
-  /** Of the data on it. */
   observedAtMs: number;
-  /** Whether the board calls them live. */
+  /** Whether the dashboard presents the data as live. */
   fresh: boolean;
-  /** The age from which data are no longer live, ms. */
   limitMs: number;
-  /** `observedAtMs` in words, ready to be shown when nothing can be worked out any more. */
+  /** `observedAtMs`, formatted in advance so that the overlay can show it after scripts stop. */
   since: string;
 };
 
 export type Watchdog = {
-  /** A board was drawn, and the browser has made a frame of it. */
+  /** Call this on the animation frame after a dashboard renders. */
   drawn(what: Drawn): void;
 };
 
-/** Beyond three beats: a frame that comes in time must not find the cover up. */
+/**
+ * Added to the staleness limit (three poll intervals), so that an on-time frame never triggers the overlay.
+ */
 const SLACK_MS = 1000;
 const LOOK_EVERY_MS = 500;
-/** A cover that stays may be gone with another page. */
+/** If the overlay stays up for this long, reload the page to try to recover. */
 const RECOVER_AFTER_MS = 15_000;
 
-/** Data of a cluster, and when they were drawn first, by the clock of watching. */
+/**
+ * A cluster's latest data timestamp, and when that data was first rendered according to the watchdog's clock.
+ */
 type Newest = { observedAtMs: number; newAtMs: number };
 
-/** When, by a clock that never stands still, the last sign of life was, and the last new data of each cluster were. */
+/** Times of the last heartbeat and of each cluster's last new data, on the watchdog's clock. */
 export type Watched = {
   limitMs: number;
   drawnAtMs: number;
   fresh: boolean;
-  /** Of the board that was drawn last. */
+  /** When the most recently rendered cluster last had new data. */
   newAtMs: number;
-  /** Of every board that has had a turn: one that comes back with what it went with has brought nothing new. */
+  /**
+   * Tracked per cluster, so that rotating back to a cluster with unchanged data does not count as an update.
+   */
   newest: ReadonlyMap<string, Newest>;
 };
 
@@ -53,23 +57,23 @@ export function afterDrawing(
   return { limitMs, drawnAtMs: atMs, fresh, newAtMs, newest };
 }
 
-/** Whether the board can't be trusted: nothing is drawn any more, or what is called live has not been new for too long. */
+/** Whether rendering has stopped, or data presented as live has not changed for too long. */
 export function isBroken({ limitMs, drawnAtMs, newAtMs, fresh }: Watched, atMs: number): boolean {
   return atMs - drawnAtMs > limitMs + SLACK_MS || (fresh && atMs - newAtMs > limitMs + SLACK_MS);
 }
 
 type WatchdogDeps = {
-  /** Ms by a clock that goes on while the machine sleeps and is never set back. */
+  /** Milliseconds on a clock that advances during sleep and never goes backward. */
   now(): number;
-  /** False: the page is no wall any more. */
+  /** Returns false after the user navigates away from the wall. */
   isWall(): boolean;
-  /** False: a browser draws nothing of it, since nobody could see it. */
+  /** Browsers do not render hidden tabs. */
   isInSight(): boolean;
-  /** The cover has been up for so long that only another page can help. */
+  /** Called when the overlay has been up for `RECOVER_AFTER_MS`. */
   recover(): void;
 };
 
-/** Begins to watch with the first board that is drawn, and ends with the wall. */
+/** The watchdog starts on the first heartbeat and stops when the user leaves the wall. */
 export function createWatchdog({ now, isWall, isInSight, recover }: WatchdogDeps): Watchdog {
   let watched: Watched | null = null;
   let cover: HTMLElement | null = null;
@@ -97,9 +101,9 @@ export function createWatchdog({ now, isWall, isInSight, recover }: WatchdogDeps
     }
     coveredAtMs ??= atMs;
     cover.dataset['covers'] = '';
-    // Until now it was not there for anybody.
+    // Expose the alert to screen readers only while it is visible.
     cover.removeAttribute('aria-hidden');
-    // A tab in the background draws nothing, and nothing is wrong with that.
+    // Background tabs do not render, so they must not trigger a reload.
     if (!isInSight()) coveredAtMs = atMs;
     if (atMs - coveredAtMs < RECOVER_AFTER_MS) return;
     coveredAtMs = atMs;
@@ -116,7 +120,7 @@ export function createWatchdog({ now, isWall, isInSight, recover }: WatchdogDeps
     note.append('No fresh data since ');
     since = note.appendChild(document.createElement('strong'));
     const small = note.appendChild(document.createElement('small'));
-    small.append('This screen has stopped: what it shows is old.');
+    small.append('This screen has stopped updating.');
     document.body.append(cover);
     timer = setInterval(look, LOOK_EVERY_MS);
   };
@@ -128,7 +132,8 @@ export function createWatchdog({ now, isWall, isInSight, recover }: WatchdogDeps
       if (cover === null || since === null) return;
       watched = afterDrawing(watched, what, now());
       since.textContent = what.since;
-      // Only another name begins an animation anew without another element; this one waits for `limitMs`, then covers.
+      // The animation shows the overlay after this delay. Alternating its name restarts it without replacing
+      // the element.
       cover.style.animationDelay = `${what.limitMs + SLACK_MS}ms`;
       if (isBroken(watched, now())) return;
       cover.style.animationName =

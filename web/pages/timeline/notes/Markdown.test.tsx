@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Markdown } from './Markdown.tsx';
 
 const drawn = (text: string): string => renderToStaticMarkup(<Markdown text={text} />);
-/** Without what only says how it looks. */
+/** Strips the wrapper element and presentational attributes. */
 const plain = (text: string): string =>
   drawn(text)
     .replace(/^<div[^>]*>/, '')

@@ -1,7 +1,10 @@
 import { type MarkedToken, type Token, type Tokens, lexer } from 'marked';
 import { Fragment, type ReactNode, useMemo } from 'react';
 
-/** A text in Markdown, in which a line is a line. Nothing that it says is taken for HTML, and links lead to the web alone. */
+/**
+ * Renders Markdown, preserving line breaks. Raw HTML is shown as text, and only HTTP and HTTPS links are
+ * allowed.
+ */
 export function Markdown({ text }: { text: string }) {
   const tokens = useMemo(() => tokensOf(text), [text]);
   return (
@@ -11,7 +14,7 @@ export function Markdown({ text }: { text: string }) {
   );
 }
 
-/** Null: quotes within quotes, deeper than can be read. */
+/** Returns null if the lexer throws, for example on very deeply nested blockquotes. */
 function tokensOf(text: string): readonly Token[] | null {
   try {
     return lexer(text, { gfm: true, breaks: true });
@@ -25,10 +28,10 @@ const Inside = ({ tokens }: { tokens: readonly Token[] }): ReactNode =>
     <Fragment key={index}>{isKnown(token) ? elementOf(token) : token.raw}</Fragment>
   ));
 
-/** There are no others without extensions, which we have none of. */
+/** Only extensions add other token types, and none are registered. */
 const isKnown = (_token: Token): _token is MarkedToken => true;
 
-/** What is as it is in HTML, with how it looks. */
+/** The HTML tag and class names for tokens that map directly to an element. */
 const ELEMENTS = {
   paragraph: ['p', ''],
   heading: ['h4', 'font-semibold'],
@@ -92,16 +95,16 @@ function elementOf(token: MarkedToken): ReactNode {
           <Inside tokens={token.tokens} />
         </WebLink>
       );
-    // Nothing is fetched from elsewhere by a page.
+    // Render images as links, so that the page makes no third-party requests.
     case 'image':
       return <WebLink link={token}>{token.text || token.href}</WebLink>;
-    // HTML, tables and whatever else there is stand there as they were written.
+    // Show HTML, tables and other unsupported tokens as source text.
     default:
       return <span className="whitespace-pre-wrap">{token.raw}</span>;
   }
 }
 
-/** Where it leads is to be seen before one goes there, whatever its words say. */
+/** The tooltip shows the real URL, because the link text can be misleading. */
 function WebLink({
   link: { href, raw },
   children,

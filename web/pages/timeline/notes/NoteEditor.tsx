@@ -7,13 +7,13 @@ import { useDraft } from './draft.ts';
 import { PIN_KINDS, type Pin, type Pins } from './pins.ts';
 
 type NoteEditorProps = {
-  /** Names what is written, also while the page is away. */
+  /** Storage key of the draft, which survives navigation and reloads. */
   draft: string;
   label: string;
   initial: string;
   pins: Pins;
   saving: boolean;
-  /** Why it could not be saved; null: nothing is wrong. */
+  /** Error message from the last save attempt, or null. */
   problem: string | null;
   nowMs: number;
   onSave(text: string, pin: Pin): Promise<boolean>;
@@ -23,13 +23,12 @@ type NoteEditorProps = {
 const PIN_WORDS = {
   kept: 'Unchanged',
   selection: 'Selection',
-  moment: 'Chosen time',
+  moment: 'Selected time',
   view: 'Visible range',
 } as const;
 const FORMS = ['write', 'preview'] as const;
 const FORM_WORDS = { write: 'Write', preview: 'Preview' } as const;
 
-/** Where a note is written, in Markdown, and pinned to something. */
 export function NoteEditor(props: NoteEditorProps) {
   const { label, initial, pins, saving, problem, nowMs, onSave, onCancel } = props;
   const [text, keep] = useDraft(props.draft, initial);
@@ -56,7 +55,7 @@ export function NoteEditor(props: NoteEditorProps) {
       event.preventDefault();
       void save();
     }
-    // What was written is not thrown away by one key.
+    // Escape cancels only if the text is unchanged, so that one key press cannot discard edits.
     if (event.key === 'Escape' && !event.nativeEvent.isComposing && text === initial) cancel();
   };
   return (
@@ -78,7 +77,7 @@ export function NoteEditor(props: NoteEditorProps) {
           onChoose={(choice) => setWanted(choice)}
         />
         <Choice
-          label="Form of the note"
+          label="Editor mode"
           of={FORMS}
           words={FORM_WORDS}
           chosen={form}
@@ -94,18 +93,18 @@ export function NoteEditor(props: NoteEditorProps) {
       {form === 'write' ? (
         <textarea
           ref={field}
-          aria-label="Text in Markdown"
+          aria-label="Note text (Markdown)"
           aria-describedby={rest}
           rows={6}
           value={text}
           dir="auto"
           onChange={(event) => keep(event.target.value)}
-          placeholder="What happened, what was done. Markdown: **bold**, `code`, - lists, links."
+          placeholder="Describe the incident and any actions taken. Markdown: **bold**, `code`, - lists, links."
           className="w-full resize-y rounded-sm border border-control bg-surface px-2 py-1.5 placeholder:text-faint"
         />
       ) : (
         <div className="rounded-sm border border-line bg-sunken px-3 py-2">
-          {text.trim() === '' ? <p className="text-soft">Nothing yet.</p> : <Markdown text={text} />}
+          {text.trim() === '' ? <p className="text-soft">Nothing to preview.</p> : <Markdown text={text} />}
         </div>
       )}
       <div className="flex flex-wrap items-center gap-2">
@@ -114,7 +113,7 @@ export function NoteEditor(props: NoteEditorProps) {
           disabled={!ready}
           className="h-7 rounded-sm border border-accent bg-accent-tint px-3 text-ink hover:bg-hover disabled:opacity-50"
         >
-          {saving ? 'Saving …' : 'Save'}
+          {saving ? 'Saving…' : 'Save'}
         </button>
         <button
           type="button"

@@ -21,16 +21,15 @@ type NoteItemProps = {
   note: Note;
   choosable: { chosenMs: number | null; selection: Bounds | null; bounds: Bounds };
   nowMs: number;
-  /** With the note as it is after that. */
+  /** Called with the note in its deleted state. */
   onRemoved(note: Note): void;
 };
 
 const act = 'text-sm text-soft hover:text-ink hover:underline';
 
-/** A note, and what can be done with it. */
 export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteItemProps) {
   const draft = `${cluster} ${note.id}`;
-  /** The revision that is being edited; null: none is. */
+  /** The revision being edited, or null when the editor is closed. */
   const [basedOn, setBasedOn] = useState(() => (readDraft(draft) === null ? null : note.revision));
   const [history, setHistory] = useState(false);
   const mayWrite = useViewer()?.role !== 'viewer';
@@ -63,8 +62,9 @@ export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteIte
         </Link>
         {author !== null && <Foreign text={author} />}
         <span className="text-faint">
-          {deleted ? 'deleted' : revision === 1 ? 'written' : 'edited'}{' '}
-          {/* The page's now goes in steps of some seconds; nothing is written in the future. */}
+          {deleted ? 'deleted' : revision === 1 ? 'created' : 'edited'}{' '}
+          {/* `nowMs` advances in steps of several seconds. Clamp it so that a new edit does not appear to
+              be in the future. */}
           <RelativeTime atMs={editedAtMs} nowMs={Math.max(nowMs, editedAtMs)} stop={false} />
         </span>
       </p>
@@ -77,7 +77,7 @@ export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteIte
           {theirs && <Theirs note={note} onKeepMine={() => setBasedOn(revision)} onTakeTheirs={leave} />}
           <NoteEditor
             draft={draft}
-            label="Edit the note"
+            label="Edit note"
             initial={text}
             pins={pinsOf({ kept: note, ...choosable })}
             saving={editing.isPending}
@@ -129,9 +129,9 @@ export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteIte
 
 type TheirsProps = { note: Note; onKeepMine(): void; onTakeTheirs(): void };
 
-/** Somebody else was faster: both are there to be seen before one of them goes. */
+/** Shown on an edit conflict, so that the user can compare both versions before discarding one. */
 function Theirs({ note: { text, deleted, author }, onKeepMine, onTakeTheirs }: TheirsProps) {
-  const who = author ?? 'Somebody';
+  const who = author ?? 'Another user';
   return (
     <div
       role="alert"
@@ -139,7 +139,7 @@ function Theirs({ note: { text, deleted, author }, onKeepMine, onTakeTheirs }: T
     >
       <p className="font-medium">
         <Foreign text={who} /> {deleted ? 'deleted' : 'changed'} this note while you were editing it
-        {deleted ? '.' : '. It says now:'}
+        {deleted ? '.' : '. Current version:'}
       </p>
       {!deleted && <Markdown text={text} />}
       <p className="flex gap-4">

@@ -22,14 +22,14 @@ type NotesPanelProps = {
   nowMs: number;
 };
 
-/** What people wrote about the time in view. */
+/** Lists the notes in the visible time range. */
 export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: NotesPanelProps) {
   const draft = `${cluster} new`;
   const [writing, setWriting] = useState(() => readDraft(draft) !== null);
   const [withDeleted, setWithDeleted] = useState(false);
   const query = useQuery({
     ...notesQuery(cluster, notesRangeOf(bounds), withDeleted),
-    // What somebody is writing in one of them stays, too.
+    // Keep the previous notes while the new range loads, so that an open editor stays mounted.
     placeholderData: keepShown(cluster),
   });
   const mayWrite = useViewer()?.role !== 'viewer';
@@ -44,15 +44,15 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
       tools={
         <div className="ml-auto flex flex-wrap gap-2">
           <Button look="tool" aria-pressed={withDeleted} onClick={() => setWithDeleted(!withDeleted)}>
-            Deleted
+            Show deleted{' '}
           </Button>
           <Button
             look="tool"
             disabled={writing || !mayWrite}
-            title={mayWrite ? undefined : 'Only an operator writes notes'}
+            title={mayWrite ? undefined : 'Only operators can add notes'}
             onClick={() => setWriting(true)}
           >
-            Write a note
+            Add note
           </Button>
         </div>
       }
@@ -83,19 +83,19 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
         {removed !== null && <Removed cluster={cluster} note={removed} onDone={() => setRemoved(null)} />}
         {query.error !== null && query.data === undefined && (
           <p role="alert" className="px-5 py-3">
-            The notes could not be read: {query.error.message}
+            Could not load notes: {query.error.message}
           </p>
         )}
         {notes.length === 0 && !writing && query.data !== undefined && (
           <p className="px-5 py-3 text-soft">
-            No notes for this time.{' '}
+            No notes in this time range.{' '}
             {mayWrite
-              ? 'A note belongs to the chosen time or selection, and everybody sees it.'
-              : 'Operators write notes, and everybody sees them.'}
+              ? 'Notes are pinned to a time or range and are visible to all users.'
+              : 'Operators can add notes, which are visible to all users.'}
           </p>
         )}
         {notes.length > 0 && (
-          <ol aria-label="Notes, by time" className="max-h-[36rem] overflow-y-auto">
+          <ol aria-label="Notes in chronological order" className="max-h-[36rem] overflow-y-auto">
             {notes.map((note) => (
               <NoteItem
                 key={note.id}
@@ -115,13 +115,13 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
 
 type RemovedProps = { cluster: string; note: Note; onDone(): void };
 
-/** A press too much can be taken back. `note`: as it stands now, deleted. */
+/** Offers to undo a deletion. `note` is the deleted revision. */
 function Removed({ cluster, note, onDone }: RemovedProps) {
   const restoring = useMutation(editNote(cluster));
   const { id, revision, fromMs, toMs, text } = note;
   return (
     <p role="status" className="flex items-center gap-3 border-b border-line bg-sunken px-5 py-2 text-sm">
-      The note is deleted. It can be restored.
+      Note deleted. You can restore it.
       <Button
         look="link"
         disabled={restoring.isPending}

@@ -6,7 +6,7 @@ import { notesRangeOf, notesWithin } from './notes-range.ts';
 
 type NotesRowProps = {
   cluster: string;
-  /** What the address names: what is being moved is not asked for. */
+  /** The range in the URL. Notes are fetched for this range, so a pan in progress sends no requests. */
   settled: Bounds;
   bounds: Bounds;
   widthPx: number;
@@ -14,7 +14,9 @@ type NotesRowProps = {
 
 const MIDDLE_PX = HEAD_ROW_PX / 2;
 
-/** What people wrote, where it belongs: a bar over a stretch of time, a flag at a moment. The texts stand in the list of notes. */
+/**
+ * Draws a flag at the start of each note, and a bar if the note covers a range. `NotesPanel` shows the text.
+ */
 export function NotesRow({ cluster, settled, bounds, widthPx }: NotesRowProps) {
   const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(settled), false));
   return (

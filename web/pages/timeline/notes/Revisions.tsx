@@ -7,11 +7,11 @@ import { PinnedTo } from './PinnedTo.tsx';
 
 type RevisionsProps = { cluster: string; id: number; nowMs: number };
 
-/** All that a note said before, the newest first. */
+/** Lists a note's earlier revisions, newest first. */
 export function Revisions({ cluster, id, nowMs }: RevisionsProps) {
   const { data, error } = useQuery(revisionsQuery(cluster, id));
   if (data === undefined) {
-    return <p className="text-sm text-soft">{error === null ? 'Reading …' : error.message}</p>;
+    return <p className="text-sm text-soft">{error === null ? 'Loading…' : error.message}</p>;
   }
   return (
     <ol aria-label="Earlier versions" className="flex flex-col gap-2 border-l-2 border-line pl-4">
@@ -24,7 +24,7 @@ export function Revisions({ cluster, id, nowMs }: RevisionsProps) {
               'deleted'
             ) : (
               <span>
-                of <PinnedTo pin={revision} nowMs={nowMs} />
+                pinned to <PinnedTo pin={revision} nowMs={nowMs} />
               </span>
             )}
           </p>

@@ -1,9 +1,9 @@
-/** What somebody has begun to write stays for as long as the tab is open: a page that loads itself anew must not lose it. */
+/** Stores note drafts in `sessionStorage`, so that they survive an automatic page reload. */
 import { useState } from 'react';
 
 const keyOf = (name: string): string => `rollcall draft ${name}`;
 
-/** Null: nothing has been begun. */
+/** Returns null if there is no draft. */
 export function readDraft(name: string): string | null {
   try {
     return sessionStorage.getItem(keyOf(name));
@@ -17,11 +17,14 @@ function keepDraft(name: string, text: string | null): void {
     if (text === null) sessionStorage.removeItem(keyOf(name));
     else sessionStorage.setItem(keyOf(name), text);
   } catch {
-    // A browser that keeps nothing lets one write all the same.
+    // Storage is unavailable. Editing still works, but the draft is lost on reload.
   }
 }
 
-/** A text that begins with what was left of it, or else with `initial`. `keep(null)`: it is done with. */
+/**
+ * Text state that starts from the stored draft, or from `initial` if there is none. Setting null discards the
+ * draft.
+ */
 export function useDraft(name: string, initial: string): [text: string, keep: (text: string | null) => void] {
   const [text, setText] = useState(() => readDraft(name) ?? initial);
   return [

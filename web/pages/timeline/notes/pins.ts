@@ -1,12 +1,11 @@
-/** What a note can be pinned to. Pure. */
 import type { Note } from '~wire/history.ts';
 import type { Bounds } from '../../../lib/stretches.ts';
 
-/** `toMs` null: a moment. */
+/** The time range that a note refers to. `toMs` is null for a single point in time. */
 export type Pin = Pick<Note, 'fromMs' | 'toMs'>;
 
 export const PIN_KINDS = ['kept', 'moment', 'selection', 'view'] as const;
-/** `kept`: what the note is pinned to already. */
+/** `kept` is the existing pin of the note being edited. */
 export type PinKind = (typeof PIN_KINDS)[number];
 
 export type Pins = ReadonlyMap<PinKind, Pin>;
@@ -15,7 +14,7 @@ type Choosable = { kept?: Pin; chosenMs: number | null; selection: Bounds | null
 
 const whole = ({ fromMs, toMs }: Bounds): Pin => ({ fromMs: Math.round(fromMs), toMs: Math.round(toMs) });
 
-/** What there is to choose from, the likeliest first. */
+/** Returns the available pins, most likely choice first. */
 export function pinsOf({ kept, chosenMs, selection, bounds }: Choosable): Pins {
   const pins = new Map<PinKind, Pin>();
   if (kept !== undefined) pins.set('kept', { fromMs: kept.fromMs, toMs: kept.toMs });

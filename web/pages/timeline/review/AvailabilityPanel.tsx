@@ -23,7 +23,7 @@ type AvailabilityPanelProps = {
   nowMs: number;
 };
 
-/** For how long everybody was there, by either witness: over the range, or day by day. */
+/** Shows availability by reported status and by probe, either for the whole range or per day. */
 export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: AvailabilityPanelProps) {
   const [form, setForm] = useParam(AVAILABILITY_FORM);
   const [sort, setSort] = useParam(AVAILABILITY_SORT);
@@ -33,7 +33,7 @@ export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: Av
       title="Availability"
       tools={
         <Choice
-          label="Form of the availability"
+          label="Availability view"
           of={AVAILABILITY_FORMS}
           words={FORM_WORDS}
           chosen={form}
@@ -53,7 +53,7 @@ export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: Av
           />
         </>
       ) : (
-        <Suspense fallback={<p className="px-5 py-6 text-soft">Loading …</p>}>
+        <Suspense fallback={<p className="px-5 py-6 text-soft">Loading…</p>}>
           <Calendar cluster={cluster} product={product} nowMs={nowMs} />
         </Suspense>
       )}
@@ -63,7 +63,7 @@ export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: Av
 
 const LEVELS = ['degraded', 'critical', 'unknown'] as const;
 
-/** The cluster as a whole, by its verdict. */
+/** Shows cluster-wide availability, based on the verdict. */
 export function ClusterLine({ found }: { found: ClusterAvailability }) {
   const { levels, unrecordedMs, availableShare, recordedShare } = found;
   if (availableShare === null) return null;

@@ -15,7 +15,7 @@ type AvailabilityTableProps = {
   onSort(column: AvailabilityColumn): void;
 };
 
-/** Both witnesses beside each other, and what is not known apart from either. */
+/** Shows probe results and reported status side by side. Time without data has its own column. */
 export function AvailabilityTable({ members, product, sort, onSort }: AvailabilityTableProps) {
   return (
     <LongTable
@@ -38,7 +38,7 @@ const nameOf = ({ member }: MemberAvailability): string => member;
 const guessPx = (_row: MemberAvailability, stacked: boolean): number => (stacked ? 63 : 35);
 
 function looksOf(product: string): Readonly<Record<AvailabilityColumn, TableColumn<MemberAvailability>>> {
-  /** On a narrow screen a cell says what it is of, and what there was none of is left out. */
+  /** On narrow screens, each cell includes its column label and empty cells are hidden. */
   const told = (label: string, textOf: (row: MemberAvailability) => string) => ({
     label,
     track: 'minmax(5.5rem,1fr)',
@@ -79,10 +79,13 @@ function looksOf(product: string): Readonly<Record<AvailabilityColumn, TableColu
   };
 }
 
-/** However short, what was missed is this much of the bar. */
+/** Minimum segment width, so that short outages stay visible. */
 const LEAST_PERCENT = 1.5;
 
-/** The share as a bar, in which what is not known is pale. For the eye alone: the numbers stand around it. */
+/**
+ * A stacked bar of probe results. It is hidden from screen readers because the adjacent cells have the same
+ * values.
+ */
 function Bar({ row: { ours, presentMs } }: { row: MemberAvailability }) {
   const part = (ms: number): number =>
     ms === 0 ? 0 : Math.max(LEAST_PERCENT, (ms / Math.max(1, presentMs)) * 100);

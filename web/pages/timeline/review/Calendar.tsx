@@ -28,18 +28,18 @@ const DAYS = { wide: 90, narrow: 30 } as const;
 const guessPx = (): number => ROW_PX;
 
 const MARKS: readonly (readonly [Shape, string])[] = [
-  ['online', 'reachable all recorded time'],
-  ['attention', 'unreachable up to 1% of it'],
-  ['offline', 'unreachable longer'],
+  ['online', 'reachable for all recorded time'],
+  ['attention', 'unreachable under 1% of the day'],
+  ['offline', 'unreachable 1% or more'],
   ['unknown', 'less than half of the day recorded'],
 ];
 
 type CalendarProps = { cluster: string; product: string; nowMs: number };
 
-/** Null stands for the cluster as a whole. */
+/** `name` is null for the cluster row. */
 type Row = { name: string | null; shapes: readonly (Shape | null)[] };
 
-/** A mark for each of the last days of every member, by the calendar of the zone that times are shown in. */
+/** Shows daily availability for each member. Days follow the selected time zone. */
 export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   const zone = useZone();
   const navigate = useNavigate();
@@ -85,8 +85,8 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
       >
         {place === null || chosen === undefined ? (
           <span className="text-faint">
-            {dayWords(days[0]?.fromMs ?? nowMs, zone)} to today. Point at a day, or go there by the arrow
-            keys.
+            {dayWords(days[0]?.fromMs ?? nowMs, zone)} to today. Hover over a day or use the arrow keys for
+            details.
           </span>
         ) : (
           <DayTold day={chosen} name={rows[place.row]?.name ?? null} product={product} to={dayPath(chosen)} />
@@ -96,7 +96,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
         ref={scroller}
         role="application"
         aria-roledescription="calendar"
-        aria-label="Days: left and right go from day to day, up and down from member to member, Enter shows the day"
+        aria-label="Days: use the left and right arrows to move between days, up and down to move between members, and Enter to open a day"
         tabIndex={0}
         onKeyDown={(event) => {
           const ours = event.target === event.currentTarget;
@@ -133,7 +133,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
                 className={`absolute inset-x-0 flex items-center ${place?.row === index ? 'bg-hover' : ''}`}
               >
                 <span style={{ width: labelPx }} className="one-line shrink-0 pr-3 pl-5 text-sm">
-                  {row.name === null ? 'the cluster' : <Foreign text={row.name} />}
+                  {row.name === null ? 'Cluster' : <Foreign text={row.name} />}
                 </span>
                 <svg aria-hidden="true" width={widthPx} height={ROW_PX} className="shrink-0">
                   {place?.row === index && (
@@ -147,7 +147,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
         </div>
       </div>
       <ul
-        aria-label="Marks of the calendar"
+        aria-label="Calendar legend"
         className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-t border-line px-5 py-2 text-sm text-soft"
       >
         {MARKS.map(([shape, words]) => (
@@ -158,16 +158,16 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   );
 }
 
-/** The same list until the day is over. */
+/** Returns the day boundaries. The array identity is stable until the date changes. */
 function useLastDays(count: number, nowMs: number): readonly number[] {
   const zone = useZone();
   const midnights = lastDays(count, nowMs, zone);
   const key = midnights.join();
-  // oxlint-disable-next-line react/exhaustive-deps -- the list is new each second; what it holds changes once a day
+  // oxlint-disable-next-line react/exhaustive-deps -- the array is rebuilt every second, but its contents change once a day
   return useMemo(() => midnights, [key]);
 }
 
-/** Read once and then again when the stream tells that there is more. */
+/** Fetches the status history once, and refetches when the event stream reports new data. */
 function useDays(cluster: string, midnights: readonly number[]): readonly Availability[] {
   const fromMs = midnights[0] ?? 0;
   const { data: trails } = useSuspenseQuery(rangeTrailsQuery(cluster, { fromMs, toMs: null, tail: '' }));
@@ -190,7 +190,7 @@ function rowsOf(days: readonly Availability[]): Row[] {
   return [{ name: null, shapes: days.map(({ cluster }) => clusterDayShape(cluster)) }, ...members];
 }
 
-/** Days stand apart from each other, so that each can be counted. */
+/** Leaves a gap between days so that each cell is distinct. */
 function piecesOf(shapes: readonly (Shape | null)[], cellPx: number): Map<Shape, Piece[]> {
   const pieces = new Map<Shape, Piece[]>();
   for (const [day, shape] of shapes.entries()) {
@@ -213,12 +213,12 @@ function DayTold({ day, name, product, to }: DayToldProps) {
     name === null
       ? clusterDayWords(day.cluster)
       : member === undefined
-        ? 'no member'
+        ? 'not a member'
         : memberDayWords(member, product);
   return (
     <>
       <span className="font-medium whitespace-nowrap">{dayWords(day.fromMs, zone)}</span>
-      <span className="one-line max-w-48">{name === null ? 'the cluster' : <Foreign text={name} />}</span>
+      <span className="one-line max-w-48">{name === null ? 'Cluster' : <Foreign text={name} />}</span>
       <span className="text-soft">{words}</span>
       <Link to={to} className="ml-auto text-accent hover:underline">
         Show this day

@@ -11,7 +11,7 @@ type ExportToolsProps = {
   name: string;
   lines: readonly Line[];
   range: Bounds;
-  /** The address of this view, with its moments fixed. */
+  /** Permalink to this view, with an absolute time range. */
   link: string;
 };
 
@@ -19,7 +19,6 @@ const FORMAT_WORDS = { md: 'Markdown', csv: 'CSV', json: 'JSON' } as const;
 const button =
   'flex h-6 items-center rounded-sm border border-line bg-surface px-1.5 text-sm text-soft hover:border-edge hover:bg-hover hover:text-ink';
 
-/** Ways to take the range along. */
 export function ExportTools({ cluster, name, lines, range, link }: ExportToolsProps) {
   const zone = useZone();
   const heading = `${name}, ${formatFull(range.fromMs, zone)} to ${formatFull(range.toMs, zone)}`;
@@ -34,7 +33,7 @@ export function ExportTools({ cluster, name, lines, range, link }: ExportToolsPr
       />
       <CopyButton label="Copy link to this view" word="Link" text={link} />
       <span className="ml-auto flex items-center gap-2 text-sm text-faint">
-        <span id="export-word">Everything as</span>
+        <span id="export-word">Export all as</span>
         <span role="group" aria-labelledby="export-word" className="flex gap-1">
           {EXPORT_FORMATS.map((format) => (
             <a

@@ -15,12 +15,12 @@ import { HEAD_ROW_PX } from '../geometry.ts';
 import { lanesOf, wasThere } from '../../../components/lanes/member-lanes.ts';
 import { useTicks } from '../useTicks.ts';
 
-/** What an A4 page has room for beside its margins, at 96 px to the inch. */
+/** These two widths fill an A4 page between its margins at 96 px per inch. */
 const LABEL_PX = 110;
 const LINE_PX = 580;
 const WITNESSES = { status: true, ours: true };
 
-/** The lanes on paper, drawn as on the screen, but all of them: those of many members go over several pages. */
+/** Renders the lanes for printing. They are not virtualized and can span several pages. */
 export function PrintLanes({ trails, bounds }: { trails: Trails; bounds: Bounds }) {
   const line = { bounds, widthPx: LINE_PX };
   const { ticks, stepMs } = useTicks(line);

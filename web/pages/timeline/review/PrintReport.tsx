@@ -31,7 +31,10 @@ type PrintReportProps = {
   nowMs: number;
 };
 
-/** The same review as an incident report on paper. Only there while it is printed: nothing of it depends on what was in sight. */
+/**
+ * Renders the review as a printable incident report. It is mounted only during printing and does not depend
+ * on the scroll position.
+ */
 export function PrintReport(props: PrintReportProps) {
   const printing = usePrinting();
   return (
@@ -42,12 +45,12 @@ export function PrintReport(props: PrintReportProps) {
   );
 }
 
-/** A report is read, not searched: more than this is for the export. */
+/** Keeps the report readable. The export contains every entry. */
 const MOST_ENTRIES = 1000;
 
 function Paper({ name, product, past, notes, lines, range, link, nowMs }: PrintReportProps) {
   const zone = useZone();
-  // The notes have a part of their own.
+  // Notes are printed in their own section.
   const entries = chronicle({ ...past, notes: [] }, range.fromMs, range.toMs);
   const found = availability(past.trails, range.fromMs, range.toMs);
   const time = (atMs: number): string => formatFull(atMs, zone);
@@ -71,7 +74,7 @@ function Paper({ name, product, past, notes, lines, range, link, nowMs }: PrintR
       <Part title="Lanes">
         <p className="pb-1 text-sm text-soft">
           Bar: status in {product} (higher is worse, hatched is no data). Line below: Rollcall’s probe (thick
-          where unreachable or a wrong answer). Thin line on top: leader of the cluster database.
+          if the member was unreachable or its response was unexpected). Thin line on top: database leader.
         </p>
         <PrintLanes trails={past.trails} bounds={range} />
       </Part>
@@ -96,7 +99,7 @@ function Paper({ name, product, past, notes, lines, range, link, nowMs }: PrintR
           product={product}
         />
       </Part>
-      <Part title="What happened">
+      <Part title="Events">
         <Happened entries={entries} time={time} />
       </Part>
     </article>
@@ -134,7 +137,7 @@ type HappenedProps = { entries: readonly Entry[]; time(atMs: number): string };
 
 function Happened({ entries, time }: HappenedProps) {
   const zone = useZone();
-  if (entries.length === 0) return <p className="py-2">Nothing.</p>;
+  if (entries.length === 0) return <p className="py-2">No events.</p>;
   return (
     <>
       <table className="w-full text-sm">
@@ -158,7 +161,7 @@ function Happened({ entries, time }: HappenedProps) {
                 )}
                 {entry.source === 'change' && entry.item.sinceMs !== null && (
                   <span className="block text-soft">
-                    {formatBetween(entry.item.sinceMs, entry.atMs, zone)}, while there was no data
+                    {formatBetween(entry.item.sinceMs, entry.atMs, zone)}, during a data gap
                   </span>
                 )}
               </td>
@@ -168,7 +171,7 @@ function Happened({ entries, time }: HappenedProps) {
       </table>
       {entries.length > MOST_ENTRIES && (
         <p className="py-2">
-          The first {MOST_ENTRIES} of {entries.length} are printed; the export has all of them.
+          Showing the first {MOST_ENTRIES} of {entries.length} events. Export the range for the full list.
         </p>
       )}
     </>
@@ -179,8 +182,8 @@ const asPaper = matchMedia('print');
 let printing = asPaper.matches;
 
 /**
- * Whether the page is being put on paper. A browser says so right before it does, and by then all has to be in place; one that only
- * pretends, as developer tools do, says so by its media.
+ * Tracks whether the page is being printed. Browsers fire `beforeprint` just before they lay out the pages.
+ * Print emulation in developer tools changes only the media query.
  */
 function subscribe(listener: () => void): () => void {
   const end = new AbortController();

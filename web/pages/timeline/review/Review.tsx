@@ -15,7 +15,7 @@ import { PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
 import { onHost } from '../../../url/root.ts';
 
-/** All that is known of what is in view. `completeFromMs`: from here on no change and no event is missing. */
+/** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
 export type ReviewPast = {
   trails: Trails;
   changes: readonly RecordedChange[];
@@ -34,7 +34,10 @@ type ReviewProps = {
   nowMs: number;
 };
 
-/** What the stretch of time comes to that is marked, or else the one in view; and what people wrote about it. */
+/**
+ * Shows the summary, notes and availability for the selection, or for the visible range if there is no
+ * selection.
+ */
 export function Review(props: ReviewProps) {
   const { cluster, name, product, past, bounds, selection, chosenMs, nowMs } = props;
   const range = selection ?? bounds;

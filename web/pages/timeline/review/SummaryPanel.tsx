@@ -16,15 +16,15 @@ type SummaryPanelProps = {
   cluster: string;
   lines: readonly Line[];
   range: Bounds;
-  /** Whether the range was marked by hand, or is just what is in view. */
+  /** True if `range` is the user's selection, false if it is the visible range. */
   marked: boolean;
-  /** From here on nothing is missing. */
+  /** Changes and events before this time may be missing. */
   completeFromMs: number;
   nowMs: number;
   children: ReactNode;
 };
 
-/** What has a status is drawn with it; the rest is told. */
+/** Status icon for each kind of line. Other kinds get a plain bullet. */
 const SHAPES: Readonly<Partial<Record<LineKind, Shape>>> = {
   critical: 'offline',
   degraded: 'attention',
@@ -39,7 +39,6 @@ const SHAPES: Readonly<Partial<Record<LineKind, Shape>>> = {
   'failed-operations': 'attention',
 };
 
-/** What a stretch of time comes to, in a few lines, and below them what can be done with it. */
 export function SummaryPanel(props: SummaryPanelProps) {
   const { cluster, lines, range, marked, completeFromMs, nowMs, children } = props;
   return (
@@ -51,7 +50,7 @@ export function SummaryPanel(props: SummaryPanelProps) {
           to={reviewPaths.compare(cluster, range.fromMs, range.toMs)}
           className="ml-auto text-sm text-accent hover:underline"
         >
-          Compare both ends
+          Compare start and end
         </Link>
       }
     >
@@ -62,8 +61,8 @@ export function SummaryPanel(props: SummaryPanelProps) {
       <SummaryLines lines={lines} />
       {completeFromMs > range.fromMs && (
         <p className="px-5 pb-3 text-sm text-soft">
-          Too much happened: changes and events before <Moment atMs={completeFromMs} nowMs={nowMs} /> are not
-          counted here. Select a shorter range.
+          Too many events. Changes and events before <Moment atMs={completeFromMs} nowMs={nowMs} /> are not
+          included. Select a shorter range.
         </p>
       )}
       <footer className="mt-auto flex flex-wrap items-center gap-2 border-t border-line px-5 py-2">
@@ -73,18 +72,18 @@ export function SummaryPanel(props: SummaryPanelProps) {
   );
 }
 
-/** Of each kind. */
+/** Number of lines of each kind shown before the list is expanded. */
 const FIRST_LINES = 4;
 
 export function SummaryLines({ lines }: { lines: readonly Line[] }) {
   const [all, setAll] = useState(false);
   if (lines.length === 0) {
-    return <p className="px-5 py-3">Nothing happened, and no data is missing.</p>;
+    return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
   }
   const shown = folded(lines, all ? lines.length : FIRST_LINES);
   return (
     <div className="px-5 py-3">
-      <ul aria-label="What happened" className="flex flex-col gap-1.5">
+      <ul aria-label="Summary of events" className="flex flex-col gap-1.5">
         {shown.map((each) =>
           each.line === null ? (
             <li key={each.kind} className="pl-6 text-soft">

@@ -1,18 +1,16 @@
-/** The members by how available they were, in the order that is asked for. Pure. */
 import { type MemberAvailability, formatPart } from '~domain/availability.ts';
 import { formatMeasured } from '~domain/duration.ts';
 import { type Sort, type SortKey, sortRows } from '../../../lib/rows.ts';
 import type { AvailabilityColumn } from '../../../url/review.ts';
 
-/** What did not answer as it should, ms. */
+/** Total time that the member was unreachable or returned unexpected responses. */
 export const missedMs = ({ ours }: MemberAvailability): number => ours.silent + ours.wrong;
 
 export const NONE = '–';
 
-/** For how long, in words. */
 export const lasting = (ms: number): string => (ms === 0 ? NONE : formatMeasured(ms));
 
-/** What is not known of it, with the share that it is. */
+/** Formats the time without data as a duration and a percentage. */
 export const unknownWords = ({ ours: { unknown }, presentMs }: MemberAvailability): string =>
   unknown === 0 ? NONE : formatPart(unknown, presentMs);
 
@@ -26,14 +24,14 @@ const KEYS: Readonly<Record<AvailabilityColumn, (row: MemberAvailability) => Sor
   evacuated: ({ lxd }) => lxd.evacuated,
 };
 
-/** Those that were members at no time of the range are left out. */
+/** Sorts the members, omitting those that were not in the cluster during the range. */
 export function availabilityRows(
   members: readonly MemberAvailability[],
   { column, descending }: Sort<AvailabilityColumn | null>,
 ): MemberAvailability[] {
   const there = members.filter(({ presentMs }) => presentMs > 0);
   const byName = sortRows(there, KEYS.name, false);
-  // Who missed the most first, and of those alike who was up the least.
+  // By default, sort by longest downtime, then by lowest availability.
   if (column === null)
     return sortRows(
       sortRows(byName, ({ upShare }) => upShare ?? 0, false),

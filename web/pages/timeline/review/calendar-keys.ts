@@ -1,12 +1,12 @@
-/** Where the keys lead on a calendar. Pure. */
+/** Keyboard navigation for the availability calendar. */
 
-/** Rows and days count from 0; the last day is today. */
+/** Both indexes are zero-based. The last day is today. */
 export type DayPlace = { row: number; day: number };
 
 const PAGE_ROWS = 10;
 const WEEK_DAYS = 7;
 
-/** Null: away from it. Undefined: the key means nothing here. */
+/** Returns the new position, null to clear the position, or undefined if the key has no binding. */
 export function stepDay(
   key: string,
   place: DayPlace | null,

@@ -5,7 +5,7 @@ import { clusterDayShape, clusterDayWords, memberDayShape, memberDayWords } from
 const DAY_MS = 86_400_000;
 const MINUTE_MS = 60_000;
 
-/** A day of which `differs` says what it was not well for, ms. */
+/** Builds a day's availability. `differs` gives the milliseconds spent in each state other than reachable. */
 function day(differs: Partial<MemberAvailability['ours']> = {}): MemberAvailability {
   const { silent = 0, wrong = 0, unknown = 0, absent = 0 } = differs;
   const presentMs = DAY_MS - absent;
@@ -37,7 +37,7 @@ describe('a day of a member', () => {
     [{}, 'reachable 100%'],
     [{ silent: 72 * MINUTE_MS }, 'reachable 95.00% · unreachable 1 h 12 min · LXD: Offline 1 h 12 min'],
     [{ absent: DAY_MS }, 'not a member'],
-    // A share of a day that nobody saw would be nobody's.
+    // With too little data, the label shows a duration instead of a percentage.
     [{ unknown: DAY_MS - MINUTE_MS }, 'reachable 1 min · no data 23 h 59 min'],
   ])('with %j: %s', (differs, words) => expect(memberDayWords(day(differs), 'LXD')).toBe(words));
 });

@@ -1,16 +1,16 @@
-/** A day of a member, or of the cluster, as a form and in words. Pure. */
+/** Status shapes and labels for one day of a member's or the cluster's availability. */
 import { type ClusterAvailability, type MemberAvailability, formatShare } from '~domain/availability.ts';
 import { formatMeasured } from '~domain/duration.ts';
 import type { Shape } from '~domain/witness.ts';
 import { LEVEL_LOOKS } from '../../../lib/levels.ts';
 import { missedMs } from './availability-rows.ts';
 
-/** From here on what was missed is much: 14 min of a day. */
+/** A day with at least this share of downtime (about 14 min) is drawn as offline. */
 const MUCH = 0.01;
-/** A day of which less is known is not known. */
+/** A day without problems is drawn as unknown if less than this share of it was recorded. */
 const ENOUGH = 0.5;
 
-/** Null: there is nothing to draw, for it was no member, or the day has not come. */
+/** Returns null if the member was not in the cluster that day, or if the day is in the future. */
 export function memberDayShape(day: MemberAvailability): Shape | null {
   if (day.presentMs <= 0) return null;
   const missed = missedMs(day) / day.presentMs;
@@ -29,7 +29,7 @@ export function clusterDayShape({ levels, recordedShare }: ClusterAvailability):
 const timesOf = (parts: readonly (readonly [string, number])[]): string[] =>
   parts.filter(([, ms]) => ms > 0).map(([word, ms]) => `${word} ${formatMeasured(ms)}`);
 
-/** Of a day that hardly anything is known of, a share would say more than anybody knows. */
+/** A percentage would be misleading for a day with little data, so a duration is shown instead. */
 const held = (share: number, recordedShare: number | null, ms: number): string =>
   (recordedShare ?? 0) < ENOUGH ? formatMeasured(ms) : formatShare(share);
 
@@ -45,7 +45,7 @@ export function memberDayWords(day: MemberAvailability, product: string): string
     `reachable ${held(upShare ?? 0, recordedShare, ours.answering)}`,
     ...timesOf([
       ['unreachable', ours.silent],
-      ['wrong answer', ours.wrong],
+      ['unexpected response', ours.wrong],
       ['no data', ours.unknown],
     ]),
     ...(told.length === 0 ? [] : [`${product}: ${told.join(', ')}`]),

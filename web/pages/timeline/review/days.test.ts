@@ -24,11 +24,11 @@ test.each([
   ['Europe/Berlin', '2026-10-26T12:00Z', [24, 25, 24]],
   ['America/New_York', '2026-03-09T12:00Z', [24, 23, 24]],
   ['Australia/Lord_Howe', '2026-04-06T06:00Z', [24, 24.5, 24]],
-  // Forward at midnight: the day begins at one o'clock.
+  // Clocks move forward at midnight, so the day starts at 01:00.
   ['Africa/Cairo', '2026-04-25T12:00Z', [24, 23, 24]],
-  // Back from midnight to eleven.
+  // Clocks move back from 00:00 to 23:00.
   ['Africa/Cairo', '2026-10-30T12:00Z', [24, 25, 24]],
-  // Back to midnight, which comes twice.
+  // Clocks move back to 00:00, so midnight occurs twice.
   ['America/Havana', '2026-11-02T12:00Z', [24, 25, 24]],
   ['Asia/Kathmandu', '2026-03-29T12:00Z', [24, 24, 24]],
 ])('days are as long as they are: %s, up to %s', (zone, to, hours) => {

@@ -1,10 +1,13 @@
-/** A summary that stays one where many members fared alike. Pure. */
+/** Keeps the summary short when many members had the same kind of problem. */
 import type { Line } from '~domain/summary.ts';
 
-/** `more`: so many lines of this kind follow that are not shown. */
+/** Either a visible line or a placeholder for `more` hidden lines of one kind. */
 export type Folded = { line: Line; more: 0 } | { line: null; kind: Line['kind']; more: number };
 
-/** Of each kind the first `most`, and how many there are besides; one more is shown rather than counted. */
+/**
+ * Keeps the first `limit` lines of each kind and counts the rest. A single extra line is shown instead of
+ * counted.
+ */
 export function folded(lines: readonly Line[], most: number): Folded[] {
   const totals = new Map<Line['kind'], number>();
   for (const { kind } of lines) totals.set(kind, (totals.get(kind) ?? 0) + 1);

@@ -1,10 +1,10 @@
-/** Trails of one range and of the next, as one. Pure. */
 import type { BlindSpot } from '~wire/moment.ts';
 import type { Trails } from '~wire/series.ts';
 
 /**
- * In order of time, the missing ones left out; null: there are none. `untilMs`: up to here what was so last is still so, since nothing
- * else was told; never less than what was told.
+ * Joins the status histories of consecutive ranges, given in chronological order. Skips missing parts and
+ * returns null if all are missing. If the last part reaches the present, its final state is extended to
+ * `untilMs`.
  */
 export function joinedTrails(parts: readonly (Trails | undefined)[], untilMs: number): Trails | null {
   const known = parts.filter((part) => part !== undefined);
@@ -30,7 +30,9 @@ export function joinedTrails(parts: readonly (Trails | undefined)[], untilMs: nu
   };
 }
 
-/** The first of a list may have begun before its range, of which the part before tells. */
+/**
+ * A part's first item can start before the part does. Clamp it, because the previous part covers that time.
+ */
 const lined = <S extends { fromMs: number }>(
   parts: readonly Trails[],
   of: (part: Trails) => readonly S[],
@@ -41,7 +43,7 @@ const lined = <S extends { fromMs: number }>(
       : of(part).map((item) => ({ ...item, fromMs: Math.max(item.fromMs, part.fromMs) })),
   );
 
-/** One that goes on from one part to the next is one. */
+/** Merges data gaps that continue across a part boundary. */
 function joinedSpots(parts: readonly Trails[]): BlindSpot[] {
   const spots: BlindSpot[] = [];
   for (const { blind, fromMs: partMs } of parts) {

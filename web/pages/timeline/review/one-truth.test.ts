@@ -1,6 +1,6 @@
 /**
- * Whoever reviews an outage reads of it in the lanes, the summary, the availability, the exported file and the comparison. All of
- * them have to add up to what `?at=` says of each moment.
+ * Checks that the lanes, summary, availability, export and comparison all agree with the state that `?at=`
+ * returns for each time.
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -23,7 +23,10 @@ import type { Verdict } from '~wire/verdict.ts';
 import { compare } from '../../compare/compare.ts';
 
 type Words = { status: string | null; ours: string };
-/** What `?at=` says of a moment. `level` null: nobody was looking. `members`: those of whom anything was known. */
+/**
+ * The state that `?at=` returns for one time. `level` is null in a data gap. `members` contains only members
+ * with data.
+ */
 type Said = {
   snapshot: ClusterSnapshot;
   moment: Moment;
@@ -32,7 +35,7 @@ type Said = {
   leader: string | null;
   members: Record<string, Words>;
 };
-/** `?at=` says the same from its beginning to its end. */
+/** An interval over which `?at=` returns the same state. */
 type Piece = Said & { fromMs: number; toMs: number };
 
 const known = (members: [name: string, words: Words][]): Record<string, Words> =>
@@ -67,7 +70,7 @@ async function saidAt(past: Past, atMs: number): Promise<Said> {
   };
 }
 
-/** Between two views nothing turns, but nobody may have been looking any more. */
+/** The state is constant between two views, except that a data gap can start. */
 async function piecesOf(
   past: Past,
   viewsMs: readonly number[],
@@ -178,7 +181,7 @@ function checkFile(found: Collected, pieces: readonly Piece[], { start, end }: E
   checkOutage(found, pieces);
 }
 
-/** What the file tells first is the worst that `?at=` says of any moment. */
+/** The export's outage summary must match the worst state that `?at=` returns. */
 function checkOutage({ outage }: Collected, pieces: readonly Piece[]): void {
   const during = pieces.filter((piece) =>
     outage?.periods.some(({ fromMs, toMs }) => fromMs < piece.toMs && toMs > piece.fromMs),
@@ -198,7 +201,7 @@ function checkOutage({ outage }: Collected, pieces: readonly Piece[]): void {
   }
 }
 
-/** The same that `?at=` says of the first moment and of the last, whether anybody was looking or not. */
+/** The comparison must match `?at=` for the first and last times, even if they fall in a data gap. */
 function checkComparison(pieces: readonly Piece[]): void {
   const recorded = pieces.filter(({ moment }) => moment.state !== 'before');
   const [a, b] = [recorded[0], recorded.at(-1)];
@@ -219,7 +222,7 @@ function checkComparison(pieces: readonly Piece[]): void {
     const [wasListed, isListed] = [a, b].map(({ snapshot: { members, parts } }) =>
       parts.members.observedAtMs === null ? null : members.some(({ server_name }) => server_name === name),
     );
-    // Where nobody knows who was a member, nobody has come or gone.
+    // If either member list is unknown, no member counts as added or removed.
     const cameOrWent = wasListed !== isListed && wasListed !== null && isListed !== null;
     expect(at('members', name) !== undefined).toBe(cameOrWent);
   }

@@ -17,6 +17,6 @@ test('names are no Markdown', () => {
   expect(text).toContain('- no answer from \\*n\\* \\# \\`x\\` \\<b\\>\n');
 });
 
-test('nothing is something to be told', () => {
-  expect(summaryMarkdown('a', [], 'https://r.example')).toContain('Nothing happened');
+test('states explicitly that an empty range had no events', () => {
+  expect(summaryMarkdown('a', [], 'https://r.example')).toContain('No events or data gaps');
 });

@@ -9,7 +9,6 @@ type NightFieldProps = {
   onChange(night: Night | null): void;
 };
 
-/** Whether and when the screen is dimmed. */
 export function NightField({ night, problem, onChange }: NightFieldProps) {
   const change = (part: Partial<Night>): void => {
     const next = { ...(night ?? USUAL), ...part };
@@ -18,7 +17,7 @@ export function NightField({ night, problem, onChange }: NightFieldProps) {
   return (
     <fieldset className="flex flex-col gap-1">
       <legend className="pb-1 font-semibold">
-        Night <code className="font-normal text-faint">night</code>
+        Night mode <code className="font-normal text-faint">night</code>
       </legend>
       <Check
         label="Dim the screen"
@@ -33,7 +32,7 @@ export function NightField({ night, problem, onChange }: NightFieldProps) {
       )}
       <Told
         problem={problem}
-        hint="Between two times in the time zone above. What is critical, unknown or has just changed stays bright."
+        hint="Uses the time zone above. The screen stays bright after a change and while any status is critical or unknown."
       />
     </fieldset>
   );

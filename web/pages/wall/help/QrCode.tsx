@@ -4,11 +4,11 @@ import { qrCode } from './qr.ts';
 const LEAST_MODULE_PX = 4;
 const LEAST_PX = 192;
 
-/** An address as a QR code: dark on white in any colours of the page, since not every reader takes it the other way round. */
+/** Always dark on white, regardless of theme, because some scanners cannot read inverted codes. */
 export function QrCode({ text, label }: { text: string; label: string }) {
   const code = useMemo(() => qrCode(text), [text]);
   if (code === null) return <p className="text-soft">The link is too long for a QR code.</p>;
-  // Whole pixels for each module: uneven ones are what readers stumble over.
+  // Use a whole number of pixels per module, because uneven modules are hard to scan.
   const sidePx = code.size * Math.max(LEAST_MODULE_PX, Math.ceil(LEAST_PX / code.size));
   return (
     <svg

@@ -22,15 +22,15 @@ type WallFormProps = {
 const THEMES = { dark: 'Dark', light: 'Light', system: 'System' } as const;
 const CONTRASTS = { normal: 'Normal', high: 'High' } as const;
 const PARTS: Readonly<Record<WallPart, string>> = {
-  activity: 'The last changes',
-  quorum: 'Voters, and how many more it can lose',
-  clock: 'The time',
+  activity: 'Recent changes',
+  quorum: 'Database voters and fault tolerance',
+  clock: 'Clock',
   numbers: 'Load, memory, storage and instances on tiles',
 };
 const ROTATIONS_S = [10, 15, 30, 60, 120, 300] as const;
 const ALL = 'all';
 
-/** Every setting of a wall, with what it does; whatever is chosen is in the link at once. */
+/** Form for the wall settings. Each change updates the link immediately. */
 export function WallForm({ choice, problems, clusters, onChange }: WallFormProps) {
   const { cluster, settings } = choice;
   const set = (change: Partial<WallSettings>): void =>
@@ -41,7 +41,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
   const known = cluster === null || names.some(({ key }) => key === cluster);
   return (
     <form className="flex flex-col gap-5" onSubmit={(event) => event.preventDefault()}>
-      <Field label="Cluster" hint="One, or all of them on one screen with the worst biggest.">
+      <Field label="Cluster" hint="With all clusters, the one with the worst status gets the most space.">
         {(ids) => (
           <select
             {...ids}
@@ -65,7 +65,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         label="Rotate"
         name="rotate"
         problem={problemOf('rotate')}
-        hint="Shows all clusters one after the other. While one is in trouble, only the worst take turns."
+        hint="Cycles through all clusters. If any has a problem, only those with the worst status are shown."
       >
         {(ids) => (
           <select
@@ -75,7 +75,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
             onChange={({ target }) => set({ rotateMs: target.value === '' ? null : Number(target.value) })}
             className={control}
           >
-            <option value="">None: all on one screen</option>
+            <option value="">Off (all on one screen)</option>
             {rotationsWith(settings.rotateMs).map((seconds) => (
               <option key={seconds} value={seconds * 1000}>
                 {seconds % 60 === 0 ? `${seconds / 60} min each` : `${seconds} s each`}
@@ -94,7 +94,12 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
           <Options ids={ids} words={THEMES} value={settings.theme} onChoose={(theme) => set({ theme })} />
         )}
       </Field>
-      <Field label="Contrast" name="contrast" problem={problemOf('contrast')} hint="High: for bright rooms.">
+      <Field
+        label="Contrast"
+        name="contrast"
+        problem={problemOf('contrast')}
+        hint="Use high contrast in bright rooms."
+      >
         {(ids) => (
           <Options
             ids={ids}
@@ -108,7 +113,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         label="Time zone"
         name="zone"
         problem={problemOf('zone')}
-        hint="For all times on the screen, and for night mode."
+        hint="Applies to all displayed times and to night mode."
       >
         {(ids) => (
           <select
@@ -119,7 +124,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
           >
             {[...new Set([...zones, settings.zone])].map((zone) => (
               <option key={zone} value={zone}>
-                {zone === 'utc' ? 'UTC' : zone === 'local' ? 'Local time of the screen' : zone}
+                {zone === 'utc' ? 'UTC' : zone === 'local' ? 'Device time zone' : zone}
               </option>
             ))}
           </select>
@@ -129,7 +134,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         label="Size"
         name="scale"
         problem={problemOf('scale')}
-        hint="1 can be read from five metres; 2 from ten, with less on the screen."
+        hint="Size 1 is readable from 5 meters. Size 2 is readable from 10 meters but shows less."
       >
         {(ids) => (
           <span className="flex items-center gap-3">
@@ -149,7 +154,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
       </Field>
       <fieldset className="flex flex-col gap-1">
         <legend className="pb-1 font-semibold">
-          Shown <Name name="show" />
+          Show <Name name="show" />
         </legend>
         {WALL_PARTS.map((part) => (
           <Check
@@ -163,10 +168,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
             }
           />
         ))}
-        <Told
-          problem={problemOf('show')}
-          hint="Cluster status, members and the age of the data are always shown."
-        />
+        <Told problem={problemOf('show')} hint="Cluster status, members and data age are always shown." />
       </fieldset>
       <NightField night={settings.night} problem={problemOf('night')} onChange={(night) => set({ night })} />
       <fieldset className="flex flex-col gap-1">
@@ -174,10 +176,10 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         <Check label="Sound" name="sound" checked={settings.sound} onCheck={(sound) => set({ sound })} />
         <Told
           problem={problemOf('sound')}
-          hint="Two soft tones when the cluster status changes. Most browsers stay silent until a key or a click."
+          hint="Plays a chime when the cluster status changes. Most browsers block sound until you press a key or click."
         />
         <Check
-          label="Move the picture by a pixel a minute"
+          label="Shift the image by one pixel every minute"
           name="shift"
           checked={settings.shift}
           onCheck={(shift) => set({ shift })}

@@ -11,21 +11,24 @@ import { WallForm } from './WallForm.tsx';
 import { SCREENS, type Screen, WallPreview } from './WallPreview.tsx';
 import { onHost } from '../../../url/root.ts';
 
-/** Only for those who may make one. */
+/** Loaded lazily because only operators can create display links. */
 const DisplayLinks = lazy(async () => ({
   default: (await import('./displays/DisplayLinks.tsx')).DisplayLinks,
 }));
 
-const ON: Readonly<Record<Screen, string>> = { wide: 'Wide', upright: 'Upright' };
+const ON: Readonly<Record<Screen, string>> = { wide: 'Landscape', upright: 'Portrait' };
 const WAYS: readonly Screen[] = ['wide', 'upright'];
 
-/** Makes the link to a wall: every setting on one side, what comes of it on the other. The page's own address has it, too. */
+/**
+ * Builds a wall link from a settings form, with a live preview. The settings are also stored in this page's
+ * URL.
+ */
 export function WallHelpPage() {
   usePageTitle('Set up a wall display');
   const [params, setParams] = useSearchParams();
   const [on, setOn] = useState<Screen>('wide');
   const { problems, ...inAddress } = parseWallLink(params);
-  // The address follows, but too late for a control that waits for its own value.
+  // The URL updates asynchronously, which is too late for controlled inputs, so keep a copy in state.
   const [choice, setChoice] = useState<WallChoice>(inAddress);
   const { clusters } = useSummaries();
   const mayMakeLinks = useViewer()?.role === 'operator';
@@ -39,7 +42,8 @@ export function WallHelpPage() {
       <header className="flex flex-col gap-1">
         <h1 className="text-verdict font-medium text-balance">Set up a wall display</h1>
         <p className="max-w-[44rem] text-soft">
-          For a screen on the wall. All settings are in the link: open it there, full screen (<kbd>f</kbd>).
+          All settings are stored in the link. Open it on the wall screen and press <kbd>f</kbd> for full
+          screen.
         </p>
       </header>
       <div className="grid items-start gap-x-10 gap-y-8 xl:grid-cols-[26rem_minmax(0,1fr)]">
@@ -58,28 +62,28 @@ export function WallHelpPage() {
               <WallPreview choice={choice} on={on} />
             </div>
             <p className="text-sm text-soft">
-              Bright frame: a problem less than a minute old. The bar at the bottom is full while data arrive,
-              and shrinks when they are late.
+              A bright outline marks a problem less than a minute old. The bar at the bottom shrinks when data
+              is late.
             </p>
-            <p className="sr-only">The wall as it will be with these settings, for those who can see it.</p>
+            <p className="sr-only">Visual preview of the wall with these settings.</p>
           </section>
           <section aria-label="Link" className="flex flex-wrap items-start gap-6">
-            <QrCode text={link} label={`QR code of ${link}`} />
+            <QrCode text={link} label={`QR code for ${link}`} />
             <div className="flex min-w-0 flex-1 basis-64 flex-col items-start gap-3">
-              <h2 className="text-base font-semibold">The link</h2>
+              <h2 className="text-base font-semibold">Wall link</h2>
               <output className="font-mono break-all">
                 <bdi>{link}</bdi>
               </output>
               <div className="flex flex-wrap items-center gap-3">
-                <CopyButton text={link} label="Copy the link to the wall" word="Copy" />
+                <CopyButton text={link} label="Copy wall link" word="Copy" />
                 <a href={link} className="text-accent underline underline-offset-3">
-                  Open it here
+                  Open wall
                 </a>
               </div>
               {isOfThisMachine(location.hostname) && (
                 <p className="text-sm text-soft">
-                  Only this machine can open this link. For a link that works elsewhere, open this page by the
-                  name under which the screen reaches Rollcall.
+                  Only this machine can open this link. To use it elsewhere, open this page using a hostname
+                  that the wall screen can reach.
                 </p>
               )}
             </div>
@@ -95,7 +99,9 @@ export function WallHelpPage() {
   );
 }
 
-/** What stays in sight together has to fit: the height of the window without the header and the link below. */
+/**
+ * Limits the preview width so that the preview, the header and the link below all fit in the viewport height.
+ */
 function besideLink(on: Screen): string {
   const { widthPx, heightPx } = SCREENS[on];
   return `max(16rem, calc((100vh - 27.25rem) * ${widthPx / heightPx}))`;

@@ -9,7 +9,7 @@ import { useSummaries } from '../useSummaries.ts';
 import { WallDisplayContext, readablePx } from '../wall-display.ts';
 import '../wall.css';
 
-/** Screens to try it on, with their most usual sizes. */
+/** The most common screen size for each orientation. */
 export const SCREENS = {
   wide: { widthPx: 1920, heightPx: 1080 },
   upright: { widthPx: 1080, heightPx: 1920 },
@@ -18,7 +18,7 @@ export type Screen = keyof typeof SCREENS;
 
 type WallPreviewProps = { choice: WallChoice; on: Screen };
 
-/** The wall itself with these settings, made small: live, but out of reach of keys, pointers and screen readers. */
+/** A scaled-down live wall. It is inert, so the keyboard, pointer and screen readers ignore it. */
 export function WallPreview({ choice: { cluster, settings }, on }: WallPreviewProps) {
   const { ref, size } = useSize();
   const screen = SCREENS[on];
@@ -32,9 +32,9 @@ export function WallPreview({ choice: { cluster, settings }, on }: WallPreviewPr
     lineHeight: 1.2,
     transform: `scale(${factor})`,
     transformOrigin: 'top left',
-    // The colours of tokens follow this, wherever they are used.
+    // The color tokens follow `color-scheme`.
     ...(theme === 'system' ? {} : { colorScheme: theme }),
-    // On paper, too, it shows what the wall will look like.
+    // Preserve the wall's colors when the page is printed.
     printColorAdjust: 'exact',
   };
   return (
@@ -68,7 +68,7 @@ export function WallPreview({ choice: { cluster, settings }, on }: WallPreviewPr
 function OneCluster({ cluster }: { cluster: string }) {
   const summary = useSummaries().clusters.find(({ key }) => key === cluster);
   return summary === undefined ? (
-    <p className="p-[1em] text-[2.4em]">There is no cluster of this name.</p>
+    <p className="p-[1em] text-[2.4em]">Cluster not found.</p>
   ) : (
     <Followed summary={summary} />
   );

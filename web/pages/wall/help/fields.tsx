@@ -7,14 +7,17 @@ type Ids = { id: string; 'aria-describedby': string; 'aria-invalid': boolean };
 
 type FieldProps = {
   label: string;
-  /** Of the parameter in the link. */
+  /** Name of the URL parameter. */
   name?: string;
   hint: string;
   problem?: SettingProblem | undefined;
   children(ids: Ids): ReactNode;
 };
 
-/** A setting with its name, what it does, and what is wrong with it. `children` gets what ties these together. */
+/**
+ * A labeled setting with a hint and a validation error. `children` receives the ID and ARIA attributes for
+ * the control.
+ */
 export function Field({ label, name, hint, problem, children }: FieldProps) {
   const id = useId();
   const told = `${id}-told`;
@@ -53,7 +56,6 @@ type OptionsProps<T extends string> = {
   onChoose(value: T): void;
 };
 
-/** One of a few, in words. */
 export function Options<T extends string>({ ids, words, value, onChoose }: OptionsProps<T>) {
   const known = Object.keys(words).filter((word): word is T => word in words);
   return (

@@ -4,7 +4,7 @@ import { qrCode } from './qr.ts';
 
 const MODULE_PX = 4;
 
-/** What a camera would read of it, by a decoder that shares no code with what made it. */
+/** Rasterizes the code and decodes it with a library that is independent of the encoder. */
 function readBack({ size, path }: { size: number; path: string }): string | undefined {
   const sidePx = size * MODULE_PX;
   const pixels = new Uint8ClampedArray(sidePx * sidePx * 4).fill(255);

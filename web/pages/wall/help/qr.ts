@@ -1,13 +1,14 @@
-/** A text as a QR code, drawn as one path of squares. Pure. */
 import { encode } from 'uqr';
 
-/** Readers want so much white around it, in modules (ISO/IEC 18004). */
+/** Width of the white border that scanners require, in modules (ISO/IEC 18004). */
 const QUIET = 4;
 
-/** `size`: of a side, in modules, with the quiet zone. `path`: the dark ones, for an SVG of that size. */
+/**
+ * `size` is the side length in modules, including the quiet zone. `path` is the SVG path of the dark modules.
+ */
 export type QrCode = { size: number; path: string };
 
-/** Null: the text is too long for any code. */
+/** Returns null if the text is too long for a QR code. */
 export function qrCode(text: string): QrCode | null {
   try {
     const { size, data } = encode(text, { ecc: 'M', border: QUIET });

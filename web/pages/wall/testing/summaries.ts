@@ -1,10 +1,10 @@
-/** Clusters as a list of them has them, for tests. */
+/** Cluster summary fixtures. */
 import type { ClusterSummary } from '~wire/api.ts';
 
 export const LISTED_MS = Date.UTC(2026, 10, 25);
 export const LISTED_BEAT_MS = 2000;
 
-/** A cluster of three members. `online`: how many of them are. */
+/** Builds the summary of a three-member cluster with `online` members online. */
 export const summaryOf = (name: string, level: ClusterSummary['level'], online = 3): ClusterSummary => ({
   key: name,
   name,

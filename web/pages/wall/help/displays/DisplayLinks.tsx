@@ -13,7 +13,7 @@ import { MadeLink } from './MadeLink.tsx';
 
 type DisplayLinksProps = { choice: WallChoice; clusters: readonly ClusterSummary[] };
 
-/** Links for screens at which nobody logs in: making one for the wall that is being set up, and all that there are. */
+/** Creates and lists display links, which let unattended screens show a wall without a login. */
 export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
   const nameId = useId();
   const [name, setName] = useState('');
@@ -27,11 +27,11 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
     <section aria-labelledby={`${nameId}-title`} className="flex flex-col gap-5 border-t border-line pt-4">
       <header className="flex flex-col gap-1">
         <h2 id={`${nameId}-title`} className="text-lg font-semibold">
-          Displays
+          Display links{' '}
         </h2>
         <p className="max-w-[44rem] text-soft">
-          The link above needs a log-in, and another whenever the session ends. A display link needs none: it
-          shows only the wall of the chosen clusters, until you revoke it.
+          The link above requires a new login each time the session expires. A display link requires no login.
+          It shows only the wall of the selected clusters and is valid until you revoke it.
         </p>
       </header>
       <form
@@ -43,7 +43,7 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
       >
         <div className="flex min-w-0 flex-col gap-1">
           <label htmlFor={nameId} className="font-semibold">
-            Name of the display
+            Display name
           </label>
           <input
             id={nameId}
@@ -51,16 +51,16 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
             maxLength={MAX_DISPLAY_NAME}
             value={name}
             onChange={({ target }) => setName(target.value)}
-            placeholder="Hall, left"
+            placeholder="Lobby screen"
             autoComplete="off"
             className={`${control} w-56`}
           />
         </div>
         <Button type="submit" disabled={making.isPending || name.trim() === ''}>
-          Make a display link
+          Create display link
         </Button>
         <p className="basis-full text-sm text-soft">
-          For {cluster === null ? 'all clusters' : <Foreign text={nameOf(cluster)} />}, as chosen in the form.
+          For {cluster === null ? 'all clusters' : <Foreign text={nameOf(cluster)} />}, as selected above.
         </p>
         <Failure of={making.error} className="basis-full" />
       </form>

@@ -9,11 +9,11 @@ import { RevokeDialog } from '../../../../components/RevokeDialog.tsx';
 
 type DisplayListProps = {
   displays: readonly Display[];
-  /** Of a cluster by its key, as it is shown. */
+  /** Returns the display name for a cluster key. */
   nameOf(key: string): string;
 };
 
-/** All display links, those that hold first. */
+/** Lists active display links, followed by revoked ones. */
 export function DisplayList({ displays, nameOf }: DisplayListProps) {
   const [revoking, setRevoking] = useState<Display | null>(null);
   const holding = displays.filter(({ revokedAtMs }) => revokedAtMs === null);
@@ -24,7 +24,7 @@ export function DisplayList({ displays, nameOf }: DisplayListProps) {
     ));
   return (
     <div className="flex flex-col gap-3">
-      {displays.length === 0 && <p className="text-soft">There is no display link yet.</p>}
+      {displays.length === 0 && <p className="text-soft">No display links yet.</p>}
       {holding.length > 0 && (
         <ul aria-label="Display links" className="border-t border-line">
           {rows(holding)}
@@ -40,8 +40,7 @@ export function DisplayList({ displays, nameOf }: DisplayListProps) {
       )}
       {revoking !== null && (
         <RevokeDialog of={revoking} revoke={revokeDisplay()} onClose={() => setRevoking(null)}>
-          Screens that use this link stop at once, and say why. It cannot be undone: they then need a new
-          link.
+          Screens that use this link lose access immediately and will need a new link. This cannot be undone.
         </RevokeDialog>
       )}
     </div>
@@ -60,7 +59,7 @@ function DisplayRow({ display, nameOf, onRevoke }: DisplayRowProps) {
         {clusters === 'all' ? 'all clusters' : <Foreign text={clusters.map(nameOf).join(', ')} />}
       </span>
       <span className="flex-1 basis-64 text-soft">
-        made <RelativeTime atMs={madeAtMs} nowMs={nowMs} />
+        created <RelativeTime atMs={madeAtMs} nowMs={nowMs} />
         <Foreign after=" by " text={madeBy} />
       </span>
       <span className="flex-1 basis-64 text-soft">
@@ -81,12 +80,15 @@ function DisplayRow({ display, nameOf, onRevoke }: DisplayRowProps) {
   );
 }
 
-/** It is written down once an hour, and what is younger than that and a little cannot be told apart. */
+/**
+ * The last-seen time is stored once an hour, so it has no finer resolution. The extra 10 minutes are a
+ * margin.
+ */
 const HOURLY_MS = 70 * 60_000;
 
 function LastSeen({ atMs, nowMs }: { atMs: number | null; nowMs: number }) {
   if (atMs === null) return <>never opened</>;
-  if (nowMs - atMs < HOURLY_MS) return <>seen within the hour</>;
+  if (nowMs - atMs < HOURLY_MS) return <>seen in the last hour</>;
   return (
     <>
       last seen <RelativeTime atMs={atMs} nowMs={nowMs} />

@@ -9,7 +9,10 @@ import { onHost } from '../../../../url/root.ts';
 
 type MadeLinkProps = { made: DisplayMade; choice: WallChoice; onDone(): void };
 
-/** A link as long as it is there to be had: once. Its settings follow the form; its clusters are those it was made for. */
+/**
+ * Shows a new display link, whose token is available only once. The settings follow the form, but the
+ * clusters are fixed at creation.
+ */
 export function MadeLink({ made: { display, token }, choice, onDone }: MadeLinkProps) {
   const { name, clusters } = display;
   const cluster = clusters === 'all' ? choice.cluster : (clusters[0] ?? null);
@@ -17,25 +20,25 @@ export function MadeLink({ made: { display, token }, choice, onDone }: MadeLinkP
   return (
     <div
       role="group"
-      aria-label="The new link"
+      aria-label="New display link"
       className="flex flex-wrap items-start gap-6 rounded-md border border-edge bg-surface px-5 py-4"
     >
-      <QrCode text={link} label={`QR code of the link for ${name}`} />
+      <QrCode text={link} label={`QR code for ${name}`} />
       <div className="flex min-w-0 flex-1 basis-72 flex-col items-start gap-3">
         <h3 className="text-base font-semibold">
-          The link for <Foreign text={name} />
+          Link for <Foreign text={name} />
         </h3>
         <p role="alert" className="max-w-[44rem]">
-          <strong className="font-semibold text-attention">Shown only once.</strong> Anyone with it can see
-          that wall, so give it to the screen alone. Opening it in this browser would log you out.
+          <strong className="font-semibold text-attention">Shown only once.</strong> Anyone with this link can
+          view the wall, so use it only on the wall screen. Opening it in this browser would log you out.
         </p>
         <output className="font-mono break-all">
           <bdi>{link}</bdi>
         </output>
         <div className="flex flex-wrap items-center gap-3">
-          <CopyButton text={link} label="Copy the link for the display" word="Copy" />
+          <CopyButton text={link} label="Copy display link" word="Copy" />
           <Button look="small" onClick={onDone}>
-            Done, hide it
+            Hide link
           </Button>
         </div>
       </div>
