@@ -1,4 +1,4 @@
-/** All that the app changes: what people write about the past. */
+/** The helper for write requests, and the mutations for notes. */
 import { type QueryClient, mutationOptions } from '@tanstack/react-query';
 import type * as z from 'zod/mini';
 import { Note } from '~wire/history.ts';
@@ -7,7 +7,7 @@ import { reviewApiPaths } from '../url/review-paths.ts';
 import { request } from './client.ts';
 import { notesKey } from './notes.ts';
 
-/** No form of another site can send this header, so it proves that a page of ours asks. */
+/** CSRF protection: a cross-site form cannot set a custom header. */
 const OURS = { 'X-Rollcall': '1' };
 
 export const send = <T>(
@@ -22,11 +22,11 @@ export const send = <T>(
     ...(deadlineMs !== undefined && { deadlineMs }),
     headers: body === undefined ? OURS : { ...OURS, 'Content-Type': 'application/json' },
     ...(body !== undefined && { body: JSON.stringify(body) }),
-    // Once sent, it is done also if nobody waits for the answer any more.
+    // Writes are never aborted, because the proxy applies them even if the client disconnects.
     signal: new AbortController().signal,
   });
 
-/** Also after a failure: somebody else may have been faster, and then that is what is to be seen. */
+/** Also runs after a failure, which can be a conflict with another user's change. */
 const readAgain = (client: QueryClient, cluster: string): Promise<void> =>
   client.invalidateQueries({ queryKey: notesKey(cluster) });
 
@@ -36,7 +36,7 @@ export const addNote = (cluster: string) =>
     onSettled: (_note, _error, _sent, _kept, { client }) => readAgain(client, cluster),
   });
 
-/** Fails with the code `conflict` where `revision` is not the last one. A note that was deleted is there again. */
+/** Fails with `conflict` if `revision` is not the latest. Editing a deleted note restores it. */
 export const editNote = (cluster: string) =>
   mutationOptions({
     mutationFn: ({ id, edit }: { id: number; edit: NoteEdit }) =>

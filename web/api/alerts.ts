@@ -1,4 +1,3 @@
-/** Alerts; who gets them, and silences, for operators. */
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import { AlertsAnswer, AlertsTested, Silence, type SilenceDraft } from '~wire/alerts.ts';
 import { send } from './actions.ts';

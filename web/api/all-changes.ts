@@ -1,11 +1,14 @@
-/** What changed in any cluster, the newest first. */
+/** Changes across all clusters, newest first. */
 import { queryOptions } from '@tanstack/react-query';
 import { AllChangesAnswer } from '~wire/history.ts';
 import type { FleetFilter } from '../url/fleet.ts';
 import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 
-/** `newest`: of what still grows, the last change that there is; null: it is over. */
+/**
+ * `newest` is the ID of the latest change, so that a range that extends to now is refetched. Null for a past
+ * range.
+ */
 type Asked = TimeRange & { newest: number | null; limit: number; filter: FleetFilter };
 
 export const allChangesQuery = ({ newest, limit, filter, ...range }: Asked) =>

@@ -1,13 +1,15 @@
-/** The frames of the stream for a page that can't keep one open: it asks for them again and again. */
+/** Polls for stream frames when the page cannot keep an SSE connection open. */
 
 const ASK_EVERY_MS = 2000;
-/** An answer takes milliseconds. */
 const DEADLINE_MS = 10_000;
 
-/** Our own frames: each field on one line, always in this order. */
+/** Not a general SSE parser: the proxy always sends single-line fields in this order. */
 const FRAME = /^event: (.+)\n(?:id: (.+)\n)?data: (.+)$/gm;
 
-/** Tells each frame until `closed`. `url`: that of the stream. Rejects once there is no answer, or a refusal. */
+/**
+ * Polls the stream's `url` and calls `onFrame` for each frame until `closed` aborts. Rejects on a network
+ * error, timeout or error status.
+ */
 export async function askForFrames(
   url: string,
   tell: (event: string, data: string) => void,

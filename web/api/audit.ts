@@ -1,4 +1,3 @@
-/** Who did what, as operators see it. */
 import { queryOptions } from '@tanstack/react-query';
 import { AuditAnswer, type AuditEntry } from '~wire/audit.ts';
 import { formatRfc3339 } from '../lib/rfc3339.ts';
@@ -6,7 +5,7 @@ import { onHost } from '../url/root.ts';
 import { get } from './client.ts';
 import { type Listed, PAGE_ITEMS, everyPage } from './history-queries.ts';
 
-/** From a moment up to now, the newest first. */
+/** Audit log entries from `fromMs` until now, newest first. */
 export const auditQuery = (fromMs: number) =>
   queryOptions({
     queryKey: ['audit', fromMs],

@@ -2,8 +2,8 @@ const FIRST_MS = 500;
 const CEILING_MS = 10_000;
 
 /**
- * How long (ms) to wait before the next try after `failures` of them, one or more in a row. `random` (0 to 1) takes up
- * to half of it away, so that a thousand pages do not all come back in the same instant.
+ * The retry delay after `failures` consecutive failures (at least 1). `random` (0 to 1) subtracts up to half
+ * as jitter, so that clients do not all reconnect at once.
  */
 export function backOffMs(failures: number, random: number): number {
   const fullMs = Math.min(CEILING_MS, FIRST_MS * 2 ** Math.min(failures - 1, 10));

@@ -1,28 +1,27 @@
-/** Asks the proxy, and takes from it only what has the promised shape. */
+/** The HTTP client for the proxy's API. It validates every response against a schema. */
 import * as z from 'zod/mini';
 import { ApiError } from '~wire/api.ts';
 
-// The content security policy forbids eval, and zod would try it once and leave a violation in the console.
+// The content security policy forbids eval. Without this, zod would try it once and log a violation.
 z.config({ jitless: true });
 
-/** An answer takes milliseconds; whoever waits this long would rather be told. */
 const DEADLINE_MS = 10_000;
 
 /**
- * `unreachable`: no answer came, or not in time. `refused`: the proxy answered with an error of its own, whose `code`
- * says which. `garbled`: what came is no answer of this proxy's version.
+ * `unreachable` is a network error or timeout. `refused` is an error response from the proxy. `garbled` is a
+ * response that does not match the schema.
  */
 export type FailureKind = 'unreachable' | 'refused' | 'garbled';
 
-/** What the proxy itself said of it. */
+/** Details from the proxy's error response. */
 type ErrorAnswer = { code: string | null; remedy: string | null; retryAfterS: number | null };
 
-/** Why something could not be had from the proxy. The message is for people. */
+/** A failed request to the proxy. The message is shown to the user. */
 export class ProxyFailure extends Error {
   readonly kind: FailureKind;
   readonly code: string | null;
   readonly remedy: string | null;
-  /** How long to wait before the next try, s; null: that was not said. */
+  /** The Retry-After header in seconds, or null if it is absent. */
   readonly retryAfterS: number | null;
 
   constructor(
@@ -39,10 +38,9 @@ export class ProxyFailure extends Error {
   }
 }
 
-/** What goes with a request. */
 type Asking = RequestInit & {
   signal: AbortSignal;
-  /** How long the answer may take, ms; that of a read unless told. */
+  /** Defaults to `DEFAULT_TIMEOUT_MS`. */
   deadlineMs?: number;
 };
 
@@ -56,9 +54,9 @@ export async function request<T>(schema: z.ZodMiniType<T>, path: string, asking:
   if (!response.ok) throw refusal(response, body);
   const parsed = z.safeParse(schema, body);
   if (parsed.success) return parsed.data;
-  console.error(`${path} answered with something else than expected`, parsed.error);
-  throw new ProxyFailure('garbled', "This page cannot read Rollcall's answer.", {
-    remedy: 'Reload the page: it may be older than Rollcall.',
+  console.error(`${path} returned an unexpected response`, parsed.error);
+  throw new ProxyFailure('garbled', "This page cannot read Rollcall's response.", {
+    remedy: 'Reload the page. Rollcall may have been upgraded.',
   });
 }
 
@@ -74,13 +72,13 @@ async function ask(path: string, { deadlineMs = DEADLINE_MS, ...asking }: Asking
   }
 }
 
-/** The JSON of a response; null where it is none, as from a reverse proxy in between. */
+/** Returns null if the body is not JSON, such as an error page from a reverse proxy. */
 async function bodyOf(response: Response, signal: AbortSignal): Promise<unknown> {
   try {
     return await response.json();
   } catch (error) {
     if (signal.aborted) throw error;
-    // It was cut off, as by a proxy that ends.
+    // The connection closed before the body was complete.
     if (!(error instanceof SyntaxError)) throw unreachable();
     return null;
   }
@@ -93,5 +91,5 @@ function refusal(response: Response, body: unknown): ProxyFailure {
       ...told.data,
       retryAfterS: Number(response.headers.get('retry-after')) || null,
     });
-  return new ProxyFailure('refused', `Rollcall answered with HTTP status ${response.status}.`);
+  return new ProxyFailure('refused', `Rollcall responded with HTTP status ${response.status}.`);
 }

@@ -1,4 +1,3 @@
-/** What operators have a cluster do. */
 import { mutationOptions, queryOptions, skipToken } from '@tanstack/react-query';
 import {
   type Action,
@@ -15,10 +14,10 @@ import { get } from './client.ts';
 
 const pathOf = (cluster: string): string => `${apiPaths.cluster(cluster)}/actions`;
 
-/** The settings change seldom, and the proxy decides again whenever somebody acts. */
+/** The configuration rarely changes, and the proxy checks permissions again for every action. */
 const HOLDS_FOR_MS = 60_000;
 
-/** Whether whoever looks may act here, and what was done in the last day. */
+/** Whether the user may run actions on the cluster, and the runs of the last 24 hours. */
 export const actionsQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster],
@@ -27,7 +26,7 @@ export const actionsQuery = (cluster: string) =>
     refetchOnMount: true,
   });
 
-/** The tokens by which a machine can still join. */
+/** The unused join tokens. */
 export const joinTokensQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster, 'join-tokens'],
@@ -76,16 +75,16 @@ export const currentSettingsQuery = (cluster: string, unchangedEdit: Action) =>
     gcTime: 0,
   });
 
-/** Some of it a cluster answers only when it is done. */
+/** For some actions, the cluster responds only after they have finished. */
 const STARTED_WITHIN_MS = 60_000;
 
-/** The same request sent again begins nothing twice. */
+/** Idempotent: a retry with the same request ID does not start the action again. */
 export const startAction = (cluster: string) =>
   mutationOptions({
     mutationFn: (request: ActionRequest) =>
       send(ActionStarted, 'POST', pathOf(cluster), request, STARTED_WITHIN_MS),
     onSettled: (_started, _error, _sent, _kept, { client }) =>
       client.invalidateQueries({ queryKey: actionsQuery(cluster).queryKey, exact: true }),
-    // A join token is kept nowhere but where it is shown.
+    // The response can contain a join token, so do not cache it.
     gcTime: 0,
   });

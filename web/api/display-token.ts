@@ -1,10 +1,10 @@
-/** The token of a link that this tab was opened by. */
+/** Handles the token in the display link that opened this tab. */
 import { displayTokenIn } from '../url/display-link.ts';
 
-/** Where it is kept until the proxy has taken it: a wall that has to wait for that may load itself anew. */
+/** The token is stored until the proxy accepts it, because the wall may reload before then. */
 export const TOKEN_KEPT_AS = 'rollcall display';
 
-/** Takes it out of the address bar and the tab's history; whether there was one. */
+/** Moves the token from the URL to session storage. Returns whether the URL had one. */
 export function takeDisplayToken(): boolean {
   const token = displayTokenIn(location.hash);
   if (token === null) return false;
@@ -12,7 +12,7 @@ export function takeDisplayToken(): boolean {
   try {
     sessionStorage.setItem(TOKEN_KEPT_AS, token);
   } catch {
-    // A browser that keeps nothing keeps no session either, and says so.
+    // A browser that blocks storage also blocks the session cookie, and the page reports that.
   }
   return true;
 }

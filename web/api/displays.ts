@@ -1,4 +1,4 @@
-/** Links for walls, as operators see them. */
+/** Lists, creates and revokes display links. Operators only. */
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import { Display, type DisplayDraft, DisplayMade, DisplaysAnswer } from '~wire/display.ts';
 import { send } from './actions.ts';
@@ -6,13 +6,12 @@ import { get } from './client.ts';
 import { onHost } from '../url/root.ts';
 
 const PATH = onHost('/api/displays');
-/** What others do, and that a screen is there, is seen within this time. */
 const ASKED_EVERY_MS = 5000;
 const KEY = ['displays'];
 
 const readAgain = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
 
-/** The newest first. */
+/** Newest first. */
 export const displaysQuery = () =>
   queryOptions({
     queryKey: KEY,
@@ -27,7 +26,7 @@ export const makeDisplay = () =>
   mutationOptions({
     mutationFn: (draft: DisplayDraft) => send(DisplayMade, 'POST', PATH, draft),
     onSettled: (_made, _error, _sent, _kept, { client }) => readAgain(client),
-    // What it gave holds a secret, and is kept nowhere but where it is shown.
+    // The response contains a secret, so do not cache it.
     gcTime: 0,
   });
 

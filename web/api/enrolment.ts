@@ -1,4 +1,4 @@
-/** Adds a cluster from the page. */
+/** Enrolls a cluster from the web UI. */
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import { ClustersAnswer } from '~wire/api.ts';
 import { Enrolment, type EnrolmentDraft, EnrolmentOffer } from '~wire/enrolment.ts';
@@ -9,10 +9,10 @@ import { isNotLoggedIn } from './session.ts';
 import { onHost } from '../url/root.ts';
 
 const PATH = onHost('/api/enrolment');
-/** A cluster that is slow to believe in a new certificate is asked again for ten seconds. */
+/** The proxy retries for up to 10 s if the cluster is slow to trust the new certificate. */
 const DEADLINE_MS = 90_000;
 
-/** Fails with the code `not-offered` where that is done by command alone. */
+/** Fails with `not-offered` if enrollment is only available from the CLI. */
 export const enrolmentOfferQuery = () =>
   queryOptions({
     queryKey: ['enrolment'],
@@ -21,10 +21,9 @@ export const enrolmentOfferQuery = () =>
     staleTime: 0,
   });
 
-/** How often it is looked whether what was enrolled is served. */
 const LOOK_EVERY_MS = 500;
 
-/** Whether the cluster that was added is served by now, or somebody has to log in to see it. */
+/** Polls until the proxy serves the new cluster or starts to require a login. */
 export const servedQuery = (added: string) =>
   queryOptions({
     queryKey: ['enrolment', 'served', added],
@@ -33,7 +32,7 @@ export const servedQuery = (added: string) =>
         const { clusters } = await get(ClustersAnswer, apiPaths.clusters(), signal);
         return clusters.some(({ key, demo }) => key === added && !demo);
       } catch (error) {
-        // While the demo ends nobody answers.
+        // Requests fail while the proxy switches out of demo mode, so keep polling.
         return isNotLoggedIn(error);
       }
     },
@@ -43,7 +42,7 @@ export const servedQuery = (added: string) =>
     refetchIntervalInBackground: true,
   });
 
-/** The token is nowhere but in the body: not in the address, and not in the cache. */
+/** The token is sent only in the request body. It never appears in a URL or in the cache. */
 export const enrolCluster = () =>
   mutationOptions({
     gcTime: 0,

@@ -1,4 +1,4 @@
-/** What each frame of the stream does to the cache and to the clock. */
+/** Applies stream frames to the query cache and the clock. */
 import type { QueryClient } from '@tanstack/react-query';
 import type { StreamEvents } from '~wire/api.ts';
 import type { ClusterView } from '~wire/delta.ts';
@@ -9,18 +9,20 @@ import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 
 export type FrameSinks = { queryClient: QueryClient; clock: Pick<ProxyClock, 'sync'> };
 
-/** Takes the whole list. */
 export function takeClusters({ queryClient, clock }: FrameSinks, frame: StreamEvents['clusters']): void {
   clock.sync(frame.nowMs);
   queryClient.setQueryData(clustersQuery().queryKey, frame);
 }
 
-/** Takes a whole cluster. Its `nowMs` does not set the clock: one frame is made for many readers, and may be seconds old. */
+/**
+ * Does not sync the clock, because the proxy reuses a view frame for many clients and its `nowMs` can be
+ * seconds old.
+ */
 export function takeView({ queryClient }: FrameSinks, { cluster, view }: StreamEvents['view']): void {
   put(queryClient, cluster, cachedView(queryClient, cluster), view);
 }
 
-/** Takes a step. False: it does not follow what is cached, so the whole is needed. */
+/** Returns false if the delta does not apply to the cached view. The caller must then fetch the full view. */
 export function takeDelta(
   { queryClient, clock }: FrameSinks,
   { cluster, delta, nowMs }: StreamEvents['delta'],

@@ -1,6 +1,6 @@
 /**
- * What was recorded of a stretch of time. What is over never changes, so it is asked for once; what reaches to now is kept
- * apart under its own key, and asked for again when the stream tells that there is more.
+ * Queries for the history of a time range. A past range never changes, so it is fetched once. A range that
+ * extends to now has its own key and is refetched when the stream reports new data.
  */
 import { queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
@@ -11,33 +11,32 @@ import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 
 const KEPT = { staleTime: Infinity, gcTime: 5 * 60_000 } as const;
-/** What has grown since is of no use to anybody. */
+/** The key of a live range changes as the range grows, so old results are never reused. */
 const OUTGROWN = { staleTime: Infinity, gcTime: 0 } as const;
 
-/** Of a page of a list. */
 export const PAGE_ITEMS = 1000;
-/** More than this is not asked for: nobody can tell so many apart, neither on a line nor in a list. */
+/** More items could not be distinguished on the timeline or in a list. */
 const MOST_ITEMS = 5000;
 
 /**
- * A list of a stretch of time, newest first. `cutAtMs`: of what is older there was too much; null: it is all there. `unreadable`:
- * how many are missing because the proxy can't read them.
+ * Items in a time range, newest first. If the list was truncated, `cutAtMs` is the time of its oldest item.
+ * `unreadable` counts the records that the proxy could not read.
  */
 export type Listed<T> = { items: readonly T[]; cutAtMs: number | null; unreadable: number };
 
-/** What is asked for. `tail`: of what still grows, how far it has grown; null: it is over. */
+/** `tail` identifies the latest data of a range that extends to now. Null for a past range. */
 export type AskedRange = TimeRange & { tail: string | null };
 
 const topicOf = (topic: string, { tail }: AskedRange): string => (tail === null ? `past-${topic}` : topic);
 
-/** The trails of all members. */
+/** The status history of all members. */
 export const rangeTrailsQuery = (cluster: string, { fromMs, toMs, tail }: AskedRange) =>
   queryOptions({
     queryKey: ['cluster', cluster, topicOf('trails', { fromMs, toMs, tail }), 'range', fromMs, toMs],
     queryFn: ({ signal }) =>
       get(Trails, historyApiPaths.trails(cluster, undefined, { fromMs, toMs }), signal),
     ...KEPT,
-    // What was outdated while nobody looked is asked for when somebody does again.
+    // Refetch if the query was invalidated while it was inactive.
     refetchOnMount: tail !== null,
   });
 
@@ -67,7 +66,7 @@ export const rangeEventsQuery = (cluster: string, asked: AskedRange) =>
 
 type Page<T> = { items: readonly T[]; next: string | null; unreadable: number };
 
-/** Page by page from the newest back, until there is no more, or it is enough. */
+/** Fetches pages, newest first, until the last page or `MAX_ITEMS`. */
 export async function everyPage<T extends { atMs: number }>(
   ask: (cursor: string | null) => Promise<Page<T>>,
 ): Promise<Listed<T>> {

@@ -1,6 +1,9 @@
 import type { QueryKey } from '@tanstack/react-query';
 
-/** As `placeholderData`: what was there stays until the next is, unless it is another cluster's. */
+/**
+ * A `placeholderData` function that keeps the previous data while loading, unless it belongs to another
+ * cluster.
+ */
 export const keepShown =
   (cluster: string) =>
   <T>(was: T | undefined, query?: { queryKey: QueryKey }): T | undefined =>

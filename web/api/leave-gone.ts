@@ -1,4 +1,7 @@
-/** What becomes of a page whose cluster the proxy does not serve any more: the simulated one, or one taken out of the settings. */
+/**
+ * Handles a page whose cluster no longer exists, because the demo ended or the cluster was removed from the
+ * configuration.
+ */
 import type { QueryClient } from '@tanstack/react-query';
 import { ClustersAnswer } from '~wire/api.ts';
 import { apiPaths } from '../url/paths.ts';
@@ -7,10 +10,13 @@ import { clustersQuery } from './queries.ts';
 import { askToLogIn, isNotLoggedIn } from './session.ts';
 import { onHost, pagePath } from '../url/root.ts';
 
-/** A proxy that is started again is back sooner, and all its pages at once: they ask it for their streams and nothing else then. */
+/**
+ * A proxy restart takes less time than this. The delay avoids an extra request from every open page during a
+ * restart.
+ */
 const SUSPECT_AFTER_MS = 30_000;
 
-/** The clusters that the page shows as they are now. */
+/** The clusters with an active live query. */
 const keysOnPage = (queryClient: QueryClient): unknown[] =>
   queryClient
     .getQueryCache()
@@ -18,9 +24,9 @@ const keysOnPage = (queryClient: QueryClient): unknown[] =>
     .map(({ queryKey }) => queryKey[1]);
 
 /**
- * The stream ended, and is refused for as long as it asks for what is gone. If the demo is, the page begins where one
- * begins; for another cluster it loads anew, and then says that there is none and which there are. The page that
- * enrolled a cluster knows a better way. `lostForMs`: for how long nothing has come.
+ * Call this when the stream fails, because the proxy rejects a stream for a removed cluster. If the demo
+ * ended, goes to the start page. If another cluster was removed, reloads to show the not-found page. The
+ * enrollment page navigates on its own.
  */
 export async function leaveWhatIsGone(queryClient: QueryClient, lostForMs: number): Promise<void> {
   const shown = queryClient.getQueryData(clustersQuery().queryKey)?.clusters ?? [];
@@ -34,7 +40,7 @@ export async function leaveWhatIsGone(queryClient: QueryClient, lostForMs: numbe
       location.replace(onHost(pagePath().startsWith('/wall') ? '/wall' : '/'));
     else if (onPage.some((key) => !clusters.some((each) => each.key === key))) location.reload();
   } catch (error) {
-    // While the proxy is away the stream is tried again, and what it finds leads here again.
+    // Other errors are ignored: the next stream failure calls this function again.
     if (isNotLoggedIn(error)) askToLogIn();
   }
 }

@@ -1,4 +1,4 @@
-/** Gives components the stream and the clock. */
+/** React bindings for the stream and the clock. */
 import { createContext, use, useEffect, useSyncExternalStore } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
 import type { ProxyClock } from '../lib/clock.ts';
@@ -10,7 +10,7 @@ export type Sources = {
   live: Live;
   clock: ProxyClock;
   updates: Updates;
-  /** The proxy's time when it rendered the page, ms UTC; 0: it has not. */
+  /** The proxy's time when it rendered the page, or 0 if the page was not server-rendered. */
   renderedAtMs: number;
 };
 
@@ -18,13 +18,13 @@ export const LiveContext = createContext<Sources | null>(null);
 
 function useSources(): Sources {
   const sources = use(LiveContext);
-  if (sources === null) throw new Error('Nothing live can be read outside of LiveContext.');
+  if (sources === null) throw new Error('This hook must be used inside a LiveContext provider.');
   return sources;
 }
 
 /**
- * The time by which a page is to be read, ms UTC: the proxy's, moving on each second, or the moment that is looked at.
- * `of`: the time of another moment than that; `live`: of the present.
+ * The page's current time in Unix milliseconds: the proxy's time, updated every second, or the selected time
+ * when viewing history. `atOverride` replaces the selected time.
  */
 export function useNow(of?: At): number {
   const { clock, renderedAtMs } = useSources();
@@ -37,7 +37,10 @@ export function useNow(of?: At): number {
   );
 }
 
-/** Reads the proxy's time, ms UTC, when a user acts: the last tick of `useNow` may be older than what the page shows. */
+/**
+ * Returns a function that reads the proxy's time. Use it in event handlers, because the last tick of `useNow`
+ * can be older than the data on the page.
+ */
 export function useReadClock(): () => number {
   return useSources().clock.nowMs;
 }
@@ -47,25 +50,25 @@ export function useConnection(): Connection {
   return useSyncExternalStore(live.subscribe, live.connection, live.connection);
 }
 
-/** Who is logged in; null: nobody has to be, or it is not known yet. */
+/** The logged-in user. Null if login is disabled or the user is not known yet. */
 export function useViewer(): SessionViewer | null {
   const { live } = useSources();
   return useSyncExternalStore(live.subscribe, live.viewer, live.viewer);
 }
 
-/** Opens the stream once the page is there, by when it is known which clusters are on it. */
+/** Opens the stream after mount, when the page's clusters are known. */
 export function useStream(): void {
   const { live } = useSources();
   useEffect(() => live.start(), [live]);
 }
 
-/** Keeps a cluster up to date for as long as the component is there. */
+/** Subscribes to a cluster's updates while the component is mounted. */
 export function useFollow(cluster: string): void {
   const { live } = useSources();
   useEffect(() => live.follow(cluster), [live, cluster]);
 }
 
-/** What waits to be loaded instead of this page. */
+/** Controls the reload after a proxy upgrade. */
 export function useUpdates(): Updates {
   return useSources().updates;
 }

@@ -8,7 +8,6 @@ import { type ProxyClock, createProxyClock } from '../lib/clock.ts';
 import { type Live, type Way, createLive } from './live.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 
-/** An EventSource without a network. */
 class FakeSource {
   readonly url: string;
   readonly way: Way;
@@ -48,7 +47,7 @@ const after: ClusterView = {
 };
 
 let elapsedMs = 0;
-/** How far the clock of the page's own machine is ahead of the proxy's. */
+/** How far the browser's clock is ahead of the proxy's. */
 let aheadMs = 0;
 let sources: FakeSource[] = [];
 let queryClient: QueryClient;

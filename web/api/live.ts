@@ -1,4 +1,7 @@
-/** The one stream from the proxy: opened for the clusters on the page, watched, and reopened for ever. */
+/**
+ * Manages the page's single event stream: subscribes to the clusters on the page, detects timeouts and
+ * reconnects indefinitely.
+ */
 import * as z from 'zod/mini';
 import { STREAM_EVENTS, type StreamEventName } from '~wire/api.ts';
 import { MISSED_BEATS } from '~domain/freshness.ts';
@@ -9,8 +12,8 @@ import { type FrameSinks, takeClusters, takeDelta, takeView } from './frames.ts'
 import type { ProxyClock } from '../lib/clock.ts';
 
 /**
- * How the page stands with the proxy. `atMs`, `sinceMs`: the last frame, by the proxy's clock; null: there was none yet.
- * `garbled`: frames come that this page does not understand.
+ * The state of the connection to the proxy. `atMs` and `sinceMs` are the proxy's time at the last frame, or
+ * null if none has arrived. `garbled` means that frames fail validation.
  */
 export type Connection =
   | { state: 'opening' }
@@ -18,53 +21,59 @@ export type Connection =
   | { state: 'lost'; sinceMs: number | null; cause: 'silent' | 'garbled' };
 
 export type Live = {
-  /** Opens the stream; from then on it is kept open. */
+  /** Opens the stream and keeps it open. */
   start(): void;
-  /** Keeps a cluster up to date until the returned function is called. */
+  /** Subscribes to a cluster until the returned function is called. */
   follow(cluster: string): () => void;
   connection(): Connection;
-  /** Who the proxy says that this is; null: it does not matter, or is not known yet. */
+  /** The logged-in user. Null if login is disabled or the user is not known yet. */
   viewer(): SessionViewer | null;
   subscribe(listener: () => void): () => void;
-  /** Takes the proxy's time from an answer that it has just given, unless its time is known already. */
+  /** Sets the clock from a timestamp in a fresh response, unless it is already synchronized. */
   told(proxyMs: number): void;
-  /** Looks at the clock: reopens a stream that has been silent for too long, as after a sleep. */
+  /** Reconnects if no frame has arrived for too long, as after a sleep. */
   check(): void;
-  /** Lets go of the stream, which other pages need, and asks instead. */
+  /** Closes the SSE connection and falls back to polling, to free a connection for other tabs. */
   giveWay(): void;
-  /** Tries again at once, as when the network is back. */
+  /** Reconnects immediately if the connection is lost. */
   retry(): void;
   close(): void;
 };
 
-/** The part of an EventSource that is used, so that tests can do without a network. */
+/** The subset of `EventSource` that is used here, so that tests can fake it. */
 export type Source = {
   addEventListener(type: string, listener: (event: MessageEvent) => void): void;
   close(): void;
 };
 
 /**
- * How the frames come. `stream`: as they are made. `asked`: a page asks for them again and again, where something in between
- * holds streams back, such as a virus scanner, or where other pages have all that the browser can keep.
+ * SSE (`stream`) or polling (`asked`). Polling is the fallback when an intermediary such as a virus scanner
+ * buffers the stream, or when other tabs use up the browser's connections.
  */
 export type Way = 'stream' | 'asked';
 
 export type LiveDeps = FrameSinks & {
   clock: ProxyClock;
   open(url: string, way: Way): Source;
-  /** From 0 to 1. */
+  /** Returns a number from 0 to 1. */
   random(): number;
-  /** A stream ended that was for somebody who had to log in, or none has begun yet. */
+  /**
+   * Called when a stream failure may mean an expired or missing session. The argument is whether any frame
+   * has been received.
+   */
   suspectLogOut(begun: boolean): void;
-  /** The proxy serves another build than the one that this page is of. `unreadable`: and its frames can't be read. */
+  /**
+   * Called when the proxy's build differs from the page's. `unreadable` is true if its frames also fail
+   * validation.
+   */
   outdated(unreadable: boolean): void;
-  /** Who this is, where the proxy has said so with the page. */
+  /** The user from the server-rendered page, if any. */
   viewer?: SessionViewer | null;
 };
 
-/** How often a proxy that has not said otherwise is expected to be heard. */
+/** The expected heartbeat interval until the `hello` frame provides the real one. */
 const DEFAULT_BEAT_MS = 2000;
-/** Whatever held a stream back may be gone after a while. */
+/** While polling, retry SSE at this interval, because the cause of the fallback may be gone. */
 const TRY_STREAM_EVERY_MS = 5 * 60_000;
 
 export function createLive(deps: LiveDeps): Live {
@@ -84,7 +93,7 @@ export function createLive(deps: LiveDeps): Live {
   let isOutdated = false;
   let knowsTime = false;
   let way: Way = 'stream';
-  /** Whether anything came since it was opened. */
+  /** Whether the current connection has received a frame. */
   let begun = false;
   let retryTimer: ReturnType<typeof setTimeout> | undefined;
   let trialTimer: ReturnType<typeof setTimeout> | undefined;
@@ -109,13 +118,16 @@ export function createLive(deps: LiveDeps): Live {
     const everBegun = lastFrameAtMs !== null;
     if ((viewer !== null || !everBegun) && cause === 'silent') suspectLogOut(everBegun);
     failures += 1;
-    // A stream may be refused where an answer is not.
+    // If SSE failed before its first frame, polling may still work.
     const next = way === 'stream' && !begun ? 'asked' : 'stream';
     retryTimer = setTimeout(() => start(next), backOffMs(failures, random()));
     become({ state: 'lost', sinceMs: lastFrameAtMs, cause });
   };
 
-  /** The clock may jump with its first time, which makes no silence of the stream longer or shorter. */
+  /**
+   * The first sync can make the clock jump. Shift the time of the last frame with it, so that the timeout is
+   * unaffected.
+   */
   const setClock = (proxyMs: number): void => {
     knowsTime = true;
     heardAtMs += proxyMs - clock.nowMs();
@@ -129,7 +141,7 @@ export function createLive(deps: LiveDeps): Live {
     become({ state: 'live', atMs: heardAtMs });
   };
 
-  /** Opens a stream beside the answers that are asked for, and goes over to it once it says something. */
+  /** Opens a trial SSE connection while polling, and switches to SSE if it receives `hello`. */
   const tryStream = (address: string): void => {
     const opened = open(address, 'stream');
     trial = opened;
@@ -137,7 +149,7 @@ export function createLive(deps: LiveDeps): Live {
       if (trial === opened) start('stream');
     });
     opened.addEventListener('error', () => opened.close());
-    // One that says nothing takes a connection that other pages may need.
+    // Close a silent trial, because it occupies a connection that other tabs may need.
     trialTimer = setTimeout(() => {
       opened.close();
       trialTimer = setTimeout(() => tryStream(address), TRY_STREAM_EVERY_MS);
@@ -169,7 +181,7 @@ export function createLive(deps: LiveDeps): Live {
       beatMs = frame.beatMs;
       viewer = frame.viewer ?? null;
       setClock(frame.nowMs);
-      // After an upgrade of the proxy its frames may say what this page can't read.
+      // After a proxy upgrade, this page may not be able to parse the frames.
       if (build !== null && frame.build !== null && frame.build !== build) {
         isOutdated = true;
         outdated(false);
@@ -179,7 +191,8 @@ export function createLive(deps: LiveDeps): Live {
     });
     on('clusters', STREAM_EVENTS.clusters, (frame) => {
       takeClusters({ queryClient, clock }, frame);
-      // Only now: a proxy that greets us and then says nothing sensible is not to be asked without a pause.
+      // Reset here and not on `hello`, so that the backoff still applies if the proxy sends invalid frames
+      // after it.
       failures = 0;
       return true;
     });
@@ -197,7 +210,7 @@ export function createLive(deps: LiveDeps): Live {
     });
   }
 
-  /** Several pages may come and go in one step: only what is left in the end counts. */
+  /** Deferred, so that several subscription changes in one render cause only one reconnect. */
   const restartIfChanged = (): void =>
     queueMicrotask(() => {
       if (started && url !== apiPaths.stream([...followed.keys()])) start();
@@ -234,7 +247,8 @@ export function createLive(deps: LiveDeps): Live {
     },
     check() {
       if (source === null || clock.nowMs() - heardAtMs <= MISSED_BEATS * beatMs) return;
-      // A stream that never began may be held back, and a hidden page asks late: neither says anything of the proxy.
+      // A stream with no frames yet may be buffered, and a hidden tab polls late. Neither means that the
+      // proxy is down, so poll now.
       if (begun === (way === 'asked')) start('asked');
       else lose('silent');
     },
@@ -252,9 +266,9 @@ function parseFrame<T>(name: StreamEventName, schema: z.ZodMiniType<T>, data: un
   try {
     const parsed = z.safeParse(schema, JSON.parse(String(data)));
     if (parsed.success) return parsed.data;
-    console.error(`A "${name}" frame of the stream has another shape than expected`, parsed.error);
+    console.error(`Stream frame "${name}" does not match its schema`, parsed.error);
   } catch (error) {
-    console.error(`A "${name}" frame of the stream is not JSON`, error);
+    console.error(`Stream frame "${name}" is not valid JSON`, error);
   }
   return null;
 }

@@ -1,4 +1,4 @@
-/** What a tab shows is asked for along with its script, so that it comes with its contents rather than before them. */
+/** Prefetches a tab's data in parallel with its code, so that the tab renders with its content. */
 import type { QueryClient } from '@tanstack/react-query';
 import type { LoaderFunction } from 'react-router';
 import { type At, parseAt } from '../url/at.tsx';
@@ -11,10 +11,10 @@ type Asked = {
   params: URLSearchParams;
 };
 
-/** From here on somebody who waits would rather see the tab say that it waits. */
+/** After this delay, the tab renders with a loading state. */
 const PATIENCE_MS = 400;
 
-/** Makes the loader of a tab out of what fills the cache for it. What fails is told by the tab itself, in its place. */
+/** Creates a route loader from prefetch calls. The tab itself displays any errors. */
 export const loadAhead =
   (fetches: (asked: Asked) => Promise<void>[]) =>
   (queryClient: QueryClient): LoaderFunction =>

@@ -1,6 +1,6 @@
 /**
- * What the pages of one member ask for beyond the stream. The stream tells when there is something newer than the live
- * answers, see `outdated.ts`; what nobody looks at is not asked for again.
+ * Queries for member data that the stream does not carry. `outdated.ts` invalidates the live ones when the
+ * stream shows newer data. Inactive queries are not refetched.
  */
 import { queryOptions } from '@tanstack/react-query';
 import { HardwareAnswer, InstancesAnswer, MemberDetail } from '~wire/detail.ts';
@@ -14,7 +14,7 @@ import { DAY_MS } from '~domain/time.ts';
 
 const FORGET_AFTER_MS = 5 * 60_000;
 
-/** What was outdated while nobody looked is asked for when somebody does again. */
+/** `refetchOnMount` refetches a query that was invalidated while it was inactive. */
 const KEPT_UP = { staleTime: Infinity, gcTime: FORGET_AFTER_MS, refetchOnMount: true } as const;
 
 export const detailQuery = (cluster: string, member: string, at: At = 'live') =>
@@ -38,7 +38,6 @@ export const instancesQuery = (cluster: string, member: string, at: At = 'live')
     ...KEPT_UP,
   });
 
-/** Of the whole cluster. */
 export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'instances'),
@@ -46,7 +45,7 @@ export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
     ...KEPT_UP,
   });
 
-/** Up to the moment. */
+/** The range ends at `at`. */
 export const seriesQuery = (cluster: string, member: string, range: SeriesRange, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'series', member, range),
@@ -54,7 +53,7 @@ export const seriesQuery = (cluster: string, member: string, range: SeriesRange,
     ...KEPT_UP,
   });
 
-/** Of one member, or of all of them, over the day up to the moment. */
+/** The status history for the 24 hours before `at`. Covers all members if `member` is omitted. */
 export const trailsQuery = (cluster: string, member?: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'trails', member ?? null),

@@ -1,4 +1,7 @@
-/** What changed first after a moment. Lists have the newest first, so it is looked for in stretches that grow. */
+/**
+ * Finds the first change after a given time. The API lists changes newest first, so this searches forward in
+ * growing windows.
+ */
 import { queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
 import { ChangesAnswer } from '~wire/history.ts';
@@ -8,14 +11,17 @@ import { keyOf } from './queries.ts';
 
 const FIRST_STRETCH_MS = 10 * 60_000;
 const GROWTH = 8;
-/** The proxy takes no ranges that are much longer. */
+/** The proxy rejects ranges that are much longer. */
 const LONGEST_STRETCH_MS = 300 * 24 * 3_600_000;
 const PAGE_ITEMS = 1000;
 
-/** `firstMs`: nothing was recorded before. `last`: the last change that is known of; there may be more once there is another. */
+/**
+ * `firstMs` is the start of the history. `last` is the ID of the latest change, so that a new change triggers
+ * a refetch.
+ */
 type Asked = { atMs: number; firstMs: number | null; nowMs: number; last: number | null };
 
-/** Null: there is none up to `nowMs`. */
+/** Resolves to null if there is no change before `nowMs`. */
 export const nextChangeQuery = (cluster: string, { atMs, firstMs, nowMs, last }: Asked) =>
   queryOptions({
     queryKey: [...keyOf(atMs, 'cluster', cluster, 'next-change'), last],

@@ -1,14 +1,13 @@
-/** What people wrote about the past. It does not come with the stream, so it is asked for again and again while somebody looks. */
+/** Queries for timeline notes. The stream does not carry notes, so they are polled. */
 import { queryOptions } from '@tanstack/react-query';
 import { NotesAnswer, RevisionsAnswer } from '~wire/history.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { get } from './client.ts';
 
-/** What others write is seen within this time. */
 const ASKED_EVERY_MS = 5000;
 const FORGET_AFTER_MS = 60_000;
 
-/** Looks again when somebody comes back to the page, and never while nobody can see it. */
+/** Refetches when the user returns to the page. A hidden tab does not poll. */
 const KEPT_UP = {
   staleTime: 0,
   gcTime: FORGET_AFTER_MS,
@@ -17,12 +16,12 @@ const KEPT_UP = {
   refetchOnReconnect: true,
 } as const;
 
-/** All that is asked for of the notes of a cluster, in the cache. */
+/** The key prefix for all of a cluster's note queries. */
 export const notesKey = (cluster: string) => ['cluster', cluster, 'notes'];
 
 export type NotesRange = { fromMs: number; toMs: number };
 
-/** Those that touch the range, by when they begin. */
+/** The notes that overlap the range, ordered by start time. */
 export const notesQuery = (cluster: string, { fromMs, toMs }: NotesRange, deleted: boolean) =>
   queryOptions({
     queryKey: [...notesKey(cluster), 'list', fromMs, toMs, deleted],
@@ -34,7 +33,7 @@ export const notesQuery = (cluster: string, { fromMs, toMs }: NotesRange, delete
     ...KEPT_UP,
   });
 
-/** All that a note ever said, the newest first. */
+/** All revisions of a note, newest first. */
 export const revisionsQuery = (cluster: string, id: number) =>
   queryOptions({
     queryKey: [...notesKey(cluster), 'revisions', id],

@@ -22,7 +22,7 @@ const viewOf = (differs: Parameters<typeof snapshotOf>[0] = {}, changes: Cluster
   flapping: [],
 });
 
-/** The topics, with the member where there is one, of which `after` makes an answer old. */
+/** Returns the queries that `after` invalidates, by topic and member. */
 function outdated(before: ClusterView, after: ClusterView): string[] {
   const client = new QueryClient();
   const keys = [

@@ -1,22 +1,22 @@
-/** Which answers a new view makes old. */
+/** Decides which queries a new cluster view invalidates. */
 import type { QueryClient, QueryKey } from '@tanstack/react-query';
 import type { ClusterView } from '~wire/delta.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import type { ClusterSnapshot, Member, Rings } from '~wire/snapshot.ts';
 import { lxdWord, ourWord } from '~domain/witness.ts';
 
-/** Steps of the finer series: there is a new value with each. */
+/** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;
 
 const stepOf = ({ snapshot }: ClusterView): number => Math.floor(snapshot.observedAtMs / SERIES_STEP_MS);
 
-/** Has the pages that are open ask anew for what `after` shows to have changed since `before`. */
+/** Invalidates the queries whose data changed between the two views. */
 export function markOutdated(queryClient: QueryClient, before: ClusterView, after: ClusterView): void {
   const { key } = after.snapshot.cluster;
   const mark = (topic: string, ...rest: string[]): void =>
     markKey(queryClient, ['cluster', key, topic, ...rest]);
   const [rings, ringsNow] = [before.snapshot.rings, after.snapshot.rings];
-  // What is refused or not offered is never read, so it has no time that could be new.
+  // Denied or unsupported data has no timestamp that could change, so compare the poll status too.
   const turned = (name: keyof Rings): boolean => rings[name].status !== ringsNow[name].status;
   const [stateTurned, resourcesTurned] = [turned('state') || turned('pools'), turned('resources')];
   const known = new Map(before.snapshot.members.map((member) => [member.server_name, member]));
@@ -36,8 +36,8 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
 }
 
 /**
- * An answer that is on its way may be older than what outdates it. The library asks anew in the middle of a refresh, but not
- * in the middle of the first request, so that one is followed by another.
+ * An in-flight response may predate the invalidation. React Query restarts a refetch but not an initial
+ * fetch, so invalidate again after an initial fetch completes.
  */
 function markKey(queryClient: QueryClient, queryKey: QueryKey): void {
   const first = queryClient
@@ -51,8 +51,8 @@ function markKey(queryClient: QueryClient, queryKey: QueryKey): void {
 }
 
 /**
- * Whether the past has more in it than an open end: something changed, or one of the two witnesses fell silent or spoke
- * again, which is no change. What went on while nothing came here is for the proxy to tell.
+ * Whether the status history has a new interval. That happens after a recorded change, and when a source
+ * becomes stale or fresh, which is not recorded as a change. After a gap in the stream, assume that it has.
  */
 function trailsGrew(before: ClusterView, after: ClusterView): boolean {
   if (before.changes[0]?.id !== after.changes[0]?.id) return true;
@@ -65,7 +65,7 @@ function trailsGrew(before: ClusterView, after: ClusterView): boolean {
   });
 }
 
-/** Which witnesses of a member stood when a snapshot was put together. */
+/** A comparable summary of the member's reported status and probe at the time of the snapshot. */
 const witnesses = (member: Member, snapshot: ClusterSnapshot): string => {
   const atMs = snapshot.observedAtMs;
   const { state, slow } = ourWord(member.probe, snapshot, atMs);

@@ -1,6 +1,6 @@
 import type { Source } from './live.ts';
 
-/** What looks like a stream, and asks for each of its frames. Few pages need it, so it is not a part of the first load. */
+/** Emulates an `EventSource` by polling. The polling code is lazy-loaded because few pages need it. */
 export function openPolledStream(url: string): Source {
   const listeners = new Map<string, (event: MessageEvent) => void>();
   const closed = new AbortController();

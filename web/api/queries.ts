@@ -1,6 +1,6 @@
 /**
- * All that the app reads. Values of the present are kept up to date by the stream, so none ever grows stale by itself;
- * those of a moment never change, and have it in their keys, where the stream does not reach them.
+ * The main cluster queries. The stream updates live data, so it never expires. Historical data never changes
+ * and has its time in the key, so the stream does not touch it.
  */
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import { ClusterAtMoment, ClustersAnswer } from '~wire/api.ts';
@@ -10,10 +10,13 @@ import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 
-/** The stream keeps only what somebody looks at; anything else is forgotten before it could be taken for live. */
+/**
+ * The stream updates only the clusters on the page, so evict the others before they could be mistaken for
+ * live data.
+ */
 const FORGET_AFTER_MS = 5000;
 
-/** Where an answer is kept. */
+/** Builds a query key. Historical queries are prefixed with their time. */
 export const keyOf = (at: At, ...parts: readonly (string | null)[]): readonly (string | number | null)[] =>
   at === 'live' ? parts : ['at', at, ...parts];
 
@@ -25,7 +28,7 @@ export const clustersQuery = (at: At = 'live') =>
     gcTime: Infinity,
   });
 
-/** A cluster as it is, or was; what its moment is worth. */
+/** A live or historical cluster view. `moment` describes the quality of historical data. */
 export type ClusterThen = ClusterView & { moment?: Moment | null };
 
 export const clusterQuery = (key: string, at: At = 'live') =>
@@ -40,10 +43,9 @@ export const clusterQuery = (key: string, at: At = 'live') =>
     gcTime: FORGET_AFTER_MS,
   });
 
-/** What the cache holds of a cluster right now. */
 export const cachedView = (client: QueryClient, key: string): ClusterView | undefined =>
   client.getQueryData(clusterQuery(key).queryKey);
 
-/** The stream may have been faster than the answer. */
+/** The stream may have delivered a newer view while the request was in flight. */
 const newer = (cached: ClusterView | undefined, fetched: ClusterView): ClusterView =>
   cached !== undefined && cached.snapshot.observedAtMs >= fetched.snapshot.observedAtMs ? cached : fetched;

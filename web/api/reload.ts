@@ -1,15 +1,14 @@
-/** How a page that nobody looks after gets going again: by another one, and only when there is one to be had. */
+/** Reloads an unattended page, such as a wall display, once the proxy is reachable. */
 import { backOffMs } from './back-off.ts';
 import { onHost } from '../url/root.ts';
 
-/** Longer than a proxy takes to answer, if it lives. */
 const ANSWER_WITHIN_MS = 5000;
 
 let trying = false;
 
 /**
- * Loads the page anew as soon as the proxy answers, however long that takes: a browser that can't reach it would show an error
- * page of its own, and stay there. To ask twice changes nothing.
+ * Retries the health check indefinitely before reloading, because a failed reload would leave the browser
+ * stuck on its error page. Repeated calls have no effect.
  */
 export function reloadWhenAnswered(failures = 0): void {
   if (trying) return;

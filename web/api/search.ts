@@ -1,15 +1,13 @@
-/** What the proxy finds among all clusters by what was typed. */
+/** Searches for members and instances across all clusters. */
 import { queryOptions } from '@tanstack/react-query';
 import { SearchAnswer } from '~wire/search.ts';
 import { onHost } from '../url/root.ts';
 import { get } from './client.ts';
 
-/** Whoever types on is not searched for yet. */
 const TYPING_MS = 80;
-/** Members and instances come and go. */
 const GOOD_FOR_MS = 10_000;
 
-/** `except`: the cluster that is searched on the page itself; null: there is none. */
+/** `except` is a cluster to skip because the page searches it locally. */
 export const searchQuery = (text: string, except: string | null) =>
   queryOptions({
     queryKey: ['search', text, except],

@@ -1,4 +1,4 @@
-/** Whether whoever looks at this page may still do so. */
+/** Detects a missing or expired session and redirects to the login page. */
 import { ClustersAnswer } from '~wire/api.ts';
 import { logInPath } from '../url/log-in.ts';
 import { apiPaths } from '../url/paths.ts';
@@ -6,8 +6,8 @@ import { ProxyFailure, get } from './client.ts';
 import { onHost, pagePath } from '../url/root.ts';
 
 /**
- * Beside that nobody is logged in: a reverse proxy names somebody who is nobody here; the link of a display was revoked, is
- * none, or was tried too often.
+ * Besides a missing session, these codes cover trusted headers that identify no valid user, and display links
+ * that are revoked, unknown or rate-limited.
  */
 const NOBODY =
   /^(not-logged-in|no-role|(doubled|garbled)-header|display-revoked|unknown-display|too-many-attempts)$/;
@@ -17,22 +17,25 @@ export const isNotLoggedIn = (error: unknown): error is ProxyFailure =>
 
 const isWall = (): boolean => pagePath().startsWith('/wall');
 
-/** Loads the page where one logs in, and with it forgets all that was known here. Nobody may be there to do so before a wall. */
+/**
+ * Goes to the login page with a full page load, which clears all cached data. The wall reloads instead,
+ * because it is unattended.
+ */
 export function askToLogIn(): void {
   if (isWall()) location.reload();
   else location.replace(onHost(logInPath(pagePath() + location.search)));
 }
 
 /**
- * A stream that ended without a word may have ended with the session: where that is so, somebody has to log in. `begun`:
- * there was one. A wall that never had one says already that nobody is logged in, and tries again by itself.
+ * Checks whether the stream failed because the session ended, and redirects if so. A wall that never
+ * connected is skipped, because it already shows a login message and retries.
  */
 export async function leaveIfLoggedOut(begun: boolean): Promise<void> {
   if (!begun && isWall()) return;
   try {
     await get(ClustersAnswer, apiPaths.clusters(), new AbortController().signal);
   } catch (error) {
-    // While the proxy is away the page says so; once it is back the stream is tried again, and ends again.
+    // Other errors are ignored: the next stream failure calls this function again.
     if (isNotLoggedIn(error)) askToLogIn();
   }
 }

@@ -1,10 +1,9 @@
-/** How Rollcall is set up, as operators see it. */
+/** The data for the Settings page. Operators only. */
 import { queryOptions } from '@tanstack/react-query';
 import { SettingsAnswer } from '~wire/settings.ts';
 import { ProxyFailure, get } from './client.ts';
 import { onHost } from '../url/root.ts';
 
-/** Whether recording works, and what a certificate may, is seen within this time. */
 const ASKED_EVERY_MS = 5000;
 
 export const settingsQuery = () =>
@@ -17,6 +16,6 @@ export const settingsQuery = () =>
     retryOnMount: false,
   });
 
-/** Whether this was refused because whoever asked may not know it. */
+/** Whether the request was denied because the user is not an operator. */
 export const isForOperators = (error: unknown): boolean =>
   error instanceof ProxyFailure && error.code === 'not-allowed';

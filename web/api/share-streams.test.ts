@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { shareStreams } from './share-streams.ts';
 
-/** Tabs of one browser: each hears what the others say. */
+/** Simulates browser tabs that share a broadcast channel. */
 function openTabs(count: number) {
   const listeners: ((event: MessageEvent) => void)[] = [];
   const streaming = new Set<number>();

@@ -1,6 +1,6 @@
 /**
- * Over HTTP/1.1 a browser keeps six connections to a host, for all its tabs together, and a stream takes one for as long as
- * it is open. With six of them no page loads any more, so only the tabs that opened theirs last keep them.
+ * Over HTTP/1.1, a browser allows six connections per host across all tabs, and each open stream occupies
+ * one. Six streams would block all page loads, so only the most recently opened ones stay open.
  */
 const MOST_STREAMS = 3;
 
@@ -9,7 +9,10 @@ type Channel = {
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
 };
 
-/** `tab`: tells this one from the others. `giveWay`: lets go of its stream. Returns what to call whenever it opens one. */
+/**
+ * Calls `fallBackToPolling` once `MAX_STREAMS` other tabs have opened a newer stream. `tab` is a unique ID
+ * for this tab. Call the returned function whenever this tab opens a stream.
+ */
 export function shareStreams(channel: Channel, tab: string, giveWay: () => void): () => void {
   const openedSince = new Set<string>();
   channel.addEventListener('message', ({ data }) => {
@@ -18,7 +21,7 @@ export function shareStreams(channel: Channel, tab: string, giveWay: () => void)
   });
   return () => {
     openedSince.clear();
-    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel is of one origin
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel is same-origin
     channel.postMessage(tab);
   };
 }

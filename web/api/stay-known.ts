@@ -1,17 +1,17 @@
 import { useEffect } from 'react';
 import { apiPaths } from '../url/paths.ts';
 
-/** Long before any session ends that nobody uses. */
+/** Much shorter than the idle timeout of a session. */
 const EVERY_MS = 15 * 60_000;
 
 /**
- * For a wall, which asks for nothing but its stream, for months: it shows now and then that it is there, so that its session is
- * renewed. What comes with the answer is for the browser: a cookie that holds on from now.
+ * Renews the session cookie periodically. A wall can run for months with no request other than its stream, so
+ * its session would otherwise expire.
  */
 export function useStayKnown(): void {
   useEffect(() => {
     const renew = async (): Promise<void> => {
-      // Where the proxy is away the stream notices, too; there will be another time.
+      // Errors are ignored: the stream reports outages, and the next interval retries.
       await fetch(apiPaths.clusters(), { method: 'HEAD', cache: 'no-store' }).catch(() => null);
     };
     const timer = setInterval(() => void renew(), EVERY_MS);

@@ -1,4 +1,4 @@
-/** Tokens of programs, as operators see them. */
+/** Lists, creates and revokes API tokens. Operators only. */
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import { Token, type TokenDraft, TokenMade, TokensAnswer } from '~wire/token.ts';
 import { send } from './actions.ts';
@@ -10,12 +10,12 @@ const KEY = ['tokens'];
 
 const readAgain = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
 
-/** The newest first. */
+/** Newest first. */
 export const tokensQuery = () =>
   queryOptions({
     queryKey: KEY,
     queryFn: async ({ signal }) => (await get(TokensAnswer, PATH, signal)).tokens,
-    // What others do, and commands, is seen within this time.
+    // Picks up changes made by other users or with the CLI.
     refetchInterval: 5000,
     staleTime: 0,
     gcTime: 0,
@@ -25,7 +25,7 @@ export const makeToken = () =>
   mutationOptions({
     mutationFn: (draft: TokenDraft) => send(TokenMade, 'POST', PATH, draft),
     onSettled: (_made, _error, _sent, _kept, { client }) => readAgain(client),
-    // What it gave holds a secret, and is kept nowhere but where it is shown.
+    // The response contains a secret, so do not cache it.
     gcTime: 0,
   });
 

@@ -1,13 +1,13 @@
-/** What becomes of a page once the proxy serves another build of it: that is loaded at once, unless somebody holds it back. */
+/** Reloads the page when the proxy serves a new build, unless a component has deferred the reload. */
 
 export type Updates = {
-  /** The proxy serves another build. */
+  /** Reports that a new build is available. */
   found(): void;
-  /** Has it wait until it is taken, or until the returned function is called. */
+  /** Defers the reload until `apply` or the returned function is called. */
   hold(): () => void;
-  /** Since when one has been waiting, ms by the clock it was made with; null: there is none. */
+  /** When the pending update was detected, or null if there is none. */
   waitingSinceMs(): number | null;
-  /** Loads it now. */
+  /** Reloads immediately. */
   take(): void;
 };
 

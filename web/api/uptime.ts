@@ -6,7 +6,10 @@ import { apiPaths, atSuffix } from '../url/paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
 
-/** How long a share stays right: a minute changes little in a day, and much in the first hour. */
+/**
+ * The poll interval grows with the recorded time, because one more minute matters in the first hour but not
+ * after a day.
+ */
 const LONGEST_MS = 5 * 60_000;
 const SHORTEST_MS = 5000;
 const PART = 0.01;

@@ -2,8 +2,8 @@ import type { ProxyClock } from '../lib/clock.ts';
 import type { Live } from './live.ts';
 
 /**
- * Lets the stream be looked at each second, and whenever the machine or the page may have been away: timers are late
- * in a hidden page and stand still in a sleeping machine.
+ * Checks the stream every second and whenever the page resumes, because timers are throttled in hidden tabs
+ * and stop during sleep.
  */
 export function watchBrowser(live: Live, clock: ProxyClock): void {
   const look = (): void => {

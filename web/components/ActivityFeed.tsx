@@ -15,14 +15,14 @@ type ActivityFeedProps = {
   changes: readonly RecordedChange[];
   events?: readonly RecordedEvent[];
   nowMs: number;
-  /** On the page of this member: only its events are shown, and it is not named in each line. */
+  /** Shows only this member's events and omits its name from each line. */
   member?: string;
   className?: string;
 };
 
 const NONE: readonly RecordedEvent[] = [];
 
-/** What changed and what the cluster told of itself, newest first. */
+/** Status changes and lifecycle events, newest first. */
 export function ActivityFeed({ changes, events = NONE, nowMs, member, className = '' }: ActivityFeedProps) {
   // Fold before filtering: the events of one move come from two members.
   const shown = useMemo(
@@ -31,7 +31,7 @@ export function ActivityFeed({ changes, events = NONE, nowMs, member, className 
   );
   const nearby = useMemo(() => instancesIn(shown), [shown]);
   const lines = useShortAtFirst(useMemo(() => mergeActivity(changes, shown), [changes, shown]));
-  if (lines.length === 0) return <p className="px-5 py-4 text-soft">Nothing has happened so far.</p>;
+  if (lines.length === 0) return <p className="px-5 py-4 text-soft">No activity yet.</p>;
   return (
     <ActivityLines className={className}>
       {lines.map((line) => (
@@ -43,7 +43,7 @@ export function ActivityFeed({ changes, events = NONE, nowMs, member, className 
 
 type LineProps = { line: Activity; nowMs: number; member: string | undefined; nearby: NearbyInstances };
 
-/** There are hundreds, and few of them change from one second to the next. */
+/** Memoized because the feed has hundreds of lines and few of them change with each clock tick. */
 const Line = memo(
   function Line({ line, nowMs, member, nearby }: LineProps) {
     return (
@@ -67,7 +67,6 @@ const Line = memo(
 type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
   Pick<LineProps, 'member' | 'nearby'>;
 
-/** What was done, and below it by whom and where. */
 function Events({ events, member, nearby }: EventsProps) {
   const { before, name, after } = describeEvents(events, nearby);
   const [newest] = events;
@@ -115,9 +114,12 @@ function Where({ event, member }: { event: RecordedEvent; member: string | undef
   );
 }
 
-/** More of a list is never in sight at once. */
+/** Enough lines to fill the visible part of the list. */
 const FIRST = 25;
 
-/** The beginning of a long list, and all of it as soon as that has been drawn: nobody waits for what is out of sight. */
+/**
+ * Returns the start of the list for the first render and the full list afterwards, so that off-screen lines
+ * do not delay the first paint.
+ */
 const useShortAtFirst = <T,>(list: readonly T[]): readonly T[] =>
   useDeferredValue(true, false) ? list : list.slice(0, FIRST);

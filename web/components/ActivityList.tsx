@@ -8,7 +8,7 @@ import { Foreign } from '../ui/Foreign.tsx';
 import { useZone } from '../url/display.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
-/** Long lists scroll, so the keyboard must be able to get there. */
+/** Focusable, so that a long list can be scrolled with the keyboard. */
 export const ActivityLines = ({ className, children }: { className: string; children: ReactNode }) => (
   <ol
     tabIndex={0}
@@ -38,7 +38,7 @@ export function ActivityLine({ atMs, nowMs, children }: ActivityLineProps) {
   );
 }
 
-/** `unnamed`: it is said elsewhere whom it is about. */
+/** Set `hideMember` if the page already names the member. */
 type ChangeWordsProps = { change: RecordedChange; cluster?: string; unnamed?: boolean };
 
 export function ChangeWords({ change, cluster, unnamed = false }: ChangeWordsProps) {
@@ -55,7 +55,7 @@ export function ChangeWords({ change, cluster, unnamed = false }: ChangeWordsPro
       </p>
       {change.sinceMs !== null && (
         <p className="text-sm text-soft">
-          {formatBetween(change.sinceMs, change.atMs, zone)}, while there was no data
+          {formatBetween(change.sinceMs, change.atMs, zone)}, during a data gap
         </p>
       )}
       {change.note !== null && change.note !== '' && (

@@ -16,10 +16,10 @@ import { StatusShape } from './StatusShape.tsx';
 import { useCluster } from './useCluster.tsx';
 import { Icon } from '../ui/Icon.tsx';
 
-/** Only where somebody is logged in. */
+/** Loaded only for logged-in users. */
 const SessionMenu = lazy(async () => ({ default: (await import('./SessionMenu.tsx')).SessionMenu }));
 
-/** On every page: where we are, how it stands there now, and how old that knowledge is. */
+/** Shows the current cluster, its live status and the age of the data. */
 export function AppHeader() {
   const paths = usePaths();
   const nowMs = useNow('live');
@@ -27,9 +27,9 @@ export function AppHeader() {
   const proxyLost = useConnection().state === 'lost';
   const viewer = useViewer();
   const key = useCluster();
-  // Of a cluster that the page is not of, the list is all that is kept up to date.
+  // The stream updates the full view only for the page's own cluster. Other clusters use the summary list.
   const ofPage = useParams().cluster === key ? (key ?? '') : '';
-  // Only what the stream or a loader has put into the cache: the header itself asks for nothing.
+  // Reads data that the stream or a loader has cached. The header sends no requests.
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });
   const { data: view } = useQuery({ ...clusterQuery(ofPage), enabled: false });
   const { data: then } = useQuery({ ...clusterQuery(ofPage, at), enabled: false });
@@ -72,7 +72,7 @@ export function AppHeader() {
           <strong className="rounded-sm border border-accent px-1.5 text-xs leading-5 font-semibold tracking-wide text-accent">
             DEMO
           </strong>
-          <span className="max-md:sr-only">simulated cluster: everything here is made up</span>
+          <span className="max-md:sr-only">simulated cluster with sample data</span>
           <Link to={paths.enrol} className="text-accent underline-offset-3 hover:underline">
             Add your own
           </Link>
@@ -99,7 +99,7 @@ export function AppHeader() {
   );
 }
 
-/** A roll with one name crossed to go: the mark of the app. */
+/** The Rollcall logo. */
 function Mark() {
   return (
     <svg aria-hidden="true" viewBox="0 0 16 16" className="size-5">
@@ -116,7 +116,7 @@ function Mark() {
   );
 }
 
-/** The keyboard's business for those who do not know its keys yet: it is what reads these buttons, too. */
+/** These buttons have no click handler: `Keyboard` handles them through `data-shortcut`. */
 
 const button =
   'flex h-7 items-center gap-2 rounded-sm border border-line px-1.5 text-sm text-soft hover:bg-hover hover:text-ink';
@@ -127,7 +127,7 @@ function FindButton() {
       type="button"
       data-shortcut="palette"
       aria-keyshortcuts="Control+K Meta+K"
-      title="Ctrl+K, or ? for all keys"
+      title="Ctrl+K. Press ? for all shortcuts"
       className={button}
     >
       <Icon name="search" className="size-3.5" />
@@ -138,7 +138,12 @@ function FindButton() {
 
 function MomentButton() {
   return (
-    <button type="button" data-shortcut="moment" title="See this page as it was: g m" className={button}>
+    <button
+      type="button"
+      data-shortcut="moment"
+      title="View this page at an earlier time (g m)"
+      className={button}
+    >
       <Icon name="clock" className="size-3.5" />
       <span className="sr-only">Go to time</span>
     </button>

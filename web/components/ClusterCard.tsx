@@ -11,7 +11,6 @@ import { StatusShape, TONES } from './StatusShape.tsx';
 
 type ClusterCardProps = { summary: ClusterSummary; nowMs: number; heading: 'h2' | 'h3' };
 
-/** A cluster among others: how it stands, and what it is. */
 export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardProps) {
   const paths = usePaths();
   const look = LEVEL_LOOKS[summary.level];
@@ -50,7 +49,7 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
           {summary.observedAtMs === null ? (
             'no data yet'
           ) : (
-            // The link of the card covers all that does not stand above it.
+            // Positioned above the card's overlay link, so that it receives pointer events.
             <span className="relative">
               <RelativeTime atMs={summary.observedAtMs} nowMs={nowMs} />
             </span>

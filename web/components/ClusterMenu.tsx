@@ -10,7 +10,7 @@ import { StatusShape } from './StatusShape.tsx';
 
 type ClusterMenuProps = { current: string; name: string; clusters: readonly ClusterSummary[] };
 
-/** The cluster that the places of the menu belong to, and the way to the others. */
+/** Shows the current cluster and lets the user switch to another. */
 export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   const paths = usePaths();
   const mayAdd = useViewer()?.role !== 'viewer';

@@ -2,7 +2,7 @@ import { Link, useParams } from 'react-router';
 import { Foreign } from '../ui/Foreign.tsx';
 import { usePaths } from '../url/paths.ts';
 
-/** What a page of a cluster is, below the way back to the overview. `cluster`: its name. */
+/** A page heading with a link back to the cluster overview. `cluster` is the display name. */
 export function ClusterTitle({ cluster, title }: { cluster: string; title: string }) {
   const { cluster: key = '' } = useParams();
   return (

@@ -1,20 +1,19 @@
 import { CopyButton } from '../ui/CopyButton.tsx';
 
 type CommandLineProps = {
-  /** What it does: "Show it". */
   what: string;
-  /** Null: a name in it cannot be typed. */
+  /** Null if a name in the command contains control characters. */
   command: string | null;
 };
 
-/** A command for a shell, to be copied. */
+/** A shell command with a copy button. */
 export function CommandLine({ what, command }: CommandLineProps) {
   return (
     <div>
       <p className="text-sm text-faint">{what}</p>
       {command === null ? (
         <p className="text-soft">
-          A name contains control characters, so this cannot be typed in a terminal.
+          A name contains control characters, so this command cannot be entered in a terminal.
         </p>
       ) : (
         <div className="flex items-start justify-between gap-3">

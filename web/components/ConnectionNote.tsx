@@ -4,19 +4,23 @@ import { Moment, SinceWhen } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 type ConnectionNoteProps = {
-  /** When what is shown was read. */
   observedAtMs: number | null;
   /**
-   * `probes`: the member list is old, but our own probes are live, as while the cluster database elects. `past`: another
-   * moment than now is looked at.
+   * `probes` means that the member list is stale but the probes are live, as during a leader election. `past`
+   * means that the page shows history.
    */
   freshness: 'live' | 'probes' | 'old' | 'past';
   nowMs: number;
 };
 
-const WORDS = { live: 'live', probes: 'probes live · member list', old: 'not live', past: 'past' } as const;
+const WORDS = {
+  live: 'live',
+  probes: 'probes live · member list',
+  old: 'not live',
+  past: 'history',
+} as const;
 
-/** How old the data are, and whether the proxy is there to bring new ones. */
+/** Shows the age of the data and the state of the connection to the proxy. */
 export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNoteProps) {
   const connection = useConnection();
   if (connection.state === 'lost') {
@@ -30,7 +34,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
       </p>
     );
   }
-  // A page that no script takes over stays like this: an age would soon be wrong.
+  // Show an absolute time: without JavaScript the page never updates, and a relative age would soon be wrong.
   if (connection.state === 'opening' && observedAtMs !== null && freshness !== 'past') {
     return (
       <p className="text-sm text-soft">

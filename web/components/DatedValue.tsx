@@ -4,7 +4,7 @@ import { isReadingFresh } from '~domain/freshness.ts';
 import type { RingState } from '~wire/snapshot.ts';
 
 type DatedValueProps = {
-  /** When it was read. */
+  /** When the value was polled. */
   atMs: number | null;
   ring: Pick<RingState, 'everyMs'>;
   nowMs: number;
@@ -12,11 +12,11 @@ type DatedValueProps = {
   children: ReactNode;
 };
 
-/** A number that knows when it was read: dimmed, with its age, once that is longer ago than it should be. */
+/** A polled value. Once it is stale, it is dimmed and its tooltip shows its age. */
 export function DatedValue({ atMs, ring, nowMs, className = '', children }: DatedValueProps) {
   if (atMs === null || isReadingFresh(atMs, ring, nowMs))
     return <span className={className}>{children}</span>;
-  const age = `read ${formatDuration(nowMs - atMs)} ago`;
+  const age = `updated ${formatDuration(nowMs - atMs)} ago`;
   return (
     <span title={age} className={`reading-old ${className}`}>
       {children}

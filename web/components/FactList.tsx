@@ -1,4 +1,4 @@
-/** Facts as pairs of a term and what is known of it. What is not known is a dash, never a zero. */
+/** A list of labeled values. Unknown values appear as a dash, never as zero. */
 import type { ReactNode } from 'react';
 import { LongText } from '../ui/LongText.tsx';
 
@@ -19,7 +19,7 @@ export function Fact({ label, children }: { label: string; children: ReactNode }
   );
 }
 
-/** A fact that is a text of the cluster's. */
+/** A value that is untrusted text from the cluster. */
 export function TextFact({ label, text }: { label: string; text: string | null }) {
   return (
     <Fact label={label}>

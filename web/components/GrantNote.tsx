@@ -4,7 +4,7 @@ import { type Server, grantMeans } from '../lib/grant-means.ts';
 import { Foreign } from '../ui/Foreign.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
-/** What a certificate of ours may, in a word and a sentence; called out where somebody should do something about it. */
+/** Describes the permissions of Rollcall's certificate, with a warning icon if they need attention. */
 export function GrantNote({ grant, server }: { grant: Grant | null; server: Server }) {
   const { word, asks } = grantTold(grant);
   return (

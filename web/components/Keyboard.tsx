@@ -12,22 +12,20 @@ import { usePlaces } from './usePlaces.ts';
 import { pagePath } from '../url/root.ts';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
-/** `which` null: a note that one is on its way, or could not be had. */
+/** `which` is null while a loading or error notice is shown instead of a dialog. */
 type OpenDialog = { which: DialogName | null; shown: ReactNode };
 
-/** What there are buttons for in every header. */
+/** The shortcuts that also have a button in the header. */
 const BUTTONS = ['palette', 'moment', 'zones'] as const;
 const FIELDS = 'input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable]';
-/** What is open over the page has keys of its own. */
+/** Dialogs and popovers handle their own key events. */
 const OVER_THE_PAGE = 'dialog, [role=dialog], [popover]';
-/** What has not been loaded yet comes from the proxy, and that may be away. */
-const NOT_LOADED = 'This could not be loaded: Rollcall is unreachable. Reload the page once it answers.';
-/** How long (ms) the note stays to be read. */
+const NOT_LOADED = 'Failed to load: Rollcall is unreachable. Reload the page when it is back online.';
 const TOLD_FOR_MS = 8000;
 
 /**
- * Does what the keys say, for the whole app. The dialogs that they open are loaded when they are first asked for.
- * `pressed`: keys and clicks that came while it was fetched; `onRead`: from then on it reads them itself.
+ * Handles the global keyboard shortcuts and lazy-loads their dialogs. `pressed` contains the events that
+ * occurred while this module was loading. `onRead` is called once its own listeners are attached.
  */
 export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRead(): void }) {
   const navigate = useNavigate();
@@ -36,7 +34,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   const [params] = useSearchParams();
   const at = useAt();
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  // What was typed for a dialog that is still on its way; null: none is.
+  // Buffers text typed while a dialog is loading. Null if no dialog is loading.
   const awaited = useRef<{ typed: string } | null>(null);
 
   const close = (): void => setDialog(null);
@@ -59,10 +57,10 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
       return () => <ShortcutsHelp onClose={close} />;
     };
     const arrive = (shown: () => ReactNode): void => {
-      // Another one was asked for since, or none any more.
+      // The user has since canceled or requested another dialog.
       if (awaited.current !== asked) return;
       awaited.current = null;
-      // At once: the next letter is for its field.
+      // Render synchronously, so that the next keystroke reaches the dialog's input.
       flushSync(() => setDialog({ which, shown: shown() }));
     };
     const tell = (): void => {
@@ -76,7 +74,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
     load().then(arrive, tell);
   };
 
-  /** Takes what is typed for a dialog that is not there yet; false: it is for somebody else. */
+  /** Buffers a keystroke for the dialog that is loading. Returns false if the key was not consumed. */
   const takeEarly = ({ key }: KeyboardEvent): boolean => {
     const asked = awaited.current;
     if (asked === null || !(key.length === 1 || /^(Backspace|Enter|Escape)$/.test(key))) return false;
@@ -90,16 +88,16 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   };
 
   const go = (path: string): true => {
-    // To go where one is is no step to come back from.
+    // Navigating to the current URL must not add a history entry.
     void navigate(path, { replace: path === pagePath() + location.search });
     return true;
   };
 
-  /** False: there is nothing here that this could be done to, so the key is left to the browser. */
+  /** Returns false if the shortcut does not apply to this page, so that the browser handles the key. */
   const does = (action: Action): boolean => {
     switch (action) {
       case 'moment':
-        // The wall is always of the present.
+        // The wall always shows live data.
         if (pagePath().startsWith('/wall')) return false;
         if (focusField('moment')) return true;
         open('moment');
@@ -122,7 +120,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
         return place !== undefined && go(place.to);
       }
       case 'full-screen':
-        // Elsewhere the letter is nobody's business.
+        // Full screen is only available on the wall.
         return pagePath().startsWith('/wall') && switchFullScreen();
       case 'previous':
         return follow('a[rel=prev]');
@@ -143,7 +141,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   const act = useEffectEvent(does);
   const take = useEffectEvent(takeEarly);
 
-  // These come after the page, too, and there is no hurry.
+  // These run here because this module loads after the first page and they are not urgent.
   useEffect(keepIcons, []);
   useNotifications();
 
@@ -189,14 +187,14 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   return dialog?.shown;
 }
 
-/** Goes by the link that is the only one of its kind on a page. */
+/** Clicks the link that matches `selector`. Returns false if there is none. */
 function follow(selector: string): boolean {
   const link = document.querySelector<HTMLElement>(selector);
   link?.click();
   return link !== null;
 }
 
-/** False: this browser has none. */
+/** Returns false if the browser does not support full screen. */
 function switchFullScreen(): boolean {
   if (!document.fullscreenEnabled) return false;
   if (document.fullscreenElement === null) void document.documentElement.requestFullscreen().catch(() => {});

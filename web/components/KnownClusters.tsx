@@ -4,7 +4,7 @@ import { clustersQuery } from '../api/queries.ts';
 import { usePaths } from '../url/paths.ts';
 import { Foreign } from '../ui/Foreign.tsx';
 
-/** Where else one can go. */
+/** Links to all configured clusters. */
 export function KnownClusters() {
   const paths = usePaths();
   const { data } = useQuery(clustersQuery());
@@ -12,7 +12,7 @@ export function KnownClusters() {
   if (clusters.length === 0) {
     return (
       <p>
-        <Link to={paths.home}>Go to the start</Link>
+        <Link to={paths.home}>Go to the home page</Link>
       </p>
     );
   }

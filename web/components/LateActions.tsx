@@ -5,7 +5,10 @@ const load = () => import('./actions/MemberActions.tsx');
 const MemberActions = lazy(async () => ({ default: (await load()).MemberActions }));
 const ClusterActions = lazy(async () => ({ default: (await load()).ClusterActions }));
 
-/** What can be done with a member, in its row, or else with the cluster. It comes after the first page, which it adds nothing to. */
+/**
+ * The actions menu for a member's row, or for the cluster if `member` is omitted. Lazy-loaded to keep it out
+ * of the initial bundle.
+ */
 export const LateActions = ({ member }: { member?: string }) => (
   <Suspense>{member === undefined ? <ClusterActions /> : <MemberActions member={member} inRow />}</Suspense>
 );

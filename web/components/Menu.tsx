@@ -2,7 +2,7 @@ import { Link, useLocation } from 'react-router';
 import { Icon } from '../ui/Icon.tsx';
 import { usePlaces } from './usePlaces.ts';
 
-/** On every page: the way to the others. On a narrow screen it stands at the bottom, where the thumb is. */
+/** The main navigation. On narrow screens it is a bottom bar. */
 export function Menu() {
   const { ofCluster, ofRollcall } = usePlaces();
   const { pathname } = useLocation();

@@ -6,7 +6,7 @@ import { useZone } from '../url/display.tsx';
 
 type MomentProps = { atMs: number; nowMs: number };
 
-/** A moment in full, with its zone; how long ago on hover. */
+/** An absolute time with its time zone. The tooltip shows the relative time. */
 export function Moment({ atMs, nowMs }: MomentProps) {
   const zone = useZone();
   return (
@@ -16,7 +16,7 @@ export function Moment({ atMs, nowMs }: MomentProps) {
   );
 }
 
-/** Since when a reason holds, or a verdict; nothing where that is not known. */
+/** The start time of a reason or verdict. Renders nothing if the start is unknown. */
 export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: Dated; nowMs: number }) {
   if (sinceMs === null || sinceMs > nowMs) return null;
   return (
@@ -27,7 +27,7 @@ export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: Dated; no
   );
 }
 
-/** How long something has been so. What began before this run of the proxy has lasted at least that long. */
+/** The duration of a state. If the state predates the proxy's start, the duration is a lower bound. */
 export function Lasting({ since, nowMs }: { since: Since; nowMs: number }) {
   const zone = useZone();
   const lasting = formatDuration(nowMs - since.atMs);
@@ -35,7 +35,7 @@ export function Lasting({ since, nowMs }: { since: Since; nowMs: number }) {
   return (
     <time
       dateTime={new Date(since.atMs).toISOString()}
-      title={since.witnessed ? `since ${exact}` : `already so at ${exact}, when recording began`}
+      title={since.witnessed ? `since ${exact}` : `since before ${exact}, when recording started`}
     >
       {!since.witnessed && <span className="sr-only">at least </span>}
       {lasting}

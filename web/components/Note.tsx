@@ -1,4 +1,4 @@
-/** A word over the page to whoever has pressed something. `late`: only where that is not there at once. */
+/** A toast. With `late`, it appears after a short delay, so that fast loads do not flash it. */
 export const Note = ({ text, late = false }: { text: string; late?: boolean }) => (
   <p
     role={late ? 'status' : 'alert'}

@@ -15,11 +15,11 @@ type OperationListProps = {
   operations: readonly Operation[];
   cluster: string;
   nowMs: number;
-  /** On the page of this member, which need not be named. */
+  /** The member whose page this is. Its name is omitted. */
   member?: string;
 };
 
-/** What the cluster is doing, and what it has just done. */
+/** Running and recently finished operations. */
 export function OperationList({ operations, cluster, nowMs, member }: OperationListProps) {
   const mayAct = useMayAct(cluster);
   return (
@@ -72,7 +72,7 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
                 (may_cancel && mayAct ? (
                   <ActionButton offer={cancelOffer(operation)} />
                 ) : (
-                  <span>{may_cancel ? 'may be cancelled' : 'may not be cancelled'}</span>
+                  <span>{may_cancel ? 'cancelable' : 'not cancelable'}</span>
                 ))}
             </p>
           </li>
@@ -82,7 +82,10 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
   );
 }
 
-/** An open ring while it is under way; then what came of it. LXD's codes: 200 Success, 400 Failure, 401 Cancelled. */
+/**
+ * An open circle while the operation runs, then its result. LXD status codes: 200 Success, 400 Failure, 401
+ * Cancelled.
+ */
 function OperationShape({ operation }: { operation: Operation }) {
   const { status_code } = operation;
   if (isFinal(operation)) {

@@ -7,7 +7,9 @@ type ParamLinksProps<T> = {
   choices: readonly { value: T; word: string; title: string }[];
 };
 
-/** A few values of a parameter of the page's address, as links: each can be opened beside, and shows everyone the same. */
+/**
+ * A switch for a URL query parameter. The options are links, so they can be shared or opened in a new tab.
+ */
 export function ParamLinks<T>({ label, param, choices }: ParamLinksProps<T>) {
   const [params] = useSearchParams();
   const { pathname } = useLocation();

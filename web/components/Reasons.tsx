@@ -7,19 +7,20 @@ import { StatusShape } from './StatusShape.tsx';
 type ReasonsProps = {
   reasons: readonly Reason[];
   nowMs: number;
-  /** On the page of the one member that they name, which has all of their words. */
+  /** Set on a member's own page, where the text is shown in full and the name is not linked. */
   ofMember?: boolean;
   className: string;
 };
 
-/** What a verdict rests on, besides what its sentence says. Notices are quieter than the rest. */
+/** The reasons for a verdict. Notices are muted. */
 export function Reasons({ reasons, nowMs, ofMember = false, className }: ReasonsProps) {
   if (reasons.length === 0) return null;
   return (
     <ul aria-label="Reasons" className={`flex min-w-0 flex-col ${className}`}>
       {reasons.map((reason, index) => (
         <li
-          // Not its text: that has a duration in it, and a link in it would lose the focus each second.
+          // The text cannot be the key: it contains a duration, so a link inside it would lose focus every
+          // second.
           key={index}
           className={`flex gap-2.5 ${reason.level === 'notice' ? 'text-soft' : ''}`}
         >

@@ -3,12 +3,12 @@ import { Moment } from './Moment.tsx';
 
 type RecordedSinceProps = { snapshot: Pick<SnapshotFrame, 'recording' | 'watchedSinceMs'>; nowMs: number };
 
-/** How far back it is known what happened. */
+/** Shows how far back the history goes. */
 export function RecordedSince({ snapshot, nowMs }: RecordedSinceProps) {
   const { recording, watchedSinceMs } = snapshot;
   return (
     <>
-      {recording.firstMs === null ? 'Watching since ' : 'Recorded since '}
+      {recording.firstMs === null ? 'Monitoring since ' : 'Recorded since '}
       <Moment atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />
     </>
   );

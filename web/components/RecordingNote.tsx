@@ -3,7 +3,7 @@ import { Foreign } from '../ui/Foreign.tsx';
 import { SinceWhen } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
-/** Says that what is on the board now will not be found again later, and why. */
+/** Warns that history is not being recorded and shows the reason. */
 export function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: number }) {
   const { sinceMs, reason } = recording;
   return (
@@ -16,7 +16,7 @@ export function RecordingNote({ recording, nowMs }: { recording: Recording; nowM
         History is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
         <Foreign after=": " text={reason} whole />
       </p>
-      <p className="text-soft">This page itself is live. Recording resumes by itself as soon as it can.</p>
+      <p className="text-soft">Live data is not affected. Recording resumes automatically.</p>
     </section>
   );
 }

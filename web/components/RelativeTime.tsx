@@ -5,14 +5,11 @@ import { useZone } from '../url/display.tsx';
 type RelativeTimeProps = {
   atMs: number;
   nowMs: number;
-  /**
-   * Can be reached by Tab, which shows the exact time. Not in lists of hundreds, where that would be a stop in every
-   * row: there the row says it.
-   */
+  /** Makes the element a tab stop. Disable it in long lists, where it would add a stop to every row. */
   stop?: boolean;
 };
 
-/** How long ago, or how far ahead; with the pointer or the focus on it, exactly when and in which zone. */
+/** A relative time. Hover or focus shows the exact time and time zone. */
 export function RelativeTime({ atMs, nowMs, stop = true }: RelativeTimeProps) {
   const exact = formatInstant(atMs, useZone(), nowMs);
   const show = ({ currentTarget }: { currentTarget: HTMLElement }): void =>

@@ -9,11 +9,11 @@ type RevokeDialogProps<T> = {
   of: { id: string; name: string };
   revoke: UseMutationOptions<T, Error, { id: string }>;
   onClose(): void;
-  /** What ends by that. */
+  /** Describes the consequences. */
   children: ReactNode;
 };
 
-/** Asks before somebody is shut out: what is revoked does not come back. */
+/** Confirms a revocation, which cannot be undone. */
 export function RevokeDialog<T>({ of, revoke, onClose, children }: RevokeDialogProps<T>) {
   const revoking = useMutation(revoke);
   return (
@@ -25,7 +25,7 @@ export function RevokeDialog<T>({ of, revoke, onClose, children }: RevokeDialogP
         <p className="text-soft">{children}</p>
         <Failure of={revoking.error} />
         <p className="flex gap-3">
-          <Button onClick={onClose}>Keep it</Button>
+          <Button onClick={onClose}>Cancel</Button>
           <Button
             disabled={revoking.isPending}
             onClick={() => revoking.mutate(of, { onSuccess: onClose })}

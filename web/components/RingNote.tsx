@@ -7,12 +7,12 @@ type RingNoteProps = {
   part: PartState;
   cluster: ClusterIdentity;
   nowMs: number;
-  /** Narrower than all that the part tells of, such as "load" alone. */
+  /** Overrides the topic's default noun in the message, for example "load". */
   what?: string;
   className?: string;
 };
 
-/** Says in place why something is missing or old, and what would help; nothing where all is well. */
+/** Explains why polled data is missing or stale, and how to fix it. Renders nothing if the poll succeeded. */
 export function RingNote({
   topic,
   part,
@@ -29,7 +29,7 @@ export function RingNote({
       {part.status === 'failed' && part.observedAtMs !== null && (
         <>
           {' '}
-          Last read at <Moment atMs={part.observedAtMs} nowMs={nowMs} />.
+          Last updated at <Moment atMs={part.observedAtMs} nowMs={nowMs} />.
         </>
       )}
     </p>

@@ -6,17 +6,17 @@ import { usePaths } from '../url/paths.ts';
 type SentenceProps = {
   text: string;
   members: readonly string[];
-  /** On the page of the one member that it names. */
+  /** Renders names without links, for the member's own page. */
   unlinked?: boolean;
 };
 
-/** A sentence about the page's cluster, in which the members it names are links to their pages. */
+/** A status sentence in which member names link to their pages. */
 export function Sentence({ text, members, unlinked = false }: SentenceProps) {
   const paths = usePaths();
   const { cluster = '' } = useParams();
   return splitAtNames(text, members).map((piece, index) =>
     piece.name ? (
-      // A name with a hyphen stays on one line where it fits.
+      // Avoids a line break at a hyphen in the name.
       <bdi key={index} className="inline-block max-w-full">
         {unlinked ? (
           piece.text

@@ -9,7 +9,6 @@ import { usePaths } from '../url/paths.ts';
 
 const item = 'block w-full rounded-sm px-2.5 py-1.5 text-left hover:bg-hover';
 
-/** Who is logged in, and the way out. Loaded only where somebody is. */
 export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
   const [problem, setProblem] = useState<string | null>(null);
   const paths = usePaths();
@@ -43,8 +42,8 @@ export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
           <Foreign text={viewer.name ?? viewer.by} className="font-semibold" />
           <span className="block text-sm text-faint">
             {viewer.role === 'operator'
-              ? 'operator: reads all, writes notes, acts where that is allowed'
-              : 'viewer: reads all'}
+              ? 'operator: can view, write notes and run allowed actions'
+              : 'viewer: read-only access'}
           </span>
         </p>
         {viewer.role === 'operator' && (
@@ -59,7 +58,7 @@ export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
             </button>
             <button type="button" onClick={() => leave('everywhere')} className={item}>
               Log out everywhere
-              <span className="block text-sm text-faint">ends the sessions in all browsers</span>
+              <span className="block text-sm text-faint">ends your sessions in all browsers</span>
             </button>
           </div>
         )}

@@ -1,7 +1,6 @@
 import { LANE_SHORTCUTS, SHORTCUTS } from '../lib/keys.ts';
 import { Keys } from '../ui/Keys.tsx';
 
-/** What the keys do, in columns where there is room. */
 export const ShortcutList = () => (
   <div className="gap-x-10 md:columns-2">
     {[...SHORTCUTS, LANE_SHORTCUTS].map(({ title, shortcuts }) => (

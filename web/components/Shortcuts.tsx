@@ -1,17 +1,16 @@
 import { type ReactNode, useEffect, useState } from 'react';
 
-/** By then the page is there, and nothing that it needs waits for this. */
+/** Long enough that the download does not compete with the initial page load. */
 const AFTER_MS = 3000;
-/** Somebody is there who may press a key next. */
+/** Events that suggest that the user may press a key soon. */
 const SIGNS_OF_LIFE = ['pointermove', 'pointerdown', 'keydown'] as const;
 
-/** The keyboard of the app. Fetched after the first page, whose size it does not add to; no key is lost by that. */
+/** Lazy-loads `Keyboard` to keep it out of the initial bundle, and buffers key presses until it is ready. */
 export function Shortcuts() {
   const [keyboard, setKeyboard] = useState<ReactNode>(null);
   useEffect(() => {
     const waiting = new AbortController();
     const { signal } = waiting;
-    // Until the keyboard reads them itself.
     const pressed: Event[] = [];
     let loading = false;
     const load = async (): Promise<void> => {
@@ -22,7 +21,7 @@ export function Shortcuts() {
         const { Keyboard } = await import('./Keyboard.tsx');
         if (!signal.aborted) setKeyboard(<Keyboard pressed={pressed} onRead={() => waiting.abort()} />);
       } catch (error) {
-        // Without it, the page still does all that a mouse and Tab can do. The next sign of life tries again.
+        // The page still works without shortcuts. The next user input retries the download.
         loading = false;
         console.warn(error);
       }
@@ -31,7 +30,7 @@ export function Shortcuts() {
     const keep = (event: Event): void => {
       if (event.defaultPrevented) return;
       pressed.push(event);
-      // Browsers have a search of their own at these keys, which would take the letters that follow.
+      // Ctrl+K would focus the browser's own search bar, which would then receive the following keystrokes.
       if (event instanceof KeyboardEvent && (event.ctrlKey || event.metaKey) && event.key === 'k')
         event.preventDefault();
     };

@@ -1,7 +1,6 @@
 import { Modal, ModalClose } from '../ui/Modal.tsx';
 import { ShortcutList } from './ShortcutList.tsx';
 
-/** What the keys do, over the page. */
 export function ShortcutsHelp({ onClose }: { onClose(): void }) {
   return (
     <Modal label="Keyboard shortcuts" onClose={onClose}>
@@ -9,7 +8,7 @@ export function ShortcutsHelp({ onClose }: { onClose(): void }) {
         <h2 className="font-semibold">Keyboard shortcuts</h2>
         <ModalClose />
       </div>
-      <div tabIndex={0} role="group" aria-label="All keys" className="overflow-y-auto px-5 pt-4">
+      <div tabIndex={0} role="group" aria-label="All shortcuts" className="overflow-y-auto px-5 pt-4">
         <ShortcutList />
       </div>
     </Modal>

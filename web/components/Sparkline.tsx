@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
 
 type SparklineProps = {
-  /** Oldest first; null: nothing is known of that step. */
+  /** Oldest first. Null means that the step has no data. */
   values: readonly (number | null)[];
-  /** The longest it must reach for, so that a calm line looks calm. */
+  /** The lowest allowed maximum of the y-axis, so that small variations look small. */
   atLeast: number;
   className?: string;
 };
 
-/** A grid on which a line keeps its form however wide it is drawn. */
+/** Height in viewBox units. The SVG stretches to its container. */
 const HEIGHT = 20;
 
-/** Numbers over time as a line of no more than a word's height. Gaps are gaps. Words beside it say what it shows. */
+/** A small inline line chart. It is hidden from screen readers, so it needs a text label next to it. */
 export function Sparkline({ values, atLeast, className = '' }: SparklineProps) {
   const { lines, dots } = useMemo(() => strokesOf(values, atLeast), [values, atLeast]);
   return (
@@ -34,7 +34,7 @@ export function Sparkline({ values, atLeast, className = '' }: SparklineProps) {
   );
 }
 
-/** Paths through values that follow each other, and of those that stand alone. */
+/** Builds SVG paths: lines for consecutive values and dots for isolated ones. */
 function strokesOf(values: readonly (number | null)[], atLeast: number): { lines: string; dots: string } {
   const known = values.filter((value) => value !== null);
   const top = Math.max(atLeast, ...known) || 1;

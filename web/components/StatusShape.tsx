@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { OurWord, Shape } from '~domain/witness.ts';
 
-/** Every status has its own form, so that it can be told without colour. */
+/** Each status has its own shape, so that color is never the only cue. */
 const FORMS: Readonly<Record<Shape, ReactNode>> = {
   online: <circle cx="8" cy="8" r="5" fill="currentColor" />,
   offline: (
@@ -49,13 +49,12 @@ const OUR_SHAPES: Readonly<Record<OurWord['state'], Shape>> = {
   unknown: 'unknown',
 };
 
-/** The form of what our own probe saw. */
 export const ourShape = ({ state, slow }: OurWord): Shape =>
   slow === true ? 'attention' : OUR_SHAPES[state];
 
 type StatusShapeProps = { shape: Shape; past?: boolean; className?: string };
 
-/** A status as a form in its colour, or in none where it is what was; the word stands beside it. */
+/** A status icon, gray if `past` is set. It needs a text label next to it. */
 export function StatusShape({ shape, past = false, className = 'size-3.5' }: StatusShapeProps) {
   const tone = TONES[past ? 'unknown' : shape];
   return (

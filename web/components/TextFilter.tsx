@@ -4,15 +4,15 @@ import { Icon } from '../ui/Icon.tsx';
 type TextFilterProps = {
   label: string;
   placeholder?: string;
-  /** Whether it is the one of the page that `/` leads to. */
+  /** Whether the `/` shortcut focuses this input. */
   shortcut?: boolean;
   text: string;
   onChange(text: string): void;
 };
 
 /**
- * Finds things by any words of theirs. While it has the focus the field itself is what holds: the URL follows, and
- * would lose letters if it led, since going there takes longer than the next key.
+ * A text filter. The input is uncontrolled and ignores `text` while focused, because the URL updates
+ * asynchronously and would overwrite fast typing.
  */
 export function TextFilter({
   label,
@@ -25,7 +25,7 @@ export function TextFilter({
   useEffect(() => {
     if (field.current !== null && document.activeElement !== field.current) field.current.value = text;
   }, [text]);
-  /** Clears first, and leaves once there is nothing to clear. */
+  /** Escape clears the input, or blurs it if it is already empty. */
   const escape = (event: KeyboardEvent<HTMLInputElement>): void => {
     if (event.key !== 'Escape' || event.nativeEvent.isComposing) return;
     const { currentTarget } = event;

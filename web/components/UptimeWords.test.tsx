@@ -6,7 +6,10 @@ import type { Uptime } from '~wire/uptime.ts';
 import { uptimeQuery } from '../api/uptime.ts';
 import { UptimeWords } from './UptimeWords.tsx';
 
-/** What is told of a record that began so long ago, and of which `missedMs` is missing; node-1 was up all the time, the cluster for 99.5%. */
+/**
+ * Renders the summary for `recordedMs` of history with a data gap of `missedMs`. node-1 was always up, and
+ * the cluster 99.5% of the time.
+ */
 function told(recordedMs: number, missedMs = 0, member?: string): string {
   const recording = { ...snapshotOf().recording, firstMs: NOW_MS - recordedMs };
   const snapshot = snapshotOf({ recording });
@@ -32,10 +35,10 @@ test.each([
     6 * MINUTE,
     'Available 99.50% since recording began (no data for 10.00%)',
   ],
-  ['of a day', DAY, 0, 'Available 99.50% of the last 24 h'],
-  ['of a week', 7 * DAY, 0, 'Available 99.50% of the last 24 h, 99.50% since recording began'],
-  ['of a month', 30 * DAY, 0, 'Available 99.50% of the last 24 h, 99.50% of 30 days'],
-  ['of a year', 365 * DAY, 0, 'Available 99.50% of the last 24 h, 99.50% of 30 days, 99.50% of 90 days'],
+  ['of a day', DAY, 0, 'Available 99.50% over 24 h'],
+  ['of a week', 7 * DAY, 0, 'Available 99.50% over 24 h, 99.50% since recording began'],
+  ['of a month', 30 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days'],
+  ['of a year', 365 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days'],
 ])('a record %s', (_what, recordedMs, missedMs, words) => {
   expect(told(recordedMs, missedMs)).toBe(words);
 });

@@ -5,14 +5,20 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { uptimeQuery } from '../api/uptime.ts';
 import { useAt } from '../url/at.tsx';
 
-/** As exact as the shares are told: what was missed of less changes none of them. */
+/** The precision of the displayed percentages. Smaller data gaps are not mentioned. */
 const EXACT = 0.0001;
-/** A record that goes back so much further than a range tells hardly anything else. */
+/**
+ * A range is omitted unless the history exceeds the previous range by this factor, because its value would be
+ * almost the same.
+ */
 const ALIKE = 1.05;
 
 type UptimeWordsProps = { snapshot: Pick<ClusterSnapshot, 'cluster' | 'recording'>; member?: string };
 
-/** For how much of the last day, 30 and 90 days the cluster was available, or a member of it reachable; or since the record began. */
+/**
+ * Cluster availability or member reachability over the last 1, 30 and 90 days, limited to the recorded
+ * history.
+ */
 export function UptimeWords({ snapshot: { cluster, recording }, member }: UptimeWordsProps) {
   const { data } = useQuery(uptimeQuery(cluster.key, useAt()));
   if (data === undefined) return null;
@@ -22,10 +28,10 @@ export function UptimeWords({ snapshot: { cluster, recording }, member }: Uptime
     const daysBefore = data.ranges[index - 1]?.days ?? 0;
     if (share === undefined || share.up === null || recordedDays < daysBefore * ALIKE) return [];
     const isAll = recordedDays < days;
-    // That a member joined in the course of a short record is no gap in it.
+    // If the history is shorter than the range, the time before a member joined does not count as a data gap.
     const recorded = isAll ? ((whole.recorded ?? 0) * days) / recordedDays : (share.recorded ?? 0);
     const missing = 1 - recorded < EXACT ? '' : ` (no data for ${formatShare(1 - recorded)})`;
-    const range = isAll ? 'since recording began' : days === 1 ? 'of the last 24 h' : `of ${days} days`;
+    const range = isAll ? 'since recording began' : days === 1 ? 'over 24 h' : `over ${days} days`;
     return `${formatShare(share.up)} ${range}${missing}`;
   });
   if (told.length === 0) return null;

@@ -2,7 +2,7 @@ import { endingTold } from '../lib/certificate-words.ts';
 import { Moment } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
-/** Until when a certificate is valid, and that this is soon or was. */
+/** A certificate's expiry date, with a warning if it is near or has passed. */
 export function Validity({ notAfterMs, nowMs }: { notAfterMs: number | null; nowMs: number }) {
   const told = endingTold(notAfterMs, nowMs);
   if (notAfterMs === null) return <p className="text-soft">Expiry date unknown.</p>;
@@ -11,7 +11,7 @@ export function Validity({ notAfterMs, nowMs }: { notAfterMs: number | null; now
       {told !== null && <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />}
       <span>
         Valid until <Moment atMs={notAfterMs} nowMs={nowMs} />
-        {told !== null && `: it ${told}`}
+        {told !== null && ` (${told})`}
       </span>
     </p>
   );

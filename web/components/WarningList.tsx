@@ -15,11 +15,11 @@ type WarningListProps = {
   members: readonly Member[];
   cluster: string;
   nowMs: number;
-  /** On the page of this member, which need not be named. */
+  /** The member whose page this is. Its name is omitted. */
   member?: string;
 };
 
-/** A triangle, hollow where it matters little. A severity that we do not know asks for attention. */
+/** A triangle, hollow for low severity. Unknown severities are treated as moderate. */
 function SeverityShape({ severity }: { severity: string }) {
   const tone = severity === 'low' ? 'tone-unknown' : severity === 'high' ? 'tone-offline' : 'tone-attention';
   return (
@@ -35,7 +35,7 @@ function SeverityShape({ severity }: { severity: string }) {
   );
 }
 
-/** What the cluster warns of and nobody has resolved. */
+/** The cluster's unresolved warnings. */
 export function WarningList({ warnings, members, cluster, nowMs, member }: WarningListProps) {
   const mayAct = useMayAct(cluster);
   return (
@@ -66,18 +66,18 @@ export function WarningList({ warnings, members, cluster, nowMs, member }: Warni
               <span>{count === 1 ? 'once' : `${formatCount(count)} times`}</span>
               {warning.firstSeenAtMs !== null && count > 1 && (
                 <span>
-                  first at <Moment atMs={warning.firstSeenAtMs} nowMs={nowMs} />
+                  first seen <Moment atMs={warning.firstSeenAtMs} nowMs={nowMs} />
                 </span>
               )}
               {warning.lastSeenAtMs !== null && (
                 <span>
-                  {count > 1 ? 'last at ' : 'at '}
+                  {count > 1 ? 'last seen ' : 'at '}
                   <Moment atMs={warning.lastSeenAtMs} nowMs={nowMs} />
                 </span>
               )}
               {location !== '' && location !== member && (
                 <span>
-                  noticed by <MemberLink name={location} />
+                  reported by <MemberLink name={location} />
                 </span>
               )}
               {project !== '' && (

@@ -10,7 +10,10 @@ import { pagePaths } from '../url/paths.ts';
 
 type WentDownProps = { cluster: string; member: Member; who: ReactNode };
 
-/** What ran on a member until it was gone, by the record: the cluster itself soon says Error of all its instances. */
+/**
+ * Counts the instances that were running when a member went offline. Uses history, because the cluster soon
+ * reports all of them as Error.
+ */
 export function WentDown({ cluster, member, who }: WentDownProps) {
   const display = useDisplay();
   const { server_name: name } = member;

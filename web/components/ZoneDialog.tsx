@@ -9,12 +9,11 @@ import { ZONES, useDisplay } from '../url/display.tsx';
 
 type Known = { zone: Zone; name: string; target: Target };
 
-/** So many are shown: more cannot be looked through. */
 const MOST_SHOWN = 40;
 
 const NAMES: Readonly<Record<Zone, string>> = { utc: 'UTC', local: 'Local time' };
 
-/** Any zone that there is, by the name of a city in it. `begun`: what was typed before it was there. */
+/** A searchable time zone picker. `initialQuery` is the text typed while the dialog was loading. */
 export function ZoneDialog({ begun, onClose }: { begun: string; onClose(): void }) {
   const display = useDisplay();
   const nowMs = useNow();
@@ -71,7 +70,7 @@ export function ZoneDialog({ begun, onClose }: { begun: string; onClose(): void 
           )}
         </Autocomplete.List>
         <Autocomplete.Status className="px-4 text-sm text-faint empty:hidden not-empty:py-2.5">
-          {found.length === 0 && 'No such time zone.'}
+          {found.length === 0 && 'No matching time zone.'}
         </Autocomplete.Status>
       </Autocomplete.Root>
     </Modal>

@@ -7,23 +7,23 @@ import { type ClusterThen, clusterQuery } from '../api/queries.ts';
 import { type Missing, pageVerdict } from '../lib/page-verdict.ts';
 import { type At, useAt } from '../url/at.tsx';
 
-/** A cluster as it stands in this second, or stood at the moment that is looked at. */
+/** A cluster's state and verdict, either live or at the selected time. */
 export type Board = {
   view: ClusterThen;
   verdict: Verdict;
-  /** What is shown is what was: how it is now nobody knows. Fresh data from which no verdict follows are not stale. */
+  /** The data is too old to show the current state. Fresh data with an unknown verdict is not stale. */
   stale: boolean;
   nowMs: number;
   proxyLost: boolean;
   missing: Missing;
 };
 
-/** Only below a route that has loaded the cluster. `of`: at another moment than the one that is looked at. */
+/** Must be used below a route that has loaded the cluster. `atOverride` replaces the selected time. */
 export function useBoard(cluster: string, of?: At): Board {
   const chosen = useAt();
   const at = of ?? chosen;
   const { data: view } = useSuspenseQuery(clusterQuery(cluster, at));
-  // Who answers this page now says nothing of what was seen then.
+  // The current connection state does not affect historical data.
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const nowMs = useNow(at);
   const missing = proxyLost ? 'proxy' : isUnwitnessed(view.moment ?? null) ? 'witness' : null;

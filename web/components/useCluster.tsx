@@ -6,10 +6,15 @@ import { clustersQuery } from '../api/queries.ts';
 
 const ClusterContext = createContext<string | undefined>(undefined);
 
-/** The key of the cluster that the header, the menu, the search and the keys are about; undefined: none is known. */
+/**
+ * The key of the current cluster for the header, navigation, search and shortcuts. Undefined if there is no
+ * cluster.
+ */
 export const useCluster = (): string | undefined => use(ClusterContext);
 
-/** The cluster of the page; on pages that have none, the last one that was open, and at first the worst. */
+/**
+ * The current cluster is the one in the URL, else the last one visited, else the one with the worst status.
+ */
 export function ClusterProvider({ children }: { children: ReactNode }) {
   const { cluster } = useParams();
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });

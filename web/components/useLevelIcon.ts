@@ -9,13 +9,16 @@ import { TitleContext, usePageTitle } from '../ui/usePageTitle.ts';
 
 const ICONS: Readonly<Record<Level, string>> = { ok, degraded, critical, unknown };
 
-/** Has the browser keep the icons: that of an unknown level is wanted when the proxy can't bring it any more. */
+/**
+ * Loads the favicons into the browser cache, because the "unknown" icon is needed when the proxy is
+ * unreachable.
+ */
 export function keepIcons(): void {
-  // One that can't be had now is asked for again when it is shown.
+  // If this fails, the browser requests the icon again when it is shown.
   for (const icon of Object.values(ICONS)) fetch(icon).catch(() => {});
 }
 
-/** Puts the level into the icon of the window, with a form of its own for each, for whoever sees no more of it than its tab. */
+/** Shows the status level in the favicon, with a distinct shape for each level. */
 export function useLevelIcon(level: Level): void {
   const hasWindow = use(TitleContext) !== null;
   useEffect(() => {
@@ -28,7 +31,7 @@ export function useLevelIcon(level: Level): void {
   }, [level, hasWindow]);
 }
 
-/** Names the window by the level, in form and word, and by what the page is about. */
+/** Shows the status level in the document title and the favicon. */
 export function useLevelTitle(level: Level, ...parts: readonly string[]): void {
   const { glyph, word } = LEVEL_LOOKS[level];
   usePageTitle(`${glyph} ${word}`, ...parts);

@@ -1,4 +1,4 @@
-/** The browser's own notifications of alerts, for as long as a page of Rollcall is open in it. */
+/** Shows alerts as browser notifications while a Rollcall tab is open. */
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { formatDuration } from '~domain/duration.ts';
@@ -14,13 +14,16 @@ import { onHost } from '../url/root.ts';
 const KEPT_AS = 'rollcall notifications';
 const CHANGED = 'rollcall-notifications';
 const ASK_EVERY_MS = 10_000;
-/** An answer that is late by less than this may still come. */
+/** How long requests must fail before the user is notified that Rollcall is unreachable. */
 const SILENT_MS = 60_000;
 
-/** `impossible`: browsers only notify of pages that came by https or from the same machine; on Android of none. */
+/**
+ * `impossible` means unsupported: notifications require HTTPS or localhost, and Android browsers do not allow
+ * them from a page.
+ */
 export type Notifying = 'on' | 'off' | 'blocked' | 'impossible';
 
-/** Browsers on Android say it when one is made, and not before. */
+/** Android browsers reveal the missing support only by throwing in the constructor. */
 let isRefused = false;
 
 function stateNow(): Notifying {
@@ -35,7 +38,7 @@ function stateNow(): Notifying {
 
 function subscribe(look: () => void): () => void {
   window.addEventListener(CHANGED, look);
-  // Another tab has changed it.
+  // Picks up changes from other tabs.
   window.addEventListener('storage', look);
   return () => {
     window.removeEventListener(CHANGED, look);
@@ -45,21 +48,21 @@ function subscribe(look: () => void): () => void {
 
 export const useNotifying = (): Notifying => useSyncExternalStore(subscribe, stateNow);
 
-/** Asks for the browser's leave first, which takes a press of a button. */
+/** Must be called from a user gesture, because it requests the notification permission. */
 export async function switchNotifications(on: boolean): Promise<void> {
   if (on && (await Notification.requestPermission()) === 'granted')
-    notify('Notifications are on', 'Alerts are shown like this.', 'on', onHost('/settings'));
+    notify('Notifications are on', 'Alerts will appear like this.', 'on', onHost('/settings'));
   localStorage[KEPT_AS] = on ? 'on' : 'off';
   window.dispatchEvent(new Event(CHANGED));
 }
 
-/** Those that have begun or ended since `before`. */
+/** Returns the alerts that started or resolved since `before`. */
 export function newsOf(before: readonly Alert[], alerts: readonly Alert[]): Alert[] {
   const known = new Map(before.map((alert) => [alert.id, alert.endedAtMs]));
   return alerts.filter(({ id, endedAtMs }) => known.get(id) !== endedAtMs);
 }
 
-/** Tells of what begins and ends from now on. What was so before can be seen on the page. */
+/** Notifies when an alert starts or resolves. Alerts that were already active on page load are skipped. */
 export function useNotifications(): void {
   const queryClient = useQueryClient();
   const display = useDisplay();
@@ -92,14 +95,19 @@ export function useNotifications(): void {
   const isSilent = isOn && isUnreachable && dataUpdatedAt > 0 && errorUpdatedAt - dataUpdatedAt > SILENT_MS;
   useEffect(() => {
     if (isSilent)
-      notify('Rollcall is unreachable', 'No alerts arrive until it answers.', 'unreachable', onHost('/'));
+      notify(
+        'Rollcall is unreachable',
+        'You will not receive alerts until it is back online.',
+        'unreachable',
+        onHost('/'),
+      );
   }, [isSilent]);
 }
 
 const stateOf = ({ level, beganAtMs, endedAtMs }: Alert): string =>
-  endedAtMs === null ? LEVEL_LOOKS[level].word : `over after ${formatDuration(endedAtMs - beganAtMs)}`;
+  endedAtMs === null ? LEVEL_LOOKS[level].word : `resolved after ${formatDuration(endedAtMs - beganAtMs)}`;
 
-/** With the same `tag` it is one notification, however many tabs tell of it, and the latest takes its place. */
+/** Notifications with the same `tag` replace each other, so multiple tabs do not create duplicates. */
 function notify(title: string, body: string, tag: string, link: string): void {
   try {
     new Notification(title, { body, tag }).addEventListener('click', () => {

@@ -8,7 +8,7 @@ export type PlaceName = 'overview' | 'instances' | 'timeline' | 'wall' | 'add' |
 
 export type Place = { name: PlaceName; word: string; icon: IconName; to: string };
 
-/** The pages that can be reached from every other: those of a cluster, and those of Rollcall. */
+/** The navigation items: pages of the current cluster and global pages. */
 export function usePlaces(): { ofCluster: Place[]; ofRollcall: Place[] } {
   const paths = usePaths();
   const key = useCluster();

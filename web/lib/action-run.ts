@@ -1,20 +1,20 @@
-/** An action that was begun, in a sentence. Pure. */
+/** Describes an action run in a sentence. */
 import { describeAction, partsOfAction } from '~domain/action.ts';
 import { instanceLabel } from '~domain/instance.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { type Piece, splitAtNames } from './foreign.ts';
 
-/** `ana is evacuating node-3`, `ana evacuated node-3: 5 instances moved`: what is from outside is apart from the rest. */
+/** Splits a sentence such as `ana is evacuating node-3` into plain text and untrusted names. */
 export function runPieces(run: ActionRun): Piece[] {
   const parts = partsOfAction(run.action);
   return splitAtNames(describeAction({ ...run, ...parts }), [run.by ?? '', parts.what]);
 }
 
-/** `, 3 of 7; db-1 moves to node-2`, of what goes on. */
+/** The progress suffix of a running action: `, 3 of 7; db-1 moves to node-2`. */
 export function progressPieces({ state, progress, moving }: ActionRun): Piece[] {
   if (state !== 'running') return [];
   const count = progress === null || progress.total === 0 ? '' : `, ${progress.done} of ${progress.total}`;
-  // The cluster may name the last one for a moment longer.
+  // The cluster can keep reporting the last move briefly after it has finished.
   const isOver = progress !== null && progress.total > 0 && progress.done === progress.total;
   if (moving === null || isOver) return count === '' ? [] : [{ text: count, name: false }];
   return [

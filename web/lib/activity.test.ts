@@ -18,7 +18,6 @@ const change = (id: number, atMs: number): RecordedChange => ({
 const event = (id: number, ageMs: number, differs: Partial<RecordedEvent> = {}): RecordedEvent =>
   lifecycle(id, { atMs: NOW_MS - ageMs, ...differs });
 
-/** Each line by the ids of what is in it. */
 const idsOf = (lines: readonly Activity[]) =>
   lines.map((line) =>
     line.kind === 'changes' ? `change ${line.change.id}` : line.events.map(({ id }) => id),

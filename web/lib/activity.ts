@@ -1,4 +1,4 @@
-/** What happened, by everybody's word: changes that we saw and events that the cluster told of, in one list. Pure. */
+/** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { formatDuration } from '~domain/duration.ts';
@@ -6,13 +6,13 @@ import { MIGRATED } from '~domain/instance-events.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.ts';
 
-/** A line of the list. `events`: at least one, the newest first; more where the same was done again and again. */
+/** One line of the feed. Repeated events share a line, newest first. */
 export type Activity =
   | { kind: 'changes'; key: string; atMs: number; change: RecordedChange }
   | ({ kind: 'maintenance'; key: string; atMs: number } & MaintenanceGroup)
   | { kind: 'events'; key: string; atMs: number; events: readonly [RecordedEvent, ...RecordedEvent[]] };
 
-/** For how long (ms) the same action by the same actor on the same member is one line. */
+/** Events with the same action, actor and member within this window share a line. */
 export const FOLDED_WITHIN_MS = 60_000;
 
 /** A line shows one actor, member and project, so its events must share them. Each move has its own line. */
@@ -28,7 +28,7 @@ const foldKey = ({ id, action, requestor, location, project }: RecordedEvent): s
 
 type Fold = { firstAtMs: number; events: [RecordedEvent, ...RecordedEvent[]] };
 
-/** Folds begin with the oldest, so that a line stays what it is when newer events come. */
+/** Groups from the oldest event onward, so that new events do not regroup existing lines. */
 function fold(newestFirst: readonly RecordedEvent[]): Fold[] {
   const folds: Fold[] = [];
   const open = new Map<string, Fold>();
@@ -46,7 +46,7 @@ function fold(newestFirst: readonly RecordedEvent[]): Fold[] {
   return folds;
 }
 
-/** Both kinds newest first, by their own times; of changes and events of the same moment, the changes come first. */
+/** Newest first. At equal times, changes come before events. */
 export function mergeActivity(
   changes: readonly RecordedChange[],
   events: readonly RecordedEvent[],
@@ -77,11 +77,11 @@ export function mergeActivity(
 
 type Shown = { line: Activity; nowMs: number };
 
-/** Whether a line need not be drawn again: it tells of the same things, as long ago and on the same day. */
+/** Whether a line can skip re-rendering because its content, relative time and date are unchanged. */
 export function readsTheSame(before: Shown, after: Shown): boolean {
   const [told, toTell] = [sourcesOf(before.line), sourcesOf(after.line)];
   const ago = ({ line, nowMs }: Shown): string => formatDuration(nowMs - line.atMs);
-  // In every zone a day begins with a minute.
+  // In every time zone, the date changes only on a minute boundary.
   const minute = ({ nowMs }: Shown): number => Math.floor(nowMs / MINUTE_MS);
   return (
     told.length === toTell.length &&

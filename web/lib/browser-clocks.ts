@@ -1,4 +1,4 @@
 import type { ClockReading } from './clock.ts';
 
-/** The only place that reads the clocks of the machine. */
+/** The only function in the app that reads the browser's clocks. */
 export const readBrowserClocks = (): ClockReading => ({ monotonicMs: performance.now(), wallMs: Date.now() });

@@ -1,4 +1,4 @@
 import type { SessionViewer } from '~wire/session.ts';
 
-/** Whether there is a session of ours to end: whoever a reverse proxy vouches for, and a wall, have none. */
+/** Trusted header authentication and display links have no session that the user can end. */
 export const canLogOut = ({ by }: SessionViewer): boolean => by === 'account' || by === 'oidc';

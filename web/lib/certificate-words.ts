@@ -1,9 +1,8 @@
-/** Certificates in words: what ours is, and for how long they are valid. */
+/** Labels for a certificate's permissions and expiry. */
 import { formatDuration } from '~domain/duration.ts';
 import type { Grant } from '~wire/grant.ts';
 import { DAY_MS } from '~domain/time.ts';
 
-/** What it is, in a word or two; `asks`: somebody should do something about it. */
 export function grantTold(grant: Grant | null): { word: string; asks: boolean } {
   if (grant === null) return { word: 'permissions unknown', asks: false };
   const { kind, projects, groups } = grant;
@@ -17,10 +16,10 @@ export function grantTold(grant: Grant | null): { word: string; asks: boolean } 
   return { word: kind, asks: true };
 }
 
-/** As the verdict has it. */
+/** The same threshold that the verdict uses. */
 const SOON_MS = 30 * DAY_MS;
 
-/** Whether a certificate has ended, or ends soon, in words; null: neither, or it is not known when it does. */
+/** Returns null unless the certificate has expired or expires soon. */
 export function endingTold(notAfterMs: number | null, nowMs: number): string | null {
   if (notAfterMs === null || notAfterMs - nowMs > SOON_MS) return null;
   const leftMs = notAfterMs - nowMs;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Action } from '~wire/action.ts';
 import { commandFor, commandsOf, shellWord } from './cli.ts';
 
-/** Takes a line apart as a POSIX shell does, as far as quotes and substitutions go. Refuses whatever else it would act upon. */
+/** Parses quotes and substitutions like a POSIX shell. Throws on any other shell syntax. */
 function readAsShell(line: string): string[] {
   const words: string[] = [];
   const pieces =

@@ -1,28 +1,34 @@
-/** Commands of LXD's and Incus' own clients, to be pasted into a POSIX shell whatever the names in them are. */
+/** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
 import type { Action } from '~wire/action.ts';
 
-/** Which client: `lxc`, unless the cluster is one of Incus. */
+/** Null defaults to the `lxc` client. */
 type Product = 'lxd' | 'incus' | null;
 
-/** A terminal acts upon control characters before the shell sees them, and half a character cannot be typed. */
+/** The terminal interprets control characters before the shell sees them, so quoting cannot protect them. */
 const UNTYPABLE = /[\p{Cc}\u2028\u2029]/u;
-/** What a shell takes as it is. */
+/** Arguments that need no quoting. */
 const PLAIN = /^[\w@%+=:,./-]+$/;
 const SINGLE_QUOTE = String.raw`'\''`;
 
-/** A word as a POSIX shell takes it: `node-3`, `'it'\''s'`. Null: no terminal would let it through as it is. */
+/**
+ * Quotes an argument for a POSIX shell: `node-3`, `'it'\''s'`. Returns null if it cannot be entered in a
+ * terminal.
+ */
 export function shellWord(text: string): string | null {
   if (UNTYPABLE.test(text) || !text.isWellFormed()) return null;
   return PLAIN.test(text) ? text : `'${text.replaceAll("'", SINGLE_QUOTE)}'`;
 }
 
-/** Words in a row; null where one of them cannot be typed. */
+/** Returns null if any argument cannot be entered in a terminal. */
 function joinWords(words: readonly string[]): string | null {
   const typed = words.map(shellWord);
   return typed.includes(null) ? null : typed.join(' ');
 }
 
-/** What stands before a colon would be taken for a remote, so a name with one is led by the remote that is meant. */
+/**
+ * The client parses text before a colon as a remote, so a name with a colon is prefixed with the default
+ * remote.
+ */
 function named(client: string, before: readonly string[], name: string): string | null {
   if (!name.includes(':'))
     return joinWords([client, ...before, ...(name.startsWith('-') ? ['--'] : []), name]);
@@ -31,34 +37,36 @@ function named(client: string, before: readonly string[], name: string): string 
 }
 
 /**
- * A filter of the list of instances for a member. The value is a regular expression there, in which commas and spaces
- * would begin another one: they are asked for as any character.
- * Seen on LXD 5.0.2 and Incus 6.0.4.
+ * Filters `list` by member. The value is a regular expression. Commas and spaces would start another filter,
+ * so they are replaced with `.`. Verified on LXD 5.0.2 and Incus 6.0.4.
  */
 const locationFilter = (member: string): string =>
   `location=${member.replaceAll(/[[\](){}+*?^$|\\]/g, String.raw`\$&`).replaceAll(/[\s,]/g, '.')}`;
 
-/** From LXD 5.21 on its client can list the operations of all projects. `version`: null where it is not known. */
+/** `lxc operation list` supports `--all-projects` since LXD 5.21. */
 function isSince521(version: string | null): boolean {
   const [major = 0, minor = 0] = (version ?? '').split('.').map(Number);
   return major > 5 || (major === 5 && minor >= 21);
 }
 
-/** The commands about a cluster, by a client as old as its servers. Each is null where a name in it cannot be typed. */
+/**
+ * Assumes that the client has the same version as the server. Each builder returns null if a name cannot be
+ * entered in a terminal.
+ */
 export function commandsOf(product: Product, serverVersion: string | null = null) {
   const client = product === 'incus' ? 'incus' : 'lxc';
   const unit = product === 'incus' ? 'incus' : 'snap.lxd.daemon';
   const operationsOfAll = product === 'incus' || isSince521(serverVersion) ? ['--all-projects'] : [];
   return {
-    /** These are typed on the member's own machine. */
+    /** The daemon commands must be run on the member's host. */
     daemonStatus: () => `systemctl status ${unit}`,
     daemonLog: () => `journalctl -u ${unit} -n 50`,
     daemonRestart: () => `sudo systemctl restart ${unit}`,
     members: () => joinWords([client, 'cluster', 'list']),
     member: (member: string) => named(client, ['cluster', 'show'], member),
     /**
-     * These two ask before they begin. The flag that would answer is another one from LXD 6.9 on, where `--force` gives up quorum.
-     * `mode`: `auto` is what each instance says itself.
+     * Evacuate and restore prompt for confirmation. `--force` is omitted because since LXD 6.9 it overrides
+     * the quorum check instead of skipping the prompt. Mode `auto` follows each instance's own setting.
      */
     evacuate: (member: string, mode = 'auto') =>
       named(client, ['cluster', 'evacuate', ...(mode === 'auto' ? [] : [`--action=${mode}`])], member),
@@ -72,7 +80,6 @@ export function commandsOf(product: Product, serverVersion: string | null = null
   };
 }
 
-/** What the clients call a change of instances. */
 const INSTANCE_COMMANDS = {
   start: 'start',
   stop: 'stop',
@@ -81,7 +88,10 @@ const INSTANCE_COMMANDS = {
   unfreeze: 'start',
 } as const;
 
-/** The command by which the same is done; undefined: no single one does it; null: a name in it cannot be typed. */
+/**
+ * The CLI equivalent of an action. Undefined if no single command matches, and null if a name cannot be
+ * entered in a terminal.
+ */
 export function commandFor(action: Action, product: Product): string | null | undefined {
   const client = product === 'incus' ? 'incus' : 'lxc';
   const ofCluster = (name: string, ...words: string[]) => named(client, ['cluster', ...words], name);
@@ -117,7 +127,7 @@ export function commandFor(action: Action, product: Product): string | null | un
       const projects = new Set(action.instances.map(({ project }) => project));
       const [project = ''] = projects;
       if (projects.size !== 1) return undefined;
-      // LXD starts what is frozen; Incus has a word for it.
+      // LXD unfreezes with `start`. Incus has `resume`.
       const command =
         product === 'incus' && action.change === 'unfreeze' ? 'resume' : INSTANCE_COMMANDS[action.change];
       const force = action.force && (command === 'stop' || command === 'restart') ? ['--force'] : [];

@@ -1,4 +1,4 @@
-/** Puts a text on the clipboard; false: the browser does not let us. Only right after a key or a press of the viewer. */
+/** Returns false if the browser blocks clipboard access. Must be called from a user gesture. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -8,7 +8,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** Browsers have the clipboard proper only on https and on this machine's own address; by this they copy anywhere. */
+/** The Clipboard API requires HTTPS or localhost. `execCommand` also works over plain HTTP. */
 function copyTheOldWay(text: string): boolean {
   let copied = false;
   const fill = (event: ClipboardEvent): void => {

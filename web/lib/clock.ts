@@ -1,14 +1,17 @@
-/** The proxy's clock as this page estimates it: all times in answers are meant by that clock, and by no other. */
+/**
+ * Estimates the proxy's clock. All timestamps in responses come from that clock, so ages must not be computed
+ * with the browser's.
+ */
 
-/** The two clocks of a browser at one moment, ms. The first stops while the machine sleeps, the second may be set. */
+/** The monotonic clock pauses while the machine sleeps. The wall clock can be adjusted. */
 export type ClockReading = { monotonicMs: number; wallMs: number };
 
-/** The proxy's clock as a frame told it, and what our own clocks read when it came. */
+/** A timestamp from the proxy, and the browser's clocks when it arrived. */
 export type Mark = { proxyMs: number; reading: ClockReading };
 
 /**
- * The proxy's time (ms UTC) at `reading`. Of our two clocks the one that went further counts: data seem older than
- * they are after a clock was set, but never younger after a sleep.
+ * Estimates the proxy's time at `reading`. Uses the browser clock that advanced further, so data may look too
+ * old after a clock change but never too fresh after a sleep.
  */
 export function estimateMs({ proxyMs, reading: then }: Mark, reading: ClockReading): number {
   const elapsedMs = Math.max(reading.monotonicMs - then.monotonicMs, reading.wallMs - then.wallMs, 0);
@@ -16,21 +19,24 @@ export function estimateMs({ proxyMs, reading: then }: Mark, reading: ClockReadi
 }
 
 export type ProxyClock = {
-  /** Takes a time that the proxy has just sent. The first one is told to every reader at once: until then all went by a clock that may be wrong. */
+  /**
+   * Synchronizes with a timestamp that the proxy just sent. The first call notifies listeners immediately,
+   * because the browser's clock may have been wrong.
+   */
   sync(proxyMs: number): void;
-  /** The proxy's time now, ms UTC; by our own wall clock until the proxy has told us its own. */
+  /** The proxy's current time in Unix milliseconds. Uses the browser's wall clock until the first `sync`. */
   nowMs(): number;
-  /** The proxy's time at the last tick: the same for every reader until the next. */
+  /** The proxy's time at the last tick. It is stable until the next tick. */
   tickMs(): number;
-  /** Reads the clocks now, as after a sleep, when the timer is late. */
+  /** Ticks immediately, for when the timer is late, as after a sleep. */
   tick(): void;
-  /** Calls back with each tick, once a second while anybody listens. Returns the end of it. */
+  /** Calls `listener` once per second. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
 };
 
 const TICK_MS = 1000;
 
-/** A clock for the whole page, with one timer, aligned to whole seconds of the proxy's time. */
+/** Creates the page's shared clock. Its single timer is aligned to whole seconds of the proxy's time. */
 export function createProxyClock(read: () => ClockReading): ProxyClock {
   let mark: Mark | null = null;
   const listeners = new Set<() => void>();
@@ -49,7 +55,7 @@ export function createProxyClock(read: () => ClockReading): ProxyClock {
     if (listeners.size > 0) timer = setTimeout(tick, TICK_MS - (tickMs % TICK_MS));
   };
 
-  /** What was drawn by the last tick need not be drawn again in the same second. */
+  /** Skips the initial tick if the second has not changed, to avoid a redundant render. */
   const begin = (): void => {
     const now = nowMs();
     if (Math.floor(now / TICK_MS) !== Math.floor(tickMs / TICK_MS)) tick();

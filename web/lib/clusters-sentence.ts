@@ -1,7 +1,7 @@
 import { LEVEL_RANK } from '~domain/assess.ts';
 import type { Level } from '~wire/verdict.ts';
 
-/** How several clusters are, in one line, the worst first. `proxyLost`: this page has heard nothing for a while. */
+/** Summarizes several clusters in one sentence, worst level first. */
 export function clustersSentence(levels: readonly Level[], proxyLost: boolean): string {
   if (proxyLost && levels.every((level) => level === 'unknown'))
     return 'No data: this page cannot reach Rollcall.';

@@ -1,30 +1,30 @@
-/** LXD's lifecycle events in readable words. An action that is not known is told in LXD's own. Pure. */
+/** Describes LXD lifecycle events. Unknown actions are shown with their LXD name. */
 import type { LifecycleEvent } from '~wire/event.ts';
 import { instanceLabel } from '~domain/instance.ts';
 import { MIGRATED, describeMove } from '~domain/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
 import { decoded } from './foreign.ts';
 
-/** `before` and `after` are ours; `name` comes from the cluster, and is empty where none helps. */
+/** `name` is untrusted text from the cluster and may be empty. `before` and `after` surround it. */
 export type EventWords = { before: string; name: string; after: string };
 
 /** The instances that are listed nearby. A name that several of them share is shown with its project. */
 export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
 
-/** Told as LXD does, but for a few. */
+/** Maps the last part of an action name to a verb. */
 const VERBS: ReadonlyMap<string, string> = new Map([
   ...[
     ...['acknowledged', 'added', 'attached', 'created', 'deleted', 'detached', 'evacuated', 'paused'],
     ...['refreshed', 'removed', 'renamed', 'reset', 'restarted', 'restored', 'resumed', 'started', 'stopped'],
   ].map((verb) => [verb, verb] as const),
   ['migrated', 'moved'],
-  ['pushed', 'put'],
+  ['pushed', 'uploaded'],
   ['retrieved', 'downloaded'],
   ['shutdown', 'shut down'],
   ['updated', 'changed'],
 ]);
 
-/** What it was done to. Instances are what is meant unless something else is said. */
+/** Maps the resource type to a noun. Instances are the default subject and need none. */
 const NOUNS: ReadonlyMap<string, string> = new Map([
   ...[
     ...['certificate', 'cluster-group', 'cluster-link', 'identity', 'image', 'image-alias', 'network'],
@@ -47,38 +47,38 @@ function manyOf(noun: string): string {
   return noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}${noun.endsWith('s') ? 'es' : 's'}`;
 }
 
-/** Actions that are no verb and noun, or whose subject nobody would know by its name: one, and many. */
+/** Fixed phrases for actions that do not fit "verb noun name", or whose subject has no readable name. */
 const PHRASES: ReadonlyMap<string, readonly [one: string, many: string]> = new Map<
   string,
   readonly [string, string]
 >([
   ['cluster-certificate-updated', ['changed the cluster certificate', 'changed the cluster certificate']],
   ['cluster-disabled', ['left the cluster', 'left the cluster']],
-  ['cluster-enabled', ['made the server a cluster', 'made the server a cluster']],
-  ['cluster-token-created', ['made a join token', 'made join tokens']],
+  ['cluster-enabled', ['enabled clustering', 'enabled clustering']],
+  ['cluster-token-created', ['created a join token', 'created join tokens']],
   ['config-updated', ["changed the server's configuration", "changed the server's configuration"]],
-  ['operation-cancelled', ['cancelled an operation', 'cancelled operations']],
+  ['operation-cancelled', ['canceled an operation', 'canceled operations']],
   ['warning-acknowledged', ['acknowledged a warning', 'acknowledged warnings']],
   ['warning-deleted', ['deleted a warning', 'deleted warnings']],
   ['warning-reset', ['set a warning to new', 'set warnings to new']],
 ]);
 
-/** What is done inside an instance; its name stands last. */
+/** Actions inside an instance. The instance name follows the phrase. */
 const INSIDE: ReadonlyMap<string, string> = new Map([
   ['instance-console', 'opened the console of'],
   ['instance-console-reset', 'cleared the console log of'],
   ['instance-console-retrieved', 'read the console log of'],
   ['instance-exec', 'ran a command in'],
   ['instance-file-deleted', 'deleted a file in'],
-  ['instance-file-pushed', 'put a file into'],
-  ['instance-file-retrieved', 'read a file of'],
+  ['instance-file-pushed', 'uploaded a file to'],
+  ['instance-file-retrieved', 'read a file from'],
   ['instance-metadata-updated', 'changed the image metadata of'],
 ]);
 
 const FINGERPRINT = /^[0-9a-f]{64}$/;
 const FINGERPRINT_SHOWN = 12;
 
-/** The beginning of a certificate's or an image's fingerprint, as LXD's own lists have it; any other name as it is. */
+/** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
 const shortName = (name: string): string =>
   FINGERPRINT.test(name) ? name.slice(0, FINGERPRINT_SHOWN) : name;
 
@@ -89,7 +89,7 @@ function parsed(action: string): { verb: string; noun: string } | null {
   return verb === undefined || noun === undefined ? null : { verb, noun };
 }
 
-/** What an event is about, by the name that LXD's own commands use: `web-1`, `shop/db`, and of a snapshot `web-1/daily`. */
+/** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
 export function nameOf(
   { action, source, subject, project }: LifecycleEvent,
   nearby: NearbyInstances = [],
@@ -101,7 +101,7 @@ export function nameOf(
   return ofPart ? `${label}/${subject}` : label;
 }
 
-/** Events of one action, as one line: `started web-1`, `started 12 instances`. */
+/** Describes events with the same action in one line: `started web-1`, `started 12 instances`. */
 export function describeEvents(
   events: readonly [LifecycleEvent, ...LifecycleEvent[]],
   nearby: NearbyInstances = [],
@@ -122,7 +122,7 @@ export function describeEvents(
     };
   }
   const { verb, noun } = known;
-  // One thing that the same is done to again and again is still one thing.
+  // Count distinct subjects, because an action can be repeated on the same one.
   const names = new Map(
     events.map((event) => [inside === undefined ? `${event.project} ${event.source}` : nameOf(event), event]),
   );
@@ -136,7 +136,7 @@ export function describeEvents(
 
 const times = (count: number): string => (count === 1 ? '' : `${count} times`);
 
-/** Who asked for it: `5aefa2e81b15 (tls)`, `root (unix)`; null where LXD does not say. */
+/** The requestor, such as `5aefa2e81b15 (tls)` or `root (unix)`. Null if LXD does not report one. */
 export function actorOf({ requestor }: LifecycleEvent): string | null {
   if (requestor === null) return null;
   const { username, protocol } = requestor;

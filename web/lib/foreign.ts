@@ -1,6 +1,6 @@
-/** Text from a cluster may be anything and any length. Pure helpers that keep it from doing harm. */
+/** Helpers for displaying text from a cluster, which can have any content and length. */
 
-/** At most `max` UTF-16 units of `text`, with an ellipsis where something was left out; never half a character. */
+/** Truncates to `max` UTF-16 code units with an ellipsis, without splitting a surrogate pair. */
 export function clip(text: string, max: number): string {
   if (text.length <= max) return text;
   const cut = text.slice(0, max - 1);
@@ -8,7 +8,7 @@ export function clip(text: string, max: number): string {
   return `${half ? cut.slice(0, -1) : cut}…`;
 }
 
-/** A part of a path as it was meant; as it is where it is no such thing. */
+/** Decodes a URL path segment. Returns it unchanged if the encoding is invalid. */
 export function decoded(part: string): string {
   try {
     return decodeURIComponent(part);
@@ -17,12 +17,15 @@ export function decoded(part: string): string {
   }
 }
 
-/** A piece of a sentence: plain words, or one of the names it is about. */
+/** A part of a sentence: plain text or a name. */
 export type Piece = { text: string; name: boolean };
 
 const INSIDE_NAME = /[\p{L}\p{N}_-]/u;
 
-/** Takes a sentence apart at whole occurrences of `names`, so that each can be linked and isolated. Joined, the pieces are the sentence. */
+/**
+ * Splits a sentence at whole-word occurrences of `names`, so that each name can be linked and bidi-isolated.
+ * The parts concatenate to the original sentence.
+ */
 export function splitAtNames(sentence: string, names: readonly string[]): Piece[] {
   const longestFirst = names
     .filter((name) => name !== '' && sentence.includes(name))
@@ -50,6 +53,8 @@ function standsAt(sentence: string, name: string, at: number): boolean {
   return !INSIDE_NAME.test(sentence.charAt(at - 1)) && !INSIDE_NAME.test(sentence.charAt(at + name.length));
 }
 
-/** Where nothing can isolate a text: without what would turn around, or break, the line that it is in. */
+/**
+ * Removes control and bidi characters, for places where `<bdi>` is not available, such as the document title.
+ */
 export const undirected = (text: string): string =>
   text.replaceAll(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, '');

@@ -6,18 +6,18 @@ const older = { product: 'lxd' } as const;
 const newer = { product: 'lxd', hasIdentities: true } as const;
 
 test.each([
-  ['restricted', [], 'change nothing in it'],
-  ['restricted', ['default'], 'can change what is in them'],
-  ['unrestricted', [], 'can change everything'],
+  ['restricted', [], 'read-only access to the cluster'],
+  ['restricted', ['default'], 'can modify their instances'],
+  ['unrestricted', [], 'can change anything'],
   ['identity', [], 'the permissions of its groups'],
 ] satisfies [Grant['kind'], string[], string][])('%s, projects %j: %s', (kind, projects, words) => {
   expect(grantMeans({ kind, projects, groups: [] }, older)).toContain(words);
 });
 
-test('where a server has identities, one that may only view is what it advises, and nothing else', () => {
+test('recommends only a view-only identity if the server supports identities', () => {
   for (const kind of ['restricted', 'unrestricted'] as const) {
     const words = grantMeans({ kind, projects: [], groups: [] }, newer);
-    expect(words).toMatch(/An identity that may only view shows everything and changes nothing\.$/);
+    expect(words).toMatch(/A view-only identity has full read access and no write access\.$/);
     expect(grantMeans({ kind, projects: [], groups: [] }, older)).not.toContain('identity');
   }
 });

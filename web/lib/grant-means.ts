@@ -1,24 +1,26 @@
-/** What Rollcall's certificate may do, and what would suit Rollcall better. Apart from the words of the first page, which it is too long for. */
+/**
+ * Explains the permissions of Rollcall's certificate and suggests a better alternative. This is a separate
+ * module to keep the long texts out of the initial bundle.
+ */
 import type { Grant } from '~wire/grant.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';
 
-/** What its rights go by. */
 export type Server = Pick<ClusterIdentity, 'product' | 'hasIdentities'>;
 
 export function grantMeans(grant: Grant | null, server: Server): string {
   const viewer = server.hasIdentities
-    ? ' An identity that may only view shows everything and changes nothing.'
+    ? ' A view-only identity has full read access and no write access.'
     : '';
   switch (grant?.kind) {
     case undefined:
       return 'Its permissions are unknown.';
     case 'unrestricted':
-      return `It shows everything. Anyone with its key can change everything in the cluster.${viewer || ' A restricted one can change nothing, but shows neither instances nor warnings.'}`;
+      return `It has full access: anyone with its key can change anything in the cluster.${viewer || ' A restricted certificate is read-only but cannot see instances or warnings.'}`;
     case 'identity':
       return 'It has the permissions of its groups.';
     case 'restricted':
       return grant?.projects.length === 0
-        ? `It can read the cluster and change nothing in it. It shows neither instances nor warnings.${viewer || ' One that names projects shows their instances, but can also change them.'}`
-        : `It can read the cluster and the instances of these projects. Anyone with its key can change what is in them: instances, profiles, images.${viewer}`;
+        ? `It has read-only access to the cluster and cannot see instances or warnings.${viewer || ' To show instances, give it access to their projects. This also lets it modify them.'}`
+        : `It can read the cluster and the instances in these projects. Anyone with its key can modify their instances, profiles and images.${viewer}`;
   }
 }

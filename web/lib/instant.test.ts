@@ -12,12 +12,12 @@ import {
 } from './instant.ts';
 
 const zones = fc.constantFrom(...Intl.supportedValuesOf('timeZone'));
-/** Whole seconds: clocks show no less. Before, offsets were not of whole minutes. */
+/** Whole seconds, to match the displayed precision. Some zones had sub-minute offsets before 1975. */
 const moments = fc
   .integer({ min: Date.UTC(1975, 0) / 1000, max: Date.UTC(2037, 0) / 1000 })
   .map((seconds) => seconds * 1000);
 
-/** What a clock in the zone shows, read by other means: as if it were UTC. */
+/** An independent implementation of the zone's local time, encoded as UTC. */
 function wallMs(atMs: number, timeZone: string): number {
   const shown = new Date(atMs).toLocaleString('sv-SE', { timeZone });
   return Date.parse(`${shown.replace(' ', 'T')}Z`);

@@ -1,28 +1,28 @@
-/** Moments in words. The zone is always part of them. */
+/** Formats timestamps. A displayed time always includes its time zone. */
 
-/** The zone that times are shown in: `utc`, `local` (that of the viewer's machine), or any by its IANA name. */
+/** The display time zone: `utc`, `local` (the user's system zone) or an IANA name. */
 export type Zone = string;
 
-/** A name of the tz database; Intl takes offsets, too, but those are no zones. */
+/** Matches IANA names only. `Intl` would also accept plain offsets. */
 const ZONE_NAME = /^[a-z][\w+/-]*$/i;
 
-/** The zone of that name, as it is written properly; null: there is none. */
+/** Normalizes the case of a zone name. Returns null if the zone does not exist. */
 export function toZone(name: string): Zone | null {
   if (name === 'local' || /^utc$/i.test(name)) return name.toLowerCase();
   if (!ZONE_NAME.test(name)) return null;
   try {
     const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions();
-    // Some names are others' by now, and stay what somebody chose.
+    // `Intl` resolves aliases to another name. Keep the name that the user selected.
     return timeZone.toLowerCase() === name.toLowerCase() ? timeZone : name;
   } catch {
     return null;
   }
 }
 
-/** What `local` is where the zone of this machine is not meant; undefined: it is. */
+/** Overrides the `local` zone. Undefined uses the system zone. */
 let localZone: Zone | undefined;
 
-/** The proxy renders pages for people who are elsewhere. */
+/** For server-side rendering, where the user's zone differs from the proxy's. */
 export function setLocalZone(zone: Zone | undefined): void {
   localZone = zone;
 }
@@ -40,7 +40,7 @@ const OPTIONS: Intl.DateTimeFormatOptions = {
   timeZoneName: 'short',
 };
 
-/** Formats are dear to make, and every time on a page asks for one. */
+/** Creating an `Intl.DateTimeFormat` is expensive, so cache one per zone. */
 function cached(options: Intl.DateTimeFormatOptions): (zone: Zone) => Intl.DateTimeFormat {
   const formats = new Map<Zone, Intl.DateTimeFormat>();
   return (chosen) => {
@@ -59,7 +59,7 @@ function cached(options: Intl.DateTimeFormatOptions): (zone: Zone) => Intl.DateT
 const inWords = cached(OPTIONS);
 const offsetOnly = cached({ timeZoneName: 'longOffset' });
 
-/** Every row of a table asks for the same few moments each second. */
+/** Table rows format the same few timestamps every second. */
 const known = new Map<string, Parts>();
 const MOST_KNOWN = 500;
 
@@ -82,32 +82,38 @@ function readParts(atMs: number, zone: Zone): Parts {
   };
 }
 
-/** The clock alone, `03:12:07`, for where the zone stands right beside it. */
+/** `03:12:07`. Use it only next to a time zone label. */
 export const formatClock = (atMs: number, zone: Zone): string => partsOf(atMs, zone).time;
 
-/** What a zone calls itself at a moment: `UTC`, `CET`, `GMT-5`. It differs wherever a clock shows the same time twice. */
+/**
+ * The zone's abbreviation at a given time: `UTC`, `CET`, `GMT-5`. It disambiguates the hour that repeats when
+ * daylight saving time ends.
+ */
 export const zoneName = (atMs: number, zone: Zone): string => partsOf(atMs, zone).zone;
 
-/** The day where it is another than that of `nowMs`: `22 Nov 2026`; otherwise null. */
+/** `22 Nov 2026`, or null on the same day as `nowMs`. */
 export function formatDay(atMs: number, zone: Zone, nowMs: number): string | null {
   const { day } = partsOf(atMs, zone);
   return day === partsOf(nowMs, zone).day ? null : day;
 }
 
-/** `03:12:07 UTC`, with the day before it where that is another one: `22 Nov 2026, 03:12:07 UTC`. */
+/** `03:12:07 UTC` on the same day as `nowMs`, otherwise `22 Nov 2026, 03:12:07 UTC`. */
 export function formatInstant(atMs: number, zone: Zone, nowMs: number): string {
   const { time, zone: name } = partsOf(atMs, zone);
   const day = formatDay(atMs, zone, nowMs);
   return day === null ? `${time} ${name}` : `${day}, ${time} ${name}`;
 }
 
-/** `22 Nov 2026, 03:12:07 UTC`, for what is read on another day. */
+/** Always includes the date: `22 Nov 2026, 03:12:07 UTC`. */
 export function formatFull(atMs: number, zone: Zone): string {
   const { day, time, zone: name } = partsOf(atMs, zone);
   return `${day}, ${time} ${name}`;
 }
 
-/** `between 03:10:04 and 03:12:01 UTC`: at some time in there. The first names its day, and its zone, where they differ. */
+/**
+ * `between 03:10:04 and 03:12:01 UTC`. The dates and the first zone appear only if they differ between the
+ * two times.
+ */
 export function formatBetween(sinceMs: number, atMs: number, zone: Zone): string {
   const { day, time, zone: name } = partsOf(sinceMs, zone);
   const until = partsOf(atMs, zone);
@@ -117,7 +123,7 @@ export function formatBetween(sinceMs: number, atMs: number, zone: Zone): string
 
 const OFFSET = /([+-])(\d\d):(\d\d)(?::(\d\d))?$/;
 
-/** How far a zone is ahead of UTC at a moment, ms. */
+/** Positive for zones ahead of UTC. */
 export function zoneOffsetMs(atMs: number, zone: Zone): number {
   if (zone === 'utc') return 0;
   const [, sign, hours, minutes, seconds = 0] = OFFSET.exec(offsetOnly(zone).format(atMs)) ?? [];

@@ -12,7 +12,7 @@ const stroke = (key: string, change: Partial<Stroke> = {}): Stroke => ({
   ...change,
 });
 
-/** What a row of keys does, one after the other. */
+/** Returns the actions that a series of keystrokes triggers. */
 function play(...strokes: Stroke[]): Action[] {
   let begun: Begun = null;
   const actions: Action[] = [];
@@ -24,7 +24,7 @@ function play(...strokes: Stroke[]): Action[] {
   return actions;
 }
 
-/** The keys of the table as a browser reports them. */
+/** Converts a shortcut from the table to keystrokes. */
 const strokesOf = (keys: string): Stroke[] =>
   keys
     .split(' ')

@@ -1,6 +1,11 @@
-/** What keys do: the one table that both the keyboard and its help are made from, and the pure part of reading it. */
+/**
+ * The shortcut table, used by both the key handler and the help dialog, and the logic that matches keys
+ * against it.
+ */
 
-/** What a shortcut does. The others are the business of what has the focus: the table only tells of them. */
+/**
+ * Shortcuts without an action are handled by the focused component and are listed only for the help dialog.
+ */
 export type Action =
   | 'palette'
   | 'help'
@@ -21,16 +26,16 @@ export type Action =
   | 'row-first'
   | 'row-last';
 
-/** `keys`: one after the other; `Mod` is Ctrl, or Cmd on a Mac. */
+/** `keys` is a space-separated sequence. `Mod` is Ctrl, or Cmd on macOS. */
 export type Shortcut = { keys: string; words: string; action?: Action };
 
 export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[] }[] = [
   {
-    title: 'Anywhere',
+    title: 'Global',
     shortcuts: [
       { keys: 'Mod+k', words: 'Find a member, instance, cluster or page', action: 'palette' },
-      { keys: '?', words: 'This list', action: 'help' },
-      { keys: 'Escape', words: 'Close what is open' },
+      { keys: '?', words: 'Show shortcuts', action: 'help' },
+      { keys: 'Escape', words: 'Close dialog or menu' },
     ],
   },
   {
@@ -42,11 +47,11 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
     ],
   },
   {
-    title: 'Places',
+    title: 'Navigation',
     shortcuts: [
-      { keys: 'g o', words: 'Overview of this cluster', action: 'overview' },
-      { keys: 'g t', words: 'Timeline of this cluster', action: 'timeline' },
-      { keys: 'g i', words: 'Instances of this cluster', action: 'instances' },
+      { keys: 'g o', words: 'Cluster overview', action: 'overview' },
+      { keys: 'g t', words: 'Cluster timeline', action: 'timeline' },
+      { keys: 'g i', words: 'Cluster instances', action: 'instances' },
       { keys: 'g w', words: 'Wall display', action: 'wall' },
       { keys: 'g h', words: 'All clusters', action: 'clusters' },
       { keys: '[', words: 'Previous member', action: 'previous' },
@@ -55,13 +60,13 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
   },
   {
     title: 'Wall display',
-    shortcuts: [{ keys: 'f', words: 'Full screen, and back', action: 'full-screen' }],
+    shortcuts: [{ keys: 'f', words: 'Toggle full screen', action: 'full-screen' }],
   },
   {
     title: 'Lists',
     shortcuts: [
       { keys: '/', words: 'Filter', action: 'filter' },
-      { keys: 'Escape', words: 'Clear the filter, then leave it' },
+      { keys: 'Escape', words: 'Clear or exit the filter' },
       { keys: 'j', words: 'Next row', action: 'row-down' },
       { keys: 'k', words: 'Previous row', action: 'row-up' },
       { keys: 'Home', words: 'First row', action: 'row-first' },
@@ -71,43 +76,45 @@ export const SHORTCUTS: readonly { title: string; shortcuts: readonly Shortcut[]
   },
 ];
 
-/** What the lanes of the timeline do with keys while they have the focus, which nobody else then gets. */
+/** While the timeline lanes have focus, these keys take precedence over the global shortcuts. */
 export const LANE_SHORTCUTS: (typeof SHORTCUTS)[number] = {
-  title: 'Lanes of the timeline',
+  title: 'Timeline lanes',
   shortcuts: [
     { keys: 'ArrowUp', words: 'Lane above' },
     { keys: 'ArrowDown', words: 'Lane below' },
-    { keys: 'ArrowLeft', words: 'Change before, in this lane' },
-    { keys: 'ArrowRight', words: 'Change after, in this lane' },
-    { keys: 'p', words: 'Change before, in any lane' },
-    { keys: 'n', words: 'Change after, in any lane' },
-    { keys: '[', words: 'Earlier; also Shift with ←' },
-    { keys: ']', words: 'Later; also Shift with →' },
+    { keys: 'ArrowLeft', words: 'Previous change in this lane' },
+    { keys: 'ArrowRight', words: 'Next change in this lane' },
+    { keys: 'p', words: 'Previous change in any lane' },
+    { keys: 'n', words: 'Next change in any lane' },
+    { keys: '[', words: 'Pan left (or Shift+←)' },
+    { keys: ']', words: 'Pan right (or Shift+→)' },
     { keys: '+', words: 'Zoom in' },
     { keys: '-', words: 'Zoom out' },
-    { keys: 'Enter', words: 'Choose this time' },
-    { keys: 's', words: 'Start and end a selection' },
+    { keys: 'Enter', words: 'Select this time' },
+    { keys: 's', words: 'Start or end a selection' },
     { keys: 'z', words: 'Zoom to the selection' },
     { keys: 'm', words: 'Open the member' },
-    { keys: 'Escape', words: 'Clear selection, then time, then leave' },
+    { keys: 'Escape', words: 'Clear selection, then time, then exit' },
   ],
 };
 
 /**
- * A key going down. `key`: as the browser names it. `command`: with Ctrl or Cmd. `typing`: in a field, which wants the
- * letters for itself. `atMs`: by a clock that only goes forward.
+ * A keydown event. `command` is true with Ctrl or Cmd, `typing` is true in a text field, and `atMs` is
+ * monotonic.
  */
 export type Stroke = { key: string; command: boolean; typing: boolean; atMs: number };
 
-/** The beginning of a sequence, waiting for the rest. */
+/** The keys pressed so far in an incomplete sequence. */
 export type Begun = { keys: string; atMs: number } | null;
 
-/** How long (ms) the next key of a sequence may take. */
 export const SEQUENCE_MS = 1500;
 
 const ALL = SHORTCUTS.flatMap(({ shortcuts }) => shortcuts);
 
-/** What a key means after what was begun, and what is begun by then. A key that does not go on with a sequence counts by itself. */
+/**
+ * Returns the action for a keystroke and the new pending sequence. A key that does not continue the sequence
+ * is matched on its own.
+ */
 export function press(begun: Begun, stroke: Stroke): { action: Action | null; begun: Begun } {
   const { key, command, typing, atMs } = stroke;
   const alone = (command ? 'Mod+' : '') + (key.length > 1 ? key : key.toLowerCase());

@@ -23,10 +23,10 @@ it('makes an identity that may only view, where the server has them', () => {
   ]);
 });
 
-it('enrols one of the environment, which no command writes', () => {
+it('enrolls a cluster again if it is configured through environment variables', () => {
   const [, second] = stepsToNarrower({ name: 'lxd', product: null, from: 'environment' }, '');
   expect(second?.command).toBe('npx rollcall enroll --name lxd TOKEN');
-  expect(second?.what).toContain('unset the variables LXD_*');
+  expect(second?.what).toContain('unset the LXD_* variables');
 });
 
 it('gives no command that cannot be typed', () => {

@@ -1,4 +1,7 @@
-/** How an unrestricted certificate is replaced by one that may change nothing, as commands. docs/enrollment.md has the same steps. */
+/**
+ * The commands that replace an unrestricted certificate with a read-only one. docs/enrollment.md has the same
+ * steps.
+ */
 import { shellWord } from './cli.ts';
 import { RESTRICTED_TOKEN, VIEWER_TOKEN } from '~domain/grant.ts';
 import type { Server } from './grant-means.ts';
@@ -6,18 +9,18 @@ import type { Server } from './grant-means.ts';
 export { RESTRICTED_TOKEN, VIEWER_TOKEN };
 
 type Subject = Server & {
-  /** Of the cluster, in the settings. */
+  /** The cluster's name in the configuration. */
   name: string;
   from: 'file' | 'environment' | 'demo';
 };
 
-/** `command` null: a name in it cannot be typed. */
+/** `command` is null if a name cannot be entered in a terminal. */
 export type Step = { what: string; command: string | null };
 
 export const VIEWERS_GROUP =
   'lxc auth group create viewers && lxc auth group permission add viewers server viewer';
 
-/** `configOption`: what names the settings file, with a space before it, or nothing. */
+/** `configOption` is the flag for the configuration file with a leading space, or an empty string. */
 export function stepsToNarrower(subject: Subject, configOption: string | null): Step[] {
   const { name, product, from } = subject;
   const word = shellWord(name);
@@ -26,14 +29,14 @@ export function stepsToNarrower(subject: Subject, configOption: string | null): 
   const token = subject.hasIdentities
     ? [
         {
-          what: '1. On a member of the cluster, once, make a group that may only view',
+          what: '1. On a cluster member, create a view-only group (once)',
           command: VIEWERS_GROUP,
         },
-        { what: 'and a token for an identity in it', command: VIEWER_TOKEN },
+        { what: 'Then create a token for an identity in that group', command: VIEWER_TOKEN },
       ]
     : [
         {
-          what: '1. Make a token, on a member of the cluster',
+          what: '1. On a cluster member, create a token',
           command: RESTRICTED_TOKEN[product ?? 'lxd'],
         },
       ];
@@ -41,11 +44,11 @@ export function stepsToNarrower(subject: Subject, configOption: string | null): 
     ...token,
     from === 'file'
       ? {
-          what: "2. Run this on Rollcall's machine. It replaces the certificate at once, and prints the command that removes the old one",
+          what: '2. Run this on the Rollcall host. It replaces the certificate immediately and prints the command to remove the old one',
           command: enroll(`--renew ${word}`),
         }
       : {
-          what: "2. Run this on Rollcall's machine. Then unset the variables LXD_*, restart Rollcall, and remove the old certificate from the cluster",
+          what: '2. Run this on the Rollcall host. Then unset the LXD_* variables, restart Rollcall, and remove the old certificate from the cluster',
           command: enroll(`--name ${word}`),
         },
   ];

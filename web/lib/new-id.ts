@@ -1,4 +1,7 @@
-/** A random UUID. Browsers have `crypto.randomUUID()` only where the page came by https, and Rollcall may be served without. */
+/**
+ * Returns a random UUID. `crypto.randomUUID()` requires a secure context, and Rollcall may be served over
+ * plain HTTP.
+ */
 export function newId(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');

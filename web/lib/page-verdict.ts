@@ -1,4 +1,4 @@
-/** The verdict as a page may show it: the cluster's own, unless there was nobody to see it. */
+/** Adjusts the verdict for display when the proxy is unreachable or the selected time is in a data gap. */
 import { assess } from '~domain/assess.ts';
 import { formatDuration } from '~domain/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
@@ -7,17 +7,20 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { unwitnessedSentence } from '~domain/recording-gap.ts';
 import type { Verdict } from '~wire/verdict.ts';
 
-/** Who there is none of: `proxy`: one that speaks to this page. `witness`: one that was looking at that moment. Null: all are there. */
+/**
+ * Why data is missing: `proxy` if the page cannot reach the proxy, `witness` if Rollcall was not monitoring
+ * at the selected time.
+ */
 export type Missing = 'proxy' | 'witness' | null;
 
 type Judged = { nowMs: number; missing: Missing; verdict: Verdict };
 
-/** Several parts of a page ask the same in the same second. */
+/** Several components request the same verdict on each clock tick. */
 const judged = new WeakMap<ClusterSnapshot, Judged>();
 
 /**
- * Judges a snapshot at `nowMs`. Once it is too old because the proxy is out of reach, or was not looking, nothing is said
- * of the cluster: that nobody answers the proxy is not known either.
+ * Assesses a snapshot at `nowMs`. If it is stale for one of the `MissingDataCause` reasons, the verdict has
+ * no reasons, because the cluster itself may be healthy.
  */
 export function pageVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: Missing): Verdict {
   const before = judged.get(snapshot);
@@ -40,7 +43,7 @@ function judge(snapshot: ClusterSnapshot, nowMs: number, missing: Missing): Verd
 const lostSentence = (ageMs: number): string =>
   `No data for ${formatDuration(ageMs)}: this page cannot reach Rollcall.`;
 
-/** The same of a cluster in a list that the proxy made at `listedAtMs`. */
+/** Like `pageVerdict`, for an entry in the cluster list that the proxy built at `listedAtMs`. */
 export function pageSummary(
   summary: ClusterSummary,
   listedAtMs: number,

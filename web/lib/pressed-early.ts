@@ -1,13 +1,19 @@
-/** Keys and buttons that were pressed on what the proxy has rendered, before the page could act on them: index.html keeps them. */
+/**
+ * Replays the key presses and button clicks that an inline script captured on the server-rendered page before
+ * hydration.
+ */
 
 declare global {
   interface Window {
-    /** Null: the page listens itself. */
+    /** Null once the app handles events itself. */
     pressedEarly?: Event[] | null;
   }
 }
 
-/** Has them happen again, each after all that the one before has changed. Links and menus have worked by themselves. */
+/**
+ * Replays the events in order and lets React update between them. Links and popovers are skipped because they
+ * work without JavaScript.
+ */
 export async function pressAgain(): Promise<void> {
   const events = window.pressedEarly ?? [];
   window.pressedEarly = null;

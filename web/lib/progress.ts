@@ -1,4 +1,4 @@
-/** The progress of an operation, out of LXD's words for it. Pure. */
+/** Extracts the progress and subjects of an LXD operation. */
 import { instanceLabel } from '~domain/instance.ts';
 import { isMoveCopy } from '~domain/instance-events.ts';
 import type { Operation } from '~wire/operation.ts';
@@ -6,22 +6,27 @@ import { decoded } from './foreign.ts';
 
 const PERCENT = /(\d{1,3}(?:\.\d+)?)\s?%/;
 
-/** The share (0 to 1) that `rootfs: 45% (12.3MB/s)` tells of; null where it tells of none. */
+/**
+ * Parses text such as `rootfs: 45% (12.3MB/s)` into a fraction from 0 to 1. Null if there is no percentage.
+ */
 export function progressShare(progress: string | null): number | null {
   const percent = Number(PERCENT.exec(progress ?? '')?.[1] ?? Number.NaN);
   return percent >= 0 && percent <= 100 ? percent / 100 : null;
 }
 
-/** What an API path is about, by its name: `web-1` of `/1.0/instances/web-1?project=x`; the path where it names nothing. */
+/**
+ * The resource name in an API path: `web-1` for `/1.0/instances/web-1?project=x`. Falls back to the whole
+ * path.
+ */
 export const subjectName = (path: string): string =>
   decoded(path.split('?', 1)[0]?.split('/').at(-1) ?? '') || path;
 
-/** The names of an operation's subjects, with instances as `instanceLabel` has them. */
+/** The names of an operation's subjects. Instances are formatted with `instanceLabel`. */
 export function subjectLabels({ subjects, project = 'default' }: Operation): string[] {
   const labels = subjects.map((path) => {
     const name = subjectName(path);
     if (!/^\/1\.0\/instances\/[^/]+$/.test(path)) return name;
-    return isMoveCopy(name) ? '(copy for a move)' : instanceLabel({ project, name });
+    return isMoveCopy(name) ? '(temporary copy)' : instanceLabel({ project, name });
   });
   return [...new Set(labels)];
 }

@@ -1,14 +1,14 @@
-/** Moments as they stand in addresses, for people and programs alike: `2026-11-20T03:12:07Z`. */
+/** The timestamp format used in URLs: `2026-11-20T03:12:07Z`. */
 
-/** With its zone. In an address a `+` reads as a space. */
+/** The offset is required. A space is accepted for `+`, because query strings decode `+` as a space. */
 const INSTANT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?(?:Z|[+ -]\d\d:\d\d)$/;
 
-/** Ms since 1970 UTC; null: it is no moment. */
+/** Returns Unix milliseconds, or null if the text is invalid. */
 export function parseRfc3339(text: string | null): number | null {
   if (text === null || !INSTANT.test(text)) return null;
   const atMs = Date.parse(text.replace(' ', '+'));
   return Number.isNaN(atMs) ? null : atMs;
 }
 
-/** In UTC, with no more digits than it needs. */
+/** Formats in UTC and omits zero milliseconds. */
 export const formatRfc3339 = (atMs: number): string => new Date(atMs).toISOString().replace('.000Z', 'Z');

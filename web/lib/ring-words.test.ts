@@ -11,53 +11,53 @@ const lacking: PartState = { ...failed('not-implemented', null), status: 'unsupp
 const refused: PartState = { ...failed('forbidden', null), status: 'refused' };
 const untrusted: PartState = { ...failed('untrusted', null), status: 'refused' };
 
-describe('what is said of a part', () => {
+describe('poll status messages', () => {
   it.each<[Topic, PartState, ClusterIdentity, string | undefined, string]>([
     [
       'state',
       lacking,
       lxd5,
       'load',
-      'LXD 5.0 does not report load: needs the API extension cluster_member_state.',
+      'LXD 5.0 does not report load: requires the API extension cluster_member_state.',
     ],
     [
       'state',
       lacking,
       lxd5,
       undefined,
-      'LXD 5.0 does not report load, uptime and free memory: needs the API extension cluster_member_state.',
+      'LXD 5.0 does not report load, uptime and free memory: requires the API extension cluster_member_state.',
     ],
     [
       'groups',
       lacking,
       { ...cluster, product: null, serverVersion: null },
       undefined,
-      'This server does not report cluster groups: needs the API extension clustering_groups.',
+      'This server does not report cluster groups: requires the API extension clustering_groups.',
     ],
     [
       'warnings',
       refused,
       incus,
       undefined,
-      "No access to warnings: Rollcall's certificate lacks the right. An unrestricted one has access, but could also change everything.",
+      "No access to warnings: Rollcall's certificate lacks permission. An unrestricted certificate can read this, but can also modify anything.",
     ],
     [
       'instances',
       refused,
       lxd5,
       undefined,
-      "No access to instances: Rollcall's certificate lacks the right. One that names projects has access, but could also change what is in them.",
+      "No access to instances: Rollcall's certificate lacks permission. A certificate with project access can read this, but can also modify those projects.",
     ],
     [
       'operations',
       refused,
       { ...cluster, hasIdentities: true },
       undefined,
-      "No access to operations: Rollcall's certificate lacks the right. An identity that may only view has access, and can change nothing.",
+      "No access to operations: Rollcall's certificate lacks permission. Use a view-only identity for read-only access.",
     ],
     ['warnings', untrusted, lxd5, undefined, "No access to warnings: Rollcall's certificate is not trusted."],
-    ['pools', pendingPart, lxd5, undefined, 'Storage pools: not read yet.'],
-    ['pools', failed('timeout', 1000), lxd5, undefined, 'Storage pools could not be read: no answer.'],
+    ['pools', pendingPart, lxd5, undefined, 'Storage pools: not loaded yet.'],
+    ['pools', failed('timeout', 1000), lxd5, undefined, 'Storage pools could not be read: no response.'],
   ])('%s, %j', (topic, part, identity, what, words) => {
     expect(ringWords(topic, part, identity, what)).toBe(words);
   });

@@ -1,21 +1,20 @@
-/** Why something of a cluster is not shown, in the words of the page, and what would help. Pure. */
+/** Messages that explain why polled data is missing and how to fix it. */
 import type { ClusterIdentity, Failure, PartState, Rings } from '~wire/snapshot.ts';
 import { failureWord } from '~domain/witness.ts';
 
-/** What a part tells of. */
 export type Topic = keyof Rings | 'groups';
 
 type TopicWords = {
   what: string;
-  /** The API extension that brings it. */
+  /** The API extension that the data requires. */
   extension: string;
-  /** Which certificate may read it, and what it could change. */
+  /** How to get read access, and the write access that comes with it. */
   grant: Wider;
 };
 
 type Wider = { which: string; mayChange: string };
-const UNRESTRICTED: Wider = { which: 'An unrestricted one', mayChange: 'everything' };
-const WITH_PROJECTS: Wider = { which: 'One that names projects', mayChange: 'what is in them' };
+const UNRESTRICTED: Wider = { which: 'An unrestricted certificate', mayChange: 'anything' };
+const WITH_PROJECTS: Wider = { which: 'A certificate with project access', mayChange: 'those projects' };
 
 const TOPICS: Readonly<Record<Topic, TopicWords>> = {
   state: {
@@ -32,7 +31,7 @@ const TOPICS: Readonly<Record<Topic, TopicWords>> = {
   groups: { what: 'cluster groups', extension: 'clustering_groups', grant: UNRESTRICTED },
 };
 
-/** `LXD 5.0`, `Incus 6.0`: product and version as its users speak of it. */
+/** The product name with its major and minor version: `LXD 5.0`, `Incus 6.0`. */
 function serverWords({ product, serverVersion }: ClusterIdentity): string {
   if (product === null) return 'This server';
   const name = product === 'incus' ? 'Incus' : 'LXD';
@@ -41,8 +40,7 @@ function serverWords({ product, serverVersion }: ClusterIdentity): string {
 }
 
 /**
- * What to say of a part that is not well, as one sentence; null of one that is. `what`: narrower than all that the part
- * tells of, such as "load" alone.
+ * Returns null if the poll fully succeeded. `subject` overrides the topic's noun, for example with "load".
  */
 export function ringWords(
   topic: Topic,
@@ -55,23 +53,23 @@ export function ringWords(
     case 'ok':
       return failure === null ? null : `Not all ${what} could be read (${failure.message}).`;
     case 'pending':
-      return `${capital(what)}: not read yet.`;
+      return `${capital(what)}: not loaded yet.`;
     case 'unsupported':
-      return `${serverWords(cluster)} does not report ${what}: needs the API extension ${extension}.`;
+      return `${serverWords(cluster)} does not report ${what}: requires the API extension ${extension}.`;
     case 'refused': {
       if (failure?.kind === 'untrusted')
         return `No access to ${what}: Rollcall's certificate is not trusted.`;
-      const refused = `No access to ${what}: Rollcall's certificate lacks the right.`;
+      const refused = `No access to ${what}: Rollcall's certificate lacks permission.`;
       return cluster.hasIdentities
-        ? `${refused} An identity that may only view has access, and can change nothing.`
-        : `${refused} ${grant.which} has access, but could also change ${grant.mayChange}.`;
+        ? `${refused} Use a view-only identity for read-only access.`
+        : `${refused} ${grant.which} can read this, but can also modify ${grant.mayChange}.`;
     }
     case 'failed':
-      return `${capital(what)} could not be read: ${failure === null ? 'no answer' : reasonWords(failure)}.`;
+      return `${capital(what)} could not be read: ${failure === null ? 'no response' : reasonWords(failure)}.`;
   }
 }
 
-/** What a server says itself of its errors names the cause, such as a storage pool that hangs. */
+/** Includes the server's error message, which often names the cause, such as a hung storage pool. */
 const reasonWords = ({ kind, message }: Failure): string =>
   kind === 'lxd-error' || kind === 'garbage' ? `${failureWord(kind)} (${message})` : failureWord(kind);
 

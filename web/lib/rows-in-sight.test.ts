@@ -24,7 +24,7 @@ describe('rows in sight', () => {
         if (least === undefined || most === undefined) return;
         expect(first).toBe(Math.max(0, least - more));
         expect(end).toBeGreaterThan(most);
-        // The one that begins just where the window ends may be among them.
+        // The range may include the row that starts exactly at the bottom of the viewport.
         expect(end).toBeLessThanOrEqual(Math.min(heights.length, most + 2 + more));
       }),
     );

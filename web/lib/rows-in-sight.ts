@@ -1,19 +1,19 @@
-/** Which rows of a long list can be seen. Pure. */
+/** Computes the visible rows of a virtualized list. */
 
-/** The part of a list that can be seen: how far it is scrolled, and how high its window is, pixels. */
+/** The scroll offset and height of the list's scroll container. */
 export type Window = { topPx: number; heightPx: number };
 
-/** The index of the first row, and of the one after the last. */
+/** Row indexes. `end` is exclusive. */
 export type RowRange = { first: number; end: number };
 
-/** Where each row begins, and at the end where the last one ends, pixels. */
+/** Returns each row's top offset in pixels, followed by the total height. */
 export function topsOf(count: number, heightPx: (index: number) => number): Float64Array {
   const tops = new Float64Array(count + 1);
   for (let index = 0; index < count; index += 1) tops[index + 1] = (tops[index] ?? 0) + heightPx(index);
   return tops;
 }
 
-/** The first index of which a row begins beyond `px`; as many as there are tops where none does. */
+/** Binary search for the first offset greater than `px`. Returns `tops.length` if there is none. */
 function firstBeyond(tops: Float64Array, px: number): number {
   let [low, high] = [0, tops.length];
   while (low < high) {
@@ -24,7 +24,10 @@ function firstBeyond(tops: Float64Array, px: number): number {
   return low;
 }
 
-/** The rows in sight, and `more` on either side, so that a key or a turn of the wheel finds them there. */
+/**
+ * The visible rows plus `overscan` rows on each side, so that short scrolls reach rows that are already
+ * rendered.
+ */
 export function rowsInSight(tops: Float64Array, { topPx, heightPx }: Window, more: number): RowRange {
   const count = tops.length - 1;
   const first = firstBeyond(tops, topPx) - 1;
@@ -36,8 +39,8 @@ export function rowsInSight(tops: Float64Array, { topPx, heightPx }: Window, mor
 }
 
 /**
- * The rows that are drawn whole after one more step of `most` rows, as far as they are among those in the document. Where none of
- * them is, it begins with the first one in sight.
+ * Extends the range of fully rendered rows by up to `limit` rows, within the mounted range. If the two ranges
+ * do not overlap, it restarts at the first visible row.
  */
 export function withMoreWhole(
   whole: RowRange,

@@ -1,13 +1,13 @@
-/** Which rows of a list are shown, and in which order. Pure. */
+/** Filters and sorts table rows. */
 import { compareNatural } from './natural.ts';
 
-/** `column` null: an order that is that of no column, such as the worst first. */
+/** A null `column` selects the table's default order, such as worst first. */
 export type Sort<Column extends string | null> = { column: Column; descending: boolean };
 
-/** What a row is sorted by; null: it is not known. */
+/** Null means unknown. */
 export type SortKey = string | number | null;
 
-/** Rows by a key of theirs. What is alike stays as it stood; what is not known is neither the least nor the most, and comes last. */
+/** A stable sort. Rows with an unknown key come last in both directions. */
 export function sortRows<Row>(
   rows: readonly Row[],
   keyOf: (row: Row) => SortKey,
@@ -24,10 +24,9 @@ export function sortRows<Row>(
     .map(({ row }) => row);
 }
 
-/** `text`: words that must all be found. `statuses`: any of these; none means every one. */
+/** A row must contain every word of `text` and have one of `statuses`. An empty list matches all statuses. */
 export type Filter = { text: string; statuses: readonly string[] };
 
-/** `wordsOf`: all of a row that can be looked for. */
 export const filterRows = <Row>(
   rows: readonly Row[],
   { text, statuses }: Filter,
@@ -40,7 +39,7 @@ export const filterRows = <Row>(
       (text.trim() === '' || hasWords(wordsOf(row).join('\n'), text)),
   );
 
-/** Whether a text has all of these words in it, whatever their case. */
+/** Case-insensitive. `words` is separated by whitespace. */
 export function hasWords(text: string, words: string): boolean {
   const low = text.toLowerCase();
   return words

@@ -1,15 +1,15 @@
-/** Stretches of time in which something stayed as it was, and where they lie on a line of pixels. Pure. */
+/** Time intervals with a constant value, and their mapping to pixels. */
 
-/** From `fromMs` up to but not including `toMs`; times are ms UTC. */
+/** Unix milliseconds. `toMs` is exclusive. */
 export type Bounds = { fromMs: number; toMs: number };
 
-/** `value` held all the time. It ends at Infinity where nothing else is known to have followed. */
+/** `toMs` is Infinity if the interval is still open. */
 export type Stretch<T> = Bounds & { value: T };
 
-/** Something that holds from a moment on, until the next begins. */
+/** A state that lasts until the next one starts. */
 type Begun = { fromMs: number };
 
-/** What begins one after another, oldest first, as stretches: equal neighbours are one. */
+/** Converts states, oldest first, to intervals and merges adjacent equal values. */
 export function stretchesOf<S extends Begun, T>(begun: readonly S[], valueOf: (item: S) => T): Stretch<T>[] {
   const stretches: Stretch<T>[] = [];
   for (const item of begun) {
@@ -23,8 +23,8 @@ export function stretchesOf<S extends Begun, T>(begun: readonly S[], valueOf: (i
 }
 
 /**
- * Ends the last stretch at `nowMs`. What was last confirmed at `knownUntilMs` is `unknown` from then on: nothing is drawn out
- * beyond what was seen.
+ * Closes the last interval at `nowMs`. The time after `knownUntilMs` gets the value `unknown`, so that a
+ * state is never drawn past its last observation.
  */
 export function endedAt<T>(
   stretches: readonly Stretch<T>[],
@@ -43,7 +43,7 @@ export function endedAt<T>(
   ];
 }
 
-/** How many of what is in order come first, for which `early` holds. */
+/** Binary search for the number of leading items that satisfy `early`. */
 function countEarly<T>(ordered: readonly T[], early: (item: T) => boolean): number {
   let low = 0;
   let high = ordered.length;
@@ -56,14 +56,16 @@ function countEarly<T>(ordered: readonly T[], early: (item: T) => boolean): numb
   return low;
 }
 
-/** The index of the stretch that holds at `atMs`; -1: none does. They are in order and do not overlap. */
+/**
+ * The index of the interval that contains `atMs`, or -1. The intervals must be sorted and must not overlap.
+ */
 export function indexAt(stretches: readonly Bounds[], atMs: number): number {
   const index = countEarly(stretches, ({ fromMs }) => fromMs <= atMs) - 1;
   const found = stretches[index];
   return found !== undefined && atMs < found.toMs ? index : -1;
 }
 
-/** Those that have a part in `bounds`. They are in order and do not overlap. */
+/** The intervals that overlap `bounds`. They must be sorted and must not overlap each other. */
 export function within<S extends Bounds>(stretches: readonly S[], { fromMs, toMs }: Bounds): S[] {
   return stretches.slice(
     countEarly(stretches, (stretch) => stretch.toMs <= fromMs),
@@ -71,21 +73,21 @@ export function within<S extends Bounds>(stretches: readonly S[], { fromMs, toMs
   );
 }
 
-/** Where a moment lies on a line of `widthPx` that stands for `bounds`; outside of it where the moment is. */
+/** Maps a time to an x position. The result is not clamped. */
 export const toPx = (atMs: number, { fromMs, toMs }: Bounds, widthPx: number): number =>
   ((atMs - fromMs) / (toMs - fromMs)) * widthPx;
 
-/** The moment at a place on the line, ms. */
+/** The inverse of `toPx`. */
 export const toMs = (px: number, bounds: Bounds, widthPx: number): number =>
   bounds.fromMs + (px / widthPx) * (bounds.toMs - bounds.fromMs);
 
-/** A piece of the line, in whole pixels: from `x` up to `end`. */
+/** Whole pixels. `end` is exclusive. */
 export type Piece = { x: number; end: number };
 
 /**
- * The pieces of a line of `widthPx` that stretches cover, by their kind. However short, a stretch is at least `leastPx(kind)`
- * wide, so that a second of trouble is seen among days; pieces of one kind that touch are one, so that there are never more
- * than pixels.
+ * Converts intervals to pixel segments, grouped by kind. Each segment is at least `minWidthPx(kind)` wide, so
+ * that a one-second outage is visible in a range of days. Touching segments of the same kind are merged, so
+ * their count never exceeds the width.
  */
 export function piecesOf<T, K>(
   stretches: readonly Stretch<T>[],
@@ -99,7 +101,7 @@ export function piecesOf<T, K>(
     const kind = kindOf(stretch.value);
     const x = clamp(Math.round(toPx(stretch.fromMs, bounds, widthPx)), widthPx);
     const end = clamp(Math.max(Math.round(toPx(stretch.toMs, bounds, widthPx)), x + leastPx(kind)), widthPx);
-    // What begins with the last pixel needs room before it.
+    // Shift a segment at the right edge to the left, so that it keeps its minimum width.
     const begin = Math.max(0, Math.min(x, end - leastPx(kind)));
     if (end > begin) add(pieces, kind, { x: begin, end });
   }
@@ -116,17 +118,20 @@ function add<K>(pieces: Map<K, Piece[]>, kind: K, piece: Piece): void {
   else known.push(piece);
 }
 
-/** Moments that lie too close to each other to be told apart. `x`: the first of them, pixels. */
+/** Items that are too close together to draw separately. `x` is the pixel position of the first. */
 export type Cluster<T> = { x: number; items: T[] };
 
-/** Those of moments, oldest first, that lie within `bounds`, both ends included. */
+/** Both bounds are inclusive. The items must be sorted oldest first. */
 export const momentsIn = <T extends { atMs: number }>(moments: readonly T[], bounds: Bounds): T[] =>
   moments.slice(
     countEarly(moments, ({ atMs }) => atMs < bounds.fromMs),
     countEarly(moments, ({ atMs }) => atMs <= bounds.toMs),
   );
 
-/** Puts moments within `bounds`, oldest first, into clusters at least `apartPx` apart. */
+/**
+ * Groups the items within `bounds` so that the groups are at least `minGapPx` apart. The items must be sorted
+ * oldest first.
+ */
 export function clustersOf<T extends { atMs: number }>(
   moments: readonly T[],
   bounds: Bounds,

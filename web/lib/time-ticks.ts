@@ -1,10 +1,10 @@
-/** Where the marks of a time axis stand: at round times of the zone that the viewer reads. Pure. */
+/** Places the ticks of a time axis at round times in the display time zone. */
 import { type Zone, zoneOffsetMs } from './instant.ts';
 import type { Bounds } from './stretches.ts';
 import { instantsOf } from './zone-clock.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 
-/** Each divides the next unit of a clock. */
+/** Each step divides the next larger time unit evenly. */
 const STEPS_MS: readonly number[] = [
   ...[1, 2, 5, 10, 15, 30].map((seconds) => seconds * SECOND_MS),
   ...[1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE_MS),
@@ -12,12 +12,15 @@ const STEPS_MS: readonly number[] = [
   ...[1, 2, 7, 14, 28].map((days) => days * DAY_MS),
 ];
 
-/** `atMs`: ms UTC. `midnight`: a day of the zone begins there. */
+/** `midnight` refers to the display time zone. */
 export type Tick = { atMs: number; midnight: boolean };
 
 export type Ticks = { stepMs: number; ticks: Tick[] };
 
-/** At most `most` (2 or more) ticks within `bounds`. They stay at round times where the clocks of the zone are changed. */
+/**
+ * Returns at most `maxTicks` (2 or more) ticks within `bounds`. They stay at round times across daylight
+ * saving changes.
+ */
 export function timeTicks(bounds: Bounds, most: number, zone: Zone): Ticks {
   const lengthMs = bounds.toMs - bounds.fromMs;
   const longest = STEPS_MS.at(-1) ?? DAY_MS;
@@ -25,7 +28,8 @@ export function timeTicks(bounds: Bounds, most: number, zone: Zone): Ticks {
     STEPS_MS.find((step) => Math.floor(lengthMs / step) < most) ??
     Math.ceil(lengthMs / (most - 1) / longest) * longest;
   const ticks: Tick[] = [];
-  // One step more on either side: the offset at the ends need not be that of the ticks.
+  // Scan one extra step on each side, because the UTC offset at the bounds can differ from the offset at the
+  // ticks.
   const firstMs = Math.floor((bounds.fromMs + zoneOffsetMs(bounds.fromMs, zone)) / stepMs - 1) * stepMs;
   const lastMs = bounds.toMs + zoneOffsetMs(bounds.toMs, zone) + stepMs;
   for (let clockMs = firstMs; clockMs <= lastMs; clockMs += stepMs) {

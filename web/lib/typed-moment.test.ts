@@ -71,7 +71,7 @@ describe('what is typed', () => {
       atMs: [Date.UTC(2026, 9, 25, 0, 30), Date.UTC(2026, 9, 25, 1, 30)],
     });
     expect(parseTyped('2026-03-29 02:30', 'Europe/Berlin', NOW_MS)).toEqual({ kind: 'never' });
-    // In the first of the two hours the second has not been.
+    // During the first of the two repeated hours, the second is still in the future.
     expect(parseTyped('02:30', 'Europe/Berlin', Date.UTC(2026, 9, 25, 0, 45))).toEqual({
       kind: 'at',
       atMs: Date.UTC(2026, 9, 25, 0, 30),

@@ -1,12 +1,12 @@
-/** What somebody types to name a moment, read in the zone in which times are shown. Pure. */
+/** Parses a time that the user entered, in the display time zone. */
 import { type Zone, zoneOffsetMs } from './instant.ts';
 import { parseRfc3339 } from './rfc3339.ts';
 import { instantsOf } from './zone-clock.ts';
 import { DAY_MS } from '~domain/time.ts';
 
 /**
- * `twice`: the clocks of the zone showed that time twice, as in an autumn night; the two moments, in order. `never`: they
- * left it out, as in a spring night. `future`: it has not come yet. `senseless`: it is no time.
+ * A daylight saving change can repeat a time (`twice`, with both instants in order) or skip it (`never`).
+ * `senseless` means that the input is invalid.
  */
 export type Typed =
   | { kind: 'at'; atMs: number }
@@ -17,7 +17,7 @@ const DATE = /^(?:(\d{4})-(\d\d)-(\d\d)|(\d{1,2}) ([a-z]{3})[a-z]* (\d{4}))$/i;
 const TIME = /^(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?$/;
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
-/** Midnight, as if it were UTC; null: there is no such day. */
+/** Returns midnight of that date in UTC, or null if the date is invalid. */
 function dayOf(text: string): number | null {
   const [, year, month, day, dayToo, word, yearToo] = DATE.exec(text) ?? [];
   const [y, m, d] = [
@@ -32,7 +32,7 @@ function dayOf(text: string): number | null {
     : null;
 }
 
-/** Since midnight; null: no clock shows that. */
+/** Returns milliseconds since midnight, or null if the time is invalid. */
 function timeOfDay(text: string): number | null {
   const [, hours, minutes, seconds = 0, fraction = ''] = TIME.exec(text) ?? [];
   const [h, min, s] = [Number(hours), Number(minutes), Number(seconds)];
@@ -41,8 +41,8 @@ function timeOfDay(text: string): number | null {
 }
 
 /**
- * Reads `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, a day alone, the last `03:12` that there was, and what names its own
- * zone: `2026-11-20T03:12:07Z`, `2026-11-20 03:12 UTC`.
+ * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, a date without a time, `03:12` (its most recent
+ * occurrence), and times with an explicit zone: `2026-11-20T03:12:07Z`, `2026-11-20 03:12 UTC`.
  */
 export function parseTyped(typed: string, zone: Zone, nowMs: number): Typed {
   const text = typed.trim().replace(/\s+/g, ' ');
@@ -55,7 +55,7 @@ export function parseTyped(typed: string, zone: Zone, nowMs: number): Typed {
   return settled(instantsOf(dayMs + timeMs, zone), nowMs);
 }
 
-/** Today if that time has been, otherwise yesterday. */
+/** Uses today if that time has passed, otherwise yesterday. */
 function lastTime(timeMs: number | null, zone: Zone, nowMs: number): Typed {
   if (timeMs === null) return { kind: 'senseless' };
   const clockMs = nowMs + zoneOffsetMs(nowMs, zone);
@@ -71,7 +71,7 @@ function settled(moments: readonly number[], nowMs: number): Typed {
   return { kind: moments.length === 0 ? 'never' : 'future' };
 }
 
-/** A moment as it may be typed again, in the zone: `2026-11-20 03:12:07`. */
+/** Formats a time so that `parseTimeInput` accepts it: `2026-11-20 03:12:07`. */
 export const toTyped = (atMs: number, zone: Zone): string =>
   new Date(atMs + zoneOffsetMs(atMs, zone))
     .toISOString()

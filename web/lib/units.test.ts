@@ -13,7 +13,7 @@ import {
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ');
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'];
 
-/** What a reader takes from the words, in bytes. */
+/** Parses a formatted size back into bytes. */
 function readBytes(text: string): number {
   const [digits = '', unit = ''] = text.split('\u00a0');
   return Number(digits.replaceAll(',', '')) * 1024 ** UNITS.indexOf(unit);

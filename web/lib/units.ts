@@ -1,19 +1,19 @@
-/** Quantities in words. A number and its unit are never torn apart: a no-break space stands between them. */
+/** Formats quantities, with a no-break space between the number and its unit. */
 import { formatDuration } from '~domain/duration.ts';
 
 const SPACE = '\u00a0';
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'] as const;
 const COUNTS = new Intl.NumberFormat('en');
 
-/** From here on three digits no longer hold it. */
+/** Values from here on round to four digits. */
 const THREE_DIGITS = 999.5;
 
-/** Three significant digits of a number below 999.5, as `1.00`, `12.4` or `124`: always about as wide. */
+/** `1.00`, `12.4` or `124`, for a nearly constant width. The value must be below 999.5. */
 const threeDigits = (value: number): string => value.toPrecision(3);
 
 /**
- * An amount of memory or storage, in binary units and three significant digits: `12.4 GiB`, and `0.977 GiB` rather
- * than four digits of the unit below. Single bytes are counted: `512 B`. Negative counts as zero.
+ * Uses binary units and three significant digits: `12.4 GiB`, and `0.977 GiB` rather than `1000 MiB`. Small
+ * values are exact: `512 B`. Negative values are shown as zero.
  */
 export function formatBytes(bytes: number): string {
   const most = Math.max(0, bytes);
@@ -28,12 +28,12 @@ export function formatBytes(bytes: number): string {
   return `${digits}${SPACE}${BYTE_UNITS[unit]}`;
 }
 
-/** A whole number, by thousands: `5,000`. */
+/** `5,000`. */
 export const formatCount = (count: number): string => COUNTS.format(count);
 
 /**
- * A share (0 to 1) of something, whole percents: `61%`. Nothing is `0%` and all is `100%` only if it really is; what
- * comes close is `<1%` or `>99%`.
+ * Formats a fraction from 0 to 1 as a whole percentage. `0%` and `100%` are exact; values close to them
+ * become `<1%` and `>99%`.
  */
 export function formatShare(share: number): string {
   const percent = share * 100;
@@ -42,18 +42,17 @@ export function formatShare(share: number): string {
   return `${Math.round(percent)}%`;
 }
 
-/** A clock frequency given in MHz, as LXD does: `800 MHz`, `3.40 GHz`. */
+/** `800 MHz`, `3.40 GHz`. */
 export const formatMegahertz = (megahertz: number): string =>
   megahertz < THREE_DIGITS
     ? `${Math.round(megahertz)}${SPACE}MHz`
     : `${(megahertz / 1000).toFixed(2)}${SPACE}GHz`;
 
-/** The speed of a link given in Mbit/s, as LXD does: `100 Mbit/s`, `2.5 Gbit/s`, `400 Gbit/s`. Exact, as speeds are round. */
+/** `100 Mbit/s`, `2.5 Gbit/s`. No rounding is needed, because link speeds are round numbers. */
 export const formatMegabits = (megabits: number): string =>
   megabits < 1000 ? `${megabits}${SPACE}Mbit/s` : `${megabits / 1000}${SPACE}Gbit/s`;
 
-/** For how long a host has been up, given in seconds: `41 d 3 h`. */
 export const formatUptime = (seconds: number): string => formatDuration(seconds * 1000);
 
-/** A load average as `uptime` writes it: `0.42`. */
+/** Two decimals, like the `uptime` command. */
 export const formatLoad = (load: number): string => load.toFixed(2);

@@ -20,7 +20,6 @@ const LOOKS = {
 
 type ButtonProps = ComponentProps<'button'> & { look?: keyof typeof LOOKS };
 
-/** A button in one of the few forms that there are. */
 export const Button = ({ look = 'plain', className = '', ...rest }: ButtonProps) => (
   <button type="button" {...rest} className={`${LOOKS[look]} ${className}`} />
 );

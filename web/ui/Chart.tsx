@@ -5,42 +5,43 @@ import { timeTicks } from '../lib/time-ticks.ts';
 
 export type ChartValue = number | null | undefined;
 
-/** One line of a chart. */
 export type ChartLine = {
   label: string;
-  /** Null: nothing is known, a gap. Undefined: nothing was read, but what was read before still stands; the line goes on. */
+  /** Null draws a gap. Undefined means that there is no new sample, and the line continues. */
   values: readonly ChartValue[];
-  /** A colour token: `--color-accent`. */
+  /** A color token, such as `--color-accent`. */
   colour: string;
-  /** Strokes and gaps, pixels; none: an unbroken line. */
+  /** Dash and gap lengths in pixels. The default is a solid line. */
   dash?: readonly number[];
-  /** Draws what is below it, too. */
+  /** Fills the area below the line. */
   filled?: boolean;
 };
 
 type ChartProps = {
-  /** Moments, ms UTC, rising; as many as each line has values. */
+  /** Ascending Unix milliseconds, one for each value of a line. */
   timesMs: readonly number[];
   lines: readonly ChartLine[];
   zone: Zone;
-  /** The axis reaches up to here at least. */
+  /** The lowest allowed maximum of the y-axis. */
   atLeast: number;
-  /** Distances between marks of the axis from which one is chosen; none: round decimal numbers. */
+  /** The allowed y-axis tick intervals. Defaults to round decimal numbers. */
   increments?: readonly number[];
   format(value: number): string;
-  /** Where the crosshair stands, as an index; null: nowhere. */
+  /** The index of the crosshair, or null to hide it. */
   at: number | null;
   onMove(at: number | null): void;
 };
 
 const HEIGHT_PX = 168;
 const AXIS_PX = 62;
-/** From one time to the next, so that they do not touch. */
+/** The minimum distance between time labels. */
 const TICK_PX = 84;
 const FILL = '14%';
 const FONT = '12px "IBM Plex Sans Variable", sans-serif';
 
-/** Numbers over time, drawn on a canvas. What is not known is a gap. For the eye alone: words and a table go with it. */
+/**
+ * A time series chart on a canvas. It is hidden from screen readers, so it needs a text summary and a table.
+ */
 export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, onMove }: ChartProps) {
   const place = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
@@ -52,7 +53,10 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
       () =>
         resolveColour(root, token, strength);
     let last: MouseEvent | undefined;
-    /** New data set the cursor, too, and would have a crosshair that keys have put somewhere wander off. */
+    /**
+     * uPlot also calls this hook when the data changes, which must not move a crosshair that was placed with
+     * the keyboard.
+     */
     const followMouse = ({ cursor }: uPlot): void => {
       if (cursor.event === last) return;
       last = cursor.event;
@@ -103,7 +107,7 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
             width: 1.5,
             ...(line.dash !== undefined && { dash: [...line.dash] }),
             ...(line.filled === true && { fill: colour(line.colour, FILL) }),
-            // A value between two gaps would be no line at all.
+            // A value between two gaps has no line segment, so draw it as a point.
             points: { show: true, size: 4, filter: loneIndices },
           })),
         ],
@@ -122,7 +126,7 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
     const resized = new ResizeObserver(() => made.setSize({ width: root.clientWidth, height: HEIGHT_PX }));
     resized.observe(root);
     const redraw = (): void => made.redraw(false);
-    // Paper is light, whatever the theme.
+    // Printing always uses the light theme.
     const themes = [matchMedia('(prefers-color-scheme: dark)'), matchMedia('print')];
     for (const theme of themes) theme.addEventListener('change', redraw);
     const themed = new MutationObserver(redraw);
@@ -156,7 +160,7 @@ const dataOf = (timesMs: readonly number[], lines: readonly ChartLine[]): uPlot.
   ...lines.map(({ values }) => [...values]),
 ];
 
-/** The clock, or the day that begins, with the zone beside the first of the times. */
+/** Shows the date at midnight and the time otherwise. The first label includes the time zone. */
 const timeLabels = (splits: readonly number[], zone: Zone): string[] =>
   splits.map((atMs, index) => {
     const clock = formatClock(atMs, zone);
@@ -165,7 +169,7 @@ const timeLabels = (splits: readonly number[], zone: Zone): string[] =>
     return index === 0 ? `${label} ${zoneName(atMs, zone)}` : label;
   });
 
-/** The places of values that have none beside them. */
+/** The indexes of values that have a gap on both sides. */
 function loneIndices(plot: uPlot, series: number): number[] {
   const values = Array.from(plot.data[series] ?? []);
   return [...values.keys()].filter((index) => {
@@ -176,7 +180,7 @@ function loneIndices(plot: uPlot, series: number): number[] {
   });
 }
 
-/** What a colour token is in the theme that is on: a canvas knows no tokens. `strength`: of the colour over nothing. */
+/** Resolves a color token for the current theme, because a canvas cannot use CSS variables. */
 function resolveColour(root: HTMLElement, token: string, strength = '100%'): string {
   root.style.color = `color-mix(in srgb, var(${token}) ${strength}, transparent)`;
   const { color } = getComputedStyle(root);

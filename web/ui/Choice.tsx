@@ -7,7 +7,7 @@ type ChoiceProps<T extends string> = {
   className?: string;
 };
 
-/** One of a few, all of them in sight. */
+/** A segmented control for a small set of options. */
 export function Choice<T extends string>({
   label,
   of,

@@ -4,18 +4,16 @@ import { Icon } from './Icon.tsx';
 import { Button } from './Button.tsx';
 
 type CopyButtonProps = {
-  /** A function is called with each press. */
+  /** A function is evaluated on each click. */
   text: string | (() => string);
-  /** What it is called by who can't see it, and on hover: "Copy name". */
+  /** The accessible name and tooltip, such as "Copy name". */
   label: string;
-  /** What stands beside the pictogram; none: the pictogram alone. */
+  /** Visible text next to the icon. */
   word?: string;
 };
 
-/** How long (ms) the outcome stays to be read. */
 const TOLD_FOR_MS = 2500;
 
-/** Copies a text, and says whether it could. */
 export function CopyButton({ text, label, word }: CopyButtonProps) {
   const [outcome, setOutcome] = useState<'copied' | 'refused' | null>(null);
   useEffect(() => {
@@ -37,10 +35,10 @@ export function CopyButton({ text, label, word }: CopyButtonProps) {
         <Icon name={outcome === 'copied' ? 'check' : 'copy'} className="size-3.5" />
         {word}
       </Button>
-      {/* There before it has anything to say, or else it would not be read aloud. */}
+      {/* The live region must exist before its text changes, or screen readers do not announce it. */}
       <span role="status" className="text-sm text-soft not-empty:ml-2">
         {outcome === 'copied' && 'Copied'}
-        {outcome === 'refused' && 'The browser does not allow copying here'}
+        {outcome === 'refused' && 'The browser blocked clipboard access'}
       </span>
     </span>
   );

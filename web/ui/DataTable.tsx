@@ -1,4 +1,4 @@
-/** A dense table of a few rows, which scrolls sideways by itself where it is too wide. For those that can grow: `LongTable`. */
+/** A compact table for a few rows, with horizontal scrolling. Use `LongTable` for lists that can grow. */
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../lib/units.ts';
 import { Button } from './Button.tsx';
@@ -9,7 +9,7 @@ type DataTableProps<Row> = {
   columns: readonly DataColumn<Row>[];
   rows: readonly Row[];
   keyOf(row: Row, index: number): string;
-  /** So many rows are read at once; the others are behind a button. */
+  /** The number of rows shown before the user clicks "Show all". */
   first?: number;
   className?: string;
 };
@@ -17,7 +17,7 @@ type DataTableProps<Row> = {
 export type DataColumn<Row> = {
   head: string;
   cell(row: Row): ReactNode;
-  /** Numbers stand at the right. */
+  /** Right-aligns the column. */
   numeric?: boolean;
 };
 

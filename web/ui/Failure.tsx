@@ -1,4 +1,4 @@
-/** Why something that was asked for could not be done; nothing while all is well. */
+/** Shows the error of a failed request. Renders nothing if there is none. */
 export const Failure = ({ of, className = '' }: { of: Error | null; className?: string }) =>
   of !== null && (
     <p role="alert" className={`font-semibold text-offline ${className}`}>

@@ -1,20 +1,19 @@
 import { clip } from '../lib/foreign.ts';
 
-/** More than any line shows; the page of the member has the rest. */
+/** More than fits on any line. The member page shows the full text. */
 const LINE_CHARACTERS = 300;
 
 type ForeignProps = {
-  /** Null: there is none, and nothing is shown. */
   text: string | null;
-  /** Words of ours that lead to it, and are not said without it. */
+  /** A prefix, such as a separator, that is rendered only if the text is not empty. */
   after?: string;
   className?: string;
   whole?: boolean;
 };
 
 /**
- * Text that comes from a cluster: isolated, so that its direction cannot disturb what stands around it, and cut to
- * what a line can show unless the `whole` of it is wanted.
+ * Renders text from a cluster. The text is bidi-isolated, so that it cannot reorder its surroundings, and
+ * truncated unless `full` is set.
  */
 export function Foreign({ text, after = '', className, whole = false }: ForeignProps) {
   if (text === null || text === '') return null;

@@ -1,4 +1,4 @@
-/** The few pictograms of the app, drawn on a grid of 16 by 16. They never carry meaning alone: text or a label stands with each. */
+/** Icons on a 16 by 16 grid. They are hidden from screen readers, so each needs text or a label. */
 const PATHS = {
   chevron: 'M4.5 6.5 8 10l3.5-3.5',
   up: 'M8 12.5v-9M4.5 7 8 3.5 11.5 7',

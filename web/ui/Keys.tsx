@@ -6,13 +6,12 @@ const NAMES: Readonly<Record<string, string>> = {
   ArrowRight: '→',
 };
 
-/** On a Mac it is the command key that goes with letters. */
 const MODIFIER = /Mac|iP/.test(navigator.platform) ? '⌘' : 'Ctrl';
 
-/** A plus stands between two keys, unless it is one. */
+/** Splits at spaces and at `+`, unless `+` is the key itself. */
 const BETWEEN = / |(?<=.)\+/;
 
-/** The keys of a shortcut as they are written on a keyboard. */
+/** Renders a shortcut as keycaps. */
 export function Keys({ keys }: { keys: string }) {
   return (
     <span className="inline-flex gap-1">

@@ -7,36 +7,41 @@ import { type RowLook, type TableColumn, TableRow } from './TableRow.tsx';
 type LongTableProps<Row, Name extends string> = {
   label: string;
   rows: readonly Row[];
-  /** Unlike that of any other row. */
   keyOf(row: Row): string;
-  /** Those that are shown, in their order, out of all that there are. */
+  /** The visible columns, in order. */
   columns: readonly Name[];
   looks: Readonly<Record<Name, TableColumn<Row>>>;
-  /** The column that says which row it is. */
+  /** The column that provides the row headers. */
   head: Name;
-  /** None: nothing in it has an age. */
+  /** Omit it if no cell shows a relative time. */
   nowMs?: number;
   markOf?: (row: Row) => string;
   besides?: (row: Row, columns: number) => ReactNode;
-  /** None: its order is no choice. */
+  /** Omit it if the table is not sortable. */
   sort?: Sort<Name | null>;
   onSort?: (column: Name) => void;
-  /** How high a row probably is, pixels: it is measured once it comes into sight. `stacked`: on a narrow screen. */
+  /** The estimated row height, used until the row is measured. `stacked` is true on narrow screens. */
   guessPx(row: Row, stacked: boolean): number;
-  /** Each row is a link, among which keys move the focus; otherwise the list itself takes it, to be scrolled. */
+  /**
+   * Set if each row contains a link, so that shortcuts move the focus between rows. Otherwise the scroll
+   * container is focusable.
+   */
   linked?: boolean;
-  /** The heads are there on a narrow screen, too, where nothing else changes the order. */
+  /** Shows the column headers on narrow screens too, for tables with no other sort control. */
   headed?: boolean;
   className?: string;
 };
 
-/** As many are drawn at once without keeping anybody waiting; of more, only those in sight are in the document. */
+/** Longer tables are virtualized. */
 const MOST_DRAWN = 60;
 
-/** What it takes to leave rows out is loaded where there are so many. */
+/** The virtualization code is loaded only for long tables. */
 const RowsInSight = lazy(async () => ({ default: (await import('./RowsInSight.tsx')).RowsInSight }));
 
-/** A ref for the first rows. When other rows replace them, it moves the focus to the new row at the same place. */
+/**
+ * A ref for the initial rows. When the virtualized rows replace them, it moves the focus to the new row at
+ * the same index.
+ */
 const keepFocus = (body: HTMLElement | null) => (): void => {
   const table = body?.parentNode;
   const index = body?.querySelector('tr:focus-within')?.ariaRowIndex;
@@ -47,8 +52,8 @@ const keepFocus = (body: HTMLElement | null) => (): void => {
 };
 
 /**
- * The first rows of many while the page takes over what the proxy has rendered: React leaves them alone, since others take their place
- * before they would have to do anything. Their links work by themselves.
+ * Leaves the server-rendered rows of a long table untouched during hydration, because virtualized rows
+ * replace them right afterwards. Their links work without React.
  */
 const AS_RENDERED = (
   <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block" suppressHydrationWarning>
@@ -60,7 +65,7 @@ const inBrowser = typeof document === 'object';
 const unmarked = (): string => '';
 const nothing = (): null => null;
 
-/** A table of any length. Its rows are grids of their own; on a narrow screen the cells of a row are stacked. */
+/** A table for any number of rows. Each row is a CSS grid, and its cells stack on narrow screens. */
 export function LongTable<Row, Name extends string>({
   label,
   rows,
@@ -79,9 +84,9 @@ export function LongTable<Row, Name extends string>({
   className = '',
 }: LongTableProps<Row, Name>) {
   const scroller = useRef<HTMLDivElement>(null);
-  // The first rows stay until others are there to take their place.
+  // Deferred, so that the initial rows stay until the virtualized rows are ready.
   const hydrating = useDeferredValue(useHydrating());
-  // The same while the table scrolls: a new one would have every row drawn anew.
+  // Memoized, because a new object would re-render every row during scrolling.
   const look = useMemo(
     (): RowLook<Row> => ({
       columns: columns.map((name) => ({ ...looks[name], name, isHead: name === head })),
@@ -147,7 +152,7 @@ export function LongTable<Row, Name extends string>({
         )}
       </table>
       {rows.length > MOST_DRAWN && (
-        <noscript>{`These are ${MOST_DRAWN} of ${rows.length} ${label.toLowerCase()}.`}</noscript>
+        <noscript>{`Showing ${MOST_DRAWN} of ${rows.length} ${label.toLowerCase()}.`}</noscript>
       )}
     </div>
   );
@@ -155,12 +160,11 @@ export function LongTable<Row, Name extends string>({
 
 type HeadProps = {
   label: string;
-  /** Null: the table is not sorted by it. */
+  /** Null if the table is not sorted by this column. */
   order: 'ascending' | 'descending' | null;
   onPress: (() => void) | undefined;
 };
 
-/** The head of a column, a button where it sorts. */
 function Head({ label, order, onPress }: HeadProps) {
   return (
     <th

@@ -1,9 +1,9 @@
 import { Foreign } from './Foreign.tsx';
 
-/** What surely fits without scrolling. */
+/** Text up to this length fits without scrolling. */
 const SHORT_CHARACTERS = 240;
 
-/** Foreign text in full. Where it is very long it scrolls in a box of its own, which the keyboard can reach. */
+/** Shows untrusted text in full. Long text gets a focusable scroll container. */
 export function LongText({ text, label }: { text: string; label: string }) {
   if (text.length <= SHORT_CHARACTERS) return <Foreign text={text} whole />;
   return (

@@ -1,4 +1,4 @@
-/** A share (0 to 1) as a bar. It never stands alone: the number is beside it. */
+/** A bar for a fraction from 0 to 1. It is hidden from screen readers, so show the number next to it. */
 export function Meter({ share, className = '' }: { share: number; className?: string }) {
   const percent = Math.min(Math.max(share, 0), 1) * 100;
   return (

@@ -1,23 +1,20 @@
-/** A dialog over the page. Loaded only when one is opened. */
+/** A modal dialog. Import it only from lazy-loaded modules. */
 import { CSPProvider } from '@base-ui/react/csp-provider';
 import { Dialog } from '@base-ui/react/dialog';
 import { type ReactNode, useState } from 'react';
 
 type ModalProps = {
-  /** What it is called; said aloud where it is not written in it. */
+  /** The accessible name. */
   label: string;
   onClose(): void;
-  /** What had the focus before; where it is right now unless told. */
+  /** The element to focus on close. Defaults to the active element. */
   from?: Element | null | undefined;
   children: ReactNode;
 };
 
-/**
- * Open for as long as it is there. Holds the focus, gives it back to where it was, and closes with Escape or a press
- * outside of it.
- */
+/** Open while mounted. Traps the focus, restores it on close, and closes on Escape or an outside click. */
 export function Modal({ label, onClose, from = document.activeElement, children }: ModalProps) {
-  // Read before a field in it takes the focus by itself.
+  // Captured on the first render, before an autofocus input takes the focus.
   const [before] = useState(from);
   return (
     // The content security policy allows no style elements.
@@ -38,7 +35,6 @@ export function Modal({ label, onClose, from = document.activeElement, children 
   );
 }
 
-/** For those who have no Escape, and for those who look for the way out. */
 export function ModalClose() {
   return (
     <Dialog.Close className="rounded-sm border border-line px-2 text-sm leading-6 text-soft hover:bg-hover hover:text-ink">

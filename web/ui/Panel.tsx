@@ -8,7 +8,7 @@ type PanelProps = {
   children: ReactNode;
 };
 
-/** A section of a page with its heading, and beside it what can be done to it. */
+/** A page section with a heading and optional controls. */
 export function Panel({ title, count, tools, className = '', children }: PanelProps) {
   return (
     <section
@@ -18,7 +18,7 @@ export function Panel({ title, count, tools, className = '', children }: PanelPr
       <header className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-2 border-b border-line px-5 py-2 min-h-12">
         <h2 className="text-base font-semibold">
           {title}
-          {/* The space is for those who hear it. */}
+          {/* The space separates the title from the count for screen readers. */}
           {count !== undefined && <span className="ml-1 font-normal text-faint"> {count}</span>}
         </h2>
         {tools}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-/** A page that has something to say and nothing to show. */
+/** The layout for a text-only page, such as an error page. */
 export function Prose({ title, children }: { title: string; children: ReactNode }) {
   return (
     <main className="mx-auto flex w-full max-w-[44rem] flex-col gap-4 px-5 py-16">

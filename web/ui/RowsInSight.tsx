@@ -7,21 +7,26 @@ type RowsInSightProps<Row> = Pick<TableRowProps<Row>, 'look'> & {
   rows: readonly Row[];
   keyOf(row: Row): string;
   guessPx(row: Row, stacked: boolean): number;
-  /** What they are scrolled in. */
   scroller: RefObject<HTMLElement | null>;
 };
 
-/** As the style sheet has it. */
+/** Must match the breakpoint in styles.css. */
 const STACKED = '(width < 56rem)';
 
-/** A row takes a slow machine 4 ms. If a late frame had to draw all that it passed, the next one would be later still. */
+/**
+ * A row takes 4 ms to render on a slow machine. Without a limit, a late frame would have more rows to render
+ * and delay the next one further.
+ */
 const WHOLE_PER_FRAME = 4;
-/** More than a screen shows: what stands there before any scrolling is whole at once. */
+/** More than one screen of rows, so that the initial view is fully rendered immediately. */
 const AT_FIRST: RowRange = { first: 0, end: 100 };
 
-/** Rows of a long table, of which only those in sight are in the document. In fast scrolling they have their names first, and then the rest. */
+/**
+ * The virtualized body of a long table. During fast scrolling, rows show their header cell first and the
+ * other cells in later frames.
+ */
 export function RowsInSight<Row>({ rows, keyOf, look, guessPx, scroller }: RowsInSightProps<Row>) {
-  // Both are the same while the table scrolls: new ones would have every row of the thousand placed again.
+  // Both callbacks must be stable during scrolling, or the offsets of all rows would be recomputed.
   const keyAt = useCallback(
     (index: number) => (rows[index] === undefined ? '' : keyOf(rows[index])),
     [rows, keyOf],
@@ -56,7 +61,10 @@ export function RowsInSight<Row>({ rows, keyOf, look, guessPx, scroller }: RowsI
   );
 }
 
-/** Which of `count` rows from `first` on are drawn whole: some more with each frame, until all are. */
+/**
+ * Returns the range of fully rendered rows. It grows with each animation frame until it covers all mounted
+ * rows.
+ */
 function useWholeRows(first: number, count: number, firstInSight: number): RowRange {
   const [whole, setWhole] = useState(AT_FIRST);
   const end = first + count;

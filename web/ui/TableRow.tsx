@@ -2,35 +2,37 @@ import { type ReactNode, memo } from 'react';
 
 export type TableColumn<Row> = {
   label: string;
-  /** A track of the row's grid. */
+  /** The column's size in `grid-template-columns`. */
   track: string;
-  /** Where it stands in the stacked row of a narrow screen, as classes; without, it is left out there. */
+  /**
+   * Classes that position the cell in the stacked layout for narrow screens. Without them, the cell is hidden
+   * there.
+   */
   narrow?: string;
   cell(row: Row, nowMs: number): ReactNode;
 };
 
-/** What all rows of a table have in common. */
+/** The configuration shared by all rows of a table. */
 export type RowLook<Row> = {
-  /** `isHead`: it says which row it is. */
+  /** `isHead` marks the row header column. */
   columns: readonly (TableColumn<Row> & { name: string; isHead: boolean })[];
   nowMs: number;
-  /** Classes of a row that stands out. */
   markOf(row: Row): string;
-  /** More cells, below or over the others. `columns`: how many others there are. */
+  /** Additional cells below or on top of the regular ones. `columns` is the number of regular cells. */
   besides(row: Row, columns: number): ReactNode;
 };
 
 export type TableRowProps<Row> = {
   row: Row;
   look: RowLook<Row>;
-  /** From 0, among all rows. */
+  /** Zero-based, among all rows. */
   index: number;
-  /** Where it stands among rows of which only some are in the document; otherwise below the one before it. */
+  /** The row's offset in a virtualized table. Omit it for normal flow. */
   topPx?: number;
   measure?: (row: HTMLElement | null) => (() => void) | undefined;
 };
 
-/** A row of a long table. Kept as it is while the table scrolls. */
+/** Memoized, so that scrolling does not re-render it. */
 export const TableRow = memo(function TableRow<Row>({
   row,
   look: { columns, nowMs, markOf, besides },
@@ -43,7 +45,7 @@ export const TableRow = memo(function TableRow<Row>({
       ref={measure}
       role="row"
       data-index={index}
-      // The head of the table is the first row.
+      // ARIA row indexes start at 1, and the header is row 1.
       aria-rowindex={index + 2}
       style={topPx === undefined ? undefined : { transform: `translateY(${topPx}px)` }}
       className={`member-row hover:bg-hover ${markOf(row)}`}

@@ -1,4 +1,4 @@
-/** A small note beside what the pointer or the focus is on: one for the whole page, loaded when the first is asked for. */
+/** A single tooltip element shared by the whole page. This module is loaded on first use. */
 
 type Shown = { over: HTMLElement; end: AbortController };
 
@@ -7,9 +7,9 @@ const GAP_PX = 4;
 let note: HTMLElement | null = null;
 let shown: Shown | null = null;
 
-/** Shows `text` beside `over` until the pointer and the focus have left it, Escape is pressed, or the page scrolls. */
+/** Shows `text` next to `anchor` until it loses hover and focus, Escape is pressed, or the page scrolls. */
 export function showHint(over: HTMLElement, text: string): void {
-  // It may have taken a moment to get here.
+  // The pointer or focus may have left while this module was loading.
   if (!over.matches(':hover, :focus')) return;
   shown?.end.abort();
   note ??= makeNote();
@@ -24,13 +24,13 @@ export function showHint(over: HTMLElement, text: string): void {
     if (!over.matches(':hover, :focus')) end.abort();
   };
   over.addEventListener('pointerleave', leave, { signal });
-  // The focus has left only after this event.
+  // `:focus` stops matching only after the blur event.
   over.addEventListener('blur', () => queueMicrotask(leave), { signal });
   document.addEventListener('scroll', () => end.abort(), { signal, capture: true });
   document.addEventListener('keydown', ({ key }) => key === 'Escape' && end.abort(), { signal });
 }
 
-/** The text is read aloud where it belongs, so the note is only to be seen. */
+/** Hidden from screen readers, because the anchor already contains the text. */
 function makeNote(): HTMLElement {
   const made = document.createElement('div');
   made.popover = 'manual';
@@ -40,7 +40,9 @@ function makeNote(): HTMLElement {
   return made;
 }
 
-/** Below, or above where there is no room; always inside the window. */
+/**
+ * Positions the tooltip below the anchor, or above it if there is no room, and keeps it inside the viewport.
+ */
 function place(made: HTMLElement, over: DOMRect): void {
   const { width, height } = made.getBoundingClientRect();
   const belowPx = over.bottom + GAP_PX;

@@ -1,13 +1,13 @@
-/** Moves the focus among the rows of a table that is marked `data-shortcut="rows"` and numbers its rows by `aria-rowindex`. */
+/** Moves the focus between the rows of a table marked with `data-shortcut="rows"`, using `aria-rowindex`. */
 
 export type RowStep = 'down' | 'up' | 'first' | 'last';
 
-/** The head of the table is the first row. */
+/** ARIA row indexes start at 1, and the header is row 1. */
 const FIRST = 2;
-/** How many frames a row may take to be drawn after the table was scrolled to it. */
+/** How many animation frames to wait for a row to render after scrolling to it. */
 const FRAMES = 30;
 
-/** Takes the step. False: there is no such table here, or no row to go to. */
+/** Returns false if the page has no such table or there is no row to move to. */
 export function stepRow(step: RowStep): boolean {
   const list = document.querySelector('[data-shortcut="rows"]');
   if (list === null) return false;
@@ -15,7 +15,7 @@ export function stepRow(step: RowStep): boolean {
   const inside = list.contains(held);
   const last = Number(list.querySelector('[aria-rowcount]')?.ariaRowCount);
   if (step === 'first' || step === 'last') {
-    // Elsewhere these keys scroll.
+    // Outside the table, Home and End scroll the page.
     if (!inside) return false;
     const index = step === 'first' ? FIRST : last;
     list.scrollTop = step === 'first' ? 0 : list.scrollHeight;
@@ -25,7 +25,7 @@ export function stepRow(step: RowStep): boolean {
   const index = inside ? Number(held?.ariaRowIndex) + (step === 'down' ? 1 : -1) : firstInSight(list);
   if (focusRow(list, index)) return true;
   if (!inside || index < FIRST || index > last) return false;
-  // A busy page has not drawn it yet.
+  // The row is not rendered yet, which can happen on a busy page.
   held?.scrollIntoView({ block: 'nearest' });
   focusWhenDrawn(list, index, FRAMES);
   return true;
@@ -36,7 +36,7 @@ function focusWhenDrawn(list: Element, index: number, frames: number): void {
   requestAnimationFrame(() => focusWhenDrawn(list, index, frames - 1));
 }
 
-/** Rows around those in sight are in the document, so that the next one nearly always is. */
+/** Returns false if the row is not rendered. Overscan makes that rare for adjacent rows. */
 function focusRow(list: Element, index: number): boolean {
   const row = list.querySelector(`[aria-rowindex="${index}"]`);
   const link = row?.querySelector<HTMLElement>('a[href]');
@@ -46,7 +46,7 @@ function focusRow(list: Element, index: number): boolean {
   return true;
 }
 
-/** The index of the uppermost row that can be seen whole. */
+/** The index of the first fully visible row. */
 function firstInSight(list: Element): number {
   const rows = [...list.querySelectorAll('[aria-rowindex]')];
   const head = rows.find((row) => Number(row.ariaRowIndex) < FIRST);

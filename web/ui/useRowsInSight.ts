@@ -13,32 +13,32 @@ import { type Window, rowsInSight, topsOf } from '../lib/rows-in-sight.ts';
 
 type Rows = {
   count: number;
-  /** What they are scrolled in. */
   scroller: RefObject<HTMLElement | null>;
-  /** Goes with a row wherever it stands: what is measured of it is kept by this. Must be the same while nothing changes. */
+  /** A stable row key, used to cache measured heights. The function must be memoized. */
   keyOf(index: number): string;
-  /** How high it probably is. Must be the same while nothing changes. */
+  /** The estimated row height. The function must be memoized. */
   guessPx(index: number): number;
 };
 
 type RowsInSight = {
-  /** Of all rows together. */
   heightPx: number;
   rows: readonly { index: number; topPx: number }[];
-  /** The index of the first of them that can be seen. */
+  /** The index of the first visible row. */
   firstInSight: number;
-  /** The ref of each row, which bears its index as `data-index`. */
+  /** The ref callback for each row. The row must have a `data-index` attribute. */
   measure(row: HTMLElement | null): (() => void) | undefined;
-  /** Has a row seen whole, with as little scrolling as that takes. `headPx`: how much of the list its head hides. */
+  /** Scrolls the minimum distance that shows the whole row. `headPx` is the height of the sticky header. */
   scrollTo(index: number, headPx: number): void;
 };
 
-/** Rows on either side of those in sight. */
+/** Extra rows rendered on each side of the viewport. */
 const MORE = 8;
-/** Less is a rounding. */
+/** Smaller height differences are rounding errors. */
 const SAME_PX = 0.5;
 
-/** Which rows of a long list have to be in the document, and where they stand. Each is measured when it is there. */
+/**
+ * Virtualizes a list: returns the rows to render and their offsets. Rows are measured once they are mounted.
+ */
 export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsInSight {
   const [heights] = useState(() => new Map<string, number>());
   const [measured, remeasured] = useReducer((times: number) => times + 1, 0);
@@ -47,11 +47,11 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
     (index: number) => heights.get(keyOf(index)) ?? guessPx(index),
     [heights, keyOf, guessPx],
   );
-  // oxlint-disable-next-line react/exhaustive-deps -- `measured` stands for what is in `heights`
+  // oxlint-disable-next-line react/exhaustive-deps -- `measured` changes whenever `heights` is mutated
   const tops = useMemo(() => topsOf(count, heightOf), [count, heightOf, measured]);
   const { first, end } = rowsInSight(tops, view, MORE);
 
-  // What the browser calls must know of the last rendering.
+  // Gives event listeners and observers the values of the latest render.
   const drawn = useRef({ tops, first, end, keyOf, heightOf });
   useLayoutEffect(() => {
     drawn.current = { tops, first, end, keyOf, heightOf };
@@ -59,7 +59,7 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
 
   const [element, setElement] = useState<HTMLElement | null>(null);
   useLayoutEffect(() => setElement(scroller.current), [scroller]);
-  // Where the rows come together with what they are scrolled in, that is known only now.
+  // If the scroll container mounts together with the rows, its ref is not yet set in the layout effect.
   useEffect(() => setElement(scroller.current), [scroller]);
   useLayoutEffect(() => {
     if (element === null) return undefined;
@@ -68,15 +68,15 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
       const now = look();
       const wanted = rowsInSight(drawn.current.tops, now, MORE);
       if (wanted.first === drawn.current.first && wanted.end === drawn.current.end) return;
-      // Before the next frame, which would be empty where it was scrolled to.
+      // Render synchronously, or the next frame would be blank at the new scroll position.
       flushSync(() => setView(now));
     };
     setView(look());
     const resized = new ResizeObserver(update);
     resized.observe(element);
     element.addEventListener('scroll', update, { passive: true });
-    // What takes the focus is scrolled into sight at once, and that it was is told only with the next frame: on a busy
-    // machine Tab would have run out of rows by then.
+    // Focusing a row scrolls immediately, but the scroll event fires only with the next frame. On a busy
+    // machine, Tab would run out of rendered rows before then.
     element.addEventListener('focusin', update);
     return () => {
       resized.disconnect();
@@ -102,7 +102,7 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
         }
         if (!changed) return;
         flushSync(remeasured);
-        // What is being looked at stays where it is.
+        // Compensate for resized rows above the viewport, so that the visible content does not jump.
         if (aboveGrewPx !== 0) scroller.current?.scrollBy(0, aboveGrewPx);
       }),
   );

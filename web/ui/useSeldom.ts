@@ -1,9 +1,9 @@
 import { useState } from 'react';
 
-/** A value that changes all the time, taken anew only when some time has passed since it was last. */
+/** Throttles a frequently changing value to at most one update per `intervalMs`. */
 export function useSeldom<T extends string | number>(value: T, nowMs: number, everyMs: number): T {
   const [taken, take] = useState({ value, atMs: nowMs });
-  // A clock that was set back must not put it off.
+  // `Math.abs` prevents a clock that was set backwards from delaying the update.
   if (taken.value === value || Math.abs(nowMs - taken.atMs) < everyMs) return taken.value;
   take({ value, atMs: nowMs });
   return value;

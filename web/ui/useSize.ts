@@ -1,9 +1,9 @@
 import { useCallback, useState } from 'react';
 
-/** Of the inside of an element, pixels. */
+/** An element's inner size, without borders and scrollbars. */
 export type Size = { widthPx: number; heightPx: number };
 
-/** The size of the element that gets `ref`, kept up to date; null until it is in the document. */
+/** Tracks the size of the element that receives `ref`. The size is null until it is mounted. */
 export function useSize(): { ref: (element: Element | null) => (() => void) | undefined; size: Size | null } {
   const [size, setSize] = useState<Size | null>(null);
   const ref = useCallback((element: Element | null) => {

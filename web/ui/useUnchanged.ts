@@ -1,6 +1,9 @@
 import { useState } from 'react';
 
-/** The value that was there first, for as long as what comes after it says the same: plain data that are made anew with each beat. */
+/**
+ * Returns the previous reference while the value is equal as JSON. Use it for plain data that is rebuilt on
+ * every update.
+ */
 export function useUnchanged<T>(value: T): T {
   const [kept, keep] = useState(value);
   if (kept === value || JSON.stringify(kept) === JSON.stringify(value)) return kept;

@@ -14,7 +14,7 @@ type ActionsMenuProps = {
   small?: boolean;
 };
 
-/** A menu of actions. The caller checks `useMayAct`. */
+/** A menu of actions. The caller checks `useCanAct`. */
 export function ActionsMenu({ about, offersOf, footer, small = false }: ActionsMenuProps) {
   const { cluster = '' } = useParams();
   const id = useId();

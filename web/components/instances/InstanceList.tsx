@@ -26,15 +26,15 @@ type InstanceListProps = {
   nowMs: number;
   columns: readonly InstanceColumn[];
   title?: string;
-  /** What to say where there are none. */
+  /** The message for an empty list. */
   none: string;
-  /** What is to be known before the list is read. */
+  /** Shown above the table. */
   note?: ReactNode;
 };
 
 const NONE: readonly Instance[] = [];
 
-/** Instances to be filtered and sorted, with why some are missing or old. */
+/** A filterable, sortable list of instances. */
 export function InstanceList({
   answer,
   cluster,
@@ -62,7 +62,7 @@ export function InstanceList({
       setKeys((before) => new Set(isChosen ? [...before, key] : [...before].filter((each) => each !== key))),
     [],
   );
-  // What the filter hides is not acted upon.
+  // Actions never apply to selected rows that the filter hides.
   const chosen = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(keyOf(instance)));
   return (
     <Panel
@@ -77,7 +77,7 @@ export function InstanceList({
       {known && all.length === 0 && <p className="px-5 py-4 text-soft">{none}</p>}
       {all.length > 0 && shown.length === 0 && (
         <p className="px-5 py-8 text-center text-soft">
-          No instance matches.{' '}
+          No matching instances.{' '}
           <Button
             look="link"
             onClick={() => setFilter({ text: '', statuses: [] })}
@@ -89,14 +89,14 @@ export function InstanceList({
       )}
       {chosen.length > 0 && (
         <div className="flex flex-wrap items-center gap-3 border-b border-line bg-sunken px-5 py-2">
-          <p role="status">{formatCount(chosen.length)} chosen</p>
-          <ActionsMenu about="what is chosen" offersOf={(scene) => instanceOffers(chosen, scene, all)} />
+          <p role="status">{formatCount(chosen.length)} selected</p>
+          <ActionsMenu about="selected instances" offersOf={(scene) => instanceOffers(chosen, scene, all)} />
           <Button
             look="link"
             onClick={() => setKeys(new Set())}
             className="text-sm underline underline-offset-3"
           >
-            Choose none
+            Clear selection
           </Button>
         </div>
       )}
@@ -115,7 +115,7 @@ export function InstanceList({
   );
 }
 
-/** Most clusters have one architecture, and many give no addresses away by hand. */
+/** Hides uninformative columns: most clusters have one architecture, and many assign no static addresses. */
 function tellsSomething(column: InstanceColumn, all: readonly Instance[]): boolean {
   if (column === 'address') return all.some(({ addresses }) => addresses !== undefined);
   if (column === 'architecture') return new Set(all.map(({ architecture }) => architecture)).size > 1;
@@ -124,7 +124,7 @@ function tellsSomething(column: InstanceColumn, all: readonly Instance[]): boole
 
 type ToolsProps = { all: readonly Instance[]; filter: Filter; onFilter(filter: Filter): void };
 
-/** What can be asked of the list, with how many there are of each. */
+/** The text filter and the status filters with their counts. */
 function Tools({ all, filter, onFilter }: ToolsProps) {
   const counts = countStatuses(all);
   const gone = filter.statuses.filter((status) => !counts.some(([known]) => known === status));

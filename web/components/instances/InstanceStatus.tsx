@@ -16,7 +16,7 @@ const OTHER: Look = {
   ),
 };
 
-/** Stopped is no trouble: it has no colour of its own. */
+/** Stopped is a normal state, so it has a neutral color. */
 const LOOKS: ReadonlyMap<string, Look> = new Map([
   ['Running', { tone: 'tone-online', form: <circle cx="8" cy="8" r="5" fill="currentColor" /> }],
   [
@@ -51,7 +51,7 @@ const LOOKS: ReadonlyMap<string, Look> = new Map([
   ],
 ]);
 
-/** The form of an instance's status; its word stands beside it. */
+/** The icon for an instance status. It needs a text label next to it. */
 export function InstanceShape({ status }: { status: string }) {
   const { tone, form } = LOOKS.get(status) ?? OTHER;
   return (

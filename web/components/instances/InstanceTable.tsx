@@ -13,12 +13,11 @@ type InstanceTableProps = {
   sort: Sort<InstanceColumn>;
   onSort(sort: Sort<InstanceColumn>): void;
   nowMs: number;
-  /** By `keyOf`; undefined: nothing can be done with them. */
+  /** The keys of the selected rows. Undefined hides the checkboxes. */
   chosen: ReadonlySet<string> | undefined;
   onChoose(key: string, chosen: boolean): void;
 };
 
-/** The instances, each to be chosen where something can be done with it. */
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, chosen, onChoose } = props;
   const looks = useMemo(
@@ -31,7 +30,7 @@ export function InstanceTable(props: InstanceTableProps) {
             {chosen !== undefined && (
               <input
                 type="checkbox"
-                aria-label={`Choose ${instance.name}`}
+                aria-label={`Select ${instance.name}`}
                 checked={chosen.has(keyOf(instance))}
                 onChange={(event) => onChoose(keyOf(instance), event.target.checked)}
                 className="mr-2.5 align-middle accent-accent"
@@ -52,7 +51,7 @@ export function InstanceTable(props: InstanceTableProps) {
       columns={columns}
       looks={looks}
       head="name"
-      // Rows are drawn anew only when their ages have moved on enough to matter.
+      // Rounded, so that rows do not re-render on every clock tick.
       nowMs={nowMs - (nowMs % AGES_MOVE_MS)}
       sort={sort}
       onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
@@ -61,7 +60,7 @@ export function InstanceTable(props: InstanceTableProps) {
   );
 }
 
-/** Tells instances apart: neither name has a slash. */
+/** Unique, because project and instance names cannot contain a slash. */
 export const keyOf = ({ project, name }: Instance): string => `${project}/${name}`;
 
 const guessPx = (_instance: Instance, stacked: boolean): number => (stacked ? 63 : 35);

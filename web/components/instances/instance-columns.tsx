@@ -1,4 +1,3 @@
-/** The columns of the instances table: what each is called, how wide it is, and what stands in it. */
 import type { ReactNode } from 'react';
 import type { Instance } from '~wire/instance.ts';
 import { Foreign } from '../../ui/Foreign.tsx';
@@ -68,25 +67,24 @@ export const INSTANCE_LOOKS: Readonly<Record<InstanceColumn, TableColumn<Instanc
 
 const words = (text: string): ReactNode => (text === '' ? <Unknown /> : <Foreign text={text} />);
 
-/** How long ago; exactly when on hover, and to whom it is read. `nowMs` may be some seconds old. */
+/** `nowMs` can lag by a few seconds, so it is clamped to avoid showing a time in the future. */
 const ago = (atMs: number | null, nowMs: number): ReactNode =>
   atMs === null ? <Unknown /> : <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} stop={false} />;
 
-/** What runs has been up since its last start; what does not was there then. */
+/** Dimmed unless the instance has been running since that start. */
 function LastStart({ instance, nowMs }: { instance: Instance; nowMs: number }) {
-  // Of an instance on a member that is offline LXD knows neither.
+  // LXD reports neither time for an instance on an offline member.
   if (instance.lastUsedAtMs === null) {
     return instance.createdAtMs === null ? <Unknown /> : <span className="text-faint">never</span>;
   }
   return (
     <span className={isUp(instance) ? '' : 'text-faint'}>
-      <span className="md:sr-only">{isUp(instance) ? 'up, started ' : 'was started '}</span>
+      <span className="md:sr-only">{isUp(instance) ? 'up, started ' : 'last started '}</span>
       {ago(instance.lastUsedAtMs, nowMs)}
     </span>
   );
 }
 
-/** With what is unusual about it in front. */
 function Description({ instance: { description, ephemeral, stateful } }: { instance: Instance }) {
   const marks = [ephemeral && 'ephemeral', stateful && 'with saved state'].filter((mark) => mark !== false);
   if (marks.length === 0) return words(description);

@@ -1,18 +1,16 @@
-/** Which instances of a member are shown, and in which order. Pure. */
+/** Filters and sorts instances. */
 import type { Instance } from '~wire/instance.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
 
-/** LXD's word for the kind of an instance, as people say it. */
 export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
   type === 'virtual-machine' ? 'virtual machine' : type;
 
-/** Whether its last start began what it is doing now. */
+/** Whether the instance has been up since its last start. */
 export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
 
-/** Everything of an instance that can be looked for. */
 const wordsOf = (instance: Instance): string[] => [
   instance.name,
   instance.location,
@@ -42,7 +40,7 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: Instance) => SortKey>> = 
   description: ({ description }) => description,
 };
 
-/** In order; what is alike stays ordered by project and name. */
+/** Ties are ordered by project and name. */
 export function sortInstances(
   instances: readonly Instance[],
   { column, descending }: Sort<InstanceColumn>,
@@ -53,7 +51,7 @@ export function sortInstances(
   return sortRows(byName, KEYS[column], descending);
 }
 
-/** How many there are of each status, the most frequent first. */
+/** Most frequent status first. */
 export function countStatuses(instances: readonly Instance[]): [status: string, count: number][] {
   const counts = new Map<string, number>();
   for (const { status } of instances) counts.set(status, (counts.get(status) ?? 0) + 1);

@@ -4,7 +4,7 @@ import { type Bounds, type Stretch, toPx, within } from '../../lib/stretches.ts'
 import { Foreign } from '../../ui/Foreign.tsx';
 import type { Bands } from './bands.ts';
 
-/** A word hides what it names: on less than this, it would leave nothing of an outage to be seen. */
+/** On a narrower interval, the label would cover the whole outage. */
 const LEAST_PX = 140;
 
 type ChipsProps<T> = {
@@ -12,11 +12,11 @@ type ChipsProps<T> = {
   bounds: Bounds;
   widthPx: number;
   bands: Bands;
-  /** Null: told by its form alone. */
+  /** Returns null for intervals that get no label. */
   labelOf(stretch: Stretch<T>): { shape: Shape; word: string } | null;
 };
 
-/** The words on those stretches that are wide enough for one. */
+/** Labels the intervals that are wide enough. */
 export function Chips<T>({ stretches, bounds, widthPx, bands, labelOf }: ChipsProps<T>) {
   return within(stretches, bounds).map((stretch) => {
     const { fromMs, toMs } = stretch;

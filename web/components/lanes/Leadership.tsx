@@ -9,7 +9,7 @@ type LeadershipProps = {
   topPx: number;
 };
 
-/** Who led the cluster database: a line on top of the leader's lane, which steps over to the next one's. */
+/** Draws a line along the lane of the database leader, with a step at each leader change. */
 export function Leadership({ leaders, rows, bounds, widthPx, rowPx, topPx }: LeadershipProps) {
   const lanes = new Map(rows.map(({ name }, index) => [name, index]));
   const yOf = (index: number): number => topPx + index * rowPx + 3;

@@ -5,12 +5,15 @@ import { Track } from './Track.tsx';
 import { APART_PX, leastPx, oursBands, statusBands } from './bands.ts';
 import { type Lane, endLane, oursShape, statusKind, statusShape } from './member-lanes.ts';
 
-/** Which of the two witnesses is asked for. */
+/** Whether to draw the reported status and the probe result. */
 export type Witnesses = { status: boolean; ours: boolean };
 
 type MemberLaneProps = {
   lane: Lane;
-  /** When it ends, and until when each of its witnesses was heard: no later than what is drawn. */
+  /**
+   * The end of the lane. The next two times are the last observation from each source, capped at the end of
+   * the drawn range.
+   */
   endMs: number;
   lxdMs: number;
   oursMs: number;
@@ -21,7 +24,10 @@ type MemberLaneProps = {
   rowPx: number;
 };
 
-/** The past of one member: LXD's word as the band, our own as the line below it, and what else happened as ticks. */
+/**
+ * One member's history: the reported status as a band, the probe result as a line below it, and events as
+ * ticks.
+ */
 export const MemberLane = memo(function MemberLane({
   lane,
   endMs,
@@ -39,7 +45,7 @@ export const MemberLane = memo(function MemberLane({
     [lane, lxdMs, oursMs, endMs],
   );
   const seen = piecesOf(ours, oursShape, leastPx, bounds, widthPx);
-  // A hatched line this thin would look like a dotted one: where nobody probed, there is none.
+  // Leave unprobed intervals blank, because hatching on such a thin line would look dotted.
   seen.delete('unknown');
   return (
     <>

@@ -3,10 +3,10 @@ import type { Tick } from '../../lib/time-ticks.ts';
 
 type GridProps = { ticks: readonly Tick[]; firstMs: number; bounds: Bounds; widthPx: number };
 
-/** Room for the words on what came before the first record. */
+/** The width needed for the label of the range before recording started. */
 const WORDS_PX = 160;
 
-/** Behind the lanes: the round times, and where the record begins. */
+/** The grid lines behind the lanes, and the start of the recorded history. */
 export function Grid({ ticks, firstMs, bounds, widthPx }: GridProps) {
   const edgePx = Math.min(toPx(firstMs, bounds, widthPx), widthPx);
   return (
@@ -25,7 +25,7 @@ export function Grid({ ticks, firstMs, bounds, widthPx }: GridProps) {
         >
           {edgePx >= WORDS_PX && (
             <span className="sticky bottom-0 px-2 py-1 text-sm whitespace-nowrap text-soft">
-              before the first record
+              before recording started
             </span>
           )}
         </span>
@@ -34,7 +34,7 @@ export function Grid({ ticks, firstMs, bounds, widthPx }: GridProps) {
   );
 }
 
-/** The moment that is read. */
+/** Marks the time under the cursor. */
 export function Crosshair({ px }: { px: number }) {
   return (
     <span
@@ -45,7 +45,7 @@ export function Crosshair({ px }: { px: number }) {
   );
 }
 
-/** The moment that was chosen, which the other pages are of. */
+/** Marks the selected time, which the other pages also show. */
 export function MomentMark({ px }: { px: number }) {
   return (
     <span aria-hidden="true" style={{ left: px - 1 }} className="absolute inset-y-0 w-0.5 bg-accent">
@@ -54,7 +54,7 @@ export function MomentMark({ px }: { px: number }) {
   );
 }
 
-/** What is being marked, or is: from one end to the other, pixels. */
+/** Highlights the selected time range. */
 export function BrushMark({ fromPx, toPx: endPx }: { fromPx: number; toPx: number }) {
   const [left, right] = [Math.min(fromPx, endPx), Math.max(fromPx, endPx)];
   return (

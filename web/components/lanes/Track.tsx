@@ -4,10 +4,10 @@ import { TONES } from '../StatusShape.tsx';
 import type { Piece } from '../../lib/stretches.ts';
 import type { Band, Bands } from './bands.ts';
 
-/** What lies over what where there is room for one only: the worst on top. */
+/** Paint order. The worst status is drawn on top where segments overlap. */
 const ORDER: readonly Shape[] = ['online', 'evacuated', 'unknown', 'attention', 'offline'];
 
-/** Besides its height, each has a texture: full, hollow, or that of its name below. */
+/** Each status also has its own fill: solid, hollow, or a pattern from `TrackTextures`. */
 const FILLS: Readonly<Record<Shape, string>> = {
   online: 'fill-(--mark) opacity-80',
   evacuated: 'fill-(--mark) [fill-opacity:0.28] stroke-(--mark)',
@@ -19,13 +19,16 @@ const FILLS: Readonly<Record<Shape, string>> = {
 const pathOf = (pieces: readonly Piece[], { top, height }: Band): string =>
   pieces.map(({ x, end }) => `M${x} ${top}h${end - x}v${height}h${x - end}z`).join('');
 
-/** `null`: pieces of which there is nothing to be drawn. */
+/** Segments under the null key are not drawn. */
 type TrackProps = { pieces: ReadonlyMap<Shape | null, readonly Piece[]>; bands: Bands };
 
-/** Each has textures of its own: what is hidden, as the page is while it is printed, lends none. */
+/**
+ * The prefix for SVG pattern IDs. The print view needs its own patterns, because those in the hidden page
+ * cannot be referenced.
+ */
 export const Ground = createContext<'timeline' | 'paper'>('timeline');
 
-/** Pieces of one line, however many, as one path for each status. Inside of an svg. */
+/** Draws a track with one path per status. Must be rendered inside an `<svg>`. */
 export function Track({ pieces, bands }: TrackProps) {
   const ground = use(Ground);
   return ORDER.map((shape) => {
@@ -42,7 +45,7 @@ export function Track({ pieces, bands }: TrackProps) {
   });
 }
 
-/** The textures of the tracks, hatched and striped. */
+/** Defines the hatched and striped fill patterns. */
 export function TrackTextures() {
   const ground = use(Ground);
   return (

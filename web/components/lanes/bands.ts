@@ -1,11 +1,10 @@
-/** How high everything on a lane is, pixels. Pure. */
+/** The vertical layout of a lane, in pixels. */
 import type { Shape } from '~domain/witness.ts';
 
-/** Where in a row something is drawn. */
 export type Band = { top: number; height: number };
 export type Bands = Readonly<Record<Shape, Band>>;
 
-/** Every status has a height of its own, so that it is told without colour: what is well is the least. */
+/** The band height depends on the status, so that color is never the only cue. Online is the thinnest. */
 export function statusBands(rowPx: number): Bands {
   const most = Math.round(rowPx * 0.5);
   const middle = rowPx * 0.42;
@@ -22,7 +21,7 @@ export function statusBands(rowPx: number): Bands {
   };
 }
 
-/** Our own word, as a line below. */
+/** The thin line below the status band that shows the probe result. */
 export function oursBands(rowPx: number): Bands {
   const middle = Math.round(rowPx * 0.84);
   const thin = { top: middle - 1, height: 2 };
@@ -30,8 +29,8 @@ export function oursBands(rowPx: number): Bands {
   return { online: thin, evacuated: thin, unknown: thin, attention: thick, offline: thick };
 }
 
-/** However short, trouble is this wide; what is well may be swallowed. */
+/** Problems get a minimum width, so that short ones stay visible. */
 export const leastPx = (shape: Shape | null): number => (shape === 'online' || shape === null ? 0 : 2);
 
-/** Happenings nearer to each other than this are one tick. */
+/** Events closer together than this share one tick. */
 export const APART_PX = 4;

@@ -1,4 +1,7 @@
-/** What the lanes of the timeline show: stretches of time by both witnesses, each no longer than somebody saw it. Pure. */
+/**
+ * Builds the timeline lanes from reported statuses and probe results. An interval never extends past its last
+ * observation.
+ */
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Span } from '~wire/series.ts';
 import type { Level } from '~wire/verdict.ts';
@@ -6,18 +9,20 @@ import { type Shape, lxdWord, ourWord, shapeOf } from '~domain/witness.ts';
 import { LEVEL_LOOKS } from '../../lib/levels.ts';
 import { type Bounds, type Stretch, endedAt, indexAt, stretchesOf, within } from '../../lib/stretches.ts';
 
-/** What our own probe saw; `unknown`: we were not looking; `absent`: there was no such member. */
+/** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
 export type Ours = Span['ours'] | 'slow';
 export const oursOf = ({ ours, slow }: Span): Ours => (slow === true ? 'slow' : ours);
 
-/** LXD's word; null: not known. `ABSENT`: there was no such member, of which LXD has no word. */
+/**
+ * Marks a time when the member was not in the cluster. Other `LaneStatus` values are the reported status, or
+ * null if it is unknown.
+ */
 export const ABSENT = Symbol('no member');
 export type Status = string | null | typeof ABSENT;
 
-/** A member's past. */
 export type Lane = { name: string; status: Stretch<Status>[]; ours: Stretch<Ours>[] };
 
-/** The lanes of trails, each put together when it is first asked for. */
+/** Returns a lookup that builds each member's lane on first use and caches it. */
 export function lanesOf(members: Readonly<Record<string, readonly Span[]>>): (name: string) => Lane {
   const spans = new Map(Object.entries(members));
   const made = new Map<string, Lane>();
@@ -33,10 +38,10 @@ export function lanesOf(members: Readonly<Record<string, readonly Span[]>>): (na
   };
 }
 
-/** Until when each of the two witnesses of a member was heard, ms. */
+/** The time of the last observation from each source. */
 export type LastSeen = { lxdMs: number; oursMs: number };
 
-/** Now, or the last time where a witness is too old to stand. */
+/** Returns `nowMs` for a fresh source and the time of the last observation for a stale one. */
 export function heardUntil(member: Member, snapshot: ClusterSnapshot, nowMs: number): LastSeen {
   const { stale } = lxdWord(member, snapshot, nowMs);
   const blind = ourWord(member.probe, snapshot, nowMs).state === 'unknown';
@@ -46,7 +51,10 @@ export function heardUntil(member: Member, snapshot: ClusterSnapshot, nowMs: num
   };
 }
 
-/** Ends a lane at `endMs`, and each of its witnesses where it was last heard. That somebody left needs no further word. */
+/**
+ * Ends a lane at `endMs`. Each source is unknown after its last observation, unless the member has left the
+ * cluster.
+ */
 export function endLane({ name, status, ours }: Lane, { lxdMs, oursMs }: LastSeen, endMs: number): Lane {
   const left = status.at(-1)?.value === ABSENT;
   return {
@@ -56,7 +64,6 @@ export function endLane({ name, status, ours }: Lane, { lxdMs, oursMs }: LastSee
   };
 }
 
-/** Null: there is nothing to be drawn. */
 export const statusKind = (status: Status): Shape | null => (status === ABSENT ? null : statusShape(status));
 export const statusShape = (status: Status): Shape =>
   typeof status === 'string' ? shapeOf(status) : 'unknown';
@@ -81,24 +88,23 @@ const OURS_WORDS: Readonly<Record<Ours, string>> = {
   answering: 'reachable',
   slow: 'reachable, slow',
   silent: 'unreachable',
-  wrong: 'wrong answer',
+  wrong: 'unexpected response',
   pending: 'not probed yet',
   unknown: 'not probed',
   absent: 'not a member',
 };
 export const oursWord = (ours: Ours): string => OURS_WORDS[ours];
 
-/** The stretch that holds at a moment. */
 export const at = <S extends Bounds>(stretches: readonly S[], atMs: number): S | null =>
   stretches[indexAt(stretches, atMs)] ?? null;
 
 const TROUBLE: ReadonlySet<Shape> = new Set(['offline', 'evacuated', 'attention']);
 
-/** Whether a member had no trouble within `bounds`, by either witness. What nobody saw is no trouble of its own. */
+/** Whether neither source shows a problem within `bounds`. Unknown intervals do not count as problems. */
 export const isQuiet = ({ status, ours }: Lane, bounds: Bounds): boolean =>
   !within(status, bounds).some(({ value }) => TROUBLE.has(statusShape(value))) &&
   !within(ours, bounds).some(({ value }) => TROUBLE.has(oursShape(value)));
 
-/** Whether there was such a member at any time within `bounds`. */
+/** Whether the member was in the cluster at any time within `bounds`. */
 export const wasThere = ({ status }: Lane, bounds: Bounds): boolean =>
   within(status, bounds).some(({ value }) => value !== ABSENT);

@@ -16,21 +16,21 @@ import { BlindNote, MomentWorth, UnreadableNote } from './MomentWorth.tsx';
 
 const link = 'underline decoration-current/50 underline-offset-3 hover:decoration-current';
 
-/** On every page that shows the past: which moment that is, what is known of it, and the ways to others. */
+/** The banner on pages that show history: the selected time, the state of its data, and time navigation. */
 export function MomentBanner() {
   const at = useAt();
   return at === 'live' ? <Senseless /> : <Chosen atMs={at} />;
 }
 
-/** The address names no moment, so what is shown is the present. */
+/** Shown when the time in the URL is invalid. The page then shows live data. */
 function Senseless() {
   const [params] = useSearchParams();
   return (
     <Band>
       <p className="min-w-0">
-        <strong>This is live.</strong> The address asks for “
+        <strong>Showing live data.</strong> The URL contains “
         <Foreign text={senselessAt(params) ?? ''} />
-        ”, which is not a valid time. Write it like 2026-11-20T03:12:07Z.
+        ”, which is not a valid time. Use the format 2026-11-20T03:12:07Z.
       </p>
       <Go />
       <Link to={{ search: withAt(params, 'live').toString() }} replace className={link}>
@@ -40,7 +40,7 @@ function Senseless() {
   );
 }
 
-/** How much of the timeline is shown on either side of the moment. */
+/** The range that the timeline link shows on each side of the selected time. */
 const AROUND_MS = 30 * 60_000;
 
 function Chosen({ atMs }: { atMs: number }) {
@@ -63,7 +63,7 @@ function Chosen({ atMs }: { atMs: number }) {
           </time>
         </h2>
         <p className="text-sm">
-          {atMs > presentMs ? 'That is in the future.' : formatRelative(atMs, presentMs)}
+          {atMs > presentMs ? 'This time is in the future.' : formatRelative(atMs, presentMs)}
           {then !== undefined && <MomentWorth then={then} atMs={atMs} />}
         </p>
       </div>
@@ -72,7 +72,7 @@ function Chosen({ atMs }: { atMs: number }) {
       <p className="flex flex-wrap gap-x-4 text-sm">
         {cluster !== undefined && around.fromMs < around.toMs && (
           <Link to={reviewPaths.timelineAt(cluster, around, { fromMs: atMs, toMs: atMs })} className={link}>
-            Timeline around it
+            Show in timeline
           </Link>
         )}
         {cluster !== undefined && atMs < presentMs && (
@@ -90,7 +90,7 @@ function Chosen({ atMs }: { atMs: number }) {
   );
 }
 
-/** Goes to the moment that is typed, on this very page. */
+/** Shows the current page at the entered time. */
 function Go({ atMs }: { atMs?: number }) {
   const navigate = useNavigate();
   const [params] = useSearchParams();
@@ -99,11 +99,11 @@ function Go({ atMs }: { atMs?: number }) {
   return <MomentField key={atMs} onGo={go} {...(atMs !== undefined && { atMs })} />;
 }
 
-/** `blind`: nobody looked then. */
+/** `blind` is true if the selected time is in a data gap. */
 function Band({ blind = false, children }: { blind?: boolean; children: ReactNode }) {
   return (
     <section
-      aria-label="Time shown"
+      aria-label="Selected time"
       className={`moment-band flex flex-wrap items-center gap-x-5 gap-y-2 px-4 py-2 md:px-6 ${blind ? 'moment-blind' : ''}`}
     >
       {children}

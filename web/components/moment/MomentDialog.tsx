@@ -16,7 +16,7 @@ const AGO = [
   { words: '7 days ago', agoMs: 7 * 24 * HOUR_MS },
 ] as const;
 
-/** The way into the past from a live page: a moment that is typed, or one that is often asked for. */
+/** Lets the user enter a time or pick a preset, then shows the current page at that time. */
 export function MomentDialog({ onClose }: { onClose(): void }) {
   const navigate = useNavigate();
   const { pathname } = useLocation();
@@ -37,7 +37,7 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
       </div>
       <div className="flex flex-col gap-3 overflow-y-auto px-5 py-4">
         <p className="text-soft">
-          Shows this page as it was then. Enter a time, or a date and time; you can paste it from a log.
+          View this page at an earlier time. Enter a time or a date and time, or paste a timestamp from a log.
         </p>
         <MomentField autoFocus onGo={go} {...(at !== 'live' && { atMs: at })} />
         <ul className="flex flex-wrap gap-2 pt-1">
@@ -56,8 +56,8 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
         </ul>
         {at === 'live' && (
           <p className="flex flex-wrap items-center gap-3 border-t border-line pt-3 text-soft">
-            To show others this page as it is now:
-            <CopyButton text={() => linkTo(readClock())} label="Copy link to now" word="Copy link to now" />
+            Share this page at the current time:
+            <CopyButton text={() => linkTo(readClock())} label="Copy permalink" word="Copy permalink" />
           </p>
         )}
       </div>

@@ -6,7 +6,7 @@ import { zoneWord } from '../../lib/zone-words.ts';
 import { useZone } from '../../url/display.tsx';
 
 type MomentFieldProps = {
-  /** The moment that is looked at; none: the present. */
+  /** The selected time. Defaults to now. */
   atMs?: number;
   autoFocus?: boolean;
   onGo(atMs: number): void;
@@ -15,7 +15,7 @@ type MomentFieldProps = {
 const button =
   'h-8 rounded-sm border border-current/45 px-2.5 text-sm font-medium whitespace-nowrap hover:bg-current/10';
 
-/** Takes a moment as somebody writes it, in the zone that times are shown in. */
+/** A text input for a time in the display time zone. */
 export function MomentField({ atMs, autoFocus = false, onGo }: MomentFieldProps) {
   const zone = useZone();
   const presentMs = useNow('live');
@@ -70,18 +70,18 @@ export function MomentField({ atMs, autoFocus = false, onGo }: MomentFieldProps)
   );
 }
 
-/** What is wrong with it; null: nothing. */
+/** Returns null if the input is valid. */
 function problemOf({ kind }: Typed, zone: string): string | null {
   switch (kind) {
     case 'at':
       return null;
     case 'twice':
-      return `That time occurred twice in ${zone}. Which one?`;
+      return `This time occurred twice in ${zone}. Select one:`;
     case 'never':
-      return `That time does not exist in ${zone}: the clocks were put forward.`;
+      return `This time does not exist in ${zone} because of a clock change.`;
     case 'future':
-      return 'That is in the future.';
+      return 'This time is in the future.';
     case 'senseless':
-      return 'Write it like 2026-11-20 03:12:07, or 03:12.';
+      return 'Use the format 2026-11-20 03:12:07 or 03:12.';
   }
 }

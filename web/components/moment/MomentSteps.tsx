@@ -13,9 +13,9 @@ import { Icon } from '../../ui/Icon.tsx';
 type MomentStepsProps = {
   atMs: number;
   presentMs: number;
-  /** Null: it is the list of all clusters, whose changes are told by none. */
+  /** Null on the all-clusters page, which has no previous and next change buttons. */
   cluster: string | null;
-  /** The cluster as it was at the moment; undefined: that is not known yet. */
+  /** The cluster at the selected time. Undefined while loading. */
   then: ClusterThen | undefined;
 };
 
@@ -26,7 +26,10 @@ const STEPS = [
   { byMs: 60_000, word: '+1 min' },
 ] as const;
 
-/** To moments nearby, and from change to change. What is past the present leads to the present. */
+/**
+ * Steps by a fixed interval or to the previous or next change. A step beyond the current time returns to live
+ * data.
+ */
 export function MomentSteps({ atMs, presentMs, cluster, then }: MomentStepsProps) {
   const { data: now } = useQuery({ ...clusterQuery(cluster ?? ''), enabled: false });
   const { data: next } = useQuery({
@@ -41,7 +44,7 @@ export function MomentSteps({ atMs, presentMs, cluster, then }: MomentStepsProps
   const previous = then?.changes.find((change) => change.atMs < atMs);
   return (
     <nav
-      aria-label="Steps in time"
+      aria-label="Time navigation"
       className="flex items-stretch divide-x divide-current/30 rounded-sm border border-current/45 text-sm"
     >
       {cluster !== null && (
@@ -68,12 +71,12 @@ const place = 'flex h-8 items-center gap-1 px-2 whitespace-nowrap';
 type StepProps = {
   toMs: number;
   presentMs: number;
-  /** For a step that is not in words. */
+  /** The accessible name of an icon-only step. */
   label?: string;
   children: ReactNode;
 };
 
-/** Steps of one view are no places to go back to. */
+/** Replaces the history entry, so that Back does not replay every step. */
 function Step({ toMs, presentMs, label, children }: StepProps) {
   const [params] = useSearchParams();
   return (

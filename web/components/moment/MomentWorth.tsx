@@ -7,13 +7,13 @@ import { Moment } from '../Moment.tsx';
 
 type MomentWorthProps = { then: ClusterThen; atMs: number };
 
-/** How old the data were at the moment. */
+/** Shows the age of the data at the selected time. */
 export function MomentWorth({ then: { snapshot, moment }, atMs }: MomentWorthProps) {
   const seenMs = snapshot.parts.members.observedAtMs;
   if (moment?.state === 'before') return <Before moment={moment} atMs={atMs} />;
-  // There may have been a list that cannot be read now, which a note of its own says.
+  // The member list may be among the unreadable records, which `UnreadableNote` reports.
   if (seenMs === null) return moment?.unreadable ? null : ' · no member list yet';
-  return ` · data ${formatDuration(atMs - seenMs)} old then`;
+  return ` · data was ${formatDuration(atMs - seenMs)} old`;
 }
 
 function Before({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: number }) {
@@ -30,17 +30,16 @@ function Before({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: numb
   );
 }
 
-/** That the page lacks some of what was recorded. */
 export function UnreadableNote({ count }: { count: number }) {
   const what = count === 1 ? '1 record' : `${count} records`;
   return (
     <p className="basis-full font-medium">
-      This version of Rollcall cannot read {what} of this time, so some data is missing.
+      This version of Rollcall cannot read {what} from this time, so some data is missing.
     </p>
   );
 }
 
-/** That nobody looked at the moment, and why. */
+/** Explains the data gap that contains the selected time. */
 export function BlindNote({ blind: { fromMs, toMs, cause }, atMs }: { blind: BlindSpot; atMs: number }) {
   return (
     <p className="basis-full font-medium first-letter:uppercase">

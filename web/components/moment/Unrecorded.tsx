@@ -7,7 +7,7 @@ import { Moment } from '../Moment.tsx';
 
 type UnrecordedProps = { firstMs: number | null; cluster: string };
 
-/** Instead of a page of a moment before the first record. */
+/** Replaces the page when the selected time is before the first record. */
 export function Unrecorded({ firstMs, cluster }: UnrecordedProps) {
   const nowMs = useNow();
   const [params] = useSearchParams();

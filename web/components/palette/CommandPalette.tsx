@@ -15,10 +15,10 @@ import { PaletteItem } from './PaletteItem.tsx';
 import { type Deed, type PaletteEntry, type KeyDeed, type Found, find } from './entries.ts';
 import { useEntries } from './useEntries.ts';
 
-/** `begun`: what was typed before it was there. */
+/** `initialQuery` is the text typed while the palette was loading. */
 type CommandPaletteProps = { begun: string; onClose(): void; onDo(deed: KeyDeed): void };
 
-/** Finds any member, instance, cluster or page, and does what can be done from anywhere. */
+/** Searches members, instances, clusters, pages and commands. */
 export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
   const [typed, setTyped] = useState(begun);
   const [told, setTold] = useState('');
@@ -38,7 +38,7 @@ export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
         filter={null}
         itemToStringValue={(entry: PaletteEntry) => entry.name}
         value={typed}
-        // Whoever chooses an entry does not type it.
+        // Selecting an entry must not copy its name into the input.
         onValueChange={(text, { reason }) => reason !== 'item-press' && setTyped(text)}
         autoHighlight="always"
         keepHighlight
@@ -55,7 +55,7 @@ export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
           <ModalClose />
         </div>
         <Autocomplete.List
-          aria-label="Found"
+          aria-label="Results"
           className="min-h-0 overflow-y-auto overscroll-contain py-1.5 data-empty:hidden"
         >
           {(group: Found['groups'][number]) => (
@@ -87,19 +87,19 @@ export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
   );
 }
 
-/** What there is to say of what was found. */
 function statusWords(
   { groups, hidden }: Found,
   { state, more }: ReturnType<typeof useEntries>['search'],
 ): string {
   const words: string[] = [];
   if (groups.length === 0) words.push(state === 'under way' ? 'Searching …' : 'No results.');
-  if (hidden + more > 0) words.push(`${(hidden + more).toLocaleString('en')} more: go on typing.`);
+  if (hidden + more > 0)
+    words.push(`${(hidden + more).toLocaleString('en')} more. Keep typing to narrow the results.`);
   if (state === 'failed') words.push('Other clusters could not be searched.');
   return words.join(' ');
 }
 
-/** Does what an entry does that leads nowhere. */
+/** Returns the handler for entries that run a command instead of navigating. */
 function useDeeds(
   onClose: () => void,
   onDo: (deed: KeyDeed) => void,
@@ -111,7 +111,7 @@ function useDeeds(
   return (deed: Deed): void => {
     if (deed === 'copy-link' || deed === 'copy-link-to-now') {
       void copyText(deed === 'copy-link' ? location.href : linkTo(readClock())).then((copied) =>
-        tell(copied ? 'Copied' : 'The browser does not allow copying here.'),
+        tell(copied ? 'Copied' : 'The browser blocked clipboard access.'),
       );
     } else if (deed === 'log-out' || deed === 'log-out-everywhere') {
       logOut(deed === 'log-out' ? 'here' : 'everywhere').catch((error: unknown) =>

@@ -16,7 +16,7 @@ import type { Deed, PaletteEntry } from './entries.ts';
 
 type PaletteItemProps = { entry: PaletteEntry; onGo(): void; onDo(deed: Deed): void };
 
-/** One entry: a link, where it leads somewhere, so that it can be opened beside the page, too. */
+/** Navigation entries are real links, so that they can be opened in a new tab. */
 export function PaletteItem({ entry, onGo, onDo }: PaletteItemProps) {
   const { leads } = entry;
   const go = (event: MouseEvent): void => {
@@ -59,7 +59,7 @@ function deedIcon(deed: Deed): IconName {
   return 'theme' in deed ? deed.theme : 'clock';
 }
 
-/** As the page itself shows it; of members of other clusters nothing is said. */
+/** Uses the page's cached view, so members of other clusters have no status icon. */
 function MemberMark({ cluster, name }: { cluster: string; name: string }) {
   const nowMs = useNow();
   const at = useAt();
@@ -74,7 +74,7 @@ function MemberMark({ cluster, name }: { cluster: string; name: string }) {
   return shape === undefined || shape === null ? null : <StatusShape shape={shape} />;
 }
 
-/** How it stands now: of other moments nothing is said. */
+/** The live status. Hidden while viewing history. */
 function ClusterMark({ cluster }: { cluster: string }) {
   const nowMs = useNow('live');
   const at = useAt();

@@ -1,4 +1,4 @@
-/** What the palette can have the cluster in sight do: the same as the menus on its pages. Pure. */
+/** The cluster actions in the command palette. They match the action menus on the pages. */
 import { isFinal } from '~domain/operation.ts';
 import type { Instance } from '~wire/instance.ts';
 import {
@@ -12,19 +12,22 @@ import {
   warningOffers,
 } from '../actions/offers.ts';
 
-/** `context`: what it is about, where its name does not tell. `near`: it is offered before anything is typed. */
+/**
+ * `context` is the kind or location of the subject. Actions with `suggested` set are listed before the user
+ * types.
+ */
 export type OfferedDeed = { offer: Offer; context: string; near: boolean };
 
 const deeds = (context: string, offers: readonly Offer[], near = false): OfferedDeed[] =>
   offers.map((offer) => ({ offer, context, near }));
 
-/** `here`: the member whose page it is. */
+/** `currentMember` is the member whose page is open, if any. */
 export function deedsIn(scene: OfferContext, here: string | null): OfferedDeed[] {
   const { members, groups, operations, warnings } = scene.snapshot;
   return [
     ...members.flatMap((member) => {
       const isHere = member.server_name === here;
-      // Of others the usual, until they are typed.
+      // Other members get only their most common action until the user types their name.
       return deeds('', memberOffers(member, scene).slice(0, isHere ? undefined : 1), isHere);
     }),
     ...deeds('', clusterOffers(scene)),
@@ -36,10 +39,10 @@ export function deedsIn(scene: OfferContext, here: string | null): OfferedDeed[]
   ];
 }
 
-/** There may be thousands: everything that can be done is worked out for so many of those that are typed. */
+/** A cluster can have thousands of instances, so actions are built only for this many matches. */
 const MOST_MEANT = 10;
 
-/** Those whose names are typed, in whole or in part, the whole ones first. */
+/** Returns the items whose name contains a typed word, exact matches first. */
 function meant<T>(typed: string, things: readonly T[], nameOf: (thing: T) => string): T[] {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const names = things.map((thing) => ({ thing, name: nameOf(thing).toLowerCase() }));
@@ -50,7 +53,7 @@ function meant<T>(typed: string, things: readonly T[], nameOf: (thing: T) => str
   return [...whole, ...parts].slice(0, MOST_MEANT).map(({ thing }) => thing);
 }
 
-/** What else can be done with members and instances that are typed: `remove node-3`, `stop db-1`. */
+/** Additional actions for the members and instances named in the query: `remove node-3`, `stop db-1`. */
 export function typedDeeds(
   typed: string,
   instances: readonly Instance[],

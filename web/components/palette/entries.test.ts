@@ -17,7 +17,7 @@ const instances = ['default', 'shop'].map((project) => ({
   location: 'web-1',
 }));
 const nowhere = { cluster: null, member: null };
-/** As the menu of what it is about has it. */
+/** Builds an action like those in the action menus. */
 const deed = (
   word: string,
   name: string,
@@ -34,7 +34,7 @@ const look = (typed: string, here: Here = nowhere, past = false, deeds: Deeds = 
     typed,
     toIndex(allEntries({ clusters, instances, here: { ...here, past }, deeds, loggedIn: null, paths })),
   );
-/** Of each group what is shown, in words. */
+/** The displayed text of the results, by group. */
 const words = (typed: string, here: Here = nowhere, past = false) =>
   look(typed, here, past).groups.map(({ value, items }) => [
     value,
@@ -65,12 +65,12 @@ describe('the palette', () => {
       [
         'Actions',
         [
-          'Copy the link to this view',
-          'Copy the link to now keeps showing this time',
+          'Copy link to this view',
+          'Copy permalink link to the current time',
           'Go to time… past, history',
-          'Light theme colours',
-          'Dark theme colours',
-          'System theme colours',
+          'Light theme colors',
+          'Dark theme colors',
+          'System theme colors',
           'Times in UTC time zone',
           'Local time time zone',
           'Choose time zone…',
@@ -139,7 +139,7 @@ describe('the palette', () => {
   });
 
   it('puts the group of the best first', () => {
-    expect(words('dark')[0]).toEqual(['Actions', 'Dark theme colours']);
+    expect(words('dark')[0]).toEqual(['Actions', 'Dark theme colors']);
     expect(words('prod').map(([group]) => group)).toEqual(['Clusters', 'Members', 'Instances']);
     expect(words('timeline', { cluster: 'prod', member: null })).toEqual([
       ['Pages', 'Timeline prod', 'Timeline all clusters'],

@@ -1,4 +1,4 @@
-/** What the palette can find, and what it shows of that. Pure. */
+/** Builds and searches the command palette's entries. */
 import type { FoundInstance } from '~wire/search.ts';
 import { type Target, rankOf, toTarget } from '~domain/rank.ts';
 import type { Offer } from '../actions/offers.ts';
@@ -9,10 +9,9 @@ import type { Zone } from '../../lib/instant.ts';
 import { MEMBER_TABS, type PagePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
-/** What keys do, too. */
+/** Commands that also have a keyboard shortcut. */
 export type KeyDeed = 'help' | 'moment' | 'live' | 'zones';
 
-/** What an entry does that leads nowhere. */
 export type Deed =
   | { theme: Theme }
   | { zone: Zone }
@@ -27,37 +26,34 @@ export type SessionDeed = 'log-out' | 'log-out-everywhere';
 export type Group = 'Pages' | 'Clusters' | 'Members' | 'Instances' | 'Actions';
 
 export type PaletteEntry = {
-  /** Unlike any other's. */
   id: string;
   group: Group;
   name: string;
-  /** Where or what it is, beside the name. */
+  /** Secondary text next to the name. */
   context: string;
-  /** What people call it besides: found, and not shown. */
+  /** Additional search terms, which are not displayed. */
   also?: string;
   leads: { to: string } | { does: Deed };
-  /** There are many alike: shown once something is typed. */
+  /** Hidden until the user types. */
   quiet?: boolean;
-  /** What it is about, where that has a status to show. */
+  /** The cluster and member whose status icon the entry shows. */
   cluster?: string;
   member?: string;
 };
 
 type Known = {
-  /** All clusters, with the names of members: all of the cluster in sight, and of others those that were found. */
+  /** The current cluster lists all its members. Other clusters list only the search results. */
   clusters: readonly { key: string; name: string; members: readonly string[] }[];
-  /** As the members. */
+  /** All instances of the current cluster, plus the search results from other clusters. */
   instances: readonly FoundInstance[];
-  /** Where the viewer is. */
   here: { cluster: string | null; member: string | null; past: boolean };
-  /** What the cluster in sight can be made to do; null: nothing by whoever looks. */
+  /** Null if the user cannot run actions on the current cluster. */
   deeds: readonly OfferedDeed[] | null;
-  /** Who can log out; null: there is nobody. */
+  /** The user's name, or null if there is no session to log out of. */
   loggedIn: string | null;
   paths: PagePaths;
 };
 
-/** An entry that leads to a page. */
 const place = (group: Group, name: string, context: string, to: string): PaletteEntry => ({
   id: `${group} ${to}`,
   group,
@@ -66,7 +62,7 @@ const place = (group: Group, name: string, context: string, to: string): Palette
   leads: { to },
 });
 
-/** Everything there is, in the order in which it stands where nothing tells one from another. */
+/** The order of this list breaks ties in the search ranking. */
 export const allEntries = (known: Known): PaletteEntry[] => [
   ...pageEntries(known),
   ...clusterEntries(known),
@@ -119,7 +115,7 @@ function pageEntries({ clusters, here: { cluster, member }, paths }: Known): Pal
       paths.settings,
       'log in login users accounts certificates record alerts tokens',
     ),
-    page('Audit log', 'who did what', paths.audit),
+    page('Audit log', 'user activity', paths.audit),
     page('Help', '', paths.help, 'docs manual'),
   );
   return pages;
@@ -132,9 +128,9 @@ const clusterEntries = ({ clusters, paths }: Known): PaletteEntry[] =>
     .map(({ key, name }) => ({ ...place('Clusters', name, '', paths.cluster(key)), cluster: key }))
     .toSorted((a, b) => compareNatural(a.name, b.name));
 
-/** Those of the cluster that the viewer looks at come first. */
+/** Members of the current cluster come first. */
 function memberEntries({ clusters, here, deeds, paths }: Known): PaletteEntry[] {
-  // Their pages have the commands for what can't be done from here.
+  // If actions are unavailable, these terms lead to the member page, which shows the equivalent CLI commands.
   const also = deeds === null ? 'commands evacuate restore' : '';
   const nearFirst = clusters.toSorted(
     (a, b) =>
@@ -153,7 +149,6 @@ function memberEntries({ clusters, here, deeds, paths }: Known): PaletteEntry[] 
 function instanceEntries({ clusters, instances, paths }: Known): PaletteEntry[] {
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
   return instances.map(({ cluster, name, project, location }) => {
-    // Where there is one cluster, it goes without saying.
     const where = names.size > 1 ? `${location}, ${names.get(cluster) ?? cluster}` : location;
     return {
       ...place('Instances', name, where, paths.instances(cluster, name)),
@@ -185,19 +180,19 @@ const sessionEntries = (name: string): PaletteEntry[] => [
 
 const ACTIONS: readonly PaletteEntry[] = [
   action('Return to live', 'time', 'live'),
-  action('Copy the link to this view', '', 'copy-link'),
-  action('Copy the link to now', 'keeps showing this time', 'copy-link-to-now'),
+  action('Copy link to this view', '', 'copy-link'),
+  action('Copy permalink', 'link to the current time', 'copy-link-to-now'),
   action('Go to time…', 'past, history', 'moment'),
-  action('Light theme', 'colours', { theme: 'light' }),
-  action('Dark theme', 'colours', { theme: 'dark' }),
-  action('System theme', 'colours', { theme: 'system' }),
+  action('Light theme', 'colors', { theme: 'light' }),
+  action('Dark theme', 'colors', { theme: 'dark' }),
+  action('System theme', 'colors', { theme: 'system' }),
   action('Times in UTC', 'time zone', { zone: 'utc' }),
   action('Local time', 'time zone', { zone: 'local' }),
   action('Choose time zone…', '', 'zones'),
   action('Keyboard shortcuts', 'help', 'help'),
 ];
 
-/** Entries made ready to be searched with each letter. */
+/** Entries preprocessed for a search on every keystroke. */
 export type Index = readonly { entry: PaletteEntry; target: Target }[];
 
 export const toIndex = (entries: readonly PaletteEntry[]): Index =>
@@ -206,18 +201,18 @@ export const toIndex = (entries: readonly PaletteEntry[]): Index =>
     target: toTarget(entry.name, `${entry.context} ${entry.also ?? ''} ${entry.group}`),
   }));
 
-/** So many are shown: more cannot be looked through, and would keep the next letter waiting. */
+/** Rendering more results would make typing lag. */
 export const MOST_SHOWN = 50;
 
-/** The entries of one kind that are shown. `hidden` of all: how many fit besides. */
+/** `hidden` is the number of matches beyond `MAX_RESULTS`. */
 export type Found = { groups: { value: Group; items: PaletteEntry[] }[]; hidden: number };
 
-/** Of equal rank, what there are few of is kept before what there are many of. */
+/** Breaks ties when results are truncated: small groups take priority over large ones. */
 const KEPT: readonly Group[] = ['Pages', 'Actions', 'Clusters', 'Members', 'Instances'];
-/** And with nothing typed, this is the order in which they stand. */
+/** The order of groups with equal rank, as with an empty query. */
 const USUAL: readonly Group[] = ['Pages', 'Clusters', 'Members', 'Actions', 'Instances'];
 
-/** What fits what was typed: the group of the best first, and in each the best first. */
+/** Returns the matches, best first within each group. Groups are ordered by their best match. */
 export function find(typed: string, index: Index): Found {
   const isNothing = typed.trim() === '';
   const fitting = index.flatMap(({ entry, target }) => {

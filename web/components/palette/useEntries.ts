@@ -17,11 +17,11 @@ import { type Index, allEntries, deedEntries, toIndex } from './entries.ts';
 
 type Entries = {
   index: Index;
-  /** How the search in the clusters that are not on the page stands, and how many more it has found. */
+  /** The state of the search in other clusters, and the number of matches that it omitted. */
   search: { state: 'done' | 'under way' | 'failed'; more: number };
 };
 
-/** All that there is to find: what is on the page, and what the proxy finds of other clusters by what was typed. */
+/** Combines the entries of the current cluster with the proxy's search results for other clusters. */
 export function useEntries(typed: string): Entries {
   const paths = usePaths();
   const { cluster: ofPage = null, member = null } = useParams();
@@ -36,12 +36,12 @@ export function useEntries(typed: string): Entries {
   const search = useQuery({
     ...searchQuery(typed.trim(), ofPage),
     enabled: isElsewhere && typed.trim() !== '',
-    // Of what was found for the letters before, some fit these, too.
+    // Keep the previous results while loading, because some of them still match.
     placeholderData: (before) => before,
   });
   const found = typed.trim() === '' ? undefined : search.data;
   const inSight = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
-  // Views come with every beat, and nearly always with the same names.
+  // The view changes with every update, but the names rarely do.
   const clusters = useUnchanged(
     summaries.map(({ key, name }) => ({
       key,
@@ -55,7 +55,7 @@ export function useEntries(typed: string): Entries {
   const { data: answer } = useQuery({
     ...clusterInstancesQuery(ofPage ?? '', at),
     enabled: ofPage !== null,
-    // The stream does not tell when that of another page is outdated.
+    // The stream does not invalidate this query once the user leaves the cluster, so do not cache it.
     gcTime: 0,
   });
   const instances = useMemo(

@@ -17,9 +17,9 @@ export type Field = { name: string; label: string } & (
 export type Offer = {
   /** The label of the menu item or button: `Evacuate`. */
   word: string;
-  /** Follows `word` in the dialog title: `node-3`. */
+  /** Follows `label` in the dialog title: `node-3`. */
   name: string;
-  /** Defaults to `word`. */
+  /** Defaults to `label`. */
   submitLabel?: string;
   /** Why the action is unavailable, or null. */
   unable: string | null;
