@@ -1,0 +1,91 @@
+/** Subscribes to a cluster's events, applies them to the snapshot and triggers the affected polls. */
+import type { Clock } from '../../clock.ts';
+import { isFinal, maintenanceOf } from '../../domain/operation.ts';
+import { shapeOf } from '../../domain/witness.ts';
+import type { LxdClient } from '../../lxd/client.ts';
+import type { Listed } from '../../lxd/endpoints.ts';
+import { toEvent } from '../../lxd/read/events.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import type { Operations } from '../state/operations.ts';
+import { failedAt, heardAt } from '../state/part.ts';
+import { withHealed, withRing } from '../state/snapshot.ts';
+import type { ClusterPolls } from './cluster-polls.ts';
+import { type EventStream, listenToEvents } from './event-socket.ts';
+import type { PollEach } from './poll-each.ts';
+import type { MemberPoll } from './poll-members.ts';
+import type { PollScheduler } from './poll-scheduler.ts';
+import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
+import type { TrustWatch } from './trust-watch.ts';
+
+const SOCKET_CLOSED: Failure = { kind: 'reset', message: 'the event socket of the cluster is closed' };
+
+export type EventDispatcherDeps = {
+  client: LxdClient;
+  snapshot(): ClusterSnapshot;
+  operations: Operations;
+  publisher: SnapshotPublisher;
+  scheduler: PollScheduler;
+  listPoll: MemberPoll;
+  clusterPolls: ClusterPolls;
+  memberPolls: PollEach<Listed>;
+  trustWatch: TrustWatch;
+  /** Receives each frame before it is validated. */
+  onFrame(frame: unknown): void;
+  clock: Clock;
+  random(): number;
+  signal: AbortSignal;
+};
+
+export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
+  const { client, snapshot, operations, publisher, scheduler, clock, random, signal } = deps;
+  const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
+  const now = clock.nowMs;
+
+  const onLifecycleEvent = (event: LifecycleEvent): void => {
+    const { action, subject } = event;
+    publisher.addEvent(event);
+    if (action === 'cluster-member-healed') publisher.update((before) => withHealed(before, subject));
+    if (action.startsWith('cluster-')) {
+      listPoll.expectNews();
+      scheduler.refreshSoon();
+    }
+    if (/^cluster-member-(?:evacuated|restored)$/.test(action)) memberPolls.refreshSoon();
+    clusterPolls.heard(event);
+    trustWatch.heard(event);
+  };
+
+  const onOperation = (operation: Operation): void => {
+    operations.hear(operation, now());
+    // An operation that ends on an evacuated member may have moved instances. Older servers send no event for that.
+    const member = snapshot().members.find(({ server_name }) => server_name === operation.location);
+    const isUntracked = maintenanceOf(operation) === null && member !== undefined;
+    if (isFinal(operation) && isUntracked && shapeOf(member.status) === 'evacuated')
+      clusterPolls.membersTurned();
+  };
+
+  return listenToEvents({
+    client,
+    pickOrigin: () => (snapshot().parts.server.status === 'ok' ? (listPoll.candidates()[0] ?? null) : null),
+    onFrame(raw) {
+      deps.onFrame(raw);
+      const frame = toEvent(raw, now());
+      if (frame === null) return;
+      if (frame.type === 'lifecycle') onLifecycleEvent(frame.event);
+      else onOperation(frame.operation);
+      publisher.publishWithin(PUBLISH_DELAY_MS.event);
+    },
+    onListening(isOpen) {
+      // Missed events are not replayed, so reload the lists that they keep current.
+      if (isOpen) clusterPolls.refreshSoon();
+      publisher.update((before) => {
+        const part = isOpen ? heardAt(now()) : failedAt(before.rings.events, SOCKET_CLOSED, now());
+        return withRing(before, 'events', { ...part, everyMs: 0 });
+      });
+    },
+    clock,
+    random,
+    signal,
+  });
+}

@@ -1,0 +1,140 @@
+/** Probes a cluster's members, and triggers refreshes when a probe result or the member list changes. */
+import type { Clock } from '../../clock.ts';
+import { isFinal, maintenanceOf } from '../../domain/operation.ts';
+import type { LxdClient } from '../../lxd/client.ts';
+import type { Endpoints, Listed } from '../../lxd/endpoints.ts';
+import type { Member, Probe } from '../../wire/snapshot.ts';
+import type { CurrentSnapshot } from '../state/current-snapshot.ts';
+import type { MemberDetails } from '../state/member-details.ts';
+import { type ProbeFinding, stateOf } from '../state/snapshot.ts';
+import type { ClusterPolls } from './cluster-polls.ts';
+import type { PollEach } from './poll-each.ts';
+import type { MemberPoll } from './poll-members.ts';
+import type { PollScheduler } from './poll-scheduler.ts';
+import { type Answering, type Prober, createProber } from './prober.ts';
+import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
+import type { Spacing } from './spacing.ts';
+import type { TrustWatch } from './trust-watch.ts';
+import { createWayFinder } from './way-finder.ts';
+
+export type MemberMonitorDeps = {
+  client: LxdClient;
+  endpoints: Endpoints;
+  current: CurrentSnapshot;
+  details: MemberDetails;
+  publisher: SnapshotPublisher;
+  scheduler: PollScheduler;
+  listPoll: MemberPoll;
+  clusterPolls: ClusterPolls;
+  memberPolls: PollEach<Listed>;
+  trustWatch: TrustWatch;
+  onProbeFailure(origin: string): void;
+  spacing: Spacing;
+  clock: Clock;
+  signal: AbortSignal;
+};
+
+export type MemberMonitor = {
+  probeAll(): void;
+  probeResponseAt: Prober['answerAt'];
+  /** API extensions of the member at this URL. Undefined before its first response. */
+  extensionsOf(url: string): ReadonlySet<string> | undefined;
+  /** Handles the differences between `before` and the current member list. */
+  onListPolled(before: readonly Member[]): void;
+};
+
+export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
+  const { client, endpoints, current, details, publisher, scheduler, clock, signal } = deps;
+  const { listPoll, clusterPolls, memberPolls, trustWatch } = deps;
+  const members = (): Member[] => current.get().members;
+  const extensions = new Map<string, ReadonlySet<string>>();
+
+  const recordServer = ({ url }: Listed, { origin, info }: Answering): void => {
+    listPoll.heardFrom(origin, info);
+    extensions.set(url, info.apiExtensions);
+    details.updateServer(url, info.facts, clock.nowMs());
+    if (info.clustered) trustWatch.told(info.facts.certificate_fingerprint);
+  };
+
+  const onProbeStateChange = (member: Listed, before: Probe): void => {
+    const after = current.member(member);
+    if (after !== undefined) publisher.delayProbeChange(after, before);
+    publisher.publishWithin(PUBLISH_DELAY_MS.urgent);
+    const { operations } = current.get();
+    // A daemon that crashes sends no event for the end of its operations.
+    const isInterrupted = operations.some(
+      (operation) => !isFinal(operation) && maintenanceOf(operation)?.member === member.server_name,
+    );
+    if (isInterrupted) clusterPolls.refreshOperations();
+    // The status stays Evacuated, so this is the only sign that the member's instances are readable again.
+    if (after?.status === 'Evacuated' && before.state === 'silent') clusterPolls.membersTurned();
+    // The member list shows the cause and impact of the change.
+    scheduler.refreshSoon();
+  };
+
+  const onProbeResult = (member: Listed, finding: ProbeFinding, server: Answering | null): void => {
+    if (server !== null) recordServer(member, server);
+    if ('latencyMs' in finding) {
+      scheduler.onResponse();
+      memberPolls.answered(member);
+    } else memberPolls.forget(member.url);
+
+    const before = current.member(member)?.probe;
+    current.probed(member.url, finding, clock.nowMs());
+    publisher.publishWithin(PUBLISH_DELAY_MS.probe);
+    if (before !== undefined && before.state !== stateOf(finding)) onProbeStateChange(member, before);
+
+    if (!('failure' in finding)) return;
+    if (finding.failure.kind === 'pin-mismatch') trustWatch.suspect();
+    const origin = endpoints.wayTo(member);
+    if (origin !== null) deps.onProbeFailure(origin);
+  };
+
+  const addressFinder = createWayFinder({
+    client,
+    endpoints,
+    members,
+    listed: current.member,
+    candidates: listPoll.candidates,
+    onOutcome: onProbeResult,
+    clock,
+    signal,
+  });
+
+  const prober = createProber({
+    client,
+    endpoints,
+    spacing: deps.spacing,
+    clock,
+    signal,
+    isListed: (name) => members().some(({ server_name }) => server_name === name),
+    onFinding(member, finding, server) {
+      const result = addressFinder.judge(member, finding);
+      if (result !== null) onProbeResult(member, result, server);
+    },
+  });
+
+  const probe = (targets: readonly Member[]): void =>
+    void prober.probe(targets.filter((member) => !addressFinder.isSought(member)));
+
+  return {
+    probeAll: () => probe(members()),
+    probeResponseAt: prober.answerAt,
+    extensionsOf: (url) => extensions.get(url),
+    onListPolled(before) {
+      const previousStatus = new Map(before.map(({ url, status }) => [url, status]));
+      const currentUrls = new Set(members().map(({ url }) => url));
+      for (const { url } of before) if (!currentUrls.has(url)) memberPolls.forget(url);
+
+      const changed = members().filter(({ url, status }) => previousStatus.get(url) !== status);
+      if (changed.length === 0) return;
+      if (before.length > 0) {
+        clusterPolls.membersTurned();
+        // Only the operation shows whether the evacuation is still running, and its event may have been missed.
+        if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
+      }
+      // Probe new members and those with a new status now, instead of in the next round.
+      probe(changed);
+    },
+  };
+}

@@ -1,0 +1,117 @@
+/** Batches updates to a cluster's working snapshot, adds the derived data and publishes the result. */
+import { type Clock, isWithin } from '../../clock.ts';
+import { staleAfterMs } from '../../domain/freshness.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
+import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
+import type { CurrentSnapshot } from '../state/current-snapshot.ts';
+import type { MaintenanceTracker } from '../state/maintenance-tracker.ts';
+import type { MemberDetails } from '../state/member-details.ts';
+import { createMoveBuffer } from '../state/move-buffer.ts';
+import { createUnexplained } from './unexplained.ts';
+
+/** How long each kind of update may wait for others to join its snapshot. */
+export const PUBLISH_DELAY_MS = {
+  urgent: 60,
+  /** Events arrive in bursts. */
+  event: 400,
+  /** Most probes confirm the previous result and can wait for the rest of their round. */
+  probe: 700,
+  /** Routine responses, such as member metrics, are at least 10 s apart and can wait for the next poll. */
+  routine: 2200,
+} as const;
+
+/** Updates are published at multiples of this, so that the process wakes once for clusters polled together. */
+const GRID_MS = 25;
+
+export type SnapshotPublisherDeps = {
+  current: CurrentSnapshot;
+  details: MemberDetails;
+  maintenance: MaintenanceTracker;
+  /** Adds the data that is tracked outside the snapshot. Called before each publish. */
+  enrich(snapshot: ClusterSnapshot): ClusterSnapshot;
+  runs(): readonly ActionRun[];
+  instancesRequestedAtMs(): number | null;
+  onPublish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
+  clock: Clock;
+  signal: AbortSignal;
+};
+
+export type SnapshotPublisher = {
+  /** Applies `step` to the working snapshot and schedules a publish. */
+  update(step: (before: ClusterSnapshot) => ClusterSnapshot, delayMs?: number): void;
+  /** Queues an event for the next publish. */
+  addEvent(event: LifecycleEvent): void;
+  /** Withholds a member's new probe state until the member list shows its cause. */
+  delayProbeChange(member: Member, before: Probe): void;
+  publish(): void;
+  /** Schedules a publish, unless an earlier one is already scheduled. */
+  publishWithin(ms: number): void;
+  /** Publishes unless a snapshot has been published since the previous call. */
+  publishIfIdle(): void;
+  stop(): void;
+};
+
+export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPublisher {
+  const { current, details, maintenance, clock, signal } = deps;
+  const now = clock.nowMs;
+  const probeDelay = createUnexplained(clock, () => publishWithin(PUBLISH_DELAY_MS.urgent));
+  const moves = createMoveBuffer();
+  let pendingEvents: LifecycleEvent[] = [];
+  let cancelTimer = (): void => {};
+  let dueAtMs = Number.POSITIVE_INFINITY;
+  let hasPublished = false;
+
+  const publish = (): void => {
+    cancelTimer();
+    dueAtMs = Number.POSITIVE_INFINITY;
+    if (signal.aborted) return;
+    hasPublished = true;
+    current.set(details.mergeInto(deps.enrich(current.get())));
+    const instances = details.instances.list();
+    const snapshot = maintenance.apply({
+      snapshot: probeDelay.shown(current.get()),
+      runs: deps.runs(),
+      instances,
+      instancesRequestedAtMs: deps.instancesRequestedAtMs(),
+    });
+    const events = moves.pass(pendingEvents.map(maintenance.attribute), instances, now());
+    pendingEvents = [];
+    deps.onPublish(snapshot, events);
+    details.record(snapshot);
+
+    // Browsers detect a stale member list themselves. Publish at that time, so that history agrees with them.
+    const listedAtMs = snapshot.parts.members.observedAtMs ?? 0;
+    const maxAgeMs = staleAfterMs(snapshot) + 1;
+    if (isWithin(clock, listedAtMs, maxAgeMs)) publishWithin(listedAtMs + maxAgeMs - now());
+  };
+
+  const publishWithin = (ms: number): void => {
+    if (now() + ms >= dueAtMs) return;
+    dueAtMs = now() + ms;
+    cancelTimer();
+    cancelTimer = clock.setTimeout(publish, ms);
+  };
+
+  return {
+    update(step, delayMs = PUBLISH_DELAY_MS.urgent) {
+      if (signal.aborted) return;
+      const before = current.get();
+      const after = step(before);
+      current.set(after);
+      if (after.parts.members !== before.parts.members) probeDelay.clear();
+      publishWithin(Math.ceil((now() + delayMs) / GRID_MS) * GRID_MS - now());
+    },
+    addEvent(event) {
+      pendingEvents = [...pendingEvents, event].slice(-MAX_EVENTS);
+    },
+    delayProbeChange: (member, before) => probeDelay.add(member, before, current.get()),
+    publish,
+    publishWithin,
+    publishIfIdle() {
+      if (!hasPublished) publish();
+      hasPublished = false;
+    },
+    stop: () => cancelTimer(),
+  };
+}
