@@ -1,6 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type CertifiedKey, selfSigned } from '../self-signed.ts';
+import { USER_AGENT } from '../version.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';
 import { type RecordingServer, httpAnswer, startTlsServer } from './testing/servers.ts';
@@ -25,9 +26,30 @@ const connect = (): LxdClient =>
     serverFingerprint: server.fingerprint,
   });
 
-/** Sends these bytes for whatever it is asked, and then ends the connection or leaves it open. */
+/**
+ * Starts a server that responds to every request with these bytes, then closes the connection or leaves it
+ * open.
+ */
 const startSaying = (bytes: string, then: 'ends' | 'stays' = 'stays'): Promise<RecordingServer> =>
   startTlsServer(server, (socket) => void (then === 'ends' ? socket.end(bytes) : socket.write(bytes)));
+
+describe('the User-Agent header', () => {
+  it('identifies Rollcall and its version in a GET request', async () => {
+    const recording = await startSaying(httpAnswer('{}'));
+    await connect().get(recording.origin, '/1.0', DEADLINE);
+    expect(recording.received.join('')).toMatch(/^user-agent: Rollcall\/\d+\.\d+\.\d+\S*$/m);
+  });
+
+  it('is sent when opening the event socket', async () => {
+    const recording = await startTlsServer(server, () => {});
+    const { socket, end } = connect().openEvents(recording.origin, '/1.0/events');
+    socket.addEventListener('error', () => {});
+    onTestFinished(end);
+    await expect
+      .poll(() => recording.received.join(''), { timeout: 10_000 })
+      .toContain(`\r\nuser-agent: ${USER_AGENT}\r\n`);
+  });
+});
 
 describe('connections', () => {
   it('are kept for the next request, also where that follows at once', async () => {
@@ -104,35 +126,41 @@ describe('connections', () => {
     }
   });
 
-  it.each(['speaks unasked', 'is not asked for half a minute'])(
-    'are closed where the server %s',
-    async (what) => {
-      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-      onTestFinished(() => void vi.useRealTimers());
-      const { promise: connected, resolve } = Promise.withResolvers<TLSSocket>();
-      const { origin } = await startTlsServer(server, (socket) => {
-        socket.write(httpAnswer('{}'));
-        resolve(socket);
-      });
-      await connect().get(origin, '/1.0', DEADLINE);
-      const socket = await connected;
-      const closed = new Promise((done) => socket.once('close', done));
-      if (what === 'speaks unasked') socket.write(httpAnswer('"for nobody"'));
-      else {
-        const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 30_001);
-        vi.advanceTimersByTime(30_000);
-        now.mockRestore();
-      }
-      await closed;
-      expect(socket.destroyed).toBe(true);
-    },
-  );
+  it('are closed when the server sends unsolicited data', async () => {
+    const { promise: connected, resolve } = Promise.withResolvers<TLSSocket>();
+    const { origin } = await startTlsServer(server, (socket) => {
+      socket.write(httpAnswer('{}'));
+      resolve(socket);
+    });
+    await connect().get(origin, '/1.0', DEADLINE);
+    const socket = await connected;
+    socket.write(httpAnswer('"unsolicited"'));
+    await expect.poll(() => socket.destroyed, { timeout: 10_000 }).toBe(true);
+  });
+
+  it.each([
+    { outcome: 'reused', idleMs: 24_000, connections: 1 },
+    { outcome: 'closed', idleMs: 25_001, connections: 2 },
+  ])('are $outcome after $idleMs ms without a request', async ({ idleMs, connections }) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const recording = await startSaying(httpAnswer('{}'));
+    const client = connect();
+    await client.get(recording.origin, '/1.0', DEADLINE);
+
+    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + idleMs);
+    vi.advanceTimersByTime(idleMs);
+    now.mockRestore();
+
+    expect((await client.get(recording.origin, '/1.0', DEADLINE)).ok).toBe(true);
+    expect(recording.connections()).toBe(connections);
+  });
 
   it('are not made to what is no address', async () => {
     expect(await connect().get('https://[fe80::1%eth0]:8443', '/1.0', DEADLINE)).toMatchObject({
       error: {
         kind: 'unreachable',
-        message: '"https://[fe80::1%eth0]:8443" is not an address to connect to',
+        message: '"https://[fe80::1%eth0]:8443" is not a usable address',
       },
     });
   });
@@ -158,7 +186,8 @@ describe('what is asked', () => {
     const recording = await startSaying(httpAnswer('{}'));
     await connect().send(recording.origin, 'PUT', '/1.0/a', { name: 'ž€' }, '"e"');
     expect(Buffer.from(recording.received.join(''), 'latin1').toString()).toBe(
-      `PUT /1.0/a HTTP/1.1\r\nhost: ${new URL(recording.origin).host}\r\ncontent-type: application/json\r\n` +
+      `PUT /1.0/a HTTP/1.1\r\nhost: ${new URL(recording.origin).host}\r\nuser-agent: ${USER_AGENT}\r\n` +
+        'content-type: application/json\r\n' +
         'if-match: "e"\r\ncontent-length: 16\r\n\r\n{"name":"ž€"}',
     );
   });
@@ -166,7 +195,7 @@ describe('what is asked', () => {
   it.each([
     ['/1.0 HTTP/1.1\r\nx: y', null],
     ['/1.0\n', null],
-    // As one byte this is a line feed.
+    // Truncated to one byte, this character is a line feed.
     ['/1.0\u010a', null],
     ['https://elsewhere/1.0', null],
     ['/1.0', 'a\r\nx: y'],
@@ -231,7 +260,7 @@ describe('answers', () => {
       'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{"a":\r\n',
       ['reset', 'garbage'],
     ],
-    ['is not HTTP', 'SSH-2.0-OpenSSH_9.2p1\r\n', ['garbage']],
+    ['invalid HTTP response', 'SSH-2.0-OpenSSH_9.2p1\r\n', ['garbage']],
     ['has a chunk of no length', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n', ['garbage']],
   ])('is refused when it %s', async (_why, bytes, kinds) => {
     const { origin } = await startSaying(bytes, 'ends');

@@ -1,38 +1,46 @@
-/** The connections to the servers of a cluster: each is kept, and lent to one request at a time. */
+/**
+ * Keep-alive connection pool for the servers of one cluster. Each connection carries one request at a time.
+ */
 import { performance } from 'node:perf_hooks';
 import type { TLSSocket } from 'node:tls';
 import { ConnectionError } from './failure.ts';
 import { type PinnedConnector, type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
-/** To one server: a blocked list must not keep a probe from its own connection. */
+/** Per server. High enough that blocked list requests leave a connection for the probe. */
 const MOST_CONNECTIONS = 9;
-/** One that nobody has used for this long is closed. */
-const IDLE_MS = 30_000;
+/**
+ * Servers close idle connections after 30 s. Closing first avoids sending a request on a connection that the
+ * server is closing.
+ */
+const IDLE_MS = 25_000;
 
-/** A request, for as long as it has a connection or waits for one. */
+/** A request that holds a connection or is waiting for one. */
 export type Borrower = {
-  /** `host`: as the header of that name has it. */
+  /** `host` is the value for the `Host` header. */
   onConnected(socket: TLSSocket, host: string): void;
-  /** The bytes are overwritten once this has returned. */
+  /** The buffer is overwritten after this call returns. */
   onBytes(bytes: Buffer): void;
-  /** The connection has ended, or could not be made. Null: the server closed it. */
+  /** The connection ended or could not be opened. `error` is null if the server closed it. */
   onEnded(error: Error | null): void;
 };
 
 export type Connections = {
   connector: PinnedConnector;
-  /** May call the borrower before it returns. */
+  /** May call the borrower synchronously. */
   lend(origin: string, borrower: Borrower): void;
-  /** The borrower is called no more. `isClean`: its whole answer has come, and the connection can take the next request. */
+  /**
+   * Stops all calls to the borrower. `isClean` means that the response is complete and the connection can be
+   * reused.
+   */
   takeBack(origin: string, borrower: Borrower, isClean: boolean): void;
-  /** Ends all of them, and makes none any more. */
+  /** Closes all connections and rejects further requests. */
   close(): void;
 };
 
 type Server = { origin: string; url: URL; connections: Connection[]; waiting: Borrower[] };
 type Connection = {
   server: Server;
-  /** Null: it is being made. */
+  /** Null while connecting. */
   socket: TLSSocket | null;
   borrower: Borrower | null;
   usedAtMs: number;
@@ -40,7 +48,7 @@ type Connection = {
 };
 
 export function createConnections(options: PinnedConnectorOptions): Connections {
-  /** By origin, those to which there are connections. */
+  /** The servers that have connections, by origin. */
   const servers = new Map<string, Server>();
   const bySocket = new Map<TLSSocket, Connection>();
   let isClosed = false;
@@ -48,9 +56,9 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
     ...options,
     onBytes(socket, bytes) {
       const borrower = bySocket.get(socket)?.borrower ?? null;
-      // What nobody asked for would pass for the answer to the next request.
+      // Unsolicited data would be mistaken for the response to the next request.
       if (borrower === null)
-        socket.destroy(new ConnectionError('garbage', 'the server spoke before it was asked'));
+        socket.destroy(new ConnectionError('garbage', 'the server sent data before a request'));
       else borrower.onBytes(bytes);
     },
   });
@@ -77,7 +85,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
       if (error !== null) return end(connection, error);
       connection.socket = socket;
       bySocket.set(socket, connection);
-      // The deadline of a request keeps the process alive; a connection that is merely kept must not.
+      // Only a request's deadline timer may keep the process alive, not an idle connection.
       socket.unref();
       const onClosed = (): void => end(connection, null);
       socket.on('error', (cause: Error) => end(connection, cause));
@@ -87,7 +95,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
       else connection.borrower?.onConnected(socket, server.url.host);
     });
   };
-  /** Gives false where it has to wait. */
+  /** Returns false if the borrower must wait. */
   const serve = (server: Server, borrower: Borrower): boolean => {
     const { connections, url } = server;
     const free = connections.find(isReady) ?? connections.find(isBeingMadeForNobody);
@@ -112,7 +120,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
     connector,
     lend(origin, borrower) {
       if (!servers.has(origin) && !URL.canParse(origin)) {
-        borrower.onEnded(new ConnectionError('unreachable', `"${origin}" is not an address to connect to`));
+        borrower.onEnded(new ConnectionError('unreachable', `"${origin}" is not a usable address`));
         return;
       }
       const server = servers.get(origin) ?? { origin, url: new URL(origin), connections: [], waiting: [] };
@@ -129,7 +137,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
       }
       connection.borrower = null;
       connection.usedAtMs = performance.now();
-      // One that is still being made is for the next request.
+      // A connection that is still opening can be used by the next request.
       if (isClean || connection.socket === null) serveWaiting(server);
       else end(connection, null);
     },

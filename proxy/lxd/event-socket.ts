@@ -1,34 +1,36 @@
-/** A websocket to a server of the cluster, pinned like every other connection, that can be ended at any moment. */
+/** A WebSocket to a cluster server, with the same pin check as other connections. */
 import { Agent } from 'node:https';
 import { Socket } from 'node:net';
 import { WebSocket } from 'ws';
+import { USER_AGENT } from '../version.ts';
 import { type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
-/** Far more than an event of ours; what an instance's event carries is of no use to us. */
+/** Far larger than any event that Rollcall uses. */
 const MAX_MESSAGE_BYTES = 1024 * 1024;
 
 export type EventSocket = {
   socket: WebSocket;
   /**
-   * Ends the connection now; `close` follows. Closing it in the proper way would wait for the server's consent, which a
-   * frozen one never gives.
+   * Destroys the connection, which emits `close`. A closing handshake would never finish with a frozen
+   * server.
    */
   end(): void;
-  /** Grows with all that the server sends, its pings too, which `socket` says nothing of. */
+  /** Counts all received bytes, including pings. */
   bytesRead(): number;
 };
 
-/** Opens `wss://...` at `origin` (https). */
+/** `origin` is an HTTPS origin, which is converted to `wss:`. */
 export function openEventSocket(options: PinnedConnectorOptions, origin: string, path: string): EventSocket {
   const connector = pinnedConnector(options);
   const agent = new Agent();
   agent.createConnection = (_request, callback) => {
-    // The types ask for a socket beside an error, too.
+    // The callback's type requires a socket even with an error.
     connector.connect(new URL(origin), (error, socket) => callback?.(error, socket ?? new Socket()));
     return null;
   };
   const socket = new WebSocket(`${origin.replace(/^https:/, 'wss:')}${path}`, {
     agent,
+    headers: { 'user-agent': USER_AGENT },
     maxPayload: MAX_MESSAGE_BYTES,
     perMessageDeflate: false,
   });

@@ -1,6 +1,7 @@
-/** One request to a server of the cluster, and its answer, within a deadline. */
+/** Sends one HTTP request and reads its response within a deadline. */
 import { performance } from 'node:perf_hooks';
 import { type Result, err, ok } from '../result.ts';
+import { USER_AGENT } from '../version.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Head, createAnswerReader, isHeaderValue, readBytes } from './answer-reader.ts';
 import { addPiece, bytesOf, createBody } from './body.ts';
@@ -10,18 +11,16 @@ import { toFailure } from './failure.ts';
 import type { Shortener } from './shorten-list.ts';
 
 const MEBIBYTE = 1024 * 1024;
-/** The list of 1,000 members is about 600 kB; nothing that we ask for comes near this but the list of instances. */
+/** A list of 1,000 members is about 600 kB. Only the instance list comes close to this limit. */
 const MAX_BODY_BYTES = 32 * MEBIBYTE;
 
-/** Methods of requests that change something. */
 export type ChangingMethod = 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
 export type Question = {
   method: 'GET' | ChangingMethod;
   path: string;
-  /** The body; null: there is none. */
   json?: object | null;
-  /** Only if the server's own is still this one. */
+  /** Sent as `If-Match`. */
   etag?: string | null;
 };
 
@@ -30,20 +29,20 @@ export type ExchangeOptions = {
   /** The request does not keep the process alive, so a long deadline cannot delay a shutdown. */
   unref?: boolean;
   signal?: AbortSignal;
-  /** What the body may have at most; more is a failure of kind `garbage`. 32 MiB unless told. */
+  /** A larger body fails with kind `garbage`. Defaults to 32 MiB. */
   maxBytes?: number;
-  /** Makes what takes away from a body, as it arrives, what nobody reads. */
+  /** Creates a filter that strips unused data from the body as it arrives. */
   shortener?: () => Shortener;
-  /** The body that is expected. If the same bytes arrive, the answer has this buffer and no copy. */
+  /** The expected body. If the same bytes arrive, the response reuses this buffer. */
   likely?: Buffer | undefined;
 };
 
 export type Answer = Head & { body: Buffer; ms: number };
 
-/** With anything else in it a path could end its line, and say more than it should. */
+/** Other characters could end the request line and inject headers. */
 const PATH = /^\/[!-~\u0080-\u00ff]*$/;
 
-/** Every status is an answer. Ends at the deadline, whatever the server does. */
+/** Any HTTP status is a successful result. Always settles by the deadline. */
 export function exchange(
   connections: Connections,
   origin: string,
@@ -69,28 +68,28 @@ export function exchange(
     const { status, contentType, etag, date } = reader;
     end(ok({ status, contentType, etag, date, body: bytesOf(body), ms: performance.now() - startedMs }));
   };
-  const onAbort = (): void => giveUp('timeout', 'given up');
+  const onAbort = (): void => giveUp('timeout', 'request canceled');
   const onBody = (piece: Buffer): void => {
     bodyBytes += piece.length;
-    // The shortener gets a copy: it keeps unfinished entries, and `piece` is overwritten.
+    // The shortener gets a copy, because it retains incomplete entries and `piece` is overwritten.
     addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
   };
   const borrower: Borrower = {
     onConnected: (socket, host) => void socket.write(requestOf(question, host), 'latin1'),
     onBytes(bytes) {
       const fault = readBytes(reader, bytes, onBody);
-      if (fault !== null) giveUp('garbage', `the answer is not HTTP: ${fault}`);
+      if (fault !== null) giveUp('garbage', `invalid HTTP response: ${fault}`);
       else if (bodyBytes > maxBytes) giveUp('garbage', `more than ${Math.round(maxBytes / MEBIBYTE)} MiB`);
       else if (reader.next === 'nothing') succeed();
     },
     onEnded(error) {
       if (error !== null) end(err(toFailure(error)));
       else if (reader.next === 'until-closed') succeed();
-      else end(err({ kind: 'reset', message: 'other side closed' }));
+      else end(err({ kind: 'reset', message: 'the server closed the connection' }));
     },
   };
   const cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
-    giveUp('timeout', `no answer within ${Math.round(deadlineMs)} ms`),
+    giveUp('timeout', `no response within ${Math.round(deadlineMs)} ms`),
   );
 
   if (signal?.aborted === true) onAbort();
@@ -108,9 +107,9 @@ function setUnrefTimeout(ms: number, run: () => void): () => void {
   return () => clearTimeout(timer);
 }
 
-/** One letter for each byte. */
+/** Serializes a request as a Latin-1 string, with one character per byte. */
 function requestOf({ method, path, json = null, etag = null }: Question, host: string): string {
-  const first = `${method} ${path} HTTP/1.1\r\nhost: ${host}\r\n`;
+  const first = `${method} ${path} HTTP/1.1\r\nhost: ${host}\r\nuser-agent: ${USER_AGENT}\r\n`;
   if (method === 'GET') return `${first}\r\n`;
   const body = json === null ? '' : Buffer.from(JSON.stringify(json)).toString('latin1');
   const type = json === null ? '' : 'content-type: application/json\r\n';
