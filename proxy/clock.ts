@@ -1,8 +1,10 @@
-/** The time, and timers that go by it. What polls a cluster takes one of these, and so does the simulated one, so that a test can let time pass. */
+/**
+ * Time and timers behind an interface, so that tests can control time in the polling code and the simulator.
+ */
 export type Clock = {
-  /** Now, integer ms UTC. */
+  /** Unix time in integer milliseconds. */
   nowMs(): number;
-  /** Calls `run` once after `delayMs`. Returns the way to cancel that, which may be called at any time, also twice. */
+  /** Returns a cancel function that is safe to call at any time and more than once. */
   setTimeout(run: () => void, delayMs: number): () => void;
 };
 
@@ -14,7 +16,10 @@ export const systemClock: Clock = {
   },
 };
 
-/** Whether less than `ms` have passed since `atMs`. Time that was set back since does not make it last longer. */
+/**
+ * Returns true if less than `ms` has passed since `atMs`. Returns false if the clock was set back to before
+ * `atMs`.
+ */
 export function isWithin(clock: Pick<Clock, 'nowMs'>, atMs: number, ms: number): boolean {
   const passedMs = clock.nowMs() - atMs;
   return passedMs >= 0 && passedMs < ms;
@@ -33,8 +38,7 @@ export const sleep = (clock: Clock, ms: number, signal?: AbortSignal): Promise<v
     if (signal?.aborted === true) end();
   });
 
-/** A clock whose pending timers can all be cancelled at once, so that nothing outlives whoever asked for them. Once closed it runs
- *  no timer any more. */
+/** Wraps a clock so that `close` cancels all pending timers and ignores new ones. */
 export function closableClock(clock: Clock): Clock & { close(): void } {
   const pending = new Set<() => void>();
   let closed = false;

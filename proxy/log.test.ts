@@ -17,7 +17,7 @@ function hear(isTTY: boolean) {
   const log = createLog('trace', { isTTY, write: (line) => chunks.push(line) });
   return { log, text: () => chunks.join('') };
 }
-/** Colours are the terminal's own: they are all that may be there of escapes. */
+/** The logger's own color codes are the only escape sequences allowed. */
 // oxlint-disable-next-line no-control-regex -- control characters are what is looked for
 const COLOUR = /\u001b\[\d+m/g;
 
@@ -41,7 +41,7 @@ describe.each([
     const plain = text().replaceAll(COLOUR, '');
     expect(plain).toContain('TypeError');
     expect(plain).toContain('log.test.ts');
-    // At a terminal its frames are lines of their own.
+    // On a terminal, each stack frame has its own line.
     for (const line of plain.trimEnd().split('\n'))
       expect(line).not.toMatch(/[\p{Cc}\u2028\u2029\u202a-\u202e]/u);
     if (!isTTY) expect(plain).toMatch(/^[^\n]+\n$/);

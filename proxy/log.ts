@@ -1,14 +1,13 @@
-/** The log: JSON lines for machines, plain lines for somebody at a terminal. */
+/** Creates the logger, which writes readable lines to a terminal and JSON lines otherwise. */
 import { createRequire } from 'node:module';
 import { type Logger, pino } from 'pino';
 import type * as pretty from 'pino-pretty';
 import type { LogLevel } from './config/config.ts';
 import { legible } from './escape-control-characters.ts';
 
-/** Where lines go, which may be a terminal. */
 export type LogOutput = { isTTY?: boolean; write(line: string): unknown };
 
-/** Fields that must never be written, wherever an object that has them gets into a line. */
+/** Fields that are removed from logged objects at any depth. */
 const SECRETS: ReadonlySet<string> = new Set([
   'clientKeyPem',
   'clientCertPem',
@@ -24,14 +23,14 @@ const SECRETS: ReadonlySet<string> = new Set([
   'cookie',
   'authorization',
 ]);
-/** Whatever text it is in. */
+/** PEM blocks are redacted from all logged strings. */
 const PEM = /-----BEGIN [A-Z ]+-----.*?(?:-----END [A-Z ]+-----|$)/gs;
 const DEEPEST = 6;
 
 export function createLog(level: LogLevel, out: LogOutput): Logger {
   const options = { level, base: null, serializers: { err: tellError }, formatters: { log: tellFields } };
   if (out.isTTY !== true) return pino({ ...options, timestamp: pino.stdTimeFunctions.isoTime }, out);
-  // A service has no terminal, and no memory to spare for it.
+  // Loaded lazily to save memory when running as a service.
   const { prettyFactory }: typeof pretty = createRequire(import.meta.url)('pino-pretty');
   const toLine = prettyFactory({ colorize: true, translateTime: 'SYS:HH:MM:ss', singleLine: true });
   return pino(options, { write: (line) => out.write(toLine(line)) });
@@ -41,7 +40,10 @@ const tellText = (text: string): string => legible(text.replaceAll(PEM, '(PEM no
 
 type ToldError = { type: string; message: string; stack: string; code?: string; cause?: ToldError };
 
-/** Of an error what says what happened, and where. Whatever else a library hung on to it, options with a key in them, stays here. */
+/**
+ * Logs only the type, message, stack, code and cause. Other properties that a library attached could contain
+ * a private key.
+ */
 function tellError(error: unknown, depth = 0): ToldError {
   if (!(error instanceof Error)) return { type: typeof error, message: tellText(String(error)), stack: '' };
   const [type, message] = [tellText(error.name), tellText(error.message)];
@@ -62,7 +64,7 @@ const tellFields = (fields: object): Record<string, unknown> =>
     ),
   );
 
-/** Plain data as it is, but for its texts. What is no plain data is nothing to be written down. */
+/** Sanitizes the strings in plain data and omits class instances. */
 function tellValue(value: unknown, depth: number): unknown {
   if (typeof value === 'string') return tellText(value);
   if (typeof value !== 'object' || value === null) return value;

@@ -1,4 +1,4 @@
-/** Certificates that vouch for themselves, as LXD and Incus make them for their daemons and clients. */
+/** Creates self-signed certificates like those of LXD and Incus daemons and clients. */
 import 'reflect-metadata';
 import { X509Certificate, webcrypto } from 'node:crypto';
 import {
@@ -37,11 +37,11 @@ type Contents = {
   notBefore: Date;
   notAfter: Date;
   extensions?: readonly Extension[];
-  /** Of the key; EC P-384 unless told. */
+  /** Key algorithm. Defaults to EC P-384. */
   algorithm?: typeof P384;
 };
 
-/** A new key, and a certificate for it with these contents. */
+/** Generates a key and a self-signed certificate for it. */
 export async function makeCertificate({
   commonName,
   organization,
@@ -51,7 +51,7 @@ export async function makeCertificate({
 }: Contents): Promise<CertifiedKey> {
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const certificate = await X509CertificateGenerator.createSelfSigned({
-    // Positive, as RFC 5280 wants it.
+    // RFC 5280 requires a positive serial number.
     serialNumber: `1${Buffer.from(webcrypto.getRandomValues(new Uint8Array(15))).toString('hex')}`,
     name: [...(organization === undefined ? [] : [{ O: [organization] }]), { CN: [commonName] }],
     ...valid,
@@ -76,8 +76,8 @@ type Wanted = Pick<Contents, 'commonName' | 'organization' | 'algorithm'> & {
 };
 
 /**
- * One of the kind that the daemons and their clients make for themselves. That of a daemon never names the address at which a
- * member is reached, so that checking host names fails; hence no 127.0.0.1 in ours.
+ * Creates a certificate like those that the daemons and their clients generate. A real server certificate
+ * never contains the member's address, so 127.0.0.1 is omitted to make host name checks fail here too.
  */
 export function selfSigned({ usage, fromMs, years, ...named }: Wanted): Promise<CertifiedKey> {
   const names = new SubjectAlternativeNameExtension([
@@ -87,7 +87,7 @@ export function selfSigned({ usage, fromMs, years, ...named }: Wanted): Promise<
   const purpose = usage === 'server' ? ExtendedKeyUsage.serverAuth : ExtendedKeyUsage.clientAuth;
   return makeCertificate({
     ...named,
-    // Clocks of servers may be behind ours.
+    // Backdated, because server clocks may be behind.
     notBefore: new Date(fromMs - DAY_MS),
     notAfter: new Date(fromMs + years * 365 * DAY_MS),
     extensions: [

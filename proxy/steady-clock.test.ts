@@ -22,7 +22,7 @@ it('tells by how much the clock was set, forward and back, once each', () => {
   vi.advanceTimersByTime(5000);
   wrongByMs = 3 * DAY_MS;
   vi.advanceTimersByTime(5000);
-  // As a clock is moved that is kept right.
+  // A small adjustment, as made by time synchronization.
   wrongByMs += 20;
   vi.advanceTimersByTime(5000);
   wrongByMs = 0;

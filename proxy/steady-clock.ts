@@ -1,23 +1,23 @@
 /**
- * A clock that nobody sets, beside that of the day. Machines start with a wrong date where they have no battery, and are put
- * right, or wrong, while Rollcall runs: what was timed before is then off by as much.
+ * A monotonic clock, and detection of system clock jumps. Hosts without a clock battery boot with a wrong
+ * date, and setting the clock while Rollcall runs invalidates earlier timestamps.
  */
 import { uptime } from 'node:os';
 
-/** Ms since the machine was started, the time that it slept included, in which the clock of the day is not wrong. */
+/** Milliseconds since boot. Includes suspended time, so that a suspend is not mistaken for a clock jump. */
 export const steadyMs = (): number => uptime() * 1000;
 
-/** A clock that is kept right is moved by less than this at once. */
+/** Normal time synchronization adjusts the clock by less than this. */
 export const LEAP_MS = 5000;
 
 const LOOK_EVERY_MS = 250;
 
-/** A clock that is wrong for a while is right again by then, or is right now. */
+/** After this long, a jump has either been reverted or is accepted as correct. */
 const DOUBTED_FOR_MS = 60 * 60_000;
 
 /**
- * The time for what ends at one, and must not end by a clock that has just leapt: for an hour after that, the earliest of the
- * times that it may be.
+ * A clock for expiry checks. For an hour after a jump it returns the earliest plausible time, so that a wrong
+ * clock does not cause early expiry.
  */
 export function createPatientClock(now: () => number, steady: () => number = steadyMs): () => number {
   let startedAtMs = now() - steady();
@@ -32,7 +32,9 @@ export function createPatientClock(now: () => number, steady: () => number = ste
   };
 }
 
-/** Tells by how much (ms) the clock of the day was set forward, or back where it is below 0. Returns the way to stop. */
+/**
+ * Reports each jump of the system clock in ms, negative if backward. Returns a function that stops watching.
+ */
 export function watchForLeaps(
   now: () => number,
   onLeap: (byMs: number) => void,

@@ -1,4 +1,4 @@
-/** Asks a cluster as a whole, or one of its members, and has it do something. */
+/** Sends on-demand read and write requests to a cluster or one of its members. */
 import { z } from 'zod';
 import type { ClusterConfig } from '../config/config.ts';
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
@@ -11,13 +11,16 @@ import { type Result, err, ok } from '../result.ts';
 import type { Failure, Member } from '../wire/snapshot.ts';
 
 const GET: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
-/** Somebody waits for what is asked here, and an order is never tried again: a busy machine gets more time than polls give it. */
+/** Longer than the timeout for polls, because a user is waiting and write requests are never retried. */
 const CONNECT_TIMEOUT_MS = 5000;
 
 export type ClusterCalls = {
-  /** `GET path` at whichever member answers first, or at the one of this name alone. */
+  /** Returns the first response from any member, or queries only `member` if it is given. */
   get(path: string, member?: string | null): Promise<Result<Answer, Failure>>;
-  /** Has the cluster do something, by one of its servers. Never tried twice: it may have been done without an answer. */
+  /**
+   * Sends a write request to one server. It is never retried, because it may have been applied even if no
+   * response arrives.
+   */
   send(request: WriteRequest): Promise<Result<Answer, Failure>>;
 };
 
@@ -38,7 +41,8 @@ export type ClusterCallsDeps = { client: LxdClient; endpoints: Endpoints; member
 export function createClusterCalls({ client, endpoints, members }: ClusterCallsDeps): ClusterCalls {
   const originsFor = (name: string | null): string[] => {
     if (name === null) return endpoints.order(new Set(silentOrigins(members(), endpoints)));
-    // Asked of anybody else, what a member that is away has to say takes 10 s, and what a frozen one has never comes.
+    // Query the member directly. A forwarded request takes 10 s if the member is down and never returns if it
+    // is frozen.
     const member = members().find(({ server_name }) => server_name === name);
     const own = member === undefined ? null : endpoints.wayTo(member);
     return own === null ? [] : [own];
@@ -48,7 +52,10 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
       const origins = originsFor(member);
       if (origins.length === 0) return err(unknownAddress(member));
       let serverError: Answer | null = null;
-      /** Garbage or an error of one server may be another's success (it may be the one that is broken): only below 500 is final. */
+      /**
+       * A malformed response or server error may be specific to one member, so try the next. Only 501 and
+       * statuses below 500 are final.
+       */
       const attempt = async (origin: string, signal: AbortSignal): Promise<Result<Answer, Failure>> => {
         const answer = await client.get(origin, path, { deadlineMs: GET.deadlineMs, signal });
         if (!answer.ok) return answer;
@@ -74,16 +81,16 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
 
 const unknownAddress = (member: string | null): Failure => ({
   kind: 'unreachable',
-  message: `${member ?? 'the cluster'}: its address is not known yet, try again`,
+  message: `${member ?? 'the cluster'}: address not known yet, try again`,
 });
 
 export type ActorCalls = ClusterCalls & { withoutLogIn: boolean };
 
-/** The way to a cluster as whom the settings name for actions, with connections of its own. */
+/** Client for write requests. It uses the actions certificate and its own connections. */
 export type Actor = {
-  /** Null: the settings name nobody. `withoutLogIn`: also for those who need not log in. */
+  /** Null if no actions certificate is configured. */
   calls(): ActorCalls | null;
-  /** Goes on as whom these settings name, and with their pin. */
+  /** Switches to the actions certificate and pin of this configuration. */
   use(config: ClusterConfig): void;
   close(): Promise<void>;
 };

@@ -1,4 +1,4 @@
-/** One cluster while Rollcall serves: what is known of it, its past, the way to it, and the polling that keeps that up to date. */
+/** The runtime object for one cluster: its current state, history, API client and polling. */
 import type { FastifyBaseLogger } from 'fastify';
 import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
@@ -25,23 +25,20 @@ import { type MemberDetails, type SharedDetail, createMemberDetails } from './st
 import { withTimesMoved } from './state/moved-times.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 
-/** A cluster as everybody sees it who reads it, or asks it something. */
+/** The interface that features use to read a cluster's state and send it requests. */
 export type Cluster = Pick<ClusterCalls, 'get'> & {
   key: string;
-  /** By which the settings group it with others. */
   labels(): ClusterConfig['labels'];
-  /** The way to have it do something, as whom the settings name for that alone; null: they name nobody. */
+  /** Client for write requests, using the actions certificate. Null if none is configured. */
   actor(): ActorCalls | null;
-  /** Has everybody see these actions. */
+  /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
-  /** What is known of it now. */
   view(): ClusterView;
-  /** What is known of single members beyond that. */
+  /** Per-member data that is not part of the view. */
   members: MemberDetails;
-  /** What was before now. */
   past: Past;
   events: EventFrames;
-  /** How many requests to it came to what since the start. */
+  /** Request counts since startup, by result. */
   requests(): ReadonlyMap<RequestResult, number>;
 };
 
@@ -49,11 +46,14 @@ export type ClusterDeps = {
   views: ClusterViews;
   spacing: Spacing;
   store: HistoryStore;
-  /** Names this run of the proxy. */
+  /** ID of this run of the proxy. */
   run: string;
-  /** Where learned addresses are kept; null: the cluster is simulated, and they mean nothing to the next run. */
+  /** Stores discovered addresses. Null for a simulated cluster, whose addresses change with every run. */
   addresses: EndpointMemory | null;
-  /** Where the certificates are kept that clusters have in place of those of the settings; none: it is told anew after a start. */
+  /**
+   * Stores pins that replace the configured one. Without it, a replaced certificate is reported again after a
+   * restart.
+   */
   pins?: PinMemory;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
@@ -62,44 +62,43 @@ export type ClusterDeps = {
   random(): number;
 };
 
-/** A part of all that is known of a cluster now, as one Rollcall shares it with others. */
+/** One part of a cluster's current state, as shared between proxies. */
 export type SharedPart =
   | { kind: 'view'; value: ClusterView }
   | { kind: 'events'; value: RecentFrames }
   | SharedDetail;
 
 export type ServedCluster = Cluster & {
-  /** As the settings have it at present. */
   config(): ClusterConfig;
-  /** Begins to poll and record it. */
   start(): void;
-  /** As `start`, after another Rollcall did so: goes on from what that one recorded, if that can be read now. `run`: names this time. */
+  /**
+   * Starts polling and recording in place of another proxy. Resumes from the stored history if `canRead` is
+   * true.
+   */
   takeOver(run: string, canRead: boolean): Promise<void>;
-  /** Polls and records it no more, as others do so from now on. */
+  /** Stops polling and recording, because another proxy has taken over. */
   follow(): void;
-  /** Polls it all the same, and records nothing: what the others tell of it can't be read here. */
+  /** Polls without recording. Used when the state shared by the leading proxy cannot be parsed. */
   pollBeside(): void;
-  /** All that is known of it now, for others to take. Where it is new, the value is another object. */
+  /** Returns the current state for other proxies. A part's value keeps its identity until it changes. */
   share(): Iterable<SharedPart>;
-  /** Takes what another Rollcall shares. */
   take(part: SharedPart): void;
-  /** Resolves once what is shown is recorded, or that takes too long. */
+  /** Resolves when the published changes are written to history, or after a timeout. */
   recorded(): Promise<void>;
-  /** Has it reached with the certificates and the pin of these settings from now on. */
+  /** Switches to the certificates and pin of this configuration. */
   use(config: ClusterConfig): void;
-  /** Has it found by these labels from now on. */
   label(labels: ClusterConfig['labels']): void;
-  /** The clock of this machine was set by so much: what was timed before is moved along, and the polling begins anew. */
+  /** Shifts existing timestamps and restarts polling after the system clock jumped by `byMs`. */
   clockSet(byMs: number): void;
-  /** Ends the polling, and writes down what is left. What is known of it stays. */
+  /** Stops polling and flushes pending history writes. The last state remains readable. */
   stop(): Promise<void>;
-  /** Ends the connections to it, when nobody asks it anything any more. */
+  /** Closes the connections. Call it after the last request has finished. */
   close(): Promise<void>;
-  /** Ends all of it, and forgets what is known now. Its past stays in the store. */
+  /** Stops polling, closes the connections and discards the current state. History stays in the store. */
   remove(): Promise<void>;
 };
 
-/** Begins with what is remembered of the cluster. */
+/** Creates the cluster with its last stored state. */
 export async function openCluster(configured: ClusterConfig, deps: ClusterDeps): Promise<ServedCluster> {
   const { views, store, run, addresses, rollCallIntervalMs, probeIntervalMs, log, now } = deps;
   const { key, name } = configured;
@@ -133,11 +132,11 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   });
   let config = configured;
   let watcher: ClusterPolling | undefined;
-  /** Others poll it, and tell. */
+  /** True while another proxy polls the cluster and shares its state. */
   let isTold = false;
-  /** So many times it began or ended to be polled from here. */
+  /** Incremented whenever polling stops, so that a pending takeover can detect that it is obsolete. */
   let turns = 0;
-  /** Something is shown that may not be recorded yet. */
+  /** True if a published change may not be in history yet. */
   let hasNews = false;
 
   const use = (next: ClusterConfig): void => {
@@ -150,15 +149,15 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     const before = config;
     const next = withPin(before, fingerprint);
     const told = { cluster: key, before: before.serverFingerprint, after: fingerprint, by };
-    log.warn(told, 'the cluster has a new certificate, which is pinned from now on');
+    log.warn(told, 'pinned the new cluster certificate');
     const kept = { insteadOf: next.settingsFingerprint ?? fingerprint, fingerprint };
     await deps.pins?.keep(key, kept).catch((error: unknown) => {
       log.error(
         { err: error, cluster: key },
-        'its new certificate could not be saved: accept it after the next start',
+        'could not save the new cluster certificate: accept it again after the next restart',
       );
     });
-    // The settings may have been changed meanwhile, and have the last word.
+    // A configuration that was reloaded in the meantime takes precedence.
     if (config === before) use(next);
   };
   const withActions = ({ actions: _before, ...rest }: ClusterSnapshot): ClusterSnapshot =>
@@ -200,14 +199,14 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       random: deps.random,
     });
   };
-  /** What is recorded, and has its numbers end below those that are given from now on. */
+  /** Loads the last stored state and makes new change IDs continue after the stored ones. */
   const readRecorded = async (): Promise<Recalled | undefined> => {
     const [latest, lastId] = await Promise.all([readLast(store, key, view()), store.lastChangeId()]);
     if (!lastId.ok) return undefined;
     views.numberFrom(lastId.value);
     return latest;
   };
-  /** Polls and records it, from what is recorded on if that can be read. */
+  /** Restarts polling and recording, from the stored state if it is readable. */
   const goOn = async (next: string, canRead: boolean): Promise<void> => {
     stopPolling();
     void recording.stop();
@@ -216,7 +215,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     let latest = await inTime(reading);
     if (turn !== turns) return;
     if (canRead && latest === undefined) {
-      // A slow store holds up no viewer. What is seen until it has been read is found once more, and recorded then.
+      // Poll while a slow store loads, so that users are not blocked. Changes in that interval are detected
+      // again and recorded afterwards.
       poll(view().snapshot);
       latest = await reading;
       if (turn !== turns) return;
@@ -249,7 +249,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     config: () => config,
     start() {
       recording.begin(run, recalled);
-      // Every fact that was read is in it, beside what becomes of them.
+      // Release the loaded rows, which are no longer needed.
       recalled = undefined;
       poll(view().snapshot);
     },
@@ -292,7 +292,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       watcher.stop();
       members.clockSet(byMs);
       recording.clockSet(byMs);
-      // Whatever is due at a time would be due at a wrong one.
+      // Restart polling, because its timers were scheduled by the old clock.
       const moved = withTimesMoved(view().snapshot, byMs, now());
       views.redate(moved);
       poll(moved);
@@ -318,7 +318,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   };
 }
 
-/** Says once of each server and certificate that it is not the pinned one, and that others are asked instead. */
+/** Logs a pin mismatch once per server and certificate. */
 function logMismatch(cluster: string, log: FastifyBaseLogger): (origin: string, message: string) => void {
   const told = new Set<string>();
   return (origin, message) => {
@@ -326,7 +326,7 @@ function logMismatch(cluster: string, log: FastifyBaseLogger): (origin: string, 
     told.add(`${origin} ${message}`);
     log.error(
       { cluster, origin, reason: message },
-      'not the pinned certificate: Rollcall sends this server nothing',
+      'certificate does not match the pin: Rollcall sends no requests to this server',
     );
   };
 }

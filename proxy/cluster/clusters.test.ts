@@ -124,7 +124,7 @@ it('reaches a cluster with a renewed certificate and an accepted pin, and says s
   expect(configOf('prod').clientCertPem).toBe(next.clientCertPem);
   expect(logged).toMatchObject([
     {
-      msg: 'the settings accept another certificate of the cluster',
+      msg: 'the configuration pins a different cluster certificate',
       before: before.serverFingerprint,
       after: next.serverFingerprint,
     },

@@ -1,4 +1,4 @@
-/** All clusters that Rollcall serves: those of the settings, also when these change while it runs. */
+/** Manages the set of configured clusters, which can change at runtime. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { systemClock } from '../clock.ts';
@@ -8,37 +8,37 @@ import { type Cluster, type ClusterDeps, type ServedCluster, openCluster } from 
 import { createSpacing } from './polling/spacing.ts';
 import { type ClusterViews, createClusterViews } from './state/cluster-views.ts';
 
-/** The clusters as everybody sees them who reads them, in the order of the settings. */
+/** Read access to the clusters, in configuration order. */
 export type Clusters = {
   keys(): string[];
   all(): readonly Cluster[];
   get(key: string): Cluster | undefined;
-  /** Tells of each new view, with the step that leads to it, and of each cluster that is gone. */
+  /** Subscribes to new views, with their deltas, and to cluster removals. */
   listen: ClusterViews['listen'];
 };
 
 export type ServedClusters = Omit<Clusters, 'all'> & {
   all(): readonly ServedCluster[];
-  /** Begins to poll and record them; those that come later are polled at once. */
+  /** Starts polling and recording. Clusters that are added later start immediately. */
   start(): void;
-  /** As `start`, after another Rollcall did so. */
+  /** Starts polling and recording in place of another proxy. */
   takeOver: ServedCluster['takeOver'];
-  /** Polls them no more: shows what another Rollcall tells of them. */
+  /** Stops polling and serves the state shared by another proxy. */
   follow(): void;
-  /** Serves the clusters that the settings have now: opens new ones, closes those that are gone, reaches the others as it is said now. */
+  /** Applies a new cluster list: opens added clusters, closes removed ones and updates the rest. */
   take(next: readonly ClusterConfig[]): Promise<void>;
-  /** The clock of this machine was set forward by so much, or back where it is below 0. */
+  /** Handles a jump of the system clock. `byMs` is negative for a backward jump. */
   clockSet(byMs: number): void;
-  /** Ends the polling, and writes down what is left, unless that takes too long. What is known of them stays. */
+  /** Stops polling and flushes pending history writes, with a timeout. The last state remains readable. */
   stop(): Promise<void>;
-  /** Ends the connections to them, when nobody asks them anything any more. */
+  /** Closes the connections. Call it after the last request has finished. */
   close(): Promise<void>;
 };
 
-/** What is not written by then is found again by the next run. */
+/** Changes that are not written in time are detected again by the next run. */
 const STOP_WITHIN_MS = 1500;
 
-/** `lastChangeId`: with which numbers of changes go on. */
+/** New change IDs continue after `lastChangeId`. */
 export async function openClusters(
   first: readonly ClusterConfig[],
   { lastChangeId, ...shared }: Omit<ClusterDeps, 'views' | 'spacing'> & { lastChangeId: number },
@@ -76,7 +76,7 @@ export async function openClusters(
     if (isReachedOtherwise(before, next)) {
       await remove(next.key);
       await add(next);
-      log.info({ cluster: next.key, endpoints: next.endpoints }, 'the cluster has other addresses now');
+      log.info({ cluster: next.key, endpoints: next.endpoints }, 'cluster endpoints changed');
     } else if (hasOtherCertificates(before, next)) {
       cluster.use(next);
       tellCertificates(before, next, log);
@@ -108,14 +108,14 @@ export async function openClusters(
       const keys = next.map(({ key }) => key);
       for (const key of [...open.keys()].filter((each) => !keys.includes(each))) {
         await remove(key);
-        log.info({ cluster: key }, 'the settings no longer name this cluster: it is no longer shown');
+        log.info({ cluster: key }, 'cluster removed from the configuration');
       }
       for (const config of next) {
         const cluster = open.get(config.key);
         if (cluster !== undefined) await change(cluster, config);
         else {
           await add(config);
-          log.info({ cluster: config.key }, 'the settings name another cluster: it is shown from now on');
+          log.info({ cluster: config.key }, 'cluster added to the configuration');
         }
       }
       arrange(keys);
@@ -147,14 +147,14 @@ function tellCertificates(before: ClusterConfig, next: ClusterConfig, log: Clust
   if (before.serverFingerprint !== next.serverFingerprint) {
     log.warn(
       { cluster, before: before.serverFingerprint, after: next.serverFingerprint },
-      'the settings accept another certificate of the cluster',
+      'the configuration pins a different cluster certificate',
     );
   }
   if (before.clientCertPem !== next.clientCertPem) {
     log.info({ cluster, validUntil: toDay(next.clientCertNotAfterMs) }, 'a new client certificate is in use');
   }
   if (before.actions?.clientCertPem !== next.actions?.clientCertPem) {
-    const told = next.actions === undefined ? 'actions are off' : 'actions have a new client certificate';
+    const told = next.actions === undefined ? 'actions are disabled' : 'a new actions certificate is in use';
     log.info({ cluster }, told);
   }
 }

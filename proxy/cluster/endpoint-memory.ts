@@ -1,6 +1,6 @@
 /**
- * Remembers the members' addresses over a restart: a configuration that names members which have long been replaced
- * still finds the cluster. Losing the file loses nothing else, so trouble with it is a line in the log.
+ * Persists member addresses across restarts, so the cluster stays reachable after all configured endpoints
+ * have been replaced. The file is only a cache, so errors are logged and otherwise ignored.
  */
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,9 +9,9 @@ import { z } from 'zod';
 const Remembered = z.object({ endpoints: z.array(z.string()) });
 
 export type EndpointMemory = {
-  /** Empty when there is nothing, or nothing that makes sense. */
+  /** Returns an empty list if the file is missing or invalid. */
   recall(key: string): Promise<string[]>;
-  /** Resolves when that is done or has failed; the last call wins. */
+  /** Never rejects. The last call wins. */
   remember(key: string, endpoints: readonly string[]): Promise<void>;
 };
 
@@ -27,7 +27,7 @@ export function createEndpointMemory(dataDir: string, onTrouble: (error: unknown
       onTrouble(error);
     }
   };
-  /** One at a time: they share the scratch file. */
+  /** Writes are serialized because they share the temporary file. */
   let last = Promise.resolve();
   return {
     async recall(key) {

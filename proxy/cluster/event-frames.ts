@@ -1,23 +1,24 @@
-/** The events of one cluster as LXD sends them, from its one socket to everybody who listens here. Anything may be in them. */
+/** Broadcasts the raw frames from a cluster's event socket to local listeners. Frames are not validated. */
 import { randomUUID } from 'node:crypto';
 
-/** The last of them, for those who have no socket of their own. `count`: of all that came from this `source`. */
+/**
+ * The latest frames, for proxies that have no event socket. `count` is the total number received by `source`.
+ */
 export type RecentFrames = { source: string; count: number; frames: readonly unknown[] };
 
-/** More than come between two looks at them. */
+/** Exceeds the number of frames expected between two reads. */
 const MAX_RECENT = 200;
 
 export type EventFrames = {
-  /** `onEnd`: the cluster is gone, and nothing more will come. Returns the way to stop listening. */
+  /** Returns an unsubscribe function. `onEnd` is called when the cluster is removed. */
   listen(listener: (frame: unknown) => void, onEnd?: () => void): () => void;
 };
 
 export type EventSource = EventFrames & {
-  /** Takes a frame, parsed from JSON. */
   publish(frame: unknown): void;
-  /** The same object until there are more. */
+  /** Returns the same object until another frame arrives. */
   recent(): RecentFrames;
-  /** Publishes what is new of those that another one has. */
+  /** Publishes the frames from another proxy that have not been relayed yet. */
   relay(recent: RecentFrames): void;
   end(): void;
 };
@@ -25,7 +26,7 @@ export type EventSource = EventFrames & {
 export function createEventFrames(): EventSource {
   const listeners = new Map<(frame: unknown) => void, () => void>();
   let recent: RecentFrames = { source: randomUUID(), count: 0, frames: [] };
-  /** By source, how many of its frames were relayed. */
+  /** Number of relayed frames per source. */
   const relayed = new Map<string, number>();
   const tell = (frame: unknown): void => {
     for (const listener of listeners.keys()) listener(frame);
@@ -38,7 +39,7 @@ export function createEventFrames(): EventSource {
     },
     recent: () => recent,
     relay({ source, count, frames }) {
-      // The first source has told of them before this one was there.
+      // Skip the backlog of the first source, which predates this process.
       const before = relayed.get(source) ?? (relayed.size === 0 ? count : 0);
       relayed.set(source, count);
       for (const frame of frames.slice(Math.max(0, frames.length - (count - before)))) tell(frame);

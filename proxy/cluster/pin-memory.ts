@@ -1,10 +1,10 @@
-/** Keeps the certificate that a cluster has in place of the one of the settings, for the next start. */
+/** Persists a pin that replaces the configured one, for use after a restart. */
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { type KeptPin, keptPinFile } from '../config/kept-pin.ts';
 
 export type PinMemory = { keep(key: string, pin: KeptPin): Promise<void> };
 
-/** Whoever writes to this file says whom the cluster is known by: it is for its owner alone. */
+/** Owner only, because write access to the file controls which server certificate is trusted. */
 const OWNER_ALONE = 0o600;
 
 export const createPinMemory = (dataDir: string): PinMemory => ({

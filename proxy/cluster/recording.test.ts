@@ -10,7 +10,7 @@ import { createMemberDetails } from './state/member-details.ts';
 let store: MemoryStore;
 let recording: ClusterRecording;
 
-// Time stands still, so that nothing is written unless a reader has it written.
+// With frozen timers, only a read triggers a write.
 beforeEach(() => {
   vi.useFakeTimers({ now: NOW_MS });
   store = openMemory();

@@ -1,4 +1,4 @@
-/** Records one cluster in the store, and reads back what was recorded of it. */
+/** Writes one cluster's history to the store and provides read access to it. */
 import type { FastifyBaseLogger } from 'fastify';
 import type { Past } from '../history/history.ts';
 import { createPast } from '../history/past.ts';
@@ -16,11 +16,14 @@ export type RecordingDeps = {
   store: HistoryStore;
   watched: Watched;
   members: MemberDetails;
-  /** Operations that are under way now. */
+  /** Returns the operations that are currently running. */
   operations(): readonly Operation[];
-  /** Told the highest number that a recorded change has, when others may have recorded some. */
+  /** Receives the highest stored change ID when another proxy may have written changes. */
   numberFrom(lastChangeId: number): void;
-  /** The store can be read after it could not be at the start: it is to begin again, from what is recorded. */
+  /**
+   * Called when a store that was unreadable at startup becomes readable. Recording must then restart from the
+   * stored state.
+   */
   onReadable(run: string): void;
   log: FastifyBaseLogger;
   now(): number;
@@ -28,21 +31,22 @@ export type RecordingDeps = {
 
 export type ClusterRecording = {
   past: Past;
-  /** Goes on from what was known of it before, as far as that could be read. `run`: names this time, which may begin again. */
+  /**
+   * Starts recording from the stored state, if it could be loaded. May be called again with the same `run`.
+   */
   begin(run: string, recalled: Recalled | undefined): void;
-  /** Takes each new view of the cluster, and the step to it. */
   add(view: ClusterView, delta: Delta): void;
-  /** How recording goes; null: it has not begun. */
+  /** Null while recording is stopped. */
   state(): Recording | null;
-  /** Resolves once what was added so far is written, or that takes longer than a reader would wait. */
+  /** Resolves when all added views are written, or after a timeout short enough for a waiting reader. */
   settled(): Promise<void>;
-  /** The clock was set forward by so much, or back where it is below 0. */
+  /** Handles a jump of the system clock. `byMs` is negative for a backward jump. */
   clockSet(byMs: number): void;
-  /** Writes what is left, and records no more until it begins again. */
+  /** Flushes pending writes and stops recording until the next `start`. */
   stop(): Promise<void>;
 };
 
-/** What is older than this has long been written. */
+/** Data older than this is assumed to be written. */
 const WRITTEN_AFTER_MS = 10_000;
 
 export function recordCluster(deps: RecordingDeps): ClusterRecording {
@@ -60,7 +64,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
     onUnreadable,
     now,
   });
-  /** A page asks as soon as it hears of a change, which is sooner than that is written. */
+  /** Wait for pending writes, because the browser requests history as soon as it receives a change. */
   const upTo = async (toMs: number): Promise<Past> => {
     if (toMs > now() - WRITTEN_AFTER_MS) await recorder?.settled();
     return past;
@@ -113,7 +117,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
   };
 }
 
-/** One line for each turn. */
+/** Logs each change of the recording state. */
 const logTurn =
   (cluster: string, log: FastifyBaseLogger) =>
   ({ state, reason, sinceMs }: Recording): void => {
@@ -121,7 +125,7 @@ const logTurn =
     else log.info({ cluster }, 'history is being recorded again');
   };
 
-/** One line, with the first that was found: pages say how much is missing in what they show. */
+/** Logs only the first occurrence. The UI shows how many rows are missing. */
 function logUnreadable(cluster: string, log: FastifyBaseLogger): (rows: readonly Unreadable[]) => void {
   let told = false;
   return ([first, ...others]) => {
@@ -129,7 +133,7 @@ function logUnreadable(cluster: string, log: FastifyBaseLogger): (rows: readonly
     told = true;
     log.warn(
       { cluster, rows: others.length + 1, first },
-      'some of what was recorded cannot be read by this version of Rollcall, and is missing where the past is shown',
+      'this version of Rollcall cannot read some stored rows, so they are missing from history',
     );
   };
 }

@@ -19,7 +19,7 @@ let now: ConfigResult;
 let taken: (readonly ClusterConfig[])[];
 let replaced: ConfigResult[];
 let obstacle: string | null;
-/** Why clusters can't be taken up; null: they can. */
+/** If set, applying the clusters fails with this message. */
 let trouble: string | null;
 let logged: { level: number; msg: string }[];
 let reloading: Reloading;
@@ -91,7 +91,7 @@ it('does not take up what was only half written, and says so when that lasts', a
   await find(HALF, 4);
   expect(taken).toHaveLength(1);
   expect(logged.map(({ level, msg }) => [level, msg])).toEqual([
-    [40, 'the settings cannot be used as they are now; those from before stay in use'],
+    [40, 'the new configuration is invalid; the previous one stays in use'],
   ]);
   for (const secret of SECRETS) expect(JSON.stringify(logged)).not.toContain(secret);
 });
@@ -119,7 +119,7 @@ it('keeps the clusters of settings that name none any more', async () => {
   begin();
   await find(null, 2);
   expect(taken).toEqual([]);
-  expect(logged).toMatchObject([{ level: 40, reason: 'they name no cluster' }]);
+  expect(logged).toMatchObject([{ level: 40, reason: 'no cluster is configured' }]);
 });
 
 it('says how a cluster that is renamed keeps its past', async () => {

@@ -1,4 +1,4 @@
-/** Reads the settings again while Rollcall runs, so that what is new in them is served without a restart. */
+/** Reloads the configuration at runtime and applies changes without a restart. */
 import { watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -9,26 +9,31 @@ import { formatProblem } from '../config/problems.ts';
 import { idFromName } from '../config/values.ts';
 
 export type ReloadDeps = {
-  /** What is served. */
   running: Config;
-  /** The settings and their files, read again. */
+  /** Reads the configuration and the files that it references. */
   readSettings(): ConfigResult;
-  /** Serves these clusters from now on. */
   take(clusters: readonly ClusterConfig[]): Promise<void>;
-  /** Ends what is served, and serves these settings; says why that can't be, or null. */
+  /**
+   * Restarts the server with this configuration. Returns the reason if that is not possible, otherwise null.
+   */
   replace(read: ConfigResult): string | null;
   log: FastifyBaseLogger;
-  /** How often everything is read, as whoever renews a certificate may do so in any way. */
+  /**
+   * Polling interval. Needed because certificate files can be replaced in ways that the file watcher misses.
+   */
   everyMs: number;
 };
 
-/** `stop` resolves when what was being taken up is served. */
+/** `stop` resolves when a reload in progress has finished. */
 export type Reloading = { stop(): Promise<void> };
 
-/** Files that are just being written are read once more after this, and count when they say the same again. */
+/**
+ * A change is applied only if a second read after this delay gives the same result, which skips partly
+ * written files.
+ */
 const SETTLED_AFTER_MS = 200;
 
-/** What settings say, so that it can be compared. `others`: all but the clusters. */
+/** A configuration in comparable form. `others` contains everything except the clusters. */
 type Found = { clusters: readonly ClusterConfig[]; others: object } | { problem: string };
 
 export function reloadSettings(deps: ReloadDeps): Reloading {
@@ -59,12 +64,12 @@ export function reloadSettings(deps: ReloadDeps): Reloading {
       log.warn({ reason: now.problem }, STILL_THE_OLD);
       return;
     }
-    // Nothing of a demo may stay beside a real cluster.
+    // Leaving demo mode requires a full restart, so that no demo data remains next to a real cluster.
     const isDemo = running.clusters.length === 0;
     if (isDemo || !isDeepStrictEqual(now.others, othersOf(running))) {
       const obstacle = replace(read);
       if (obstacle === null) return;
-      log.warn({ reason: obstacle }, 'the settings were changed: restart Rollcall to use them');
+      log.warn({ reason: obstacle }, 'the configuration changed: restart Rollcall to apply it');
       if (isDemo) return;
     }
     tellRenamed(served, now.clusters, log);
@@ -73,7 +78,10 @@ export function reloadSettings(deps: ReloadDeps): Reloading {
       try {
         await take(now.clusters);
       } catch (error) {
-        log.error({ err: error }, 'the clusters of the settings could not all be taken up; the others go on');
+        log.error(
+          { err: error },
+          'could not apply the configuration of every cluster; the others keep running',
+        );
       }
     });
   };
@@ -90,16 +98,16 @@ export function reloadSettings(deps: ReloadDeps): Reloading {
   };
 }
 
-const STILL_THE_OLD = 'the settings cannot be used as they are now; those from before stay in use';
+const STILL_THE_OLD = 'the new configuration is invalid; the previous one stays in use';
 
 function found(read: ConfigResult): Found {
   if (!read.ok) return { problem: read.problems.map(formatProblem).join('; ') };
   const { clusters } = read.config;
-  if (clusters.length === 0) return { problem: 'they name no cluster' };
+  if (clusters.length === 0) return { problem: 'no cluster is configured' };
   return { clusters, others: othersOf(read.config) };
 }
 
-/** To the record a cluster under another name is another cluster, unless its settings say who it is. */
+/** Warns that a renamed cluster starts a new history unless its configuration sets `id`. */
 function tellRenamed(
   before: readonly ClusterConfig[],
   after: readonly ClusterConfig[],
@@ -112,27 +120,27 @@ function tellRenamed(
     const was = gone.find((each) => pinOf(each) === pinOf(cluster));
     const hasOwnId = cluster.key !== idFromName(cluster.name);
     if (was === undefined || hasOwnId) continue;
-    const remedy = `its past stays with the old name, unless its settings say "id: ${was.key}"`;
-    log.warn({ cluster: cluster.key, before: was.key }, `the cluster has another name now: ${remedy}`);
+    const remedy = `to keep its history, set "id: ${was.key}" in its configuration`;
+    log.warn({ cluster: cluster.key, before: was.key }, `the cluster was renamed: ${remedy}`);
   }
 }
 
 const pinOf = ({ settingsFingerprint, serverFingerprint }: ClusterConfig): string =>
   settingsFingerprint ?? serverFingerprint;
 
-/** A renewed certificate of ours is presented anyway, so of `tls` only the names of the files count. */
+/** Only the TLS file names are compared, because a renewed certificate is picked up without a restart. */
 function othersOf(config: Config): object {
   const { tls } = config;
   return { ...config, clusters: null, tls: tls && [tls.written.cert, tls.written.key] };
 }
 
-/** The directory is watched, as many editors put a new file in the place of the old one. */
+/** Watches the directory, because many editors replace the file instead of writing to it. */
 function whenSaved(file: string, onSaved: () => void): () => void {
   try {
     const watcher = watch(dirname(file), { persistent: false }, (_event, name) => {
       if (name === basename(file)) onSaved();
     });
-    // Where files can't be watched, the next regular reading finds what is new.
+    // If watching fails, the periodic read still detects changes.
     watcher.on('error', () => watcher.close());
     return () => watcher.close();
   } catch {

@@ -56,7 +56,7 @@ it('goes on with a certificate that the cluster announced, and keeps it for the 
   await expect.poll(() => cluster.config().serverFingerprint, patience).toBe(sim.serverFingerprint);
   await expect.poll(() => cluster.view().snapshot.trust.pin, patience).toBe(sim.serverFingerprint);
   await expect.poll(answering, patience).toBe(2);
-  expect(logged.join('')).toContain('the cluster has a new certificate, which is pinned from now on');
+  expect(logged.join('')).toContain('pinned the new cluster certificate');
 
   const file = keptPinFile(dataDir, 'prod');
   expect((await stat(file)).mode & 0o777).toBe(0o600);

@@ -3,7 +3,7 @@ import { startSim } from '../sim/sim.ts';
 import { addressOf, formatAddress } from './address.ts';
 import { connectAs, identityFor } from './testing/connect.ts';
 
-/** For what hangs; a busy machine takes less. */
+/** Long enough for a busy machine, so only a hang exceeds it. */
 const SOON = { timeout: 60_000 };
 
 describe('an address', () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createAnswerReader, readBytes } from './answer-reader.ts';
 
-/** What is made of an answer that arrives in pieces of these sizes, one after the other and then from the first again. */
+/** Parses a response that arrives in chunks of these sizes, repeated cyclically. */
 function read(text: string, sizes: readonly number[] = [Infinity]) {
   const bytes = Buffer.from(text, 'latin1');
   const reader = createAnswerReader();
@@ -20,7 +20,7 @@ const OK = 'HTTP/1.1 200 OK\r\n';
 const CHUNKED = `${OK}Transfer-Encoding: chunked\r\n\r\n`;
 
 const pieceSizes = fc.array(fc.integer({ min: 1, max: 80 }), { minLength: 1 });
-/** With what means something outside of a body. */
+/** Includes sequences that are significant outside a body. */
 const anyText = fc.string({
   unit: fc.constantFrom('\r\n', '\n', '0', '5', ';', ':', 'é', '\0', OK, CHUNKED),
 });
@@ -88,21 +88,24 @@ describe('an answer', () => {
   });
 
   it.each([
-    ['\u0016\u0003\u0001', 'it has no status line'],
-    ['HTTP/1.1 20 OK\r\n', 'it has no status line'],
+    ['\u0016\u0003\u0001', 'the status line is missing'],
+    ['HTTP/1.1 20 OK\r\n', 'the status line is missing'],
     ['HTTP/1.1 200 OK\n', 'a line ends without CR'],
-    ['HTTP/1.1 101 Switching\r\n\r\n', 'it changes to another protocol'],
+    ['HTTP/1.1 101 Switching\r\n\r\n', 'unexpected protocol switch'],
     [`${OK}Content-Length : 1\r\n`, 'a header has no name'],
     [`${OK}A: b\r\n folded\r\n`, 'a header has no name'],
     [`${OK}ETag: a\rb\r\n`, 'a header has a control character'],
     [`${OK}ETag: a\u0001b\r\n`, 'a header has a control character'],
-    [`${OK}Content-Length: -1\r\n`, 'its length is not one number'],
-    [`${OK}Content-Length: 1e3\r\n`, 'its length is not one number'],
-    [`${OK}Content-Length: 1\r\nContent-Length: 2\r\n`, 'its length is not one number'],
-    [`${OK}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n`, 'it has both a length and chunks'],
-    [`${OK}Transfer-Encoding: gzip, chunked\r\n`, 'its encoding is another than chunked'],
+    [`${OK}Content-Length: -1\r\n`, 'Content-Length is invalid or repeated'],
+    [`${OK}Content-Length: 1e3\r\n`, 'Content-Length is invalid or repeated'],
+    [`${OK}Content-Length: 1\r\nContent-Length: 2\r\n`, 'Content-Length is invalid or repeated'],
+    [
+      `${OK}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n`,
+      'both Content-Length and Transfer-Encoding are set',
+    ],
+    [`${OK}Transfer-Encoding: gzip, chunked\r\n`, 'Transfer-Encoding is not chunked'],
     [`${CHUNKED}-1\r\n`, 'a chunk has no size'],
-    [`${CHUNKED}1\r\nab\r\n`, 'a chunk is longer than it says'],
+    [`${CHUNKED}1\r\nab\r\n`, 'a chunk exceeds its declared size'],
   ])('%j is refused: %s', (text, fault) => {
     expect(read(text).fault).toBe(fault);
   });
@@ -113,6 +116,6 @@ describe('an answer', () => {
     ['hints', 'HTTP/1.1 100 Continue\r\n\r\n'.repeat(1000)],
     ['trailers', `${CHUNKED}0\r\n${'A: a\r\n'.repeat(4000)}`],
   ])('is refused for %s without end', (_what, text) => {
-    expect(read(text, [100]).fault).toBe('its head is too long');
+    expect(read(text, [100]).fault).toBe('the headers are too long');
   });
 });

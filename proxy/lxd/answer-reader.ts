@@ -1,33 +1,31 @@
-/** Reads one answer of HTTP/1.1 as its bytes arrive, by RFC 9112. What could be read in two ways is refused. Pure. */
+/** Incremental parser for one HTTP/1.1 response (RFC 9112). Ambiguous responses are rejected. */
 
-/** What we use of the head of an answer. */
 export type Head = {
   status: number;
   contentType: string;
   etag: string | null;
-  /** The server's own time when it began to answer, as HTTP writes it; null: it does not tell. */
+  /** The `Date` header, or null if it is missing. */
   date: string | null;
 };
 
 type Framed = 'sized' | 'chunk' | 'until-closed';
 type Lined = 'status' | 'header' | 'chunk-size' | 'chunk-end' | 'trailer';
 
-/** One is made for each request, hundreds a second: so it is one object, and no closures. */
+/** A plain object without closures, because hundreds are created per second. */
 export type AnswerReader = Head & {
-  /** What comes next. */
   next: Framed | Lined | 'nothing';
-  /** Whether the connection is good for another request after it. */
+  /** True if the connection can be reused for another request. */
   staysOpen: boolean;
   isChunked: boolean;
-  /** Bytes of the body or the chunk that are still to come; null: no length was told. */
+  /** Remaining bytes of the body or chunk. Null if the length is unknown. */
   left: number | null;
-  /** The beginning of a line that goes on in the next bytes. */
+  /** An incomplete line that continues in the next read. */
   begun: string;
-  /** Bytes of lines since the last of the body. */
+  /** Bytes of header and framing lines since the last body data. */
   lineBytes: number;
 };
 
-/** LXD's heads have some hundred bytes. */
+/** LXD's headers total a few hundred bytes. */
 const MOST_LINE_BYTES = 16 * 1024;
 const LINE_FEED = 0x0a;
 const VERSION = 'HTTP/1.';
@@ -36,7 +34,7 @@ const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]+$/;
 const LENGTH = /^\d{1,15}$/;
 const CHUNK_SIZE = /^([\da-f]{1,12})(?:[ \t]*;|$)/i;
 
-/** Whether it can stand in a header, and can't end its line there. */
+/** Returns true if the text is a valid header value and cannot inject a line break. */
 export const isHeaderValue = (text: string): boolean => /^[\t -~\u0080-\u00ff]*$/.test(text);
 
 export const createAnswerReader = (): AnswerReader => ({
@@ -52,7 +50,9 @@ export const createAnswerReader = (): AnswerReader => ({
   lineBytes: 0,
 });
 
-/** Reads on. `onBody` gets parts of `bytes` themselves, and no copies. Gives what is wrong with the answer; null: nothing so far. */
+/**
+ * Parses the next bytes. `onBody` receives views into `bytes`, not copies. Returns a parse error, or null.
+ */
 export function readBytes(
   reader: AnswerReader,
   bytes: Buffer,
@@ -62,7 +62,7 @@ export function readBytes(
   while (at < bytes.length) {
     const { next } = reader;
     if (next === 'nothing') {
-      // They would pass for the answer to the next request.
+      // Extra bytes would be mistaken for the response to the next request.
       reader.staysOpen = false;
       return null;
     }
@@ -78,11 +78,11 @@ export function readBytes(
     const feedAt = bytes.indexOf(LINE_FEED, at);
     const end = feedAt < 0 ? bytes.length : feedAt + 1;
     reader.lineBytes += end - at;
-    if (reader.lineBytes > MOST_LINE_BYTES) return 'its head is too long';
+    if (reader.lineBytes > MOST_LINE_BYTES) return 'the headers are too long';
     const line = reader.begun + bytes.toString('latin1', at, end);
     at = end;
     if (next === 'status' && !VERSION.startsWith(line.slice(0, VERSION.length)))
-      return 'it has no status line';
+      return 'the status line is missing';
     reader.begun = feedAt < 0 ? line : '';
     if (feedAt < 0) return null;
     const fault = line.endsWith('\r\n')
@@ -100,7 +100,7 @@ function readLine(reader: AnswerReader, kind: Lined, line: string): string | nul
       reader.status = Number(status);
       reader.staysOpen = minor === '1';
       reader.next = 'header';
-      return status === undefined ? 'it has no status line' : null;
+      return status === undefined ? 'the status line is missing' : null;
     }
     case 'header':
       return line === '' ? beginBody(reader) : readHeader(reader, line);
@@ -113,7 +113,7 @@ function readLine(reader: AnswerReader, kind: Lined, line: string): string | nul
     }
     case 'chunk-end':
       reader.next = 'chunk-size';
-      return line === '' ? null : 'a chunk is longer than it says';
+      return line === '' ? null : 'a chunk exceeds its declared size';
     case 'trailer':
       if (line === '') reader.next = 'nothing';
       return null;
@@ -128,12 +128,11 @@ function readHeader(reader: AnswerReader, line: string): string | null {
   if (!isHeaderValue(value)) return 'a header has a control character';
   switch (name.toLowerCase()) {
     case 'content-length':
-      if (reader.left !== null || !LENGTH.test(value)) return 'its length is not one number';
+      if (reader.left !== null || !LENGTH.test(value)) return 'Content-Length is invalid or repeated';
       reader.left = Number(value);
       break;
     case 'transfer-encoding':
-      if (reader.isChunked || value.toLowerCase() !== 'chunked')
-        return 'its encoding is another than chunked';
+      if (reader.isChunked || value.toLowerCase() !== 'chunked') return 'Transfer-Encoding is not chunked';
       reader.isChunked = true;
       break;
     case 'connection':
@@ -155,9 +154,9 @@ function readHeader(reader: AnswerReader, line: string): string | null {
 
 function beginBody(reader: AnswerReader): string | null {
   const { status, isChunked, left, lineBytes } = reader;
-  if (status === 101) return 'it changes to another protocol';
-  if (isChunked && left !== null) return 'it has both a length and chunks';
-  // The answer itself follows.
+  if (status === 101) return 'unexpected protocol switch';
+  if (isChunked && left !== null) return 'both Content-Length and Transfer-Encoding are set';
+  // The final response follows a 1xx response.
   if (status < 200) Object.assign(reader, createAnswerReader(), { lineBytes });
   else if (status === 204 || status === 304 || left === 0) reader.next = 'nothing';
   else if (isChunked) reader.next = 'chunk-size';

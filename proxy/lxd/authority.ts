@@ -1,16 +1,18 @@
-/** Whether the certificate that a server presents was issued for a name by an authority that the settings trust. */
+/** Verifies a server's certificate against a configured CA and host name. */
 import { isIP } from 'node:net';
 import { checkServerIdentity, connect } from 'node:tls';
 import { addressOf } from './address.ts';
 
-/** `caPem`: one certificate or several. `name`: what the server's certificate has to be for. */
+/**
+ * `caPem` contains one or more certificates. `name` is the host name that the server certificate must cover.
+ */
 export type Authority = { caPem: string; name: string };
 
 const WITHIN_MS = 3000;
 
 /**
- * SHA-256 of the certificate presented at `origin`, as 64 lower-case hexadecimal digits, if it is valid now and the authority
- * vouches for it; null otherwise. Neither our certificate nor anything else is sent there.
+ * Returns the SHA-256 fingerprint (lowercase hex) of the certificate at `origin` if it is currently valid and
+ * issued by the CA, otherwise null. Sends no client certificate and no request.
  */
 export function vouchedFor(
   origin: string,
@@ -23,7 +25,7 @@ export function vouchedFor(
     host,
     port,
     ca: caPem,
-    // By the settings' name, wherever the server is: an address is in no such certificate.
+    // Verify the configured name, because such certificates do not contain member addresses.
     checkServerIdentity: (_host, certificate) => checkServerIdentity(name, certificate),
     ...(isIP(name) === 0 ? { servername: name } : {}),
     rejectUnauthorized: true,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { addPiece, bytesOf, createBody } from './body.ts';
 
-/** Of so few letters that two often begin alike. */
+/** A small alphabet makes common prefixes likely. */
 const text = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 4 });
 
 it('is what arrived, whatever was likely, and the very same buffer where that arrived', () => {

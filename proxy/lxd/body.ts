@@ -1,12 +1,15 @@
-/** Puts the body of an answer together from its pieces. Pure. */
+/** Assembles a response body from chunks. */
 
-/** One is made for each request, hundreds a second: so it is one object, and no closures. */
+/** A plain object without closures, because hundreds are created per second. */
 export type Body = {
-  /** What it will probably be. */
+  /** The expected body, usually that of the previous response. */
   likely: Buffer;
-  /** So many bytes at its beginning are those of `likely`. They are not copied, since most answers are the same as the last. */
+  /**
+   * Length of the prefix that matches `likely`. It is not copied, because most responses equal the previous
+   * one.
+   */
   sameBytes: number;
-  /** What follows them. */
+  /** The chunks after the matching prefix. */
   pieces: Buffer[];
 };
 
@@ -14,7 +17,7 @@ const EMPTY = Buffer.alloc(0);
 
 export const createBody = (likely: Buffer = EMPTY): Body => ({ likely, sameBytes: 0, pieces: [] });
 
-/** `piece` may be overwritten afterwards. */
+/** The caller may overwrite `piece` afterwards. */
 export function addPiece(body: Body, piece: Buffer): void {
   const { likely, sameBytes, pieces } = body;
   const end = sameBytes + piece.length;
@@ -23,7 +26,7 @@ export function addPiece(body: Body, piece: Buffer): void {
   else pieces.push(Buffer.from(piece));
 }
 
-/** `likely` itself where it has the same bytes. */
+/** Returns the `likely` buffer itself if the body equals it. */
 export function bytesOf({ likely, sameBytes, pieces }: Body): Buffer {
   const [first] = pieces;
   if (first === undefined && sameBytes === likely.length) return likely;

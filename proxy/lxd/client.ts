@@ -1,4 +1,7 @@
-/** The connection to one cluster: requests with our certificate, to servers that match the cluster's pin. */
+/**
+ * HTTP client for one cluster. It authenticates with the client certificate and connects only to servers that
+ * match the pin.
+ */
 import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { Result } from '../result.ts';
@@ -16,25 +19,26 @@ import {
 import { toFailure } from './failure.ts';
 import type { PinnedConnectorOptions, PinnedIdentity, Presented } from './pinned-connector.ts';
 
-/** Below every deadline of a call, so that a handshake that hangs is told from an answer that does not come. */
+/** Shorter than every request deadline, to distinguish a hanging handshake from a missing response. */
 const CONNECT_TIMEOUT_MS = 1500;
 const SEND_DEADLINE_MS = 30_000;
 
 export type GetOptions = ExchangeOptions & {
-  /** Asks without our certificate. The server is held against the pin all the same. */
+  /** Omits the client certificate. The server's pin is still checked. */
   asStranger?: boolean;
 };
 
 export type LxdClient = {
   /**
-   * `GET origin + path`; every status is an answer. `path` begins with a slash. Ends at the deadline whatever the server
-   * does; a connection that breaks under the request is tried once more, since LXD closes idle ones.
+   * Sends `GET origin + path`, where `path` starts with a slash. Any HTTP status is a successful result.
+   * Always settles by the deadline. Retries once after a connection reset, because LXD closes idle
+   * connections.
    */
   get(origin: string, path: string, options: GetOptions): Promise<Result<Answer, Failure>>;
   /**
-   * Has the server do something. Tried once, as it may have been done where no answer comes. `json` null: without a body.
-   * `etag`: only if what it is about is still as that one says. `timeoutMs` defaults to 30 s; a request with a longer one does
-   * not keep the process alive.
+   * Sends a write request. It is never retried, because it may have been applied even if no response arrives.
+   * `etag` is sent as `If-Match`. `timeoutMs` defaults to 30 s; a request with a longer timeout does not keep
+   * the process alive.
    */
   send(
     origin: string,
@@ -44,35 +48,38 @@ export type LxdClient = {
     etag?: string | null,
     timeoutMs?: number,
   ): Promise<Result<Answer, Failure>>;
-  /** A websocket to `origin + path`. Whoever opens it ends it. */
+  /** Opens a WebSocket. The caller must close it. */
   openEvents(origin: string, path: string): EventSocket;
-  /** The cluster's certificate, as it was last presented; null: not seen yet. */
+  /** The cluster certificate as last presented. Null before the first connection. */
   serverCertPem(): string | null;
-  /** End of the cluster certificate's validity, as it was last presented; null: not seen yet. */
+  /** Expiry of the cluster certificate as last presented. Null before the first connection. */
   serverNotAfterMs(): number | null;
-  /** SHA-256 of the certificate that servers have to present: 64 lower-case hexadecimal digits. */
+  /** SHA-256 fingerprint that servers must present, in lowercase hex. */
   pin(): string;
-  /** SHA-256 of our own, alike. */
+  /** SHA-256 fingerprint of the client certificate, in lowercase hex. */
   clientFingerprint(): string;
-  /** The servers that presented another certificate than the pinned one when they were last connected to, by origin. */
+  /** By origin, the certificates that did not match the pin on the last connection. */
   strangers(): ReadonlyMap<string, Presented>;
   /**
-   * Connects anew to see which certificate a server presents now: connections from before tell nothing of that. Its
-   * SHA-256, as of `pin`; null: none was presented.
+   * Opens a new connection and returns the fingerprint that the server presents now, or null if it presents
+   * none.
    */
   look(origin: string): Promise<string | null>;
-  /** The same of a certificate that an authority vouches for, whichever is pinned; null: it vouches for none. */
+  /**
+   * Returns the server's fingerprint if the CA issued its certificate, regardless of the pin. Otherwise
+   * returns null.
+   */
   lookVouched(origin: string, authority: Authority): Promise<string | null>;
-  /** Goes on with another certificate or pin: every connection ends, and those to come are made with it. */
+  /** Switches to another client certificate or pin and closes all connections. */
   use(identity: PinnedIdentity): void;
-  /** How many requests came to what since the start. */
+  /** Request counts since startup, by result. */
   requests(): ReadonlyMap<RequestResult, number>;
   close(): Promise<void>;
 };
 
 export type RequestResult = FailureKind | 'answered';
 
-/** `connectTimeoutMs`: for TCP and TLS together. */
+/** `connectTimeoutMs` covers both the TCP and TLS handshakes. */
 export function createLxdClient(
   initial: PinnedIdentity,
   { connectTimeoutMs = CONNECT_TIMEOUT_MS } = {},
@@ -86,7 +93,7 @@ export function createLxdClient(
     identity: () => identity,
     timeoutMs: connectTimeoutMs,
     onServerCertificate(presented) {
-      // One that is not what it was known by when the connection was begun may be so by now.
+      // Compare with the current pin, which may have changed during the handshake.
       if (presented.fingerprint === identity.serverFingerprint) {
         pinned = presented;
         strangers.delete(presented.origin);

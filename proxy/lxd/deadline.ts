@@ -1,12 +1,12 @@
 import { performance } from 'node:perf_hooks';
 
-/** From here on a timer counts as late, and how long what has arrived meanwhile then has to be read. */
+/** A timer that fires `LATE_MS` late is extended by `GRACE_MS`, so that pending data can be read. */
 const LATE_MS = 50;
 const GRACE_MS = 100;
 
 /**
- * Calls `run` once `ms` have passed without an answer. Returns the way to cancel that. A timer that comes late was kept waiting by this
- * process, and so was what has arrived meanwhile: it is read first.
+ * Calls `run` after `ms` and returns a cancel function. A late timer means that the event loop was blocked,
+ * so a response that arrived in the meantime is read first.
  */
 export function atDeadline(ms: number, run: () => void): () => void {
   const dueMs = performance.now() + ms;

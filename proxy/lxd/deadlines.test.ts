@@ -1,4 +1,4 @@
-/** Every call ends at its deadline, whatever the server does. */
+/** Every request settles by its deadline, regardless of the server's behavior. */
 import { once } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
@@ -17,9 +17,9 @@ import {
   startTlsServer,
 } from './testing/servers.ts';
 
-/** The servers here would wait for ever. */
+/** Can be generous, because these servers would otherwise hang forever. */
 const TOLERANCE_MS = 400;
-/** For calls that are not about their deadline. */
+/** For requests whose deadline is not under test. */
 const LONG_MS = 60_000;
 
 const SERVER = { commonName: 'root@test', usage: 'server', fromMs: Date.now(), years: 1 } as const;
@@ -36,7 +36,7 @@ beforeEach(async () => {
   client = connectAs(identityFor(sim));
 });
 
-/** `awakeMs`: as `afterMs`, less what this process was kept waiting by a machine that is busy with other things. */
+/** `awakeMs` is `afterMs` minus the time that a busy machine did not schedule this process. */
 type Ended = { kind: FailureKind | 'ok'; afterMs: number; awakeMs: number };
 
 const TICK_MS = 10;
@@ -44,7 +44,7 @@ const TICK_MS = 10;
 async function ask(origin: string, deadlineMs: number, signal?: AbortSignal): Promise<Ended> {
   const startedMs = performance.now();
   let awakeMs = 0;
-  // However late a tick comes, it counts once.
+  // A late tick still counts only once.
   const ticking = setInterval(() => {
     awakeMs += TICK_MS;
   }, TICK_MS);
@@ -149,7 +149,7 @@ describe('a caller that gives up', () => {
 it('an answer that came in time is not missed because this process was busy', async () => {
   const certificate = await selfSigned(SERVER);
   const step = new Int32Array(new SharedArrayBuffer(4));
-  const worker = new Worker(new URL('testing/held-answer.ts', import.meta.url), {
+  const worker = new Worker(new URL('testing/delayed-response.ts', import.meta.url), {
     workerData: { ...certificate, step },
   });
   onTestFinished(async () => void (await worker.terminate()));
@@ -164,7 +164,7 @@ it('an answer that came in time is not missed because this process was busy', as
   const startedMs = performance.now();
   const answer = own.get(origin, '/1.0', { deadlineMs });
   await isAsked;
-  // From here on this thread does nothing else, until the answer has come and the deadline is long over.
+  // Blocks this thread until the response has arrived and the deadline has long passed.
   Atomics.store(step, 0, 2);
   Atomics.notify(step, 0);
   Atomics.wait(step, 0, 2);

@@ -1,44 +1,42 @@
-/** Which servers of a cluster may be asked, in what order, and where each member is asked itself. */
+/** Tracks the endpoints of a cluster, the order in which to try them, and the address of each member. */
 import type { Member } from '../wire/snapshot.ts';
 
-/** More than any cluster has members; keeps the memory of one whose members come and go bounded. */
+/** Exceeds any cluster's size, and bounds memory use when members are replaced often. */
 const MAX_LEARNED = 4096;
 
-/** A member as the cluster lists it. */
 export type Listed = Pick<Member, 'server_name' | 'url'>;
 
 export type Endpoints = {
   /**
-   * Best first: the one that answered last, then the others, configured before learned. Without those known to be
-   * silent, each of which would cost a connection's whole deadline, unless there is no other.
+   * Returns the last responding origin first, then configured ones, then discovered ones. Silent origins
+   * would each cost a connect timeout, so they are omitted unless no other remains.
    */
   order(silent: ReadonlySet<string>): string[];
-  /** Remembers the URLs of the members of a list; returns whether any was new. URLs that are not https are passed over. */
+  /** Adds member URLs and returns true if any was new. Non-HTTPS URLs are ignored. */
   learn(urls: readonly string[]): boolean;
-  /** The endpoints learned so far, to be remembered over a restart. */
+  /** Returns the discovered endpoints, to be persisted across restarts. */
   learned(): string[];
-  /** Those of the settings. */
   configured(): string[];
   answered(origin: string): void;
   /**
-   * Where a member is asked itself: where the settings say, or where it was found, or at its address in the member list.
-   * Null: that is no address.
+   * Returns a member's configured address, else its discovered address, else its listed one. Null if the
+   * listed address is unusable.
    */
   wayTo(member: Listed): string | null;
-  /** Whether the settings say where a member is asked. */
+  /** Returns true if the configuration sets the member's address. */
   isSet(member: Listed): boolean;
-  /** A member answers at `origin`, and not at its address in the member list. */
+  /** Records that a member responds at `origin` instead of its listed address. */
   found(member: Listed, origin: string): void;
 };
 
-/** What a daemon is told to listen at for "every address of this machine": nothing that others could connect to. */
+/** Wildcard listen addresses, which other hosts cannot connect to. */
 const WILDCARDS: ReadonlySet<string> = new Set(['0.0.0.0', '[::]']);
 
-/** By URL, as each probe asks several times for that of its member. */
+/** Cache by URL, because each probe resolves its member's origin several times. */
 const origins = new Map<string, string | null>();
 const MAX_ORIGINS = 10_000;
 
-/** The origin of a member's `url`, or null if it is not an https URL, or names no address. */
+/** Returns the origin of a member URL, or null if it is not HTTPS or has a wildcard host. */
 export function originOf(url: string): string | null {
   const known = origins.get(url);
   if (known !== undefined) return known;
@@ -49,13 +47,13 @@ export function originOf(url: string): string | null {
   return origin;
 }
 
-/** `members`: by name, where the settings say that a member is asked. */
+/** `members` maps member names to their configured addresses. */
 export function createEndpoints(
   configured: readonly string[],
   remembered: readonly string[],
   members: ReadonlyMap<string, string> = new Map(),
 ): Endpoints {
-  /** By name. With the address of the list, by which a member is known again after it was renamed. */
+  /** By member name. The listed URL is stored too, to recognize the member after a rename. */
   const found = new Map<string, { url: string; origin: string }>();
   const known = new Set<string>();
   const learned = new Set<string>();
@@ -66,7 +64,7 @@ export function createEndpoints(
     known.add(origin);
     return true;
   };
-  // As its owner wrote it: on a member's own machine even a wildcard address leads to the daemon.
+  // Configured wildcard addresses are allowed, because they reach the daemon on the member's own host.
   for (const url of configured) known.add(new URL(url).origin);
   for (const url of members.values()) add(url);
   const learn = (urls: readonly string[]): boolean => {
@@ -109,7 +107,7 @@ export function createEndpoints(
   };
 }
 
-/** The origins at which members are known not to answer: of no use to whoever looks for somebody to ask. */
+/** Returns the origins at which members are known not to respond. */
 export const silentOrigins = (
   members: readonly Pick<Member, 'server_name' | 'url' | 'probe'>[],
   endpoints: Pick<Endpoints, 'wayTo'>,

@@ -42,13 +42,13 @@ describe('an answer', () => {
     ['plain text', 400, 'Bad Request\n', 'garbage', 'HTTP 400'],
     ['nothing at all', 200, '', 'garbage', 'not JSON'],
     ['half of an answer', 200, sync({ name: 'a' }).slice(0, 60), 'garbage', 'not JSON'],
-    ['JSON of something else', 200, '{"hello":"world"}', 'garbage', 'not an LXD answer'],
-    ['null', 200, 'null', 'garbage', 'not an LXD answer'],
-    ['an operation', 202, sync({}, { type: 'async' }), 'garbage', 'not an LXD answer'],
+    ['JSON of something else', 200, '{"hello":"world"}', 'garbage', 'not an LXD response'],
+    ['null', 200, 'null', 'garbage', 'not an LXD response'],
+    ['an operation', 202, sync({}, { type: 'async' }), 'garbage', 'not an LXD response'],
     ['success inside HTTP 500', 500, sync({ name: 'a' }), 'garbage', 'HTTP 500'],
     ['another shape', 200, sync({ name: 5 }), 'garbage', 'metadata.name: '],
     ['a field missing', 200, sync({ size: 1 }), 'garbage', 'metadata.name: '],
-    ['no metadata', 200, '{"type":"sync"}', 'garbage', 'not an LXD answer'],
+    ['no metadata', 200, '{"type":"sync"}', 'garbage', 'not an LXD response'],
     ['null for metadata', 200, sync(null), 'garbage', 'metadata'],
   ];
   it.each(cases)('is refused for %s', (_what, status, body, kind, says) => {

@@ -1,4 +1,4 @@
-/** LXD's envelope around every JSON answer. Source: doc/rest-api.md of LXD, "Return values". */
+/** Parses the envelope around every LXD JSON response. Source: doc/rest-api.md of LXD, "Return values". */
 import { z } from 'zod';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
@@ -8,7 +8,7 @@ import { type SoundParts, parseSoundParts } from './sound-parts.ts';
 const Sync = z.object({ type: z.literal('sync'), metadata: z.unknown() });
 const Refusal = z.object({ type: z.literal('error'), error_code: z.number(), error: z.string() });
 const Envelope = z.union([Sync, Refusal]);
-/** To what was to be done: that has begun, and `metadata` is its operation. */
+/** The response to a write request that started an operation. `metadata` is the operation. */
 const Async = z.object({ type: z.literal('async'), metadata: z.unknown() });
 const OrderEnvelope = z.union([Sync, Async, Refusal]);
 
@@ -19,15 +19,18 @@ const KIND_OF_STATUS: ReadonlyMap<number, FailureKind> = new Map([
   [501, 'not-implemented'],
 ]);
 
-/** Of a server's error text, which goes into every snapshot. LXD's own are a sentence or two. */
+/**
+ * Limits the server's error text, which is included in every snapshot. LXD's own errors are one or two
+ * sentences.
+ */
 const MAX_ERROR_CHARS = 500;
 
 const garbage = (what: string, status: number, why: string): { ok: false; error: Failure } =>
   err({ kind: 'garbage', message: `${what}: HTTP ${status}, ${why}` });
 
 /**
- * The `metadata` of an answer as it came; or why there is none. `what` names the endpoint in messages.
- * Branches on codes alone: LXD's texts differ among versions.
+ * Returns the raw `metadata` of a response, or a failure. `label` identifies the request in messages.
+ * Branches only on codes, because LXD's error texts differ between versions.
  */
 function openEnvelope(
   body: string,
@@ -42,17 +45,17 @@ function openEnvelope(
     return garbage(what, status, 'the body is not JSON');
   }
   const envelope = schema.safeParse(json);
-  if (!envelope.success) return garbage(what, status, 'the body is not an LXD answer');
+  if (!envelope.success) return garbage(what, status, 'the body is not an LXD response');
   if (envelope.data.type === 'error') {
     const { error_code: code, error } = envelope.data;
     const message = `${what}: ${code} ${withoutGoValues(error).slice(0, MAX_ERROR_CHARS)}`;
     return err({ kind: KIND_OF_STATUS.get(code) ?? 'lxd-error', message });
   }
-  if (status >= 400) return garbage(what, status, 'yet the body says success');
+  if (status >= 400) return garbage(what, status, 'but the body reports success');
   return ok(envelope.data.metadata);
 }
 
-/** What of the `metadata` of an answer `schema` can read, and what of it was left out. */
+/** Parses `metadata` with `schema`, dropping invalid parts and reporting the first one. */
 export function parseEnvelopeParts<T>(
   body: string,
   status: number,
@@ -65,7 +68,7 @@ export function parseEnvelopeParts<T>(
   return parsed.ok ? parsed : garbage(what, status, parsed.error);
 }
 
-/** The same, of which nothing but the value matters. */
+/** Like `parseEnvelopeParts`, but returns only the value. */
 export function parseEnvelope<T>(
   body: string,
   status: number,
@@ -76,11 +79,11 @@ export function parseEnvelope<T>(
   return parsed.ok ? ok(parsed.value.value) : parsed;
 }
 
-/** What an order came to: the operation that has begun, or what is done already. */
+/** Parses the response to a write request: either the started operation or the immediate result. */
 export const parseOrderAnswer = (body: string, status: number, what: string): Result<unknown, Failure> =>
   openEnvelope(body, status, what, OrderEnvelope);
 
-/** The envelope of an error, as LXD would send it. */
+/** Creates an error envelope in LXD's format. */
 export const errorEnvelope = (code: number, error: string): object => ({
   type: 'error',
   status: '',

@@ -15,7 +15,7 @@ beforeEach(async () => {
   client = connectAs(identityFor(sim));
 });
 
-/** Opens one, and writes down what becomes of it. */
+/** Opens a socket and records its events. */
 function open(origin: string): EventSocket & { seen: string[] } {
   const stream = client.openEvents(origin, '/1.0/events?type=lifecycle');
   onTestFinished(stream.end);

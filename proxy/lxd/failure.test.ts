@@ -32,7 +32,7 @@ describe('toFailure', () => {
 
   it('keeps the words of the error, and its code where it has none', () => {
     expect(toFailure(withCode('ECONNREFUSED')).message).toBe('it went wrong');
-    // As node:net rejects when each of several addresses was refused.
+    // node:net produces this error when all addresses of a host refuse the connection.
     expect(toFailure(Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }))).toEqual({
       kind: 'refused',
       message: 'ECONNREFUSED',
@@ -82,6 +82,6 @@ describe('mostTelling', () => {
   });
 
   it('has words for nobody to ask', () => {
-    expect(mostTelling([])).toEqual({ kind: 'unreachable', message: 'no server to ask' });
+    expect(mostTelling([])).toEqual({ kind: 'unreachable', message: 'no server is available' });
   });
 });

@@ -1,7 +1,6 @@
-/** Turns what goes wrong between us and a server into a `Failure`: a kind to branch on and words to show. */
+/** Converts connection errors into a `Failure`, which has a kind to branch on and a message to display. */
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 
-/** An error that already knows its kind. */
 export class ConnectionError extends Error {
   readonly kind: FailureKind;
 
@@ -19,7 +18,7 @@ const KIND_OF_CODE: ReadonlyMap<string, FailureKind> = new Map([
   ['EADDRNOTAVAIL', 'unreachable'],
   ['ENETDOWN', 'unreachable'],
   ['EHOSTDOWN', 'unreachable'],
-  // A firewall or a route of this machine lets nothing through.
+  // Blocked by a local firewall rule or route.
   ['EACCES', 'unreachable'],
   ['EPERM', 'unreachable'],
   ['ETIMEDOUT', 'timeout'],
@@ -33,20 +32,21 @@ function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
 
-/** The failure behind an error of node:net or node:tls. */
+/** Converts an error from node:net or node:tls. */
 export function toFailure(error: unknown): Failure {
   if (error instanceof ConnectionError) return { kind: error.kind, message: error.message };
   const code = codeOf(error);
   const message = error instanceof Error && error.message !== '' ? error.message : code;
-  // Something else listens there.
+  // A different service is listening on the port.
   if (code.startsWith('ERR_SSL_') || code === 'EPROTO')
     return { kind: 'garbage', message: `not TLS as expected (${code})` };
   return { kind: KIND_OF_CODE.get(code) ?? 'reset', message };
 }
 
 /**
- * The more telling first: what an operator has to act on, before what another member could have made good. That a server
- * is in no cluster comes last: said by one that was removed, it tells nothing of the cluster while the others are away.
+ * Failure kinds by priority. Those that need operator action come before those that another member could
+ * compensate for. `not-clustered` is last because it may come from a removed member while the real members
+ * are down.
  */
 const TELLING: readonly FailureKind[] = [
   'pin-mismatch',
@@ -68,13 +68,16 @@ const TELLING: readonly FailureKind[] = [
   'not-clustered',
 ];
 
-/** Of several failures of one question, the one to show. */
+/** Picks the failure to display when all attempts of a request failed. */
 export function mostTelling(failures: readonly Failure[]): Failure {
   const rank = ({ kind }: Failure): number => {
     const index = TELLING.indexOf(kind);
     return index < 0 ? TELLING.length : index;
   };
   return (
-    failures.toSorted((a, b) => rank(a) - rank(b))[0] ?? { kind: 'unreachable', message: 'no server to ask' }
+    failures.toSorted((a, b) => rank(a) - rank(b))[0] ?? {
+      kind: 'unreachable',
+      message: 'no server is available',
+    }
   );
 }

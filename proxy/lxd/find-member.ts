@@ -1,7 +1,7 @@
 /**
- * Finds a member that does not answer at its address in the member list. Where members have a network of their own
- * (`cluster.https_address` apart from `core.https_address`), the list has only the addresses in that one, while each member
- * tells of those that are for clients.
+ * Finds a member that does not respond at its listed address. If `cluster.https_address` differs from
+ * `core.https_address`, the member list contains only internal addresses, but each member reports its own
+ * client addresses.
  */
 import type { Clock } from '../clock.ts';
 import { type Result, err } from '../result.ts';
@@ -12,23 +12,29 @@ import { hedge } from './hedge.ts';
 import type { Heard } from './read/read.ts';
 import { type ServerInfo, fetchServer } from './read/roll-call.ts';
 
-/** Another member passes the question on, which takes milliseconds. One that is frozen never answers it. */
+/** Forwarding through another member takes milliseconds. A frozen member never responds. */
 const TOLD_WITHIN_MS = 3000;
 const REACHED_WITHIN_MS = 2000;
-/** All are tried at once. */
+/** The addresses are tried in parallel. */
 const MAX_ADDRESSES = 16;
 
 export type Sought = {
-  /** What the member tells of itself through another one, so that it is there even if it can't be reached from here. */
+  /**
+   * The member's server info, fetched through another member. It proves that the member is running even if it
+   * is unreachable from here.
+   */
   told: ServerInfo | null;
-  /** Its own answer where it can be asked; null: there is no such place. */
+  /** The member's direct response. Null if no address worked. */
   at: Heard<ServerInfo> | null;
 };
 
 export type WhereToLook = {
   /** Servers of the cluster, best first. */
   askAt: readonly string[];
-  /** Where the member may be besides, such as endpoints that go by its name. Asked for when its own addresses lead nowhere. */
+  /**
+   * Returns fallback addresses, such as endpoints that report the member's name. Called only if its own
+   * addresses fail.
+   */
   others(): Promise<readonly string[]>;
 };
 
@@ -73,12 +79,15 @@ export async function findMember(
   };
 }
 
-/** Only what the member says itself: whoever passes the question on, or has its address now, may speak of another. */
+/**
+ * Accepts only a response from the named member. The forwarding server or a new owner of the address could
+ * respond instead.
+ */
 async function fromMember(
   member: string,
   answer: Promise<Result<Heard<ServerInfo>, Failure>>,
 ): Promise<Result<Heard<ServerInfo>, Failure>> {
   const heard = await answer;
   if (!heard.ok || heard.value.value.serverName === member) return heard;
-  return err({ kind: 'other-member', message: `${heard.value.value.serverName} answers` });
+  return err({ kind: 'other-member', message: `${heard.value.value.serverName} responded instead` });
 }

@@ -1,21 +1,24 @@
-/** Structs, maps, pointers and slips of the format, as Go prints them where a server puts a whole value into a message. */
+/**
+ * Patterns for the structs, maps, pointers and format errors that Go prints when a server formats a whole
+ * value into a message.
+ */
 const GO_VALUES = [
-  // `api.Instance{...}`, `[]string{...}`, `{...}`, `map[...]`. In one, so that what holds others goes with its type. What begins
-  // with a quote is JSON.
+  // `api.Instance{...}`, `[]string{...}`, `{...}`, `map[...]`. One pattern, so that an outer value is removed
+  // together with its type name. Braces followed by a quote are JSON and are left in place.
   /\s*&?(?:(?:(?:\[\]|map\[\w+\])[\w.*]+|[a-z]\w*\.[A-Z]\w*)\{[^{}]*\}|\{(?!\s*")[^{}]*\}|map\[[^[\]"]*\])/g,
   /\s*%!\w?\([^()]*\)/g,
   /\s*\(?\b0x[0-9a-f]{8,}\b\)?/g,
   /\s*<nil>/g,
 ];
 
-/** The patterns take long for text that is long, and a server may send any; no more of it is ever shown. */
+/** The patterns are slow on long input, which a server could send. Longer text is never displayed. */
 const MAX_CHARS = 2000;
 
-/** An error text of a server without what is of use only to who wrote it. */
+/** Removes Go debug values from a server's error message. */
 export function withoutGoValues(text: string): string {
   let plain = text.slice(0, MAX_CHARS);
   let before: string;
-  // Values hold others.
+  // Repeat, because values can be nested.
   do {
     before = plain;
     for (const value of GO_VALUES) plain = plain.replaceAll(value, '');

@@ -1,4 +1,4 @@
-/** What holds for every script of what servers do. */
+/** Properties of hedged requests for arbitrary server behavior. */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Result, err, ok } from '../result.ts';
@@ -10,7 +10,7 @@ const HEDGE_AFTER_MS = 100;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** What a server does each time it is asked. Slow answers come within the time that every attempt is given. */
+/** A server's behavior on every request. Slow responses still arrive before an attempt can be replaced. */
 type Manner = { kind: 'answers' | 'fails'; afterMs: number } | { kind: 'hangs' };
 
 const manner: fc.Arbitrary<Manner> = fc.oneof(
@@ -29,7 +29,7 @@ const script: fc.Arbitrary<Script> = fc.record({
   deadlineMs: fc.integer({ min: 1, max: 3000 }),
 });
 
-/** Plays a script to its end, which is a little after the deadline. */
+/** Runs a script until shortly after the deadline. */
 async function play({ manners, maxInFlight, deadlineMs }: Script) {
   const results: Result<number, Failure>[] = [];
   let inFlight = 0;
@@ -89,7 +89,7 @@ it('finds the one that would answer, whoever else hangs or fails', async () => {
   await fc.assert(
     fc.asyncProperty(others, fc.nat(), fc.integer({ min: 2, max: 5 }), async (rest, at, maxInFlight) => {
       const place = at % (rest.length + 1);
-      // Within the time that even the smallest limit leaves to an attempt that is not the oldest.
+      // Responds before an attempt can be replaced, even at the lowest concurrency limit.
       const answering: Manner = { kind: 'answers', afterMs: HEDGE_AFTER_MS - 10 };
       const manners = [...rest.slice(0, place), answering, ...rest.slice(place)];
       const deadlineMs = 5000;

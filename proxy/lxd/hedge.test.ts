@@ -15,7 +15,7 @@ type Asked = {
   fail(kind?: FailureKind): Promise<void>;
 };
 
-/** A question whose attempts end when the test says so. */
+/** Starts a hedged request whose attempts the test settles manually. */
 function question(origins: readonly string[], differs: Partial<HedgeOptions> = {}) {
   const asked: Asked[] = [];
   let settled: Result<string, Failure> | null = null;
@@ -188,7 +188,7 @@ describe('no answer', () => {
     await pass(9999);
     expect(settled()).toBeNull();
     await pass(1);
-    expect(settled()).toEqual(err({ kind: 'blocked', message: 'no answer within 10000 ms' }));
+    expect(settled()).toEqual(err({ kind: 'blocked', message: 'no response within 10000 ms' }));
     expect(open()).toEqual([]);
     expect(vi.getTimerCount()).toBe(0);
   });
@@ -204,7 +204,7 @@ describe('no answer', () => {
   it('comes at once where there is nobody to ask', async () => {
     const { settled, pass } = question([]);
     await pass(0);
-    expect(settled()).toEqual(err({ kind: 'unreachable', message: 'no server to ask' }));
+    expect(settled()).toEqual(err({ kind: 'unreachable', message: 'no server is available' }));
   });
 });
 

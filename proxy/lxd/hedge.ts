@@ -1,7 +1,7 @@
 /**
- * One question to a cluster of equals. Asks the best server first; asks the next at once when one fails, and also when
- * none has answered for a while. Which member hangs can't be known beforehand: a frozen one never answers, and while
- * the database elects a leader all of them keep a call waiting, some of them for longer than a fresh one would take.
+ * Sends a hedged request. It starts with the best server and tries the next one after a failure or a delay.
+ * Hedging is needed because a frozen member never responds, and during a leader election a pending request
+ * can block for longer than a new one would take.
  */
 import { type Clock, systemClock } from '../clock.ts';
 import { type Result, err } from '../result.ts';
@@ -9,26 +9,27 @@ import type { Failure } from '../wire/snapshot.ts';
 import { mostTelling } from './failure.ts';
 
 export type HedgeOptions = {
-  /** Without an answer for this long, ask one more. */
+  /** Starts another attempt after this long without a response. */
   hedgeAfterMs: number;
-  /** The whole question ends here. */
+  /** Deadline for all attempts together. */
   deadlineMs: number;
   /**
-   * At most this many at a time. At the limit a fresh one takes the place of the one that has waited longest but one:
-   * the oldest stays to hear the server's own error, or a slow answer, and each of the others gets its fair time.
+   * At this limit, a new attempt replaces the second oldest. The oldest continues so that a slow response or
+   * the server's own error can still arrive.
    */
   maxInFlight: number;
-  /** Called once when the first hedge is due: somebody keeps us waiting. */
+  /** Called once, when the first hedged attempt is due. */
   onWaiting?: () => void;
-  /** Ends the question before its deadline: nobody wants the answer any more. */
   signal?: AbortSignal;
-  /** The system's unless told. */
   clock?: Clock;
 };
 
 export type Attempt<T> = (origin: string, signal: AbortSignal) => Promise<Result<T, Failure>>;
 
-/** The first good answer of `origins`, best first; else the most telling failure. Never rejects as long as `attempt` does not. */
+/**
+ * Returns the first successful result, or else the most relevant failure. `origins` is sorted best first.
+ * Rejects only if `attempt` does.
+ */
 export function hedge<T>(
   origins: readonly string[],
   attempt: Attempt<T>,
@@ -36,10 +37,9 @@ export function hedge<T>(
 ): Promise<Result<T, Failure>> {
   const { hedgeAfterMs, deadlineMs, maxInFlight, onWaiting, signal, clock = systemClock } = options;
   return new Promise((resolve) => {
-    /** Who has not failed, the one to be asked next in front. */
+    /** The origins that have not failed, in the order of their next attempt. */
     let candidates = [...origins];
     const failures: Failure[] = [];
-    /** Oldest first. */
     const inFlight: AbortController[] = [];
     let over = false;
 
@@ -52,7 +52,7 @@ export function hedge<T>(
       for (const abort of inFlight) abort.abort();
       resolve(result);
     };
-    const giveUp = (): void => finish(err({ kind: 'timeout', message: 'given up' }));
+    const giveUp = (): void => finish(err({ kind: 'timeout', message: 'request canceled' }));
 
     const start = (): void => {
       const origin = candidates.shift();
@@ -87,7 +87,7 @@ export function hedge<T>(
       }, hedgeAfterMs);
     let cancelHedge = hedgeLater();
     const cancelDeadline = clock.setTimeout(() => {
-      failures.push({ kind: 'blocked', message: `no answer within ${deadlineMs} ms` });
+      failures.push({ kind: 'blocked', message: `no response within ${deadlineMs} ms` });
       finish(err(mostTelling(failures)));
     }, deadlineMs);
     signal?.addEventListener('abort', giveUp);

@@ -1,8 +1,8 @@
-/** Names that go into paths of LXD's API. */
+/** Validates names that are used in LXD API paths. */
 
 const MAX_NAME = 255;
 
-/** A name that could not be taken for anything else, decoded. */
+/** Returns true if the decoded name is safe to use as one path segment. */
 export const isName = (name: string): boolean =>
   name !== '' &&
   name !== '.' &&

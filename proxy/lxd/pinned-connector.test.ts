@@ -31,14 +31,14 @@ beforeAll(async () => {
 const connectWith = (serverFingerprint: string): LxdClient =>
   connectAs({ clientCertPem: ours.certPem, clientKeyPem: ours.keyPem, serverFingerprint });
 
-/** Why `GET /1.0` of an origin fails; throws if it does not. */
+/** Returns the failure of `GET /1.0`. Throws if the request succeeds. */
 async function failureAt(client: LxdClient, origin: string, asStranger = false): Promise<Failure> {
   const answer = await client.get(origin, '/1.0', { ...DEADLINE, asStranger });
   if (answer.ok) throw new Error('it was answered');
   return answer.error;
 }
 
-/** Answers, and ends the connection after it; TLS sessions are offered to be resumed, as they are by default. */
+/** Closes the connection after each response. TLS session resumption is enabled, as by default. */
 const startClosingServer = (options: TlsOptions = {}): Promise<RecordingServer> =>
   startTlsServer(server, (socket) => void socket.end(httpAnswer('{}', 'Connection: close\r\n')), options);
 
@@ -83,7 +83,7 @@ describe('a server that presents another certificate', () => {
       for (let round = 0; round < 3; round++) {
         expect(await failureAt(client, recording.origin, asStranger)).toEqual({
           kind: 'pin-mismatch',
-          message: `the server presents the certificate ${server.fingerprint}, pinned is ${OTHER_PIN}`,
+          message: `the server presents the certificate ${server.fingerprint}, but the pin is ${OTHER_PIN}`,
         });
       }
       expect(recording.connections()).toBe(3);
@@ -130,7 +130,7 @@ it('calls it garbage when something else than TLS is spoken', async () => {
 });
 
 describe('our private key', () => {
-  /** What would give it away: its PEM, its DER in any of the usual ways to write bytes, and the secret number alone. */
+  /** The forms in which the key could leak: PEM, DER in common encodings, and the private scalar. */
   const secretsOf = (keyPem: string): string[] => {
     const key = createPrivateKey(keyPem);
     const der = key.export({ type: 'pkcs8', format: 'der' });

@@ -1,7 +1,7 @@
 /**
- * Connects to a server of the cluster: mutual TLS, the server known by the SHA-256 of its certificate alone.
- * LXD's certificate is self-signed and names only the host it was made on, so neither authority nor host name can be
- * checked; the pin is stronger than both. All members present the same cluster certificate.
+ * Opens mutual TLS connections and identifies the server only by its certificate's SHA-256 fingerprint. LXD's
+ * certificate is self-signed and names only the host that created it, so CA and host name checks do not
+ * apply, and the pin is stronger than both. All members present the same cluster certificate.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { isIP } from 'node:net';
@@ -14,80 +14,82 @@ import { ConnectionError } from './failure.ts';
 export type PinnedIdentity = {
   clientCertPem: string;
   clientKeyPem: string;
-  /** SHA-256 of the server certificate in DER: 64 lower-case hexadecimal digits. */
+  /** SHA-256 of the DER-encoded server certificate, in lowercase hex. */
   serverFingerprint: string;
 };
 
-/** The certificate that a server presented. */
 export type Presented = {
   /** `https://host:port` */
   origin: string;
-  /** SHA-256 of the certificate in DER: 64 lower-case hexadecimal digits. */
+  /** SHA-256 of the DER-encoded certificate, in lowercase hex. */
   fingerprint: string;
   notAfterMs: number;
-  /** The certificate itself. */
   der: Buffer;
 };
 
 export type PinnedConnectorOptions = {
-  /** For connections that are made from now on. */
+  /** Called for each new connection. */
   identity(): PinnedIdentity;
-  /** Whether no certificate of ours is presented. */
+  /** Omits the client certificate. */
   asStranger?: boolean;
-  /** For TCP and TLS together. */
+  /** Covers both the TCP and TLS handshakes. */
   timeoutMs: number;
-  /** Called with each certificate that is presented, also one that does not match the pin. */
+  /** Called for every presented certificate, even if it does not match the pin. */
   onServerCertificate?: (presented: Presented) => void;
-  /** Takes what arrives, in place of the stream of each socket, which costs more than a request. The bytes are overwritten afterwards. */
+  /**
+   * Receives incoming data directly, because socket streams cost more than the request itself. The buffer is
+   * overwritten afterwards.
+   */
   onBytes?: (socket: TLSSocket, bytes: Buffer) => void;
 };
 
 export type Connected = (...outcome: [error: null, socket: TLSSocket] | [error: Error, socket: null]) => void;
 
 export type PinnedConnector = {
-  /** Calls back once, and never before it has returned. */
+  /** Calls `callback` exactly once, asynchronously. */
   connect(url: Pick<URL, 'hostname' | 'port'>, callback: Connected): void;
-  /** Ends every connection it made at once, those still being made too. A connector that is of no use any more needs it, as what took too
-   *  long is kept for a while. */
+  /**
+   * Destroys all connections, including pending ones. Always call it when done, because timed-out handshakes
+   * are retained for reuse.
+   */
   destroy(): void;
-  /** How much has come over the connections that are open now. */
+  /** Total bytes received on the currently open connections. */
   bytesRead(): number;
 };
 
-/** A connection that is being made. */
 type Attempt = {
   socket: TLSSocket;
   beganMs: number;
-  /** Null once the pin matched. */
+  /** Resolves to null if the pin matched. */
   outcome: Promise<Error | null>;
-  /** Ends it, when nobody has taken it up. */
+  /** Destroys the socket if no caller reuses the attempt. */
   end?: NodeJS.Timeout;
 };
 
-/** How old a connection may be that is not made yet. */
+/** Maximum age of an unfinished handshake. */
 const LONGEST_ATTEMPT_MS = 15_000;
-/** For all connections: as much as one record of TLS holds. */
+/** Shared by all connections. Its size is that of one TLS record. */
 const ARRIVED = Buffer.allocUnsafeSlow(16 * 1024);
 
 /**
- * Hands out a socket only once the pin matched, so nothing is sent to anybody else. Its timer ends the wait for a TLS handshake that a
- * frozen member never finishes.
+ * Returns a socket only after the pin matched, so no request reaches another server. The timeout covers TLS
+ * handshakes that a frozen member never finishes.
  */
 export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnector {
   const { timeoutMs, onBytes, onServerCertificate = () => {} } = options;
   const connections = new Set<TLSSocket>();
   /**
-   * By address, those whose TLS took too long for whoever asked. The next one goes on with it: a handshake is work for both sides, and
-   * where a thousand of them are too much for one, none would ever end if each was begun anew.
+   * Timed-out TLS handshakes by address. The next caller continues them, because under the load of 1,000
+   * handshakes none would finish if each retry started over.
    */
   const unfinished = new Map<string, Attempt>();
-  /** One for all connections with the same certificate: each of its own would be 30 kB for each member. */
+  /** Connections with the same certificate share one context, which saves 30 kB per member. */
   let made: { of: PinnedIdentity; context: SecureContext } | undefined;
   const contextOf = (identity: PinnedIdentity): SecureContext => {
     if (made?.of !== identity) {
       const { clientCertPem: cert, clientKeyPem: key } = identity;
       const presented = options.asStranger === true ? {} : { cert, key };
-      // Without authorities: the pin is what counts, and those that come with Node are megabytes.
+      // No CAs are loaded: only the pin is checked, and Node's bundled CAs take megabytes.
       made = { of: identity, context: createSecureContext({ ...presented, ca: [], minVersion: 'TLSv1.2' }) };
     }
     return made.context;
@@ -96,8 +98,9 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     const { host, port } = address;
     const identity = options.identity();
     const { origin } = new URL(`https://${formatAddress(address)}`);
-    // Never `session`: a resumed one has no peer certificate to compare. No `ALPNProtocols`: without them it is HTTP/1.1,
-    // and Node's copy of them keeps a whole block of its buffer pool for as long as the connection lasts.
+    // Never set `session`: a resumed session has no peer certificate to check. `ALPNProtocols` is omitted
+    // because HTTP/1.1 is the default, and Node's copy of the list retains a whole buffer pool block for the
+    // life of the connection.
     const socket: TLSSocket = connect({
       host,
       port,
@@ -119,7 +122,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     socket.setNoDelay(true);
     socket.setKeepAlive(true);
     const outcome = new Promise<Error | null>((resolve) => {
-      // For good: a late error of a socket that is given up must not end the process.
+      // The listener stays attached, so that a late error on an abandoned socket cannot crash the process.
       socket.on('error', resolve);
       socket.once('secureConnect', () =>
         resolve(
@@ -148,7 +151,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     try {
       attempt = takeUnfinished(written) ?? begin(address);
     } catch (error) {
-      // As where our key can't be read.
+      // For example, the client key is invalid.
       queueMicrotask(() => callback(error instanceof Error ? error : new Error(String(error)), null));
       return;
     }
@@ -198,7 +201,7 @@ function checkPin(
   tell: (seen: Omit<Presented, 'origin'>) => void,
 ): ConnectionError | null {
   const certificate = socket.getPeerCertificate(false);
-  // Without a certificate at all, `raw` is missing whatever the types say.
+  // Despite its type, `raw` is missing if the server presented no certificate.
   const seen = Buffer.isBuffer(certificate.raw)
     ? createHash('sha256').update(certificate.raw).digest()
     : null;
@@ -211,6 +214,6 @@ function checkPin(
     ? null
     : new ConnectionError(
         'pin-mismatch',
-        `the server presents the certificate ${fingerprint}, pinned is ${pin}`,
+        `the server presents the certificate ${fingerprint}, but the pin is ${pin}`,
       );
 }

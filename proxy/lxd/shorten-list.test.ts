@@ -8,7 +8,7 @@ const entries = [
 ];
 const onlyName = (entry: unknown) => ({ name: Object(entry).name });
 
-/** What comes out of a text that comes in pieces of so many bytes. */
+/** Shortens a text that arrives in chunks of `bytes` bytes. */
 function shorten(text: string, bytes: number): string {
   const shortener = listShortener(onlyName);
   const whole = Buffer.from(text);

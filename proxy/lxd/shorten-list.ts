@@ -1,25 +1,28 @@
-/** Makes a long list shorter while it arrives: as a whole, the instances of a large cluster take hundreds of megabytes. */
+/**
+ * Shrinks the entries of a JSON list while it streams in. The full instance list of a large cluster would
+ * take hundreds of megabytes.
+ */
 
-/** In the order in which the pieces come; gives what is left of each. */
+/** Call it with each chunk in order. Returns the shortened output for that chunk. */
 export type Shortener = (piece: Buffer) => Buffer;
 
 const [QUOTE, ESCAPE, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buffer.from('"\\{}[]');
-/** Of the entries of `metadata` in the envelope of LXD: the answer, the list, the entry. */
+/** Nesting depth of a `metadata` entry: envelope, list, entry. */
 const ENTRY_DEPTH = 3;
 
-/** `shorten`: takes an entry, and gives what is to be left of it, as JSON. */
+/** `shorten` maps a parsed entry to its replacement. */
 export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
   let depth = 0;
   let inText = false;
   let escaped = false;
-  /** What has come of an entry that goes on in the next piece. */
+  /** The start of an entry that continues in the next chunk. */
   let begun: Buffer[] = [];
 
   const shortened = (entry: Buffer): Buffer => {
     try {
       return Buffer.from(JSON.stringify(shorten(JSON.parse(entry.toString()))));
     } catch {
-      // Whoever reads the whole tells what is wrong with it.
+      // Pass invalid JSON through, so that the envelope parser reports the error.
       return entry;
     }
   };

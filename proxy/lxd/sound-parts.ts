@@ -1,15 +1,15 @@
-/** Reads as much of a value as makes sense: one odd part of an answer must not cost the others. Pure. */
+/** Lenient parsing: drops the invalid parts of a response instead of rejecting all of it. */
 import { z } from 'zod';
 import { type Result, err, ok } from '../result.ts';
 
-/** `leftOut`: the first part that made no sense, and why; null: all of it did. */
+/** `leftOut` describes the first invalid part, or is null if the whole value was valid. */
 export type SoundParts<T> = { value: T; leftOut: string | null };
 
 type Path = readonly string[];
 
 /**
- * Parses by `schema`. Where that fails, the smallest part at fault is taken away: the value itself, then the entry or
- * field that can't be without it, and so on. An error only where the whole can't be without it.
+ * Parses with `schema`. On failure, removes the invalid value, then any parent that requires it, and so on.
+ * Returns an error only if the root becomes invalid.
  */
 export function parseSoundParts<T>(
   schema: z.core.$ZodType<T>,
@@ -17,7 +17,7 @@ export function parseSoundParts<T>(
 ): Result<SoundParts<T>, string> {
   let value = input;
   let leftOut: string | null = null;
-  // Each turn takes something away, and goes up by one level at least.
+  // The loop terminates because each pass removes at least one part.
   for (;;) {
     const parsed = z.safeParse(schema, value);
     if (parsed.success) return ok({ value: parsed.data, leftOut });
@@ -35,7 +35,7 @@ const issueWords = (issue: z.core.$ZodIssue | undefined): string =>
 const entriesOf = (value: unknown): [string, unknown][] =>
   typeof value === 'object' && value !== null ? Object.entries(value) : [];
 
-/** The path itself, or, where nothing is there, that of what should have it. */
+/** Returns the longest prefix of `path` that exists in `value`. */
 function presentPart(value: unknown, path: Path): Path {
   let part = value;
   for (const [depth, key] of path.entries()) {

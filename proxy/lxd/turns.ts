@@ -1,8 +1,7 @@
-/** Keeps what goes on at the same time within a limit. */
+/** Limits the number of concurrent tasks. */
 export type Turns = {
-  /** Resolves when it is one's turn. */
   enter(): Promise<void>;
-  /** Whether it is one's turn at once; then it has begun. */
+  /** Acquires a slot only if one is free, and returns true if it did. */
   enterNow(): boolean;
   leave(): void;
 };

@@ -3,7 +3,7 @@ import { ok } from '../result.ts';
 import { createClaims } from './claims.ts';
 import { LEASE_MS } from './lease.ts';
 
-/** The rows, by a clock that the tests move on. */
+/** In-memory lease rows, with a clock that the tests advance. */
 let rows: Map<string, { holder: string; untilMs: number }>;
 let nowMs: number;
 beforeEach(() => {
@@ -59,7 +59,7 @@ it('of two that want some of the same, one gets all of its own, and the other le
     false,
   ]);
   expect(await Promise.all(['a', 'b', 'c'].map(async (name) => one.claim(name)))).toEqual([true, true, true]);
-  // What it has stays its own when it does not get the rest.
+  // A failed `claimAll` does not release claims that were already held.
   expect(await other.claim('d')).toBe(true);
   expect([await other.claimAll(['a', 'd']), other.has('d')]).toEqual([false, true]);
 });

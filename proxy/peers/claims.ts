@@ -1,25 +1,27 @@
-/** What one of several Rollcalls alone is to see to, such as an action that goes on: each has a lease of its own. */
+/** Per-task leases, which ensure that only one proxy handles a task such as a running action. */
 import type { PeerDatabase } from './database.ts';
 import { LEASE_MS } from './lease.ts';
 
 export type Claims = {
-  /** Whether it is ours from now on; false: another one sees to it, or the database is away. */
+  /** Resolves to false if another proxy holds the claim or the database is unreachable. */
   claim(name: string): Promise<boolean>;
-  /** Whether all of them are ours from now on; if not, those that were free stay so. */
+  /** Acquires all of the claims. On failure, releases those that this call acquired. */
   claimAll(names: readonly string[]): Promise<boolean>;
-  /** Whether it still is. Who was frozen has to ask before it goes on; who is cut off can't write anything anyway. */
+  /**
+   * Check this before continuing, because the claim can expire while the process is frozen. A disconnected
+   * proxy cannot write anyway.
+   */
   has(name: string): boolean;
-  /** Nobody has to see to it any more. */
   settle(name: string): void;
 };
 
-/** `holder`: names this process. `beat`: to be called as often as that of the lease for polling. */
+/** `holder` is the ID of this process. Call `heartbeat` as often as for the polling lease. */
 export function createClaims(
   database: Pick<PeerDatabase, 'renew' | 'take' | 'drop'>,
   holder: string,
   steadyMs: () => number,
 ): Claims & { beat(): Promise<void> } {
-  /** By name, until when it is taken to be ours. */
+  /** Local expiry time by claim name. */
   const held = new Map<string, number>();
   const has = (name: string): boolean => steadyMs() < (held.get(name) ?? Number.NEGATIVE_INFINITY);
   const claim = async (name: string): Promise<boolean> => {
@@ -39,7 +41,7 @@ export function createClaims(
     settle,
     async claimAll(names) {
       const taken: string[] = [];
-      // In one order everywhere: of two that want some of the same, one gets all that it wants.
+      // Acquire in a fixed order, so that one of two competing proxies gets all of its claims.
       for (const name of names.toSorted()) {
         const isNew = !has(name);
         if (!(await claim(name))) {
@@ -56,7 +58,7 @@ export function createClaims(
       const askedMs = steadyMs();
       const renewed = await database.renew(holder, names);
       for (const name of names) {
-        // It may have been settled meanwhile.
+        // The claim may have been released in the meantime.
         if (!held.has(name)) continue;
         if (!renewed.ok || renewed.value.includes(name)) held.set(name, askedMs + LEASE_MS);
         else held.delete(name);

@@ -1,4 +1,4 @@
-/** What Rollcalls on one database of PostgreSQL tell each other there. */
+/** The queries with which proxies coordinate through a shared PostgreSQL database. */
 import { sql } from 'kysely';
 import type { PostgresPlace } from '../history/place.ts';
 import { SCHEMA_VERSION } from '../history/sql/migrations.ts';
@@ -9,28 +9,33 @@ import { attempt } from '../history/sql/store-error.ts';
 import type { Stored } from '../history/store.ts';
 import { type Holder, LEASE_MS } from './lease.ts';
 
-/** `body`: JSON. A higher `number` is newer. */
+/** `body` is JSON. A higher `number` is newer. */
 export type LivePart = { cluster: string; part: string; number: number; body: string };
 
 export type PeerDatabase = {
-  /** Whether a newer Rollcall has changed the tables of the history: this one writes nothing there then, and gets no lease any more. */
+  /**
+   * True if a newer Rollcall has migrated the history schema. This proxy then cannot write history or acquire
+   * leases.
+   */
   isOutdated(): Stored<boolean>;
-  /** Gives which of these leases the holder still has. */
+  /** Renews the leases and returns the names of those that the holder still has. */
   renew(holder: string, names: readonly string[]): Stored<string[]>;
   take(name: string, holder: string, replaces: boolean): Stored<Holder>;
-  /** Has the leases of the holder run out now. */
+  /** Expires all leases of the holder. */
   release(holder: string): Stored<void>;
-  /** Removes a lease that nobody needs any more. */
+  /** Deletes the lease's row. */
   drop(name: string, holder: string): Stored<void>;
-  /** Shares what is new, if the run still has the lease for polling. `anew`: nothing of before holds. */
+  /**
+   * Writes the parts if `run` still holds the polling lease. `replaceAll` deletes all existing parts first.
+   */
   write(run: string, parts: readonly Omit<LivePart, 'number'>[], anew: boolean): Stored<void>;
-  /** What has a higher number, by that. */
+  /** Returns the parts with a number above `after`, in order. */
   read(after: number): Stored<LivePart[]>;
-  /** Notes that this one is there. `run`: as which it polls; null: another one does. */
+  /** Records that this proxy is alive. `run` is null if another proxy is polling. */
   note(proxy: { id: string; name: string; run: string | null; nowMs: number }): Stored<void>;
   sessionKeys: {
     read(): Stored<SessionKey[]>;
-    /** Forgets those that are older at the same time. */
+    /** Also deletes keys older than `maxAgeMs`. */
     add(key: SessionKey, forgetAfterMs: number): Stored<void>;
   };
   close(): Promise<void>;
@@ -38,17 +43,17 @@ export type PeerDatabase = {
 
 type SessionKey = { id: string; key: Buffer };
 
-/** Ends what hangs: by then another one has the lease. */
+/** Query timeout. By then the lease has expired anyway. */
 const WITHIN_MS = LEASE_MS + 1000;
 const UNTIL = sql`clock_timestamp() + make_interval(secs => ${sql.lit(LEASE_MS / 1000)})`;
-/** Whoever can't write the history must not keep others from it. */
+/** A proxy that cannot write history must not hold a lease and block the others. */
 const MAY_WRITE = sql<boolean>`(select version <= ${sql.lit(SCHEMA_VERSION)} from format)`;
 
-/** `onNews`: told the name of a table that somebody has written to, and null when some may have been missed. */
+/** `onNotification` receives the name of a modified table, or null if notifications may have been missed. */
 export function openPeerDatabase(place: PostgresPlace, onNews: (table: string | null) => void): PeerDatabase {
   const connect = (onReady: Parameters<typeof connectPostgres>[1]['prepare']) =>
     connectPostgres(place, { most: 1, withinMs: WITHIN_MS, keepsIdle: true, prepare: onReady });
-  /** For leases alone, which must not wait for what takes long. */
+  /** Leases use their own connection, so that slow queries cannot delay them. */
   const beating = connect(async (client) => {
     await prepare(client, 'peers');
     client.on('notification', ({ payload }) => onNews(payload ?? null));

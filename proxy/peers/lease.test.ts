@@ -3,11 +3,11 @@ import type { StoreFailure, Stored } from '../history/store.ts';
 import { err, ok } from '../result.ts';
 import { BEAT_MS, type Holder, LEASE_MS, type Lease, createLease } from './lease.ts';
 
-/** The row of the lease, by a clock that the tests move on. */
+/** An in-memory lease row, with a clock that the tests advance. */
 let row: { holder: string; untilMs: number } | null;
 let nowMs: number;
 let isAway: boolean;
-/** By their names: a newer one has changed the tables of the history, so that they may not write there. */
+/** Names of the proxies that cannot write because a newer version migrated the schema. */
 let outdated: readonly string[];
 const AWAY: StoreFailure = { kind: 'cannot-open', message: 'it does not answer' };
 
@@ -77,7 +77,7 @@ describe('of several proxies on one database', () => {
     await pass(10_000, all);
     expect(kinds(all)).toEqual(['leads', 'alone', 'alone']);
     isAway = false;
-    // Whoever asks first.
+    // The order of the heartbeats does not matter.
     await pass(10_000, all.toReversed());
     expect(all.map(({ turns }) => turns)).toEqual([
       ['leads'],

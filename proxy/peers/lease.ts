@@ -1,54 +1,52 @@
 /**
- * Which of several Rollcalls on one database polls the clusters: the one that has the lease, a row that it renews twice a second and that
- * runs out by the clock of the database. A lock of a connection would be simpler, but a frozen process keeps its connection, and with it
- * the lock, for as long as it is frozen.
+ * Elects the proxy that polls the clusters. The leader holds a lease: a row that it renews twice a second and
+ * that expires by the database's clock. An advisory lock would be simpler, but a frozen process would hold
+ * its connection, and thus the lock, indefinitely.
  */
 import type { Stored } from '../history/store.ts';
 
 /**
- * `leads`: it polls, records, and tells the others. `follows`: it shows what another one tells. `alone`: nobody tells, so it polls for itself, and
- * nothing of that is recorded. `isAway`: the database can't be reached; otherwise there is nobody who may have the lease. `run` names this time,
- * and no other.
+ * A leader polls, records and shares its state, and a follower serves that state. Without a leader, a proxy
+ * is `alone` and polls without recording, either because the database is unreachable (`isDatabaseDown`) or
+ * because no proxy may hold the lease. `run` is unique to each period of polling.
  */
 export type Role =
   | { kind: 'leads'; run: string }
   | { kind: 'follows' }
   | { kind: 'alone'; run: string; isAway: boolean };
 
-/** Who has a lease; `nobody`: it has run out. */
+/** `nobody` means that the lease has expired. */
 export type Holder = 'us' | 'another' | 'nobody';
 
-/** So long after its last renewal a lease runs out. */
 export const LEASE_MS = 2000;
 export const BEAT_MS = 500;
-/** Where nobody tells anything for so long, no restart and no change of the one that polls is the reason: it is seen from here then. */
+/** A follower starts polling after this long without a leader, which exceeds a normal restart or failover. */
 const ALONE_AFTER_MS = 3000;
 
 export type LeaseDeps = {
-  /** Whether the run still has the lease, which holds on from now. */
+  /** Renews the lease. Returns false if the run has lost it. */
   renew(run: string): Stored<boolean>;
-  /** Gives the run the lease where nobody ever had it, or, if `replaces`, where it has run out. */
+  /** Acquires the lease if it has never been held, or if it has expired and `replaces` is true. */
   take(run: string, replaces: boolean): Stored<Holder>;
   newRun(): string;
-  /** A clock that nobody sets. */
+  /** Monotonic clock. */
   steadyMs(): number;
-  /** Called with each new role. */
   onTurn(role: Role): void;
 };
 
 export type Lease = {
-  /** Null: it is not known yet. */
+  /** Null until the first heartbeat completes. */
   role(): Role | null;
-  /** To be called every `BEAT_MS`, one after the other. */
+  /** Call every `HEARTBEAT_MS`, never concurrently. */
   beat(): Promise<void>;
 };
 
 export function createLease({ renew, take, newRun, steadyMs, onTurn }: LeaseDeps): Lease {
   let role: Role | null = null;
   let isAway = false;
-  /** When the database answered again. */
+  /** When the database last became reachable again. */
   let backAtMs = Number.NEGATIVE_INFINITY;
-  /** Since when nobody has the lease, or that can't be asked; null: somebody has it. */
+  /** Since when the lease has been vacant or unreadable. Null while it has a holder. */
   let untoldSinceMs: number | null = null;
 
   const turn = (next: Role): void => {
@@ -65,13 +63,14 @@ export function createLease({ renew, take, newRun, steadyMs, onTurn }: LeaseDeps
     async beat() {
       if (role?.kind === 'leads') {
         const renewed = await renew(role.run);
-        // While the database is away it goes on, and keeps what it sees: it is written unless another one has taken over by then.
+        // During a database outage, the leader continues and buffers its history. The buffer is written later
+        // unless another proxy takes over.
         if (!renewed.ok) return;
         if (!renewed.value) turn({ kind: 'follows' });
         return;
       }
       const run = newRun();
-      // When the database is back, whoever had the lease comes first: it has kept what happened meanwhile.
+      // After an outage, the previous leader gets time to renew first, because it has the buffered history.
       const isBack = !isAway && steadyMs() - backAtMs >= LEASE_MS;
       const taken = await take(run, isBack);
       noteAway(!taken.ok);

@@ -31,7 +31,7 @@ afterEach(async () => {
   await sim.close();
 });
 
-/** As the tables do it. */
+/** An in-memory equivalent of the database table. */
 const database: Pick<PeerDatabase, 'write' | 'read'> = {
   async write(_run, parts, anew) {
     if (anew) rows.clear();
@@ -114,7 +114,7 @@ it('who follows shows all that the other one sees, asks nothing, and goes on whe
   second.parts.lead('run-2');
   const before = follower.view();
   await second.clusters.takeOver('run-2', true);
-  // Nobody sees that it begins anew.
+  // The takeover is invisible to clients.
   expect(follower.view().snapshot.members).toEqual(before.snapshot.members);
   const told = ['seen by the second', 'seen by the first'];
   await expect.poll(() => described(follower).map(({ after }) => after), patience).toEqual(told);
@@ -134,7 +134,7 @@ it('who follows one of another version leaves out what it does not know, and see
   second.clusters.follow();
   second.parts.follow();
   const follower = clusterIn(second);
-  /** Has the part say something else, as if the other one had written it so. */
+  /** Modifies a stored part, as if the leader had written it differently. */
   const rewrite = async (part: string, change: (value: Record<string, unknown>) => object): Promise<void> => {
     const told = JSON.parse(rows.get(`prod ${part}`)?.body ?? '{}');
     const body = JSON.stringify({ ...told, value: change(told.value) });
@@ -167,7 +167,7 @@ it('who follows one of another version leaves out what it does not know, and see
     .toContain('seen by the second itself');
   expect(asked()).toBeGreaterThan(0);
 
-  // The other one is of the same version now.
+  // The leader now runs the same version.
   first.parts.lead('run-2');
   await first.parts.write();
   steadyMs += 10_000;

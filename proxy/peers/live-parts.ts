@@ -1,4 +1,4 @@
-/** What is known of the clusters now, as the one that polls them writes it for the others. */
+/** Replicates the current cluster state from the leading proxy to its followers. */
 import type { ServedCluster, SharedPart } from '../cluster/cluster.ts';
 import type { ServedClusters } from '../cluster/clusters.ts';
 import { steadyMs as systemSteadyMs } from '../steady-clock.ts';
@@ -6,13 +6,13 @@ import type { LivePart, PeerDatabase } from './database.ts';
 import { readPart } from './read-part.ts';
 
 export type LiveParts = {
-  /** Begins to write as this run: all of it is new. */
+  /** Switches to writing as `run`. The next write includes all parts. */
   lead(run: string): void;
-  /** Begins to read: whatever was taken before is old. */
+  /** Switches to reading. The next read includes all parts. */
   follow(): void;
-  /** Writes what is new. */
+  /** Writes the parts that changed. */
   write(): Promise<void>;
-  /** Takes what is new. */
+  /** Applies the parts that changed. */
   read(): Promise<void>;
 };
 
@@ -21,13 +21,16 @@ type Shown = Pick<ServedClusters, 'keys' | 'all'>;
 export type LivePartsDeps = {
   clusters: Shown;
   database: Pick<PeerDatabase, 'write' | 'read'>;
-  /** Told when the first cluster is polled from here all the same, since what is told of it can't be read, and when the last one no longer is. */
+  /**
+   * Called with true when the first cluster falls back to local polling because its shared state is
+   * unreadable, and with false when the last one recovers.
+   */
   onStrange(isSo: boolean): void;
-  /** A clock that nobody sets. */
+  /** Monotonic clock. */
   steadyMs?(): number;
 };
 
-/** How soon all that is told is read again where some of it could not be: by then another one may tell, or the same after its update. */
+/** Interval for retrying unreadable state, in case the leader has changed or been upgraded. */
 const READ_AGAIN_MS = 10_000;
 
 export function createLiveParts({
@@ -36,13 +39,13 @@ export function createLiveParts({
   onStrange,
   steadyMs = systemSteadyMs,
 }: LivePartsDeps): LiveParts {
-  /** Null: others write. */
+  /** The run ID while leading, otherwise null. */
   let leading: string | null = null;
-  /** By cluster and part, the value that was written last. */
+  /** The last written value, by cluster and part. */
   let written: Map<string, unknown> | null = null;
   let lastNumber = 0;
   let known = '';
-  /** Clusters of which something is told that can't be read here. */
+  /** Clusters whose shared state cannot be parsed. */
   const strange = new Set<ServedCluster>();
   let readAgainAtMs = 0;
 
@@ -75,7 +78,7 @@ export function createLiveParts({
         .flatMap((cluster) => [...cluster.share()].map((part) => ({ cluster: cluster.key, part })));
       const news = all.filter(({ cluster, part }) => written?.get(nameOf(cluster, part)) !== part.value);
       if (news.length === 0) return;
-      // Whoever hears of a change may ask for the history at once.
+      // Flush history first, because a client may request it as soon as it receives a change.
       await Promise.all(clusters.all().map((cluster) => cluster.recorded()));
       const rows = news.map(({ cluster, part }) => ({
         cluster,
@@ -87,7 +90,7 @@ export function createLiveParts({
       written = new Map(all.map(({ cluster, part }) => [nameOf(cluster, part), part.value]));
     },
     async read() {
-      // A cluster that is served only now needs what was written before.
+      // A newly added cluster needs the parts that were written earlier.
       const keys = clusters.keys().join(' ');
       if (keys !== known || (strange.size > 0 && steadyMs() >= readAgainAtMs)) lastNumber = 0;
       known = keys;
@@ -104,7 +107,8 @@ export function createLiveParts({
       const told = Map.groupBy(found.value, ({ cluster }) => cluster);
       for (const cluster of all) {
         const rows = told.get(cluster.key);
-        // A part that can be read says nothing of another one that could not.
+        // An unreadable cluster recovers only on a full read, because an incremental read may omit the
+        // invalid part.
         if (rows !== undefined && (isAll || !strange.has(cluster))) take(cluster, rows);
       }
       const areStrange = strange.size > 0;

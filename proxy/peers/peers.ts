@@ -1,6 +1,7 @@
 /**
- * Several Rollcalls on one database: one of them polls the clusters, records them and tells the others what it sees, so that the load on a
- * cluster is that of one. It tells by a table, and NOTIFY only says that there is something new, as that may have 8,000 bytes at most.
+ * Coordinates proxies that share a database. One proxy polls and records the clusters and shares its state,
+ * so more proxies add no load on a cluster. The state is passed through a table, and NOTIFY only signals
+ * changes because its payload is limited to 8,000 bytes.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -15,30 +16,33 @@ import { type PeerDatabase, openPeerDatabase } from './database.ts';
 import { BEAT_MS, type Role, createLease } from './lease.ts';
 import { createLiveParts } from './live-parts.ts';
 
-/** What others write to besides the history. */
+/** Tables other than history that several proxies write to. */
 export type SharedTable = 'session_keys' | 'access_endings' | 'displays' | 'records';
 
 export type Peers = {
-  /** Calls back when others may have written to a table. */
+  /** Calls the listener when another proxy may have modified the table. */
   listen(table: SharedTable, listener: () => unknown): void;
-  /** Tells with each change whether this one tells others of the clusters: the one that polls them for all, and one that began without the database. */
+  /**
+   * Calls the listener on each role change. `sendsAlerts` is true for the leader and for a proxy that started
+   * without the database.
+   */
   whenTurned(listener: (speaks: boolean) => void): void;
   sessionKeys: PeerDatabase['sessionKeys'];
   claims: Claims;
-  /** Begins to poll the clusters, or to show what another one sees; resolves when it is known which. */
+  /** Starts as leader or follower, and resolves when the role is known. */
   start(clusters: ServedClusters): Promise<void>;
-  /** Ends the polling, and has another one go on with it at once. */
+  /** Stops polling and releases the lease, so that another proxy can take over immediately. */
   stop(): Promise<void>;
 };
 
-/** For `rollcall doctor`. */
+/** Interval for updating this proxy's row, which `rollcall doctor` reads. */
 const NOTE_EVERY_MS = 5000;
-/** A database that is away must not keep the program from ending. */
+/** An unreachable database must not block shutdown. */
 const RELEASE_WITHIN_MS = 1000;
 
 export type PeersDeps = {
   place: PostgresPlace;
-  /** By which people know this one among the others. */
+  /** Display name of this proxy. */
   name: string;
   log: FastifyBaseLogger;
   now(): number;
@@ -64,7 +68,7 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
       let speaks: boolean | null = null;
       const tellStrange = (isSo: boolean): void => {
         if (isSo) log.warn(STRANGE);
-        else log.info('all that the other Rollcall tells of the clusters can be read again');
+        else log.info('the cluster state shared by the polling Rollcall is readable again');
       };
       const polling = createPolling(clusters, database, tellStrange, (role) => {
         log[role.kind === 'alone' ? 'warn' : 'info'](wordsOf(role));
@@ -101,7 +105,10 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
   };
 }
 
-/** Who polls. `exchange`: writes what is new for the others, or reads it. */
+/**
+ * Connects the lease to the clusters. `exchange` writes the shared state on the leader and reads it on a
+ * follower.
+ */
 function createPolling(
   clusters: ServedClusters,
   database: PeerDatabase,
@@ -151,32 +158,33 @@ function createPolling(
   };
 }
 
-/** `spoke`: whether it did until now; null: it has just begun. */
+/** `previous` is the result for the previous role, or null at startup. */
 function speaksAs(role: Role, spoke: boolean | null): boolean {
   if (role.kind !== 'alone') return role.kind === 'leads';
-  // While the database is away the one that spoke goes on, and the others can't know: if all spoke, everything would be told by each. Where it is
-  // known that there is no such one, it is better told by each than by none.
+  // During a database outage only the previous sender continues, to avoid duplicate alerts. If there is known
+  // to be no leader, duplicates are better than no alerts.
   return role.isAway ? (spoke ?? true) : true;
 }
 
 function wordsOf(role: Role): string {
-  if (role.kind === 'leads') return 'this Rollcall polls the clusters, for all that use the database';
-  if (role.kind === 'follows') return 'another Rollcall polls the clusters, and this one shows what it sees';
+  if (role.kind === 'leads')
+    return 'this Rollcall polls the clusters for all proxies that share the database';
+  if (role.kind === 'follows') return 'another Rollcall polls the clusters, and this one serves its results';
   const reason = role.isAway
-    ? 'the database does not answer'
-    : 'no Rollcall that may write to the database runs';
-  return `${reason}: this Rollcall polls the clusters for itself, and nothing is recorded`;
+    ? 'the database is not responding'
+    : 'no running Rollcall can write to the database';
+  return `${reason}: this Rollcall polls the clusters itself and records no history`;
 }
 
 const STRANGE =
-  'the Rollcall that polls is of another version, and not all that it tells can be read: this one polls the clusters in question itself until both are of the same';
+  'the polling Rollcall has a different version and some of its data is unreadable: this one polls the affected clusters itself until the versions match';
 const OUTDATED =
-  'a newer Rollcall has changed the tables of the history: this one writes nothing to the database until it is updated, too';
+  'a newer Rollcall has migrated the history tables: this one cannot write to the database until it is upgraded';
 
 const inShort = (work: Promise<unknown>): Promise<unknown> =>
   Promise.race([work, pause(RELEASE_WITHIN_MS, undefined, { ref: false })]);
 
-/** Does the work when it is called, and never twice at once: who calls meanwhile has it done once more after that. */
+/** Prevents concurrent runs of `work`. Calls during a run trigger one more run afterwards. */
 function oneByOne(work: () => Promise<void>): () => Promise<void> {
   let isBusy = false;
   let isWanted = false;

@@ -1,4 +1,7 @@
-/** Reads what another Rollcall tells of a cluster. That one may be of another version: what it tells besides is left out, and what it lacks is found out. */
+/**
+ * Validates cluster state shared by another proxy, which may run a different version. Unknown fields are
+ * dropped and missing fields are detected.
+ */
 import * as z from 'zod/mini';
 import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
@@ -28,7 +31,10 @@ const PARTS = {
 
 const Kind = z.object({ kind: z.string() });
 
-/** Undefined: it is of a kind that is not known here, and not needed. Null: it is needed, and can't be read. */
+/**
+ * Returns undefined for an unknown kind, which can be ignored, and null for a known kind that fails
+ * validation.
+ */
 export function readPart(body: string): SharedPart | undefined | null {
   const told: unknown = JSON.parse(body);
   const kind = z.safeParse(Kind, told).data?.kind ?? '';

@@ -1,11 +1,14 @@
-/** The keys that seal sessions, known to all Rollcalls on one database: whoever logged in at one of them is known to the others. */
+/** Shares session encryption keys between proxies, so that a login on one is valid on all. */
 import { inTime } from '../history/recall.ts';
 import type { Peers } from './peers.ts';
 
 type Key = { id: string; key: Buffer };
 type Keys = { current(nowMs: number): Key; all(): readonly Key[] };
 
-/** Each has keys of its own, and opens with those of the others, too. `longestMs`: what a key has sealed may hold for so long. */
+/**
+ * Each proxy encrypts with its own keys and decrypts with the keys of all proxies. `maxAgeMs` is the longest
+ * time that a key's sessions stay valid.
+ */
 export async function shareSessionKeys(
   own: Keys,
   { sessionKeys, listen }: Pick<Peers, 'sessionKeys' | 'listen'>,
@@ -13,7 +16,7 @@ export async function shareSessionKeys(
   onTrouble: (reason: string) => void,
 ): Promise<Keys> {
   let others: readonly Key[] = [];
-  /** By its id. */
+  /** ID of the last shared key. */
   let shared: string | undefined;
   const read = async (): Promise<void> => {
     const found = await sessionKeys.read();
@@ -32,10 +35,10 @@ export async function shareSessionKeys(
   listen('session_keys', () => {
     void read();
     const [latest] = own.all();
-    // It may not have been kept before.
+    // Retry, in case the key could not be stored earlier.
     if (latest !== undefined) void share(latest);
   });
-  // A database that is away holds up nobody: it is done when that is back.
+  // An unreachable database must not block startup. The keys are exchanged when it returns.
   await inTime(Promise.all([newest && share(newest), read()]));
   return {
     current(nowMs) {

@@ -1,4 +1,7 @@
-/** What one member is asked for all: instances, operations, warnings and pools, as often as it may cost. */
+/**
+ * Slow polls of the cluster-wide lists (instances, operations, warnings and pools), limited by their cost to
+ * the server.
+ */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { hedge } from '../../lxd/hedge.ts';
@@ -19,15 +22,16 @@ import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
 import { withRing } from '../state/snapshot.ts';
 
-/** Thousands of instances take seconds to be put together. */
+/** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;
 /** The server sends `instance-migrated` before it stores the new location. */
 const RECHECK_MOVE_MS = 1000;
 
 /**
- * The usual pauses, and the shares of one core that the answers may take: less than a half of the one per cent that we may
- * cost a member; the rest is the roll call's. Events bring what is new in between. Lists that look small may cost much:
- * with 5,000 instances a real LXD takes a second for them, and nearly as long for its pools, of which it says who uses them.
+ * Default intervals, and the share of one server core that each poll may use. Together they use less than
+ * half of Rollcall's budget of 1% per member, and the member list poll gets the rest. Events provide updates
+ * in between. Short lists can be expensive: with 5,000 instances, a real LXD takes a second to list them and
+ * nearly as long to list its pools, which include their users.
  */
 const PACES = {
   instances: { everyMs: 60_000, costShare: 0.002 },
@@ -42,11 +46,11 @@ export type ClusterPollsDeps = {
   details: MemberDetails;
   operations: Operations;
   snapshot(): ClusterSnapshot;
-  /** `canWait`: it may be published with the next poll. */
+  /** If `canWait` is true, publishing may be deferred until the next poll. */
   update(step: (before: ClusterSnapshot) => ClusterSnapshot, canWait?: boolean): void;
-  /** Whom to ask, best first. */
+  /** Origins to query, best first. */
   candidates(): string[];
-  /** What the cluster's servers offer, by the one that answered last; null: none has. */
+  /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
   spacing: Spacing;
   clock: Clock;
@@ -55,11 +59,14 @@ export type ClusterPollsDeps = {
 };
 
 export type ClusterPolls = {
-  /** An event that may mean that some of it is old. */
+  /** Refreshes the lists that the event may have made stale. */
   heard(event: LifecycleEvent): void;
-  /** Members came, went or have another status: of the instances of one that is Offline LXD says Error, and sends no event. */
+  /**
+   * Call when membership or a member's status changes. LXD lists the instances of an Offline member as Error
+   * but sends no event.
+   */
   membersTurned(): void;
-  /** Nothing was heard for a while, so all of it may be old. */
+  /** Refreshes instances, operations and warnings, for use after events may have been missed. */
   refreshSoon(): void;
   refreshOperations(): void;
   /** When the latest complete instance list was requested. Null before the first response. */
@@ -76,10 +83,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   let instancesRequestedAtMs: number | null = null;
   const offers = (extension: string): boolean => extensions()?.has(extension) === true;
 
-  /** At one server; at the next only where that one can't answer: a slow answer is no reason to have it made twice. */
+  /** Tries the next server only after a failure, so that a slow response is never computed twice. */
   const ask = <T>(fetch: (origin: string) => ReadResult<T>): Promise<Result<Heard<T>, Failure>> =>
     hedge(candidates().slice(0, 3), fetch, {
-      // Never: at the deadline itself it would ask once more, for nobody.
+      // Disables hedging. A value equal to the deadline would start one more, useless request.
       hedgeAfterMs: 2 * DEADLINE_MS,
       deadlineMs: DEADLINE_MS,
       maxInFlight: 1,
@@ -172,7 +179,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       if (action.startsWith('storage-pool-')) rings.pools.refreshSoon();
       if (action.startsWith('warning-')) rings.warnings.refreshSoon();
       if (MOVES_INSTANCES.test(action)) rings.instances.refreshSoon();
-      // Where there is no list, there is nothing to keep up to date.
+      // Events cannot update a list that has not been loaded.
       if (snapshot().rings.instances.status !== 'ok') return;
       follower.heard(event);
       if (action !== 'instance-migrated') return;
@@ -191,12 +198,15 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 }
 
 /**
- * A certificate that may see no project is told of no operation and no event where those are told by project; both pass for a
- * success. LXD 5.0 tells it of all.
+ * With this extension, operations and events are filtered by project, so a certificate without projects gets
+ * empty results instead of an error. LXD 5.0 does not filter.
  */
 const LISTS_BY_PROJECT = 'operations_get_query_all_projects';
 
-/** An empty list, or a socket that stays silent, because of what our certificate may not see is a refusal, too. */
+/**
+ * Marks operations and events as denied when they are only empty because the certificate has access to no
+ * project.
+ */
 export function withRefusals(
   snapshot: ClusterSnapshot,
   extensions: ReadonlySet<string> | null,
@@ -214,7 +224,7 @@ export function withRefusals(
     : snapshot;
 }
 
-/** What may have put many instances elsewhere, or under another member's name. */
+/** Events that can change the location of many instances at once. */
 const MOVES_INSTANCES = /^cluster-member-(?:evacuated|restored|renamed|removed|healed)$/;
 
 const SEVERITIES: ReadonlyMap<string, number> = new Map([
@@ -223,7 +233,7 @@ const SEVERITIES: ReadonlyMap<string, number> = new Map([
   ['low', 1],
 ]);
 
-/** Those that are not resolved, the worst and latest first; the same array where nothing is new. */
+/** Returns the unresolved warnings by severity, then recency. Returns `before` if they are unchanged. */
 function open(list: readonly Warning[], before: Warning[]): Warning[] {
   const now = list
     .filter(({ status }) => status !== 'resolved')

@@ -1,4 +1,4 @@
-/** What a roll call makes of elections and of a lost quorum, at the speed of real ones. */
+/** Polling during leader elections and quorum loss, with the timings of real clusters. */
 import { expect, it } from 'vitest';
 import { everyoneOffline } from '../../domain/quorum.ts';
 import type { ClusterSnapshot, PartState } from '../../wire/snapshot.ts';
@@ -6,7 +6,7 @@ import { startCluster } from '../../testing/watch.ts';
 
 const answers = ({ probe }: ClusterSnapshot['members'][number]): boolean => probe.state === 'answering';
 
-/** A cluster of three that is watched, and well. */
+/** Starts polling a healthy three-member cluster. */
 async function begin() {
   const cluster = await startCluster();
   const watching = cluster.watch();
@@ -24,14 +24,14 @@ it('a leader that is killed is followed by another, and by our own probes all th
   await until(() => expect(list().status).toBe('ok'), 10_000);
 
   const since = watching.snapshots.filter(({ observedAtMs }) => observedAtMs >= killedAtMs);
-  // Our own probes of the others went on through all of it.
+  // Probes of the other members continued throughout.
   expect(since.every(({ members }) => members.filter(answers).length >= 2)).toBe(true);
   expect(since.every(({ parts }) => parts.server.status === 'ok')).toBe(true);
   const pausesMs = since.map(
     ({ observedAtMs }, index) => observedAtMs - (since[index - 1]?.observedAtMs ?? killedAtMs),
   );
   expect(Math.max(...pausesMs)).toBeLessThan(2400);
-  // Every view in which all are Offline was refused.
+  // Every list with all members Offline was rejected.
   const kinds = watching.snapshots.flatMap(({ parts }) => parts.members.failure?.kind ?? []);
   for (const kind of new Set(kinds)) expect(['blocked', 'stale-view', 'refused']).toContain(kind);
   expect(watching.snapshots.filter(({ members }) => everyoneOffline(members))).toEqual([]);

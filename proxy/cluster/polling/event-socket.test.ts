@@ -9,7 +9,7 @@ import { startTime } from '../../testing/time.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import { frame, upgradeAnswer } from './testing/websocket.ts';
 
-/** A cluster of three, and somebody who listens to the server that `target` names; null: to nobody. */
+/** Starts a three-member cluster and a listener that connects to `target`, or to no server if it is null. */
 async function begin() {
   const time = startTime();
   const sim = await startSim({ members: 3, instances: 0, clock: time.clock });
@@ -29,7 +29,7 @@ async function begin() {
     stop,
     target,
     heard,
-    /** How many servers were tried so far. */
+    /** Number of connection attempts so far. */
     tries: () => tries,
     listen(client: LxdClient = connectAs(identityFor(sim))): EventStream {
       const timed = time.through(client);
@@ -54,10 +54,10 @@ async function begin() {
       });
     },
     eventRequests,
-    /** The members whose events were asked for, in that order. */
+    /** The members that received an events request, in order. */
     listenedTo: async (): Promise<string[]> => (await eventRequests()).map(({ member }) => member),
     lost: (): Promise<void> => time.until(() => expect(isListening).toBe(false)),
-    /** Something happens in the cluster as soon as somebody listens, and is heard. */
+    /** Waits for the socket to open, triggers an event and expects to receive it. */
     async expectHearing(): Promise<void> {
       await time.until(() => expect(isListening).toBe(true), 10_000);
       heard.length = 0;
@@ -206,7 +206,7 @@ describe('a server of our own', () => {
   it('that sends more than any event is left, and asked again', async () => {
     const { target, include, until, listen } = await begin();
     const server = await startTlsServer(certificate, (socket, number) => {
-      // The second is the end of the first connection.
+      // The second chunk is the end of the first connection.
       if (number > 2) return;
       socket.write(upgradeAnswer(server.received[0] ?? ''));
       const endless = Buffer.alloc(10);

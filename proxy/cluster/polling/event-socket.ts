@@ -1,7 +1,7 @@
 /**
- * LXD's own events: what it tells as it happens, and a hint to ask at once. No more than that: nothing tells of a member
- * that went offline, nothing is replayed after a break, so the beats go on as if there were no events.
- * Source: `GET /1.0/events?type=lifecycle,operation`; one socket at any member shows the events of all.
+ * Subscribes to `GET /1.0/events?type=lifecycle,operation`. One socket to any member receives the events of
+ * all members. Events only trigger early refreshes and do not replace polling, because there is no event for
+ * a member going offline and no replay after a disconnect.
  */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -10,8 +10,8 @@ import type { EventSocket } from '../../lxd/event-socket.ts';
 /** A frozen member finishes neither the handshake nor the upgrade. */
 const OPEN_WITHIN_MS = 5000;
 /**
- * The server pings every 10 s. A line that broke without a word, as when a firewall forgets it, is silent for ever: one over which
- * nothing came between so many looks is given up.
+ * The server pings every 10 s. A silently dropped connection (for example by a firewall) never closes, so the
+ * socket is closed after `MAX_IDLE_CHECKS` checks without data.
  */
 const LOOK_EVERY_MS = 5000;
 const SILENT_LOOKS = 5;
@@ -19,8 +19,8 @@ const RETRY_FIRST_MS = 1000;
 const RETRY_CEILING_MS = 30_000;
 
 /**
- * A restricted certificate that names no project may not listen on Incus, unless it asks for the events of all the
- * projects it may see; and later versions may refuse it just that. Each way that does not open gives way to the other.
+ * Incus rejects a restricted certificate without projects unless it requests `all-projects`, and later
+ * versions may reject exactly that parameter. After a failed attempt, the other path is tried.
  */
 const PATHS = [
   '/1.0/events?type=lifecycle,operation&all-projects=true',
@@ -29,11 +29,11 @@ const PATHS = [
 
 export type EventStreamDeps = {
   client: Pick<LxdClient, 'openEvents'>;
-  /** The server to listen to now, or null while none is known to answer. */
+  /** Returns the server to connect to, or null if none is known to respond. */
   pickOrigin(): string | null;
-  /** A frame as it came, of either type; anything may be in it. */
+  /** Receives each parsed frame. Frames are not validated. */
   onFrame(frame: unknown): void;
-  /** A socket has opened, or the last one has closed. What happened in between is not told again. */
+  /** Called when the socket opens or closes. Events in between are not replayed. */
   onListening(listening: boolean): void;
   clock: Clock;
   random(): number;
@@ -41,11 +41,14 @@ export type EventStreamDeps = {
 };
 
 export type EventStream = {
-  /** The server listened to does not answer: its socket may stay open and silent for ever, so listen to another. */
+  /**
+   * Reconnects to another server if the socket is connected to `origin`. The socket of an unresponsive server
+   * may never close.
+   */
   distrust(origin: string): void;
 };
 
-/** Listens until `signal` ends it; reconnects with a pause that grows while nothing opens. */
+/** Listens until `signal` aborts, and reconnects with exponential backoff. */
 export function listenToEvents({
   client,
   pickOrigin,
@@ -96,7 +99,7 @@ export function listenToEvents({
       const frame = parsed(data);
       if (frame !== undefined && !signal.aborted) onFrame(frame);
     });
-    // Every end comes as a close, also of a socket that never opened; the error event before it says nothing more.
+    // A close event always follows, even if the socket never opened, and the error adds no information.
     socket.addEventListener('error', () => {});
     socket.addEventListener('close', () => {
       cancelWatch();

@@ -3,7 +3,7 @@ import { err } from '../../result.ts';
 import { type Successions, findSuccessor } from './succession.ts';
 
 const [PINNED, NEXT] = ['a'.repeat(64), 'b'.repeat(64)];
-/** No connection from before is left. */
+/** No earlier connection is still open. */
 const client: Successions['client'] = {
   pin: () => PINNED,
   get: async () => err({ kind: 'pin-mismatch', message: 'another certificate' }),

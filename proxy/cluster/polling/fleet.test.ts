@@ -1,9 +1,9 @@
-// What clusters have to share where one Rollcall polls many of them.
+// Resources that clusters share when one proxy polls many of them.
 import { expect, it } from 'vitest';
 import { type Watching, startCluster } from '../../testing/watch.ts';
 import { createSpacing } from './spacing.ts';
 
-/** When each server was first asked for anything. */
+/** The time of the first request to each server. */
 const firstContacts = ({ asked }: Watching) =>
   [...Map.groupBy(asked, ({ origin }) => origin).values()].map(([first]) => first?.atMs);
 
@@ -60,7 +60,7 @@ it('a quiet cluster is published once for each poll, whatever else is read by ro
   const count = (start: string) =>
     watching.asked.slice(asked).filter(({ path }) => path.startsWith(start)).length;
   expect(count('/1.0/warnings')).toBeGreaterThan(1);
-  // The last poll before may be published within this time.
+  // The previous poll may still be published during this interval.
   expect(watching.snapshots.length - published).toBeLessThanOrEqual(count('/1.0/cluster/members?') + 1);
 });
 

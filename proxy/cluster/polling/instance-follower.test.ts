@@ -9,7 +9,9 @@ import { waitFor } from '../../testing/wait-for.ts';
 
 const started = (subject: string, action = 'instance-started') => lifecycle(1, { action, subject });
 
-/** A follower of a list with `web` in it, in a cluster where instances are as `upstream` says. */
+/**
+ * Creates a follower whose list contains `web`. `upstream` defines the server's response for each instance.
+ */
 function begin(upstream: Record<string, Instance | FailureKind>) {
   const instances = createInstances();
   instances.replace([instance('web', 'node-1')]);

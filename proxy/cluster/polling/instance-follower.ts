@@ -1,4 +1,4 @@
-/** Keeps the list of instances up to date between two readings of it: events tell which of them to ask for. */
+/** Keeps the instance list current between polls by fetching the instances named in events. */
 import type { Heard } from '../../lxd/read/read.ts';
 import type { Result } from '../../result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -11,26 +11,29 @@ type Name = Pick<Instance, 'project' | 'name'>;
 export type InstanceFollowerDeps = {
   instances: Instances;
   fetch(instance: Name): Promise<Result<Heard<Instance>, Failure>>;
-  /** More has changed than is worth asking for one by one, or than is told, or one of them could not be read. */
+  /** Called when too many instances changed, an event is incomplete, or an instance could not be fetched. */
   onTooMuch(): void;
-  /** The list is as the events had it. */
+  /** Called when all pending events have been applied to the list. */
   onFollowed(): void;
   signal: AbortSignal;
 };
 
 export type InstanceFollower = { heard(event: LifecycleEvent): void };
 
-/** Where more instances than this change at a time, the whole list is asked for anew. */
+/** If more instances than this are pending, the whole list is reloaded. */
 const MAX_DUE = 8;
 
-/** What changes the status, the place or the being of an instance; not what happens to its files, console or snapshots. */
+/**
+ * Events that change an instance's status, location or existence. File, console and snapshot events are
+ * excluded.
+ */
 const ACTION =
   /^(?:instance|container|virtual-machine)-(?:created|deleted|started|stopped|shutdown|restarted|paused|resumed|updated|restored|migrated|ready)$/;
 const RENAMED = /^(?:instance|container|virtual-machine)-renamed$/;
 
 export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFollower {
   const { instances, fetch, onTooMuch, onFollowed, signal } = deps;
-  /** In the order of their events; one that is told of again meanwhile is asked for once. */
+  /** In event order. Repeated events for a pending instance cause only one request. */
   const due = new Map<string, Name>();
   let asking = false;
 
@@ -39,7 +42,7 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
     if (signal.aborted) return;
     if (answer.ok) instances.put(answer.value.value);
     else if (answer.error.kind === 'not-found') instances.remove(name);
-    // LXD tells of every project, also of those that our certificate does not name.
+    // LXD also sends events for projects that the certificate cannot access.
     else if (answer.error.kind !== 'forbidden') onTooMuch();
   };
   const askDue = async (): Promise<void> => {

@@ -1,4 +1,4 @@
-/** What Rollcall says of what happens to a cluster of LXD 6: second by second, as it happens, afterwards and in the record. */
+/** Rollcall's status messages for LXD 6 incidents, both live and in history. */
 import { describe, expect, it } from 'vitest';
 import type { SimControl } from '../../sim/control.ts';
 import { startCluster } from '../../testing/watch.ts';
@@ -11,7 +11,7 @@ import { stretchesOf } from '../../domain/stretches.ts';
 
 const SECOND = 1000;
 
-/** Without durations, which go on by themselves. */
+/** Strips durations, which change every second. */
 const plain = (sentence: string): string =>
   sentence.replaceAll(/,? (?:for (?:at least )?|the longest for )\d+ (?:s|min)\b/g, '');
 
@@ -25,8 +25,8 @@ type Stage = {
 };
 
 /**
- * Watches a cluster of three to which `happens`, and gives each sentence that stood first, until there was another, with
- * the second in which it did; and who led it, as the record has it.
+ * Runs the scenario on a three-member cluster. Returns each headline with the second in which it appeared,
+ * and the leaders recorded in history.
  */
 async function watchWhile(happens: (stage: Stage) => Promise<void>) {
   const { sim, watch, pass, during, clock } = await startCluster({ guise: 'lxd-6' });
@@ -49,7 +49,8 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
     const sentence = sentenceAt(live, atMs);
     const then = await past.view(atMs);
     expect(then.ok && sentenceAt(then.value.view.snapshot, atMs)).toBe(sentence);
-    // A range adds up to what its moments say. What only grows old turns with the next poll.
+    // The level of a range must match the levels at its individual times. Staleness takes effect with the
+    // next poll.
     const level = levels.find((each) => each.fromMs <= atMs && atMs < each.toMs)?.value?.level;
     expect([sentence, level]).toEqual([sentence, assess(live, live.observedAtMs).level]);
     if (sentence !== said.at(-1)?.sentence) said.push({ second: (atMs - fromMs) / SECOND, sentence });
@@ -141,7 +142,7 @@ it.each([
     const firstWord = `${LOST} ${away} unreachable; LXD says Online.`;
     expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);
     expect(secondOf(firstWord)).toBeLessThanOrEqual(5);
-    // The review tells it first, with who was missing, and does not call it a time without data.
+    // The review lists the quorum loss first, with the missing members, and not as a data gap.
     expect(summary[0]).toMatch(
       new RegExp(`^Quorum was lost for (5\\d s|1 min).*; ${names.join(', ')} unreachable$`),
     );
@@ -222,9 +223,9 @@ describe('a rolling upgrade of LXD 6', () => {
         await pass(35);
       }
     });
-    // At its end each tells its new version at another time.
+    // At the end of an upgrade, the members report their new version at different times.
     expect([...notices].join('\n')).not.toContain('different versions');
-    // Each is away for less than a second, which a poll may or may not see.
+    // Each member is down for less than a second, which a poll may miss.
     const seen = (sentence: string, index: number) => (sentences.at(index) === sentence ? [sentence] : []);
     expect(sentences).toEqual([
       WELL,

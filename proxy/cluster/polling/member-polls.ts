@@ -1,4 +1,4 @@
-/** What each member is asked for itself, at its own address, on rings slower than the roll call. */
+/** Slow polls that query each member directly for its state, resources and pools. */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, Listed } from '../../lxd/endpoints.ts';
@@ -19,10 +19,12 @@ import {
 import type { MemberDetails } from '../state/member-details.ts';
 import { type MemberQuestion, type PollEach, createPollEach } from './poll-each.ts';
 
-/** A member that is well takes 5 to 20 ms. */
+/** A healthy member responds in 5 to 20 ms. */
 const DEADLINE_MS = 4000;
 
-/** How often each member is asked, and how many of all clusters at most in a second, so that a thousand do not keep this process busy. */
+/**
+ * The interval per member, and a rate limit across all clusters that bounds the CPU load with many members.
+ */
 const PACES = {
   state: { everyMs: 10_000, mostPerS: 50 },
   resources: { everyMs: 60_000, mostPerS: 5 },
@@ -36,13 +38,13 @@ export type MemberPollsDeps = {
   details: MemberDetails;
   snapshot(): ClusterSnapshot;
   probeIntervalMs: number;
-  /** Of all clusters that are polled from here. */
+  /** Counts the members of all clusters that this proxy polls. */
   countMembers(): number;
-  /** Takes how a ring stands after an answer. */
+  /** Updates the state of a slow poll after a response. */
   onRing(ring: RingName, step: (was: RingState) => RingState): void;
-  /** What the member at this URL last said it offers; undefined: it has not answered yet. */
+  /** API extensions of the member at this URL. Undefined before its first response. */
   extensionsOf(url: string): ReadonlySet<string> | undefined;
-  /** Names of the cluster's pools, for members that do not tell of them with their state. */
+  /** Names of the cluster's pools, for members whose state does not include them. */
   poolNames(): readonly string[];
   clock: Clock;
   random(): number;
@@ -56,7 +58,7 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<Listed> {
 
   const everyMs = (ring: RingName): number =>
     Math.max(PACES[ring].everyMs, (1000 * deps.countMembers()) / PACES[ring].mostPerS);
-  /** The ring as a whole stands as the last member that was asked. */
+  /** The status of a slow poll is that of its latest request to any member. */
   const note = (ring: RingName, result: Result<unknown, Failure>): void =>
     onRing(ring, (was) => {
       const part = result.ok ? heardAt(now()) : failedAt(was, result.error, now());
@@ -85,7 +87,7 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<Listed> {
     question('state', hasState, async ({ server_name, url }, origin) => {
       const answer = await fetchMemberState(client, origin, server_name, options);
       details.updateState(url, partAnswer(answer), now());
-      // One pool that hangs costs the whole state: the others tell of themselves.
+      // One hanging pool fails the whole state request, so query the pools individually.
       if (!answer.ok && ANOTHER_POOL.has(answer.error.kind) && poolNames().length > 0) {
         details.updatePools(url, await askPools(origin), now());
       }
@@ -107,14 +109,14 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<Listed> {
     ),
   ];
 
-  /** One after the other: each is asked of the disks anew. */
+  /** Sequential, because each request makes the server query its disks. */
   const askPools = async (origin: string): Promise<PartAnswer<Map<string, PoolUsage>>> => {
     const usages = new Map<string, PoolUsage>();
     let leftOut: Failure | null = null;
     for (const name of poolNames()) {
       const answer = await fetchPoolUsage(client, origin, name, options);
       if (answer.ok) usages.set(name, answer.value.value);
-      // A pool that is not on this member, or that is broken, must not hide the others.
+      // A missing or broken pool must not hide the others.
       else if (!ANOTHER_POOL.has(answer.error.kind)) return err(answer.error);
       else if (answer.error.kind !== 'not-found') leftOut ??= answer.error;
     }
@@ -129,8 +131,8 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<Listed> {
 const ANOTHER_POOL: ReadonlySet<Failure['kind']> = new Set(['not-found', 'lxd-error', 'garbage', 'timeout']);
 
 /**
- * Notes which rings the servers do not offer at all, by what the members say that answer: LXD 5.0 has no state.
- * Pools are told with the state where there is one.
+ * Marks the slow polls that no responding member supports. For example, LXD 5.0 has no state endpoint. If
+ * there is one, it also provides pool usage.
  */
 export function withOffers(
   snapshot: ClusterSnapshot,

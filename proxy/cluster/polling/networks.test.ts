@@ -1,4 +1,4 @@
-// Members that have a network of their own: the addresses in the member list lead nowhere from here.
+// Members on a cluster-internal network, whose listed addresses are unreachable from the proxy.
 import { once } from 'node:events';
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -9,13 +9,13 @@ import type { Verdict } from '../../wire/verdict.ts';
 
 async function begin(simulated: SimOptions = {}) {
   const cluster = await startCluster({ guise: 'lxd-6', clusterNetwork: true, ...simulated });
-  /** From one address unless told. */
+  /** Uses a single endpoint by default. */
   const watch = (differs: Partial<WatchOptions> = {}): Watching =>
     cluster.watch({ endpoints: [cluster.urlOf(1)], ...differs });
   return { ...cluster, watch };
 }
 
-/** An address that leads to the next of these with each connection, as a load balancer's does. */
+/** Starts a round-robin load balancer in front of these origins. */
 async function sharedAddress(origins: readonly string[]): Promise<string> {
   const sockets = new Set<Socket>();
   let turn = 0;

@@ -1,15 +1,13 @@
-/** When the next beat of a roll call is due. */
+/** Computes the delay until the next poll or probe round. */
 
-/** While nothing answers at all, beats come ever slower up to this: a cluster that is back is seen within it. */
+/** Maximum backoff while no member responds. A recovered cluster is detected within this time. */
 const CEILING_MS = 10_000;
-/** Probes cost least, and what the last ones found must not grow too old to stand before the next have ended. */
+/** Probes are cheap, and their results must not expire before the next round ends. */
 const PROBE_CEILING_MS = 3000;
-/** Proxies that were started together must not ask together for ever. */
+/** Keeps proxies that started together from polling in lockstep. */
 const JITTER = 0.05;
 
-/**
- * The pause (ms) before the next beat, after `silentCalls` roll calls in a row that nobody answered. `random` in [0, 1].
- */
+/** Returns the delay after `failedPolls` consecutive polls without a response. `random` is in [0, 1]. */
 export function nextPauseMs(
   intervalMs: number,
   silentCalls: number,
@@ -21,14 +19,17 @@ export function nextPauseMs(
 }
 
 /**
- * A pause, made as much longer or shorter as it takes to end together with those of other clusters. To wake up for each of a hundred
- * costs more than to poll a few in a row.
+ * Rounds a delay so that it ends together with those of other clusters. With 100 clusters, waking up for each
+ * one costs more than polling several in a row.
  */
 export function onGrid(pauseMs: number, intervalMs: number, nowMs: number): number {
   const stepMs = JITTER * intervalMs;
   return Math.round((nowMs + pauseMs) / stepMs) * stepMs - nowMs;
 }
 
-/** The pause (ms) after which probes go by themselves: longer than any of a poll of the same pace, so that this takes them along. */
+/**
+ * Delay of the fallback probe timer. It exceeds every poll delay for the same interval, so probes normally
+ * start with a poll.
+ */
 export const probePauseMs = (intervalMs: number, silentCalls: number): number =>
   nextPauseMs(intervalMs, silentCalls, 1, PROBE_CEILING_MS) + JITTER * intervalMs;

@@ -1,4 +1,4 @@
-/** What a roll call makes of servers that are away, hang, or talk nonsense. */
+/** Polling of servers that are down, hang or return invalid data. */
 import { describe, expect, it } from 'vitest';
 import { CLOSED_ORIGIN } from '../../lxd/testing/servers.ts';
 import type { ClusterSnapshot, FailureKind, PartState, Probe } from '../../wire/snapshot.ts';
@@ -10,7 +10,7 @@ const INTERVAL_MS = 2000;
 const listFailures = (snapshots: readonly ClusterSnapshot[]): FailureKind[] =>
   snapshots.flatMap(({ parts }) => parts.members.failure?.kind ?? []);
 
-/** A cluster of three that is watched, and well. */
+/** Starts polling a healthy three-member cluster. */
 async function begin() {
   const cluster = await startCluster();
   const watching = cluster.watch({ intervalMs: INTERVAL_MS });
@@ -40,7 +40,7 @@ describe('a follower', () => {
     await sim.control.stop('node-2');
     await until(() => expect(probeOf('node-2').state).toBe('silent'), 1.5 * INTERVAL_MS);
     expect(probeOf('node-2').failure?.kind).toBe('refused');
-    // The list is read once more before it is told, and answers at once.
+    // The change is published after one more list request, which returns immediately.
     const first = watching.snapshots.find(({ members }) => members[1]?.probe.state === 'silent');
     expect(first?.observedAtMs).toBeLessThanOrEqual(probeOf('node-2').since.atMs + 600);
     expect(watching.member('node-2').status).toBe('Online');
@@ -51,7 +51,7 @@ describe('a follower', () => {
 
 it('may lose the only address of the configuration, once the others have been learned', async () => {
   const { clock, sim, urlOf, watch, until } = await startCluster();
-  // One that is dead besides one that answers does no harm, either.
+  // One dead endpoint is harmless if another one responds.
   const watching = watch({ endpoints: [CLOSED_ORIGIN, urlOf(2)] });
   await watching.settled();
   await sim.control.kill('node-2');
@@ -101,7 +101,7 @@ describe('nonsense', () => {
   });
 });
 
-/** The longest time between two of the views from `fromMs` on. */
+/** The longest gap between two snapshots after `fromMs`. */
 function longestPauseMs({ snapshots }: Watching, fromMs: number): number {
   const timesMs = snapshots.map(({ observedAtMs }) => observedAtMs).filter((atMs) => atMs >= fromMs);
   return Math.max(...timesMs.map((atMs, index) => atMs - (timesMs[index - 1] ?? fromMs)));
@@ -119,7 +119,7 @@ it('a cluster that hangs altogether delays neither its own views nor those of an
     () => expect(watching.latest().members.map(({ probe }) => probe.state)).toEqual(Array(3).fill('silent')),
     5000,
   );
-  // A beat that brought nothing is told of with the next one.
+  // A poll without a result is published on the next tick.
   expect(longestPauseMs(watching, frozenAtMs)).toBeLessThan(2.1 * INTERVAL_MS);
   await pass(20_000);
   expect(longestPauseMs(other, frozenAtMs)).toBeLessThan(1.1 * INTERVAL_MS);

@@ -44,7 +44,7 @@ describe('a cluster that is well', () => {
       watching.snapshots.slice(seen - 1).map(({ parts }) => parts.members.observedAtMs),
     );
     expect(listedAtMs.size).toBe(1 + lists.length);
-    // Operations and warnings come in between.
+    // Operations and warnings cause extra snapshots.
     expect(published.length).toBeLessThanOrEqual(lists.length + 3);
     const times = published.map(({ observedAtMs }) => observedAtMs);
     expect(times).toEqual([...new Set(times)].toSorted((a, b) => a - b));
@@ -162,7 +162,7 @@ describe('members', () => {
       parts: { server: { status: 'ok' }, members: { status: 'ok' } },
     });
 
-    // Nor do they say what ails it, when all the others are away.
+    // A removed member's error is not reported for the cluster, even when all other members are down.
     await Promise.all([sim.control.kill('node-1'), sim.control.kill('node-2')]);
     await until(() => {
       expect(watching.latest().members.map(({ probe }) => probe.state)).toEqual(['silent', 'silent']);

@@ -8,7 +8,7 @@ const PROBE_MS = 2000;
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-/** Members that answer a probe now, and then each 2 s. */
+/** Simulates members that respond to a probe now and then every 2 s. */
 function begin(
   names: string[],
   ask: (name: string) => Promise<boolean> = async () => true,

@@ -1,28 +1,26 @@
 /**
- * Asks each of many members what is due there, right after it has answered a probe, and one thing after the other. Its connection is
- * free then, so no second one is needed, and nobody has to look through all members for who is due.
+ * Runs each member's due queries sequentially, right after the member responds to a probe. This reuses the
+ * idle connection and avoids scanning all members for due queries.
  */
 import { type Clock, isWithin, sleep } from '../../clock.ts';
 import { createTurns } from '../../lxd/turns.ts';
 
-/** One that did not tell is asked again this soon: it may have hung for a moment. */
 const RETRY_MS = 5000;
-/** Where probes are further apart than this, it is looked who is due in between, too. */
+/** If probes are less frequent than this, a timer also checks for due queries. */
 const LOOK_EVERY_MS = 2000;
-/** Members that are being asked at a time. */
 const MOST_AT_ONCE = 64;
 
 export type MemberQuestion<T> = {
   isOffered(target: T): boolean;
-  /** Gives whether it told what was asked for. Must not reject. */
+  /** Resolves to true on success. Must not reject. */
   ask(target: T): Promise<boolean>;
-  /** How long after one answer the next one of the same member is due, ms. */
+  /** Delay between a response and the next request to the same member. */
   everyMs(): number;
 };
 
 export type PollEachDeps<T> = {
   questions: readonly MemberQuestion<T>[];
-  /** Those that answered their last probe. */
+  /** Returns the members that responded to their last probe. */
   answering(): readonly T[];
   probeIntervalMs: number;
   clock: Clock;
@@ -31,15 +29,14 @@ export type PollEachDeps<T> = {
 };
 
 export type PollEach<T> = {
-  /** It has just answered a probe. */
   answered(target: T): void;
-  /** It does not answer, or has left: when it is back, it is asked for everything. */
+  /** Drops the schedule of an unreachable or removed member, so that all queries run when it returns. */
   forget(url: string): void;
-  /** Has everybody be asked for everything within moments. */
+  /** Makes all queries due for all members. */
   refreshSoon(): void;
 };
 
-/** When a member last answered a question, and how long it is left alone with that from then on. */
+/** The time of a query's last response and the delay until it is due again. */
 type Rest = { fromMs: number; pauseMs: number };
 
 export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>): PollEach<T> {
@@ -47,7 +44,7 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
   const rests = new Map<string, Map<MemberQuestion<T>, Rest>>();
   const underWay = new Set<string>();
   const turns = createTurns(MOST_AT_ONCE);
-  /** A question goes with the probe that is nearest to its time, be that so much before. */
+  /** A query may run this much early, so that it follows the probe closest to its due time. */
   const earlyMs = Math.min(probeIntervalMs, LOOK_EVERY_MS) / 2;
 
   const isDue = (target: T, question: MemberQuestion<T>): boolean => {
@@ -66,7 +63,7 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
       if (signal.aborted || rests.get(target.url) !== own) break;
       const told = await question.ask(target);
       const pauseMs = told ? question.everyMs() : Math.min(question.everyMs(), RETRY_MS);
-      // Members that were asked together at the start drift apart.
+      // Jitter spreads out members that were first queried at the same time.
       own.set(question, { fromMs: clock.nowMs(), pauseMs: pauseMs * (0.9 + 0.2 * random()) });
     }
     turns.leave();

@@ -1,4 +1,4 @@
-/** One roll call: who of the cluster is asked for what, and what is believed of the answers. */
+/** Runs one poll of the member list: chooses the servers to query and discards stale responses. */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type Listed, originOf, silentOrigins } from '../../lxd/endpoints.ts';
@@ -19,15 +19,18 @@ import {
   withServer,
 } from '../state/snapshot.ts';
 
-/** `/1.0` needs no database and comes within milliseconds; who takes longer is left for the next. */
+/** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
 const SERVER_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
-/** Without a leader the list is kept waiting for 5 to 30 s, and LXD's own error comes after 5 s at the soonest. */
+/** Without a leader, the request blocks for 5 to 30 s. LXD's own error arrives after 5 s at the earliest. */
 const LIST_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
-/** A probe asks for `/1.0`, too: the poll waits this long for its answer before it asks itself. */
+/**
+ * Probes also request `/1.0`. The poll waits this long for a probe's response before it sends its own
+ * request.
+ */
 const PROBE_WAIT_MS = 100;
-/** What all of these say, a thousand others would say, too. */
+/** If this many servers fail, the remaining ones would fail too. */
 const MAX_ASKED_FOR_LIST = 16;
-/** What is asked of the one that just answered the list; it changes seldom, and events tell when it does. */
+/** Timeout for cluster info and groups. They rarely change, and events signal when they do. */
 const DETAIL_DEADLINE_MS = 3000;
 
 export type MemberPollDeps = {
@@ -35,35 +38,38 @@ export type MemberPollDeps = {
   endpoints: Endpoints;
   snapshot(): ClusterSnapshot;
   update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
-  /** The answer to the probe that is under way at `origin`; undefined: none is. */
+  /** Returns the pending response of the probe in flight to `origin`, if any. */
   probeAnswerAt(origin: string): ReadResult<ServerInfo> | undefined;
-  /** A server of the cluster answered. */
+  /** Called when any server of the cluster responds. */
   onHeard(): void;
-  /** The cluster keeps us waiting: who of it is there is what matters now. */
+  /** Called when a request blocks, so that the caller can probe which members are still up. */
   onWaiting(): void;
-  /** A member has left the list; its server may go on answering. */
+  /** Called when a member is removed from the list. Its server may still respond. */
   onLeft(origin: string): void;
-  /** The learned endpoints grew: the place to remember them. */
+  /** Called when new endpoints are discovered, so that they can be persisted. */
   onLearned(endpoints: readonly string[]): void;
-  /** A server that should be of the cluster presents another certificate. Others are asked, but never silently. */
+  /**
+   * Called when a server's certificate does not match the pin, so that the fallback to other servers is never
+   * silent.
+   */
   onMismatch(origin: string, message: string): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
-/** How a roll call ended. `doubtful`: it was answered, and a better answer may be had at once. */
+/** `doubtful` means that the response may be stale and an immediate retry may get a better one. */
 export type Outcome = 'unanswered' | 'doubtful' | 'done';
 
 export type MemberPoll = {
-  /** Asks for everything once. Takes as long as the cluster keeps it waiting; never rejects. */
+  /** Runs one poll. Never rejects. */
   call(): Promise<Outcome>;
-  /** An event told that something of the cluster is new: the next call leaves nothing out. */
+  /** Makes the next poll also reload cluster info and groups. */
   expectNews(): void;
-  /** Notes who answered `/1.0` at an origin, to know by whose word a list is. */
+  /** Records the server name at an origin, to identify which member returned a list. */
   heardFrom(origin: string, server: ServerInfo): void;
-  /** Whom to ask, best first. */
+  /** Origins to query, best first. */
   candidates(): string[];
-  /** What the server offers that answered last; null: none has answered yet. */
+  /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
 };
 
@@ -71,17 +77,17 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
   const { client, endpoints, snapshot, update, clock, signal } = deps;
   const now = clock.nowMs;
   const names = new Map<string, string>();
-  /** Where members were that have left: their servers may answer still, with a certificate and an opinion of their own. */
+  /** Origins of removed members. Their servers may still respond, with their own certificate and data. */
   let left: ReadonlySet<string> = new Set();
   let extensions: ReadonlySet<string> | null = null;
   let detailsAtMs = Number.NEGATIVE_INFINITY;
   let staleSinceMs: number | null = null;
-  /** When the list last kept us waiting or failed. */
+  /** When the list request last blocked or failed. */
   let troubledAtMs = Number.NEGATIVE_INFINITY;
-  /** The last list kept us waiting, and was asked for again already. */
+  /** True if the last list request blocked and a retry has already been requested. */
   let askedAgain = false;
 
-  /** Silent ones only where no member answers us; those that have left only when nobody else does. */
+  /** Unresponsive members are included only if no member responds. Removed members come last. */
   const candidates = (): string[] => {
     const { members } = snapshot();
     const silent = members.filter(({ probe }) => probe.state === 'silent' || probe.state === 'wrong');
@@ -93,7 +99,9 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
   const originsOf = (member: Listed): string[] =>
     [originOf(member.url), endpoints.wayTo(member)].filter((origin) => origin !== null);
 
-  /** By the list itself where it can be told from it: LXD 5.0 goes by its old name after a rename, until restarted. */
+  /**
+   * Prefers the name in the list, because a renamed LXD 5.0 server reports its old name until it restarts.
+   */
   const nameAt = (origin: string, members: readonly LxdMember[]): string | null =>
     members.find((member) => originsOf(member).includes(origin))?.server_name ?? names.get(origin) ?? null;
 
@@ -102,7 +110,7 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     deps.onHeard();
   };
 
-  /** What ails the cluster is not for those to say who have left it. */
+  /** An error from a removed member must not be reported as an error of the cluster. */
   const byMember = <T>(origin: string, answer: Result<T, Failure>): Result<T, Failure> => {
     if (answer.ok) return answer;
     const { kind, message } = answer.error;
@@ -113,17 +121,20 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     return answer;
   };
 
-  /** A server that is there and tells nobody whom it may know has no leader to ask: the list waits for one, too. */
+  /**
+   * A server that responds only to anonymous requests has no database leader, so the list request would block
+   * too.
+   */
   const noteNoLeader = (origin: string): void => {
     if (left.has(origin)) return;
     troubledAtMs = now();
-    const message = 'GET /1.0 keeps Rollcall waiting, and is answered at once without its certificate';
+    const message = 'GET /1.0 blocks with the client certificate but responds immediately without it';
     const failure: Failure = { kind: 'blocked', message };
     update((before) => withFailure(withFailure(before, 'server', failure, now()), 'members', failure, now()));
     deps.onWaiting();
   };
 
-  /** Null: no probe is under way there, or it is not answered at once. */
+  /** Null if no probe is in flight to `origin`, or if it does not succeed quickly. */
   const takeProbeAnswer = (origin: string): Promise<Awaited<ReadResult<ServerInfo>> | null> | null => {
     const probe = deps.probeAnswerAt(origin);
     if (probe === undefined) return null;
@@ -136,7 +147,7 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     });
   };
 
-  /** A server that is in no cluster can't speak for ours: one that was removed keeps answering. */
+  /** Rejects standalone servers, because a removed member continues to respond. */
   const askServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
     const { deadlineMs } = SERVER_ASK;
     const onSign = (): void => noteNoLeader(origin);
@@ -145,7 +156,7 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
       (await fetchServerOrSign(client, origin, { deadlineMs, clock, signal: attemptSignal, onSign }));
     if (!answer.ok || answer.value.value.clustered) return byMember(origin, answer);
     const name = answer.value.value.serverName || origin;
-    return err({ kind: 'not-clustered', message: `${name} is in no cluster` });
+    return err({ kind: 'not-clustered', message: `${name} is not in a cluster` });
   };
 
   const askMembers = async (origin: string, attemptSignal: AbortSignal): ReadResult<LxdMember[]> => {
@@ -162,7 +173,7 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
       staleSinceMs = null;
       return answer;
     }
-    // Not reset when a view that lasts is believed in the end, or it would be doubted anew with the next beat.
+    // Not reset when a persistent view is finally accepted, or the next poll would reject it again.
     staleSinceMs ??= now();
     return now() - staleSinceMs < STALE_VIEW_LIMIT_MS ? err(stale) : answer;
   };
@@ -228,13 +239,14 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
         onWaiting() {
           waited = true;
           troubledAtMs = now();
-          const message = `the member list has kept Rollcall waiting for ${LIST_ASK.hedgeAfterMs} ms`;
+          const message = `the member list request has been pending for ${LIST_ASK.hedgeAfterMs} ms`;
           update((before) => withFailure(before, 'members', { kind: 'blocked', message }, now()));
           deps.onWaiting();
         },
       });
       if (!list.ok) {
-        // Heartbeats from before an election may grow too old right after the first good list: that one still stands.
+        // Heartbeats from before an election can expire right after the first good list. That list remains
+        // valid.
         const { members } = snapshot().parts;
         const isAfterpains =
           list.error.kind === 'stale-view' &&
@@ -243,7 +255,8 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
           isFresh(members, snapshot(), now());
         troubledAtMs = now();
         if (!isAfterpains) update((before) => withFailure(before, 'members', list.error, now()));
-        // The right view is seconds away, and everybody waits for it. After any other trouble a stale one is a new one.
+        // A correct list is only seconds away, so retry soon. Any other failure restarts the stale view
+        // timer.
         if (list.error.kind === 'stale-view') return 'doubtful';
         staleSinceMs = null;
         return 'done';
@@ -258,8 +271,8 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
         detailsAtMs = now();
         await askDetails(list.value.origin, server.value.value);
       }
-      // What was asked before an election may be answered after it with the view from before. Once is enough: a server
-      // that always takes this long must not be asked without a pause.
+      // A request sent before an election may return the old view afterwards, so retry. Retry only once, or a
+      // consistently slow server would be polled without a pause.
       const doubtful = waited && !askedAgain;
       askedAgain = doubtful;
       return doubtful ? 'doubtful' : 'done';

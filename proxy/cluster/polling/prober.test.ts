@@ -18,10 +18,10 @@ let sim: Sim;
 let client: LxdClient;
 let found: Found[];
 let stop: AbortController;
-/** The names of the present list. */
+/** The names in the current member list. */
 let listed: string[];
 
-/** A prober that writes down what it finds, and lets time pass while it probes. */
+/** Creates a prober that records its results and advances the clock while probing. */
 function probing(through: LxdClient): Pick<Prober, 'probe'> {
   const prober = createProber({
     client: through,
@@ -74,7 +74,7 @@ describe('a probe', () => {
       { server_name: 'away', url: CLOSED_ORIGIN },
     ]);
     expect(failureOf('node-1')).toBeUndefined();
-    // Its daemon goes on with a certificate of its own.
+    // The removed daemon keeps running with its own certificate.
     expect(failureOf('node-2')).toBe('pin-mismatch');
     expect(failureOf('node-3')).toBe('other-member');
     expect(failureOf('away')).toBe('refused');

@@ -1,4 +1,7 @@
-/** Our own witness: asks each member at its own URL whether it is there, none of them twice at a time. */
+/**
+ * Probes each member directly, independently of its reported status. A member has at most one probe in
+ * flight.
+ */
 import { type Clock, sleep } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
@@ -10,18 +13,18 @@ import type { Member } from '../../wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import type { Spacing } from './spacing.ts';
 
-/** Longer than any member that is well takes; short enough for "not answering us" within 5 s of the fault. */
+/** Longer than any healthy member takes, but short enough to report a failure within 5 s. */
 const PROBE_DEADLINE_MS = 2000;
 /**
- * Probes under way at a time. A thousand members that all hang are still through before the last word on any of them
- * is too old to stand; and no limit on open files is near.
+ * Concurrency limit. It allows 1,000 hanging members to be probed before their previous results expire, and
+ * stays far below the open file limit.
  */
 const MAX_PROBES = 400;
 
 /**
- * Answers that come all at once wait for each other in this process, and the wait would pass for the members' latency:
- * with 60 members it came to 90 ms. But to wake up for each one costs more than the probe. So they start a few together,
- * this far apart, and more together where there are many: all of those that have a connection within half a second.
+ * Simultaneous responses queue in this process, which inflates the measured latency (by 90 ms with 60
+ * members), but waking up for each probe costs more than the probe. Probes therefore start in batches,
+ * `GAP_MS` apart. Batches grow so that all connected members start within `SPREAD_MS`.
  */
 const TOGETHER = 10;
 const GAP_MS = 4;
@@ -29,32 +32,29 @@ const SPREAD_MS = 500;
 
 type Target = Pick<Member, 'server_name' | 'url'>;
 
-/** How it stands with one member. */
 type Line = {
-  /** A probe of it is under way, or waits for its turn. */
+  /** True while a probe is queued or in flight. */
   isAsked: boolean;
-  /** It answered last time. */
+  /** True if the last probe got a response. */
   isConnected: boolean;
-  /** Of the probe that has been sent, until it is answered. */
+  /** The probe in flight, if any. */
   sent: { origin: string; answer: ReadResult<ServerInfo> } | null;
 };
 
-/** A server that answered, and where. */
 export type Answering = { origin: string; info: ServerInfo };
 
 export type Prober = {
-  /** Probes every member that is not being probed already; resolves when those it started have ended. */
+  /** Probes the members that have no probe pending, and resolves when these probes have finished. */
   probe(members: readonly Target[]): Promise<void>;
-  /** The answer to the probe that is under way at `origin`; undefined: none is. */
+  /** Returns the pending response of the probe in flight to `origin`, if any. */
   answerAt(origin: string): ReadResult<ServerInfo> | undefined;
 };
 
 export type ProberDeps = {
   client: LxdClient;
   endpoints: Pick<Endpoints, 'wayTo'>;
-  /** `server`: who answered, when somebody did. */
+  /** `server` is null if the probe returned no server info. */
   onFinding(member: Target, finding: ProbeFinding, server: Answering | null): void;
-  /** Whether a member of this name is in the list now. */
   isListed(name: string): boolean;
   spacing: Spacing;
   clock: Clock;
@@ -77,7 +77,7 @@ export function createProber(deps: ProberDeps): Prober {
     if (origin === null) {
       const failure = {
         kind: 'unreachable',
-        message: `"${member.url}" is not an address to connect to`,
+        message: `"${member.url}" is not a usable address`,
       } as const;
       onFinding(member, { failure }, null);
       return;
@@ -87,7 +87,8 @@ export function createProber(deps: ProberDeps): Prober {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
       turns,
-      // After a stall of a second all would be asked as strangers at once. Those without a connection are apart already.
+      // After a one-second stall, all anonymous checks would start at once. Probes of unconnected members are
+      // already spaced out.
       spacing: line.isConnected ? spacing : undefined,
       signal,
       onSign(ms) {
@@ -123,7 +124,7 @@ export function createProber(deps: ProberDeps): Prober {
     const together = Math.max(TOGETHER, Math.ceil((members.length * GAP_MS) / SPREAD_MS));
     const started: Promise<void>[] = [];
     for (const [place, member] of members.entries()) {
-      // Ended early when everything ends, and then there is nothing left to ask.
+      // The sleep ends early on abort, and the remaining probes then return immediately.
       if (place > 0 && place % together === 0) await sleep(clock, GAP_MS, signal);
       started.push(probeInTurn(member));
     }
@@ -156,8 +157,9 @@ export function createProber(deps: ProberDeps): Prober {
 }
 
 /**
- * A removed member's daemon keeps answering at its address, and an address may be given to another member. A name that
- * no member has is no other member: LXD 5.0 goes by its old name after a rename, until it is restarted.
+ * Checks that the response came from the expected member: a removed member's daemon continues to respond, and
+ * addresses can be reassigned. An unlisted name is accepted, because a renamed LXD 5.0 server reports its old
+ * name until it restarts.
  */
 function judge(
   member: Target,
@@ -167,11 +169,11 @@ function judge(
 ): ProbeFinding {
   if (!info.clustered) {
     return {
-      failure: { kind: 'not-clustered', message: `${info.serverName || 'the server'} is in no cluster` },
+      failure: { kind: 'not-clustered', message: `${info.serverName || 'the server'} is not in a cluster` },
     };
   }
   if (info.serverName !== member.server_name && isListed(info.serverName)) {
-    return { failure: { kind: 'other-member', message: `${info.serverName} answers there` } };
+    return { failure: { kind: 'other-member', message: `${info.serverName} responds at this address` } };
   }
   return { latencyMs, version: info.version };
 }

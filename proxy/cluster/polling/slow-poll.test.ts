@@ -4,7 +4,9 @@ import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts'
 
 const EVERY_MS = 10_000;
 
-/** A ring whose answers take what `tookMs` says (null: fail), and the moments at which it asked. */
+/**
+ * Starts a slow poll and records its request times. Each request takes `tookMs`, or fails if that is null.
+ */
 function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null } = {}) {
   const stop = new AbortController();
   const startedMs = performance.now();
@@ -56,7 +58,7 @@ describe('a ring', () => {
   it('asks more seldom where an answer takes the cluster long', async () => {
     const { askedMs, pausesMs } = begin({ tookMs: () => 500 });
     await vi.advanceTimersByTimeAsync(110_000);
-    // 500 ms at a hundredth of a core; the first answer may have been slow for another reason.
+    // 500 ms at 1% of a core gives 50 s. The duration of the first request is ignored.
     expect(askedMs).toEqual([0, 10_000, 60_000, 110_000]);
     expect(pausesMs).toEqual([10_000, 50_000, 50_000, 50_000]);
   });
@@ -85,7 +87,7 @@ describe('a ring', () => {
       ring.refreshSoon();
       await vi.advanceTimersByTimeAsync(1000);
     }
-    // 30 ms at a hundredth of a core are one answer in 3 s.
+    // 30 ms at 1% of a core allows one request every 3 s.
     expect(askedMs.length).toBeGreaterThan(95);
     expect(askedMs.length).toBeLessThan(107);
   });

@@ -1,37 +1,36 @@
-/** Asks the cluster one thing again and again, as often as it may cost. */
+/** Repeats one request at an interval that grows with its cost to the server. */
 import type { Clock } from '../../clock.ts';
 import type { Spacing } from './spacing.ts';
 
-/** Nothing is asked more often, however much hastened. */
+/** Also applies to `refreshSoon`. */
 const SHORTEST_PAUSE_MS = 1000;
 /**
- * So many answers that are known to be old are replaced in a row at once, before each has to wait until the cost allows: an evacuation
- * moves thousands of instances, and is told several times.
+ * Number of consecutive refreshes allowed before the cost limit applies. An evacuation moves thousands of
+ * instances and triggers several refreshes.
  */
 const AT_ONCE = 4;
-/** Until there is somebody to ask, it is looked for one this often. */
 const LOOK_EVERY_MS = 200;
-/** After a failure it is tried again this soon, or at its own pace where that is quicker. */
+/** Retry delay after a failure, unless the regular interval is shorter. */
 const RETRY_MS = 15_000;
 
 export type SlowPollDeps = {
-  /** The pause between two answers, ms, as long as answers cost little. */
+  /** The interval while requests are cheap. */
   everyMs(): number;
   /**
-   * The part of one core of a member that this may take. An answer that took `ms` kept a core busy for that long at most, so
-   * the next one waits for `ms / costShare`.
+   * The share of one server core that this poll may use. A request that took `ms` used a core for at most
+   * that long, so the next one waits `ms / costShare`.
    */
   costShare: number;
-  /** Whether there is anybody to ask yet. */
+  /** Returns true once a server is available. */
   ready(): boolean;
   /**
-   * Asks; gives how long the cluster took (ms), null when it failed. Must not reject. `isRoutine`: nobody waits for the answer, as there
-   * is one already that is not known to be old.
+   * Sends the request and resolves to its duration in ms, or null on failure. Must not reject. `isRoutine` is
+   * true if the current data is not known to be stale.
    */
   ask(isRoutine: boolean): Promise<number | null>;
-  /** After each answer: how long the pause is now, ms. */
+  /** Called after each request with the current interval. */
   onPause(pauseMs: number): void;
-  /** Of polls that are due together at one server, where each would make a connection of its own. */
+  /** Spaces out polls that are due at the same time, each of which would open its own connection. */
   spacing?: Spacing;
   clock: Clock;
   random(): number;
@@ -39,20 +38,20 @@ export type SlowPollDeps = {
 };
 
 export type SlowPoll = {
-  /** The answer is known to be old: asks now, or where that has been done again and again, as soon as the cost allows. */
+  /** Polls now, or as soon as the cost limit allows after repeated calls. */
   refreshSoon(): void;
 };
 
-/** Runs until `signal` ends it; begins at once. */
+/** Starts immediately and runs until `signal` aborts. */
 export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   const { everyMs, costShare, ready, ask, onPause, clock, random, signal } = deps;
   let cancel = (): void => {};
   let asking = false;
   let isDueSoon = false;
   let endedAtMs = clock.nowMs();
-  /** When all answers so far have cost no more than their share. */
+  /** The time at which the requests so far are back within the cost limit. */
   let paidAtMs = endedAtMs;
-  /** Of the last two answers, ms. */
+  /** The duration of the last request, and the shorter of the last two durations. */
   let lastMs: number | null = null;
   let costMs = 0;
   let failed = false;
@@ -60,7 +59,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   const leastMs = (): number => Math.max(SHORTEST_PAUSE_MS, costMs / costShare);
   const hurriedPauseMs = (): number => {
     const owedMs = paidAtMs - clock.nowMs() - (AT_ONCE - 1) * leastMs();
-    // Time that was set back since must not put it off.
+    // Clamp to 0: a clock that was set backwards must not delay the poll.
     const restedMs = Math.max(0, clock.nowMs() - endedAtMs);
     return Math.max(SHORTEST_PAUSE_MS - restedMs, Math.min(owedMs, leastMs()), 0);
   };
@@ -84,8 +83,8 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
     const tookMs = await ask(isRoutine);
     asking = false;
     failed = tookMs === null;
-    // One answer that was kept waiting, by the cluster or by us as at the start, must not rest the ring for an hour: the
-    // quicker of two in a row tells what it costs, and the first alone tells nothing yet.
+    // Use the faster of two consecutive requests as the cost, and ignore the first. Otherwise one delayed
+    // response, as at startup, could pause the poll for an hour.
     if (tookMs !== null) {
       costMs = lastMs === null ? 0 : Math.min(lastMs, tookMs);
       lastMs = tookMs;

@@ -8,14 +8,14 @@ import { startCluster } from '../../testing/watch.ts';
 
 type Options = Parameters<typeof startCluster>[0] & { alter?: (path: string, body: string) => string };
 
-/** A cluster of three that is watched with one of the certificates that it trusts. */
+/** Starts polling a three-member cluster with one of its trusted certificates. */
 async function begin({ alter = (_path, body) => body, ...options }: Options = {}) {
   const cluster = await startCluster({ who: 'restrictedWithProjects', ...options });
   const watching = cluster.watch({ alter });
   return {
     ...cluster,
     watching,
-    /** Waits until something of the latest snapshot is so. */
+    /** Waits until a value from the latest snapshot equals `expected`. */
     until: (what: (snapshot: ClusterSnapshot) => unknown, expected: unknown): Promise<void> =>
       cluster.until(() => expect(what(watching.latest())).toEqual(expected)),
     holds: cluster.until,
@@ -36,7 +36,7 @@ const allAre = (
   events: status,
   ...except,
 });
-/** All of the three, and each of them so. */
+/** True if all three members are listed and match the predicate. */
 const all =
   (isSo: (vitals: Vitals) => boolean) =>
   ({ members }: ClusterSnapshot): boolean =>
@@ -93,7 +93,7 @@ describe('beside the roll call', () => {
     });
     expect(watching.latest().members.map(({ vitals }) => vitals.instances)).toEqual([null, null, null]);
     expect(watching.register.instancesOn('node-1')?.value).toBeNull();
-    // The list of pools is refused as well, the pools in it are not.
+    // The pool list is denied too, but individual pools are not.
     await holds(() => {
       const { value } = watching.register.detail('node-1')?.pools ?? {};
       expect(value?.map(({ pool }) => pool?.driver)).not.toContain(undefined);
@@ -145,7 +145,7 @@ describe('beside the roll call', () => {
     await sim.control.stopInstance({ name: 'fresh' });
     await sim.control.deleteInstance({ name: 'fresh' });
     await holds(() => expect(statusOf('fresh')).toBeUndefined());
-    // One more may have been asked for as the socket opened; not one for each event.
+    // Opening the socket may cause one more list request, but events must not.
     expect(lists() - listed).toBeLessThanOrEqual(1);
     await holds(() => expect(watching.events.map(({ action }) => action)).toContain('instance-started'));
     expect(JSON.stringify(watching.register.instancesOn('node-1'))).not.toMatch(/config|devices|password/);
@@ -236,7 +236,7 @@ describe('beside the roll call', () => {
     await until(({ operations }) => operations.some(({ class: kind }) => kind === 'token'), true);
     expect(JSON.stringify(watching.snapshots)).not.toContain(secret);
     expect(JSON.stringify(watching.events)).not.toContain(secret);
-    // It was there to be kept.
+    // Confirm that the server did expose the secret.
     const listed = await ask(sim, sim.restricted, '/1.0/operations?recursion=1');
     expect(listed).toContain(secret);
   });
@@ -325,7 +325,7 @@ describe('beside the roll call', () => {
   });
 });
 
-/** One answer of the first member, as it is. */
+/** Returns a raw response from the first member. */
 async function ask(
   sim: Sim,
   { certPem, keyPem }: PemPair,
@@ -348,7 +348,7 @@ async function ask(
   }
 }
 
-/** A join token; gives its secret. */
+/** Creates a join token and returns its secret. */
 async function makeToken(sim: Sim): Promise<string> {
   const made = await ask(sim, sim.admin, '/1.0/cluster/members', 'POST', { server_name: 'never-joins' });
   return /"secret":"([0-9a-f]+)"/.exec(made)?.[1] ?? 'no secret was made';

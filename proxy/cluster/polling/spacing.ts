@@ -1,13 +1,14 @@
 /**
- * Keeps requests apart that may need a new connection. A TLS handshake costs milliseconds of computing, here and there: a thousand at
- * once would all come too late, and be begun anew for ever. One at a time, each after a pause, they can't get ahead of a process that lags.
+ * Spaces out requests that may need a new connection. A TLS handshake takes milliseconds of CPU time on both
+ * sides, so 1,000 at once would all time out and be retried forever. Starting one per timer tick also slows
+ * them down when the process lags.
  */
 import type { Clock } from '../../clock.ts';
 import { createTurns } from '../../lxd/turns.ts';
 
 const GAP_MS = 4;
 
-/** Resolves when the caller may begin. All clusters share one, as they share the processor. */
+/** Resolves when the caller may start. All clusters share one instance, because they share the CPU. */
 export type Spacing = () => Promise<void>;
 
 export function createSpacing(clock: Clock): Spacing {

@@ -5,7 +5,7 @@ import { staleView } from './stale-view.ts';
 
 const LEADER = ['database-leader', 'database'];
 
-/** Three members that were well a moment ago. */
+/** Three members that were healthy in the previous list. */
 const [leader, two, three] = [online('node-1', LEADER), online('node-2'), online('node-3')];
 const before = [leader, two, three];
 const calm = { answeringMember: 'node-2', before, listedAtMs: NOW_MS, unsettled: false };
@@ -80,7 +80,7 @@ describe('a view is from before', () => {
       'every member',
     ],
     ['the only one is Offline', [down('node-1')], { ...calm, answeringMember: null }, 'every member'],
-    ['the one that gave it is Offline', [leader, down('node-2'), three], calm, 'node-2, which gave it,'],
+    ['the one that gave it is Offline', [leader, down('node-2'), three], calm, 'node-2, which returned it,'],
     ['a leader that answers us is Offline', [down('node-1', LEADER), two, three], calm, 'the leader node-1'],
     [
       'one that answers us has become Offline after trouble',

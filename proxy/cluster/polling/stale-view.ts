@@ -1,33 +1,36 @@
 /**
- * Recognises the answers that a server gives right after an election: HTTP 200, and members Offline that are up. They
- * were made from heartbeats that stopped with the old leader, and say nothing of who is up.
+ * Detects the stale member lists that servers return right after an election. They have HTTP status 200 but
+ * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
 import { everyoneOffline } from '../../domain/quorum.ts';
 import { isLeader } from '../../domain/roles.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 
-/** Such views end with the new leader's first rounds of heartbeats, 3 to 6 s after the election; one that lasts is real. */
+/**
+ * Stale views end with the new leader's first heartbeats, 3 to 6 s after the election. A view that lasts this
+ * long is accepted.
+ */
 export const STALE_VIEW_LIMIT_MS = 30_000;
-/** How long after a list that kept us waiting, or failed, a view may still be from before. */
+/** How long a list may be stale after a blocked or failed list request. */
 export const UNSETTLED_MS = 20_000;
 
 export type Circumstances = {
-  /** Who gave the list, by its own name; null: not known (an address that is no member's). */
+  /** The member that returned the list. Null if the address belongs to no known member. */
   answeringMember: string | null;
-  /** The members of the last list that was believed, with our own probes of them. */
+  /** The members of the last accepted list, with their probe results. */
   before: readonly Member[];
-  /** When that list was read, ms UTC; null: there was none. */
+  /** When that list was read. Null if there is none. */
   listedAtMs: number | null;
-  /** The list failed or kept us waiting within the last `UNSETTLED_MS`: there may have been an election. */
+  /** True if the list request failed or blocked within `UNSETTLED_MS`, which suggests an election. */
   unsettled: boolean;
 };
 
 /**
- * Why a list is not to be believed, or null.
- * Nobody who answers is Offline, and a leader that is up writes its own heartbeat first; so a list that calls the
- * answering member Offline, or everybody, or a leader that answers us, is from before. Not all of them go over the
- * threshold at once: just after an election, one member that answers us and has become Offline gives the view away.
- * A member that was away itself gives nothing away: it is Offline until its first heartbeat.
+ * Returns the reason that a list is stale, or null. A responding member cannot be Offline, and a running
+ * leader writes its own heartbeat first. A list is therefore stale if it reports all members, the responding
+ * member or a reachable leader as Offline. Heartbeats expire at different times, so just after an election
+ * any reachable member that became Offline is enough. A member that was really down does not count, because
+ * it stays Offline until its first heartbeat.
  */
 export function staleView(listed: readonly LxdMember[], circumstances: Circumstances): Failure | null {
   const { answeringMember, before, listedAtMs, unsettled } = circumstances;
@@ -38,7 +41,7 @@ export function staleView(listed: readonly LxdMember[], circumstances: Circumsta
     known.get(server_name)?.probe.state === 'answering';
   const stale = (who: string): Failure => ({
     kind: 'stale-view',
-    message: `the list calls ${who} Offline: a view from before the last heartbeats`,
+    message: `stale member list: it reports ${who} as Offline`,
   });
   const wasThere = ({ server_name }: LxdMember): boolean => {
     const member = known.get(server_name);
@@ -46,7 +49,7 @@ export function staleView(listed: readonly LxdMember[], circumstances: Circumsta
   };
   if (everyoneOffline(listed)) return stale('every member');
   const own = offline.find((member) => member.server_name === answeringMember && wasThere(member));
-  if (own !== undefined) return stale(`${own.server_name}, which gave it,`);
+  if (own !== undefined) return stale(`${own.server_name}, which returned it,`);
   const leader = offline.find((member) => isLeader(member.roles) && answersUs(member));
   if (leader !== undefined) return stale(`the leader ${leader.server_name}, which is reachable,`);
   const fallen = offline.find((member) => answersUs(member) && wasThere(member));

@@ -7,9 +7,8 @@ import { identityFor } from '../../lxd/testing/connect.ts';
 import { startDeafServer } from '../../lxd/testing/servers.ts';
 import { startSim } from '../../sim/sim.ts';
 
-/** Less than any of our timers and deadlines that would matter. */
+/** Shorter than every timer and deadline that could keep the process alive. */
 const AT_ONCE_MS = 1000;
-/** For what comes sooner or later. */
 const LONG = { timeout: 60_000 };
 
 it('leaves nothing behind when it is stopped, whatever hangs just then', async () => {
@@ -33,7 +32,7 @@ it('leaves nothing behind when it is stopped, whatever hangs just then', async (
   const listening = async (): Promise<boolean> =>
     (await sim.control.requests()).some(({ path }) => path.startsWith('/1.0/events'));
   await expect.poll(listening, LONG).toBe(true);
-  // An event socket to a frozen member, handshakes and requests that hang, and a list that nobody answers.
+  // Leaves an event socket, handshakes and a list request hanging.
   await Promise.all(['node-1', 'node-2', 'node-3'].map((name) => sim.control.freeze(name)));
   const frozenAt = lines.length;
   await expect.poll(() => lines.length, LONG).toBeGreaterThan(frozenAt + 3);

@@ -1,4 +1,4 @@
-// A cluster whose certificate is replaced, as by ACME every two months.
+// Rotation of the cluster certificate, as ACME does every two months.
 import { describe, expect, it } from 'vitest';
 import { type Watching, type WatchOptions, startCluster } from '../../testing/watch.ts';
 import { assess } from '../../domain/assess.ts';
@@ -48,7 +48,7 @@ describe('another certificate of the cluster', () => {
     await until(() => expect(codesOf(late)).toContain('certificate-mismatch'));
     expect(late.latest().trust.pin).toBe(before.serverFingerprint);
 
-    // Its own issuer, as all certificates of the simulated cluster are.
+    // The simulator's certificates are self-signed, so the certificate is its own CA.
     const vouched = watch({ authority: { caPem: sim.serverCertPem, name: 'sim' } });
     await vouched.settled();
     expect(vouched.latest().trust).toMatchObject({ pin: sim.serverFingerprint, pinBy: 'authority' });

@@ -1,30 +1,32 @@
 /**
- * When the cluster's certificate may be taken for the one that it is known by from now on: it was announced by a member over
- * a connection that still matched the old one, as after a renewal by ACME, or an authority that the settings trust vouches for
- * it. In any case everybody who can be reached has to present it: a member that was removed has one of its own.
+ * Decides whether a new cluster certificate can be pinned automatically. Either a member announced it over a
+ * connection that matched the old pin (as after an ACME renewal), or a configured CA issued it. In both cases
+ * all reachable members must present it, because a removed member has its own certificate.
  */
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { fetchServer } from '../../lxd/read/roll-call.ts';
 
-/** By whose word: `cluster`: its own; `authority`: that of the one in the settings. */
+/** `by` records whether the cluster announced the certificate or the configured CA issued it. */
 export type Successor = { fingerprint: string; by: 'cluster' | 'authority' };
 
 export type Successions = {
   client: Pick<LxdClient, 'get' | 'pin' | 'lookVouched'>;
-  /** What each server has just presented to a new connection, by origin. */
+  /** The fingerprint that each origin has just presented on a new connection. */
   seen: ReadonlyMap<string, string>;
-  /** What a member last said that it presents, over a connection that matched the pin; null: none has since it is pinned. */
+  /**
+   * The fingerprint last announced over a connection that matched the pin. Null if there was none since the
+   * pin was set.
+   */
   announced: string | null;
-  /** That of the settings; null: they have none. */
   authority: Authority | null;
 };
 
-/** The whole of it takes as long as the slowest who is asked. */
+/** The servers are queried in parallel, so this also bounds the whole check. */
 const ASKED_WITHIN_MS = 3000;
 const MAX_ASKED = 8;
 
-/** Who is to succeed; null: nobody. */
+/** Returns the certificate to pin, or null. */
 export async function findSuccessor(found: Successions): Promise<Successor | null> {
   const { client, seen, announced, authority } = found;
   const [fingerprint, ...others] = new Set(seen.values());
@@ -39,7 +41,9 @@ export async function findSuccessor(found: Successions): Promise<Successor | nul
     : null;
 }
 
-/** A new connection would not match the pin, so that only those answer to whom there is one from before. */
+/**
+ * Only servers with an existing connection can respond, because a new connection would fail the pin check.
+ */
 async function isAnnounced(
   client: Pick<LxdClient, 'get' | 'pin'>,
   origins: readonly string[],

@@ -33,7 +33,7 @@ describe('another certificate of the cluster', () => {
   it.each(['lxd-5.21', 'incus-6'] as const)(
     'at %s is seen at all members, although connections from before go on',
     async (guise) => {
-      // Of events, through which it is seen at once, Incus tells one that names a project.
+      // Events reveal the change immediately, and Incus sends them only to a certificate that has a project.
       const { sim, watching, until } = await begin({ guise, who: 'restrictedWithProjects' });
       await until(() => expect(watching.latest().rings.events.status).toBe('ok'));
       const pin = sim.serverFingerprint;
@@ -54,7 +54,7 @@ describe('another certificate of the cluster', () => {
   it('is sent nothing; once it is accepted, all is well again at once', async () => {
     const { sim, watching, until, pass, identity } = await begin();
     await sim.control.updateCertificate();
-    // As when every connection from before has ended.
+    // Simulates the loss of all existing connections.
     watching.use({ ...identity(), serverFingerprint: watching.latest().trust.pin ?? '' });
     await until(() => expect(reasonOf(watching)?.level).toBe('unknown'));
     await sim.control.clearRequests();

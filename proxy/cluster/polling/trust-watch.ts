@@ -1,4 +1,7 @@
-/** Which certificate the cluster presents, and what ours may: looked at seldom, and at once when there is reason to. */
+/**
+ * Monitors the cluster's certificate and the permissions of the client certificate, at long intervals and on
+ * demand.
+ */
 import { type Clock, isWithin } from '../../clock.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -12,35 +15,45 @@ import { isOutOfReach } from '../../domain/witness.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import { type Successor, findSuccessor } from './succession.ts';
 
-/** Connections are kept for as long as they are used, and tell nothing of what would be presented to a new one. */
+/** Needed because open connections do not reveal which certificate a new connection would get. */
 const LOOK_EVERY_MS = 60_000;
-/** The average time between two looks, over all clusters. A look costs as much as thirty probes, and probes report a new certificate, too. */
+/**
+ * Average time between two checks across all clusters. A check costs as much as 30 probes, and probes also
+ * detect a new certificate.
+ */
 const LOOKS_APART_MS = 3000;
-/** It changes when an administrator changes it; events tell of that, where we are told of them. */
+/** Permissions rarely change, and events signal a change if the certificate may receive them. */
 const GRANT_EVERY_MS = 600_000;
 const GRANT_COST_SHARE = 0.0005;
 const DEADLINE_MS = 5000;
 const LOOKS_AT_ONCE = 8;
-/** A server that is no member may present what it likes for ever: that is no reason to look at all again and again. */
+/**
+ * Rate limit for full checks, because a non-member server may present a different certificate indefinitely.
+ */
 const SUSPECT_EVERY_MS = 30_000;
-/** A new certificate of the cluster is at all members within a moment. */
+/**
+ * Rate limit for checks after an announcement. A new cluster certificate reaches all members almost
+ * immediately.
+ */
 const TOLD_EVERY_MS = 5000;
 
 export type TrustWatchDeps = {
   client: LxdClient;
   endpoints: Pick<Endpoints, 'wayTo'>;
   snapshot(): ClusterSnapshot;
-  /** Something of it is new. */
   onNews(): void;
-  /** Whom to ask, best first. */
+  /** Origins to query, best first. */
   candidates(): string[];
-  /** What the cluster's servers offer, by the one that answered last; null: none has. */
+  /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
-  /** Of all that are polled from here. */
+  /** Counts all clusters that this proxy polls. */
   countClusters(): number;
-  /** The authority that may vouch for another certificate, by the settings; null: there is none. */
+  /** The configured CA that may issue a replacement certificate, or null. */
   authority?: () => Authority | null;
-  /** The cluster is to be known by this certificate from now on. Where nobody takes it up, it is shown as a stranger. */
+  /**
+   * Called with a certificate that should be pinned. Without this callback, the certificate is reported as
+   * untrusted.
+   */
   onSuccessor?: ((next: Successor) => void) | undefined;
   clock: Clock;
   random(): number;
@@ -49,13 +62,12 @@ export type TrustWatchDeps = {
 
 export type TrustWatch = {
   heard(event: LifecycleEvent): void;
-  /** A server presented another certificate: whether the others do, too, tells what that means. */
+  /** Checks all members after one server presented a different certificate. */
   suspect(): void;
-  /** A member told which certificate it presents, over a connection that matched the pin. */
+  /** Handles the fingerprint that a member reported over a connection that matched the pin. */
   told(fingerprint: string): void;
-  /** As far as it is known now. */
   trust(): Trust;
-  /** Another certificate or pin is in use: what was known of the one before is nothing any more. */
+  /** Resets the state after the client certificate or pin changed. */
   forget(): void;
 };
 
@@ -64,28 +76,30 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
     deps;
   const now = clock.nowMs;
   let grant: Grant | null = null;
-  /** By fingerprint, when it was first seen. */
+  /** When each fingerprint was first seen. */
   const sinceMs = new Map<string, number>();
   let turn = 0;
   let lookingAtAll = false;
   let suspectedAtMs = Number.NEGATIVE_INFINITY;
   let toldAtMs = Number.NEGATIVE_INFINITY;
-  /** Kept, as the connection over which it was told may end before everybody presents it. */
+  /** Stored because the announcing connection may close before all members present the certificate. */
   let announced: string | null = null;
   let successor: Successor | null = null;
-  /** What is shown while it is not known yet whether it succeeds. */
+  /** The result to report while a check is in progress. */
   let shown: OtherCertificate[] = [];
 
   const memberOrigins = (): Map<string, string> =>
     new Map(
       snapshot().members.flatMap((member) => {
-        // Whoever is met at the address of one that is out of reach is somebody else.
+        // A server at the address of an unreachable member is a different machine.
         const origin = isOutOfReach(member.probe) ? null : endpoints.wayTo(member);
         return origin === null ? [] : [[origin, member.server_name] as const];
       }),
     );
 
-  /** Where the list is known, of its members alone: one that has left presents a certificate of its own. */
+  /**
+   * Includes only current members once the list is known, because a removed member has its own certificate.
+   */
   const others = (): OtherCertificate[] => {
     if (client.strangers().size === 0) {
       sinceMs.clear();
@@ -96,7 +110,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
       ({ origin }) => names.size === 0 || names.has(origin),
     );
     const groups = Map.groupBy(seen, ({ fingerprint }) => fingerprint);
-    // A server may present a new one with each connection.
+    // Prune, because a server could present a new certificate on every connection.
     for (const gone of sinceMs.keys()) if (!groups.has(gone)) sinceMs.delete(gone);
     return [...groups]
       .map(([fingerprint, presented]): OtherCertificate => {
@@ -129,7 +143,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
       (await findSuccessor({ client, seen, announced, authority: deps.authority?.() ?? null }));
     lookingAtAll = false;
     if (signal.aborted) return;
-    // Somebody may have accepted it meanwhile.
+    // A user may have accepted the certificate in the meantime.
     if (next && client.pin() === pin) {
       successor = next;
       onSuccessor(next);

@@ -1,23 +1,26 @@
 /**
- * That a member fell silent or is back is kept back for a moment, for the list to say what it means: an election, a lost quorum,
- * the end of an upgrade, or nothing but that.
+ * Briefly delays a change in a member's probe state until the member list shows its cause, such as an
+ * election, a lost quorum or the end of an upgrade.
  */
 import type { Clock } from '../../clock.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 
-/** LXD 6 takes a second to be known to keep us waiting. */
+/** Detecting that LXD 6 is blocking takes one second. */
 const EXPLAINED_WITHIN_MS = 1600;
 
 export type Unexplained = {
-  /** The snapshot with what our probes said before, where what they say now is kept back. */
+  /** Returns the snapshot with delayed probe results replaced by the previous ones. */
   shown(snapshot: ClusterSnapshot): ClusterSnapshot;
-  /** `member`: as it is now; `before`: what the probe said until now. Keeps nothing back that the list has no other word for. */
+  /**
+   * Delays the change from `before` to the member's current probe result, but only if the member list is
+   * expected to change too.
+   */
   add(member: Member, before: Probe, snapshot: ClusterSnapshot): void;
-  /** The list was heard of, or has nothing to say. */
+  /** Releases all delayed changes. Call it when the state of the member list changes. */
   clear(): void;
 };
 
-/** `onTime`: the list did not say anything in time, and what was kept back is to be shown. */
+/** `onTimeout` is called when a change must be published without a new member list. */
 export function createUnexplained(clock: Clock, onTime: () => void): Unexplained {
   const before = new Map<string, Probe>();
   const withKnownProbe = (member: Member): Member => {
@@ -41,7 +44,7 @@ export function createUnexplained(clock: Clock, onTime: () => void): Unexplained
   };
 }
 
-/** Whether the list will have something else to say of it. Somebody must be there to be asked. */
+/** Returns true if the member list is expected to reflect this change. That requires a responding member. */
 function isNewsToList({ status, probe }: Member, { parts, members }: ClusterSnapshot): boolean {
   if (probe.state !== 'silent') return status === 'Blocked';
   const isThere = status === 'Online' || status === 'Blocked';

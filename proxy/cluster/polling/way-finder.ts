@@ -1,6 +1,6 @@
 /**
- * Looks for members that do not answer at their address in the member list, and never have: it may be in a network of the
- * members' own. One that is alive and can't be reached from here at all is no fault of the cluster's.
+ * Finds an alternative address for members that have never responded at their listed address, which may be on
+ * a cluster-internal network. A running member that this host cannot reach is not a cluster failure.
  */
 import { type Clock, isWithin } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -11,13 +11,16 @@ import type { Failure, Member } from '../../wire/snapshot.ts';
 import type { Answering } from './prober.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 
-/** One that tells nothing may have hung for a moment; one that is out of reach stays so until somebody changes a network. */
+/**
+ * Retry delays. An unresponsive member may recover soon, but an unroutable one stays so until the network
+ * changes.
+ */
 const AGAIN_MS = { silent: 10_000, outOfReach: 60_000 } as const;
 const MAX_SEARCHES = 16;
 const MAX_ENDPOINTS = 64;
 const NAME_WITHIN_MS = 2000;
 
-/** What becomes of packets that are sent to somewhere else. */
+/** Failures that a missing route to the member can cause. */
 const NOT_REACHED: ReadonlySet<Failure['kind']> = new Set([
   'refused',
   'unreachable',
@@ -31,20 +34,23 @@ export type WayFinderDeps = {
   client: LxdClient;
   endpoints: Endpoints;
   members(): readonly Member[];
-  /** The member of this name at this URL, as it is listed now. */
+  /** Returns the current list entry with this name and URL. */
   listed(member: Listed): Member | undefined;
-  /** Whom to ask, best first. */
+  /** Origins to query, best first. */
   candidates(): string[];
-  /** What came of a search: the same as of a probe. */
+  /** Receives the result of a search, in the same form as a probe result. */
   onOutcome(member: Listed, finding: ProbeFinding, server: Answering | null): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
 export type WayFinder = {
-  /** What the finding of a probe means. Null: the member is being looked for elsewhere, and `onOutcome` tells. */
+  /**
+   * Interprets a probe result. Returns null if the member is no longer listed or if a search will deliver the
+   * result through `onOutcome`.
+   */
   judge(member: Listed, finding: ProbeFinding): ProbeFinding | null;
-  /** While a member is being looked for, a probe at its old place would tell nothing. */
+  /** True during a search, when probing the old address would be pointless. */
   isSought(member: Listed): boolean;
 };
 
@@ -61,7 +67,10 @@ export function createWayFinder(deps: WayFinderDeps): WayFinder {
     }
   };
 
-  /** By name, the configured endpoints that answer. Asked once for all who are sought at the same time. */
+  /**
+   * The responding configured endpoints by server name. Cached so that concurrent searches share the
+   * requests.
+   */
   let names: { atMs: number; found: Promise<Map<string, string>> } | null = null;
   const endpointsByName = (): Promise<Map<string, string>> => {
     if (names === null || !isWithin(clock, names.atMs, AGAIN_MS.silent)) {
@@ -94,13 +103,15 @@ export function createWayFinder(deps: WayFinderDeps): WayFinder {
       onOutcome(member, finding, { origin: at.origin, info: at.value });
       return;
     }
-    // Who presents the pinned certificate itself is not who was met at its address with another one.
+    // If the member itself has the pinned certificate, the mismatching server at its address is a different
+    // machine.
     const isElsewhere =
       NOT_REACHED.has(failure.kind) ||
       (failure.kind === 'pin-mismatch' && told?.facts.certificate_fingerprint === client.pin());
-    // One that answered an earlier run could be reached once: that it can't any more is worth an alarm.
+    // A member that responded in an earlier run was reachable once, so losing it is a real failure.
     const answeredBefore = listed(member)?.probe.version !== null;
-    // An address in front of several members leads to another of them with the next connection: this one is none the worse.
+    // A load-balanced address can lead to a different member on each connection, which is not a failure of
+    // this member.
     const isShared = failure.kind === 'other-member' && endpoints.wayTo(member) !== originOf(member.url);
     const outOfReach = told !== null && (isShared || (isElsewhere && !answeredBefore));
     concluded.set(key, { atMs: clock.nowMs(), outOfReach });
@@ -110,9 +121,9 @@ export function createWayFinder(deps: WayFinderDeps): WayFinder {
   const explain = (member: Listed, failure: Failure): ProbeFinding | null => {
     if (endpoints.isSet(member)) return { failure };
     const key = keyOf(member);
-    // Another member at its address is a matter of addresses, however long it was right.
+    // A different member at this address is an addressing problem, even if the address used to work.
     const isItsOwn = reached.has(key) && failure.kind !== 'other-member';
-    // The list tells when a member's address in it changes; of its others nobody does.
+    // Only changes to the listed address show up in the member list. Other addresses need a new search.
     if (isItsOwn && endpoints.wayTo(member) === originOf(member.url)) return { failure };
     const last = concluded.get(key);
     if (
@@ -121,7 +132,7 @@ export function createWayFinder(deps: WayFinderDeps): WayFinder {
     ) {
       return last.outOfReach ? { outOfReach: failure } : { failure };
     }
-    // Nobody can pass a question on to one that is down.
+    // A request cannot be forwarded to an offline member.
     if (listed(member)?.status === 'Offline') return { failure };
     if (sought.size < MAX_SEARCHES && !sought.has(key)) void search(member, failure);
     return isItsOwn ? { failure } : null;
@@ -130,10 +141,10 @@ export function createWayFinder(deps: WayFinderDeps): WayFinder {
   return {
     isSought: (member) => sought.has(keyOf(member)),
     judge(member, finding) {
-      // Renamed or gone since it was asked: who answers there now is no longer a matter of that name.
+      // The member was renamed or removed while the probe was in flight.
       if (listed(member) === undefined) return null;
       if ('failure' in finding) return explain(member, finding.failure);
-      // From now on a silence is its own.
+      // From now on, a missing response counts as a failure of the member.
       reached.add(keyOf(member));
       const way = endpoints.wayTo(member);
       return way === null || way === originOf(member.url) ? finding : { ...finding, url: way };

@@ -244,7 +244,7 @@ describe('a cluster that others tell of', () => {
     heard.length = 0;
     views.listen((_key, _view, delta, leads) => void heard.push({ delta, leads }));
   });
-  /** What another Rollcall shows after these snapshots. */
+  /** Returns another proxy's view after these snapshots. */
   const told = (...descriptions: readonly string[]): ClusterView => {
     const others = viewsFrom(described(''));
     for (const description of descriptions) others.publish(described(description));
@@ -279,7 +279,7 @@ describe('a cluster that others tell of', () => {
     views.publish(known);
     expect([viewOf('prod'), heard.length]).toEqual([shown, 1]);
     const { delta } = views.publish(described('b'));
-    // It was shown before, and is recorded only now.
+    // The change was already displayed but is only recorded now.
     expect(delta.changes).toMatchObject([{ kind: 'description', before: 'a', after: 'b' }]);
     expect(heard.at(-1)?.leads).toBe(false);
     const ids = viewOf('prod').changes.map(({ id }) => id);

@@ -1,4 +1,6 @@
-/** What is known of every cluster now, in steps: finds what changed between two snapshots, and tells whoever listens. */
+/**
+ * Stores the current view of every cluster, computes the changes between snapshots and notifies listeners.
+ */
 import { MAX_CHANGES } from '../../wire/change.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { deltaOf } from '../../domain/delta.ts';
@@ -9,52 +11,59 @@ import { beganAfter } from '../../domain/reasons/began.ts';
 import { findReasons } from '../../domain/reasons/rules.ts';
 import type { Began, ClusterSnapshot } from '../../wire/snapshot.ts';
 
-/** Told of each new view, with the step to it. `leads` false: not from the one that was told before, so that the whole view is needed. */
+/**
+ * Receives each new view and its delta. If `isContiguous` is false, the delta does not follow the previous
+ * view and the listener must use the full view.
+ */
 export type Listener = (key: string, view: ClusterView, delta: Delta, leads: boolean) => void;
 
 export type ClusterViews = {
-  /** Begins with a first snapshot, and what is remembered of the cluster. */
   add(first: ClusterSnapshot, remembered?: Remembered): void;
-  /** Goes on from what is recorded, after others have told of the cluster: what they told last is shown until there is a list of its members. */
+  /**
+   * Resumes from stored history after a takeover. The other proxy's last view is served until the first
+   * member list arrives.
+   */
   resume(first: ClusterSnapshot, recorded: Remembered): void;
-  /** Takes a view that others have made. */
+  /** Publishes a view created by another proxy. */
   show(view: ClusterView): void;
-  /** Tells whoever listens that a cluster is gone. Its numbers go on where it is added again: nobody may take a new view for an old one. */
+  /**
+   * Notifies listeners of the removal. Sequence numbers continue if the cluster is added again, so clients
+   * cannot mistake a new view for an old one.
+   */
   remove(key: string): void;
-  /** The latest; of a cluster that is gone, the last. */
+  /** Returns the latest view, also for a removed cluster. */
   view(key: string): ClusterView;
-  /** Of all clusters that there are now. */
   countMembers(): number;
   countClusters(): number;
-  /** Takes the newest snapshot of its cluster, and the events that were heard since the one before, oldest first. */
+  /** Publishes a snapshot with the events received since the previous one, oldest first. */
   publish(snapshot: ClusterSnapshot, events?: readonly LifecycleEvent[]): { view: ClusterView; delta: Delta };
-  /** Changes that others have recorded have numbers up to this one: ours go on from there. */
+  /** Makes new change IDs continue after those stored by other proxies. */
   numberFrom(lastChangeId: number): void;
-  /** The clock was set, and these are the right times for what the last snapshot says. */
+  /** Adopts the corrected timestamps of this snapshot after a clock jump. */
   redate(snapshot: ClusterSnapshot): void;
-  /** `onRemoved`: told of each cluster that was removed. Returns the way to stop listening. */
+  /** Returns an unsubscribe function. */
   listen(listener: Listener, onRemoved?: (key: string) => void): () => void;
 };
 
-/** What is remembered from before: lists newest first, and the last judgement. */
+/** State loaded from history. The lists are sorted newest first. */
 export type Remembered = Pick<ClusterView, 'changes' | 'events'> & { judged: Judged | null };
 
 const NOTHING: Remembered = { changes: [], events: [], judged: null };
 
 type Known = {
   view: ClusterView;
-  /** Is shown in its place for now. */
+  /** Served instead of `view` during a takeover. */
   shown?: ClusterView | undefined;
   began: Began;
   flaps: FlapWatch;
   judged: Judged | null;
 };
 
-/** The numbers of changes go on from `lastChangeId`, those of events from the highest that is remembered. */
+/** Change IDs continue after `lastChangeId`, and event IDs after the highest loaded one. */
 export function createClusterViews(lastChangeId = 0): ClusterViews {
   const clusters = new Map<string, Known>();
   const listeners = new Map<Listener, (key: string) => void>();
-  /** By cluster, how many members were last published. */
+  /** The last published member count per cluster. */
   const sizes = new Map<string, number>();
   let changeId = lastChangeId;
   let eventId = 0;
@@ -141,11 +150,11 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
   };
 }
 
-/** `added`: oldest first. The very same list where there is nothing to add. */
+/** `added` is sorted oldest first. Returns the same array if `added` is empty. */
 const newestFirst = <T>(added: readonly T[], list: T[], most: number): T[] =>
   added.length === 0 ? list : [...added.toReversed(), ...list].slice(0, most);
 
-/** Whether a list, newest first, is the one before with more in front. */
+/** Returns true if `list` continues `before`. Both are sorted newest first. */
 function follows<T extends { id: number; atMs: number }>(before: readonly T[], list: readonly T[]): boolean {
   const [last] = before;
   return last === undefined || list.some(({ id, atMs }) => id === last.id && atMs === last.atMs);

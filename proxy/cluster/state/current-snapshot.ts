@@ -1,29 +1,29 @@
 /**
- * The snapshot of a cluster while it is polled. What probes found is put into the list of members for many of them at once: a list
- * of a thousand, made anew with each of five hundred probes a second, would take longer than the probes.
+ * Holds the working snapshot of a polled cluster. Probe results are merged in batches, because copying a list
+ * of 1,000 members for each of 500 probes per second would cost more than the probes.
  */
 import type { Listed } from '../../lxd/endpoints.ts';
 import type { ClusterSnapshot, Member, RingState, Rings } from '../../wire/snapshot.ts';
 import { type Found, type ProbeFinding, withProbes, withRing } from './snapshot.ts';
 
 export type CurrentSnapshot = {
-  /** With all that was found so far. */
+  /** Merges the pending probe results and returns the snapshot. */
   get(): ClusterSnapshot;
-  /** Takes what was made of the last that `get` gave. */
+  /** `snapshot` must be derived from the latest result of `get`. */
   set(snapshot: ClusterSnapshot): void;
-  /** Takes how a ring stands, and leaves the list of members alone. */
+  /** Updates the state of a slow poll without merging pending probe results. */
   setRing(ring: keyof Rings, step: (was: RingState) => RingState): void;
-  /** The member of this name at this URL; undefined: it has left, moved or was renamed. */
+  /** Undefined if the member was removed or renamed, or its URL changed. */
   member(listed: Listed): Member | undefined;
-  /** Takes what a probe of the member at `url` found at `atMs`. Where nobody is there any more, that is passed over. */
+  /** Queues a probe result. It is ignored if no member has this URL anymore. */
   probed(url: string, finding: ProbeFinding, atMs: number): void;
 };
 
 export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
   let snapshot = first;
-  /** By URL, which place in the list a member had when that was last looked up. */
+  /** Cached list index by member URL. */
   let places: ReadonlyMap<string, number> = new Map();
-  /** By URL, what is not in the snapshot yet. */
+  /** Probe results by member URL that are not merged yet. */
   let found = new Map<string, Found>();
 
   const get = (): ClusterSnapshot => {
@@ -38,7 +38,7 @@ export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
       snapshot = next;
     },
     setRing(ring, step) {
-      // First, as it may call `get`, which makes another snapshot.
+      // Call `step` first, because it may call `get`, which replaces the snapshot.
       const state = step(snapshot.rings[ring]);
       snapshot = withRing(snapshot, ring, state);
     },
@@ -47,7 +47,7 @@ export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
       if (members[places.get(url) ?? -1]?.url !== url)
         places = new Map(members.map((member, place) => [member.url, place]));
       const member = members[places.get(url) ?? -1];
-      // Several may have one address.
+      // Several members can share one address.
       return member?.server_name === server_name
         ? member
         : members.find((each) => each.server_name === server_name && each.url === url);

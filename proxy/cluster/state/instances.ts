@@ -1,4 +1,4 @@
-/** The instances of a cluster: the list as it was read last, with what events told of since. */
+/** The instances of a cluster: the last fetched list, updated by later events. */
 import type { Instance } from '../../wire/instance.ts';
 import { NO_INSTANCES, compareInstances, countByMember } from '../../domain/instance.ts';
 import type { InstanceCounts } from '../../wire/vitals.ts';
@@ -8,26 +8,28 @@ const keyOf = ({ project, name }: Pick<Instance, 'project' | 'name'>): string =>
 
 export type Instances = {
   replace(list: readonly Instance[]): void;
-  /** One of them is as it says, or was not known before. */
+  /** Adds or updates an instance. */
   put(instance: Instance): void;
   remove(instance: Pick<Instance, 'project' | 'name'>): void;
-  /** Of one member, by project and name. */
+  /** Returns the instances on one member, sorted by project and name. */
   on(member: string): Instance[];
-  /** Null: none is known at all. */
+  /** Null if the list has not been loaded. */
   all(): Iterable<Instance> | null;
-  /** As `all`; the same object until anything of it is new. */
+  /** Like `all`, but returns the same array until an instance changes. */
   list(): readonly Instance[] | null;
-  /** None is known at all: nothing is counted. */
+  /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
   forget(): void;
 };
 
 export function createInstances(): Instances {
   let known: Map<string, Instance> | null = null;
-  /** Made when it is asked for; there are thousands of instances, and many members ask. */
+  /** Computed lazily and cached, because every member needs counts over thousands of instances. */
   let counted: Map<string, InstanceCounts> | null = null;
   let listed: readonly Instance[] | null = null;
-  /** The last list that `replace` took; null once anything has changed. An unchanged answer of the cluster is the same object. */
+  /**
+   * The last list passed to `replace`, or null after any change. An unchanged response yields the same array.
+   */
   let given: readonly Instance[] | null = null;
   const changed = (): void => {
     [counted, listed, given] = [null, null, null];

@@ -1,4 +1,4 @@
-/** Counts what an evacuation or restore has done to its instances so far. */
+/** Counts the instances that an evacuation or restore has moved or stopped so far. */
 import { instanceKey, isMoveCopy } from '../../domain/instance-events.ts';
 import type { MaintenanceKind } from '../../domain/operation.ts';
 import type { Instance } from '../../wire/instance.ts';

@@ -31,7 +31,7 @@ const hardware = Hardware.parse({
 });
 const facts = (extensions = ['cluster_member_state']) => serverFacts({ api_extensions: extensions });
 
-/** A register that knows of the members of a scene. */
+/** Creates member details for the members of a snapshot. */
 function begin(scene = snapshotOf()): {
   register: MemberDetails;
   fill: () => ReturnType<MemberDetails['mergeInto']>;
@@ -210,6 +210,6 @@ it('samples each probe once, however often a snapshot with it is published', () 
   for (let times = 0; times < 5; times += 1) register.record(snapshotOf());
   const other = { ...online('node-1').probe, latencyMs: 4.4, observedAtMs: NOW_MS + 1 };
   register.record(snapshotOf({ members: [online('node-1', undefined, { probe: other })] }));
-  // 2.4 ms once and 4.4 ms once.
+  // The mean of 2.4 ms and 4.4 ms.
   expect(register.series('node-1', 'hour', NOW_MS)?.latencyMs.at(-1)).toBe(3.4);
 });

@@ -1,6 +1,6 @@
 /**
- * What is known of each member of one cluster beyond the snapshot that everybody is sent: asked for by the pages of single
- * members. Kept by the member's URL, which stays when it is renamed.
+ * Per-member data that is not part of the snapshot and is requested by member pages. It is keyed by member
+ * URL, which survives a rename.
  */
 import type { Listed } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
@@ -35,29 +35,27 @@ export type SharedDetail =
 
 export type MemberDetails = {
   instances: Instances;
-  /** The list of the cluster's pools; null: not known. */
+  /** Null means that the pool list is unknown. */
   setPools(pools: StoragePool[] | null): void;
-  /** Of the pools that any member tells of. */
+  /** Returns the names of the pools reported by any member. */
   poolNames(): string[];
   updateServer(url: string, facts: ServerFacts, nowMs: number): void;
   updateState(url: string, answer: PartAnswer<MemberState>, nowMs: number): void;
   updateHardware(url: string, answer: PartAnswer<Hardware>, nowMs: number): void;
   updatePools(url: string, answer: PartAnswer<Map<string, PoolUsage>>, nowMs: number): void;
-  /** The snapshot with the numbers of its members, who of them is slow, and the totals of its pools as they are known here. */
+  /** Adds member metrics, slow-response flags and pool totals to the snapshot. */
   mergeInto(snapshot: ClusterSnapshot): ClusterSnapshot;
-  /** Samples a snapshot that was published, and forgets members that have left. */
+  /** Samples a published snapshot and drops the data of removed members. */
   record(snapshot: ClusterSnapshot): void;
-  /** All that was read, for others to take. Where it is new, the value is another object. */
+  /** Returns all data for other proxies. A part's value keeps its identity until it changes. */
   share(): Iterable<SharedDetail>;
-  /** Takes what another Rollcall shares. */
   take(detail: SharedDetail): void;
-  /** The clock was set by this much: what was read before has a wrong time, and is to be read again. */
+  /** Handles a clock jump: shifts the samples and discards other data, whose timestamps are now wrong. */
   clockSet(byMs: number): void;
-  /** Undefined where there is no such member. */
+  /** Undefined if the member does not exist. */
   detail(member: string): MemberDetail | undefined;
   hardware(member: string): HardwareAnswer | undefined;
   instancesOn(member: string): InstancesAnswer | undefined;
-  /** Of the whole cluster. */
   allInstances(): InstancesAnswer;
   series(member: string, range: RecentRange, nowMs: number): Series | undefined;
 };
@@ -69,13 +67,12 @@ export function createMemberDetails(): MemberDetails {
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
   let pools: StoragePool[] | null = null;
-  /** The list as it was when somebody last came, left, moved or was renamed. */
+  /** The member list as of the last change to a name, a URL or the membership. */
   let listed: readonly Listed[] = [];
   let members = new Map<string, Listed>();
   let instancesPart: PartState | null = null;
 
   const views = new Map<string, MemberView>();
-  /** What was sampled last. */
   const sampled = new Map<string, Pick<MemberView, 'vitals' | 'pools'>>();
 
   const recordOf = (url: string): MemberRecord => records.get(url) ?? NEW_RECORD;
@@ -89,7 +86,7 @@ export function createMemberDetails(): MemberDetails {
     return known;
   };
   const withPace = ({ url, probe }: Member): Member['probe'] => {
-    // The first is what the run before found last.
+    // Start from the baseline of the previous run, if any.
     const pace = paces.get(url) ?? createPace(probe.slow?.usualMs);
     paces.set(url, pace);
     pace.take(probe);
@@ -98,12 +95,12 @@ export function createMemberDetails(): MemberDetails {
     const { slow: _before, ...rest } = probe;
     return slow === undefined ? rest : { ...rest, slow };
   };
-  /** Made anew only when something of it is new: a thousand members are looked at with every step of the stream. */
+  /** Memoized, because every published snapshot reads this for up to 1,000 members. */
   const viewOf = ({ url, server_name }: Listed): MemberView => {
     const record = recordOf(url);
     const { state, hardware, poolUsage, server } = record;
     const counts = instances.counts(server_name);
-    // Not of the whole record: with each probe it is another one, as that the server said the same has a new time.
+    // Compare fields instead of the record, which changes with every probe because its timestamp does.
     const known = views.get(url);
     if (
       known?.state === state &&
@@ -119,7 +116,7 @@ export function createMemberDetails(): MemberDetails {
     views.set(url, view);
     return view;
   };
-  /** What `make` makes of the member of this name. */
+  /** Applies `make` to the named member, if it exists. */
   const of = <T>(name: string, make: (member: Listed) => T): T | undefined => {
     const member = members.get(name);
     return member === undefined ? undefined : make(member);
@@ -161,7 +158,7 @@ export function createMemberDetails(): MemberDetails {
       const filled = snapshot.members.map((member, place) => {
         const probe = withPace(member);
         const vitals = known[place]?.vitals ?? member.vitals;
-        // The very same where nothing is new: it is compared with the one before in several places.
+        // Preserve identity if unchanged, because several consumers compare members by reference.
         return probe === member.probe && vitals === member.vitals ? member : { ...member, probe, vitals };
       });
       return {
@@ -172,7 +169,7 @@ export function createMemberDetails(): MemberDetails {
     },
     record(snapshot) {
       instancesPart = snapshot.rings.instances;
-      // What came late from one that has left is a record too many.
+      // A late response from a removed member leaves an extra record.
       if (!isSameList(listed, snapshot.members) || records.size > listed.length) takeList(snapshot.members);
       for (const member of snapshot.members) {
         const { url, probe, vitals } = member;
@@ -230,7 +227,7 @@ export function createMemberDetails(): MemberDetails {
   };
 }
 
-/** What follows from a record, and from what it was made. */
+/** The values derived from a record, with the inputs used for memoization. */
 type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   server: ServerFacts | null;
   list: StoragePool[] | null;
@@ -239,7 +236,7 @@ type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   pools: MemberPool[] | null;
 };
 
-/** A ring's state without its pace. */
+/** Strips the interval from a slow poll's state. */
 const partOf = ({ status, failure, observedAtMs, failingSinceMs }: PartState): PartState => ({
   status,
   failure,

@@ -1,4 +1,4 @@
-/** What one member told of itself, part by part, and the numbers that follow from it. Pure. */
+/** The data reported by one member, and pure functions that derive metrics from it. */
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import type { MemberPool, MemberState, ServerFacts, StoragePool } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
@@ -12,7 +12,7 @@ export type MemberRecord = {
   server: Kept<ServerFacts>;
   state: Kept<MemberState>;
   hardware: Kept<Hardware>;
-  /** Asked for where there is no state; by the pool's name. */
+  /** By pool name. Fetched only if the member state is unavailable. */
   poolUsage: Kept<Readonly<Record<string, PoolUsage>>>;
 };
 
@@ -23,12 +23,12 @@ export const NEW_RECORD: MemberRecord = {
   poolUsage: NOTHING_KEPT,
 };
 
-/** `counts` null: the instances are not known. */
+/** `counts` is null if the instances are unknown. */
 export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): Vitals {
   const { state, hardware } = record;
   const sysinfo = state.value?.sysinfo;
   const { cpu, memory } = hardware.value ?? {};
-  // A total of 0 is that of a server that can't tell. The two have their numbers from different places and times.
+  // A total of 0 means unknown. The two endpoints use different sources and are read at different times.
   const totalBytes = memory?.total || sysinfo?.total_ram || null;
   return {
     stateAtMs: state.part.observedAtMs,
@@ -51,8 +51,8 @@ export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): V
 }
 
 /**
- * Whether the pools were last told with the state: that fails as a whole where one of them does, and LXD 5.0 has none. They
- * are then asked for one by one.
+ * True if the latest pool usage came from the member state. Pools are fetched individually on LXD 5.0, which
+ * has no state endpoint, and when one broken pool fails the whole state request.
  */
 const toldWithState = ({ state, poolUsage }: MemberRecord): boolean =>
   state.part.status === 'ok' ||
@@ -64,7 +64,6 @@ function usages(record: MemberRecord): [name: string, usage: PoolUsage][] {
   return Object.entries((toldWithState(record) ? state.value?.storage_pools : poolUsage.value) ?? {});
 }
 
-/** How the reading of the member's pools stands. */
 export const poolsPart = (record: MemberRecord): PartState =>
   toldWithState(record) ? record.state.part : record.poolUsage.part;
 
@@ -72,8 +71,8 @@ const spacesOf = (record: MemberRecord): PoolSpace[] =>
   usages(record).map(([name, { space }]) => ({ name, usedBytes: space.used, totalBytes: space.total }));
 
 /**
- * The pools of a member with what the cluster's list adds, by name; null while neither is known. A pool of the list of
- * which the member tells nothing has no space.
+ * Merges a member's pool usage with the cluster's pool list, sorted by name. Returns null if both are
+ * unknown. `space` is null for a pool that the member does not report.
  */
 export function poolsOf(record: MemberRecord, pools: readonly StoragePool[] | null): MemberPool[] | null {
   const told = new Map(usages(record));
@@ -93,7 +92,9 @@ export function poolsOf(record: MemberRecord, pools: readonly StoragePool[] | nu
   });
 }
 
-/** Drivers of LXD and Incus that keep a pool outside of the members; a server lists only those that it can use itself. */
+/**
+ * Fallback list of remote storage drivers in LXD and Incus. A server lists only the drivers that it can use.
+ */
 const REMOTE_DRIVERS: ReadonlySet<string> = new Set([
   'alletra',
   'ceph',

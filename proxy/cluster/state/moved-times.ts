@@ -1,10 +1,10 @@
-/** A snapshot after the clock of this machine was set: what this run timed before is moved along. Pure. */
+/** Shifts this run's timestamps in a snapshot after the system clock jumped. */
 import type { ClusterSnapshot, PartState, Since } from '../../wire/snapshot.ts';
 
-/** `nowMs`: by the clock as it is now; `byMs`: how much it was set forward, below 0 where it was set back. */
+/** `nowMs` is the time after the jump. `byMs` is negative for a backward jump. */
 export function withTimesMoved(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
   const { watchedSinceMs, parts, rings, leadership, began } = snapshot;
-  // What an earlier run left was timed by a clock of which nothing is known, and what came since the clock was set is right.
+  // Timestamps from earlier runs used an unknown clock, and those after the jump are already correct.
   const move = (atMs: number): number =>
     atMs >= watchedSinceMs && atMs <= nowMs - byMs ? atMs + byMs : atMs;
   const moveAny = (atMs: number | null): number | null => (atMs === null ? null : move(atMs));

@@ -1,33 +1,41 @@
-/** The operations of a cluster, put together from the list that is read now and then and the events in between. */
+/** Tracks a cluster's operations by merging the polled list with events. */
 import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
 import { compareOperations, isFinal } from '../../domain/operation.ts';
 
-/** An operation that has ended stays for people to see how. */
+/** Finished operations stay listed briefly so that users can see the result. */
 const ENDED_KEPT_MS = 30_000;
 const FAILED_KEPT_MS = 5 * 60_000;
 
-/** Whoever has the secret of such a token may download an image for as long as it is listed: nothing is being done. */
+/** An image token only permits a download while it is listed. It does not represent running work. */
 const isImageToken = ({ class: kind, subjects }: Operation): boolean =>
   kind === 'token' && subjects.some((path) => path.startsWith('/1.0/images/'));
 
 type Known = { operation: Operation; heardAtMs: number };
 
 export type Operations = {
-  /** An event: one operation is as it says. */
+  /** Applies an operation from an event. */
   hear(operation: Operation, nowMs: number): void;
-  /** The whole list, as it was when it was asked for: what it does not have any more has ended unseen. */
+  /** Applies a full list as of `requestedAtMs`. Running operations that are missing from it are removed. */
   replace(listed: readonly Operation[], askedAtMs: number, nowMs: number): void;
-  /** Those under way, latest first, then those that have ended; the same array for as long as nothing changes. */
+  /**
+   * Returns running operations, newest first, followed by finished ones. Returns the same array until one
+   * changes.
+   */
   list(nowMs: number): Operation[];
 };
 
-/** LXD's word for the place of an operation that was begun before there was a cluster; a member may be called so, too. */
+/**
+ * LXD's location for an operation that started before the server was clustered. It is also a valid member
+ * name.
+ */
 const NOWHERE = 'none';
 
-/** `isMember`: whether the cluster has a member of this name. */
 export function createOperations(isMember: (name: string) => boolean = () => false): Operations {
   const known = new Map<string, Known>();
-  /** Those that have ended and were shown for long enough. LXD 6 lists bulk operations for a day after their end. */
+  /**
+   * IDs of finished operations that are no longer shown. LXD 6 lists bulk operations for a day after they
+   * end.
+   */
   const over = new Set<string>();
   let listed: Operation[] = [];
 
@@ -37,10 +45,10 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
     const nowhere = told.location === NOWHERE && !isMember(NOWHERE);
     const operation = {
       ...told,
-      // On LXD 5.0 only events name the project.
+      // On LXD 5.0, only events include the project.
       ...(was?.project !== undefined && { project: was.project }),
       location: nowhere ? '' : told.location,
-      // The clock of its member may be ahead.
+      // The member's clock may be ahead.
       createdAtMs: was?.createdAtMs ?? notAfter(heardAtMs, told.createdAtMs),
       updatedAtMs: notAfter(heardAtMs, told.updatedAtMs),
     };
@@ -87,8 +95,8 @@ const notAfter = (nowMs: number, atMs: number | null): number | null =>
   atMs === null ? null : Math.min(atMs, nowMs);
 
 /**
- * Whether `next` is news after `was`. Events of a short operation come in any order, so what has ended stays ended, and
- * an older state does not replace a newer one.
+ * Returns true if `next` should replace `was`. Events of a short operation can arrive in any order, so a
+ * final state is never replaced, and an older state never replaces a newer one.
  */
 function follows(was: Operation, next: Operation): boolean {
   if (isFinal(was)) return false;

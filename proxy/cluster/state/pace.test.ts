@@ -3,7 +3,7 @@ import { NOW_MS, answering, silent } from '../../domain/testing/scenes.ts';
 import type { Probe } from '../../wire/snapshot.ts';
 import { createPace } from './pace.ts';
 
-/** Takes answers of these latencies, one each 2 s, and tells when it was slow. */
+/** Adds one latency every 2 s and returns the slow flag after each. */
 function slowAfter(latencies: readonly (number | null)[]): boolean[] {
   const pace = createPace();
   return latencies.map((latencyMs, index) => {

@@ -1,27 +1,30 @@
-/** How fast one member usually answers, and whether it is slow against that. */
+/** Tracks a member's baseline latency and detects when it is unusually slow. */
 import type { Probe } from '../../wire/snapshot.ts';
 
-/** So many times the usual, and so much longer (ms), is slow; a busy machine makes anybody wait a little. */
+/**
+ * A response is slow if it exceeds the baseline by both this factor and this margin. The margin absorbs
+ * delays on a busy host.
+ */
 const SLOW_TIMES = 10;
 const SLOW_BY_MS = 500;
-/** So many answers in a row: one is chance. */
+/** Requires consecutive slow responses, so that a single outlier is ignored. */
 const SLOW_IN_A_ROW = 3;
 
 /**
- * Which part of each answer goes into the usual: that follows within minutes, and what is slow becomes usual in hours. The first
- * answers count alike, as the very first is often a slow one.
+ * Weights of the moving average. The baseline follows normal responses within minutes and slow ones within
+ * hours. The first responses are weighted equally, because the very first is often slow.
  */
 const SHARE = 0.02;
 const SLOW_SHARE = 0.000_02;
 
 export type Pace = {
-  /** Takes what a probe found; the same probe only once. */
+  /** Adds a probe result. Repeated calls with the same probe are ignored. */
   take(probe: Probe): void;
-  /** Undefined: it is as fast as usual, or does not answer. */
+  /** Undefined if latency is normal or the member is not responding. */
   slow(): Probe['slow'];
 };
 
-/** `usualMs`: as far as it is known; otherwise it is what it answers first. */
+/** `usualMs` is the initial baseline. It defaults to the first measured latency. */
 export function createPace(usualMs?: number): Pace {
   let takenAtMs: number | null = null;
   let answers = 0;

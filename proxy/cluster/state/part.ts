@@ -1,4 +1,4 @@
-/** How a part that is asked for stands after an answer, good or bad. Pure. */
+/** Pure functions that compute the state of a polled part after a success or failure. */
 import type { Heard } from '../../lxd/read/read.ts';
 import type { Result } from '../../result.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
@@ -10,7 +10,7 @@ export const PENDING: PartState = {
   failingSinceMs: null,
 };
 
-/** `leftOut`: why something of it is missing all the same. */
+/** `leftOut` is the reason that some data is missing despite the success. */
 export const heardAt = (nowMs: number, leftOut: Failure | null = null): PartState => ({
   status: 'ok',
   failure: leftOut,
@@ -24,7 +24,7 @@ const STATUSES: Partial<Record<Failure['kind'], PartState['status']>> = {
   'not-implemented': 'unsupported',
 };
 
-/** A part that failed: its value and that value's time stay. */
+/** Preserves the timestamp of the last good value. */
 export const failedAt = (was: PartState, failure: Failure, nowMs: number): PartState => ({
   status: STATUSES[failure.kind] ?? 'failed',
   failure,
@@ -32,16 +32,16 @@ export const failedAt = (was: PartState, failure: Failure, nowMs: number): PartS
   failingSinceMs: was.failingSinceMs ?? nowMs,
 });
 
-/** Without it a member does not tell of its load, its memory and its pools. */
+/** Required for a member's load, memory and pool usage. */
 export const STATE_EXTENSION = 'cluster_member_state';
 
-/** The failure of what a server without an API extension does not offer. */
+/** Creates the failure for a missing API extension. */
 export const lacking = (extension: string): Failure => ({
   kind: 'not-implemented',
   message: `needs the API extension ${extension}`,
 });
 
-/** An answer of which something may have been left out. */
+/** A result whose value may be incomplete. */
 export type PartAnswer<T> =
   | { ok: true; value: T; leftOut?: Failure | null | undefined }
   | { ok: false; error: Failure };
@@ -54,7 +54,7 @@ export type Kept<T> = { part: PartState; value: T | null };
 
 export const NOTHING_KEPT: Kept<never> = { part: PENDING, value: null };
 
-/** `was` after an answer. */
+/** Applies a response. A failure preserves the last good value. */
 export const kept = <T>(was: Kept<T>, answer: PartAnswer<T>, nowMs: number): Kept<T> =>
   answer.ok
     ? { part: heardAt(nowMs, answer.leftOut), value: answer.value }

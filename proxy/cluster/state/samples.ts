@@ -1,30 +1,29 @@
-/** The numbers of one member over the last hour and day, sampled from what the probes and rings find. */
+/** In-memory metrics of one member for the last hour and day, sampled from probes and slow polls. */
 import type { Series, SeriesRange } from '../../wire/series.ts';
 import type { Probe } from '../../wire/snapshot.ts';
 import type { Vitals } from '../../wire/vitals.ts';
 import { type Track, createTrack } from './track.ts';
 
-/** What is kept at hand; what is longer ago comes from the history. */
+/** Longer ranges are read from history. */
 const RANGES = {
   hour: { stepMs: 10_000, length: 360 },
   day: { stepMs: 180_000, length: 480 },
 } as const satisfies Partial<Record<SeriesRange, { stepMs: number; length: number }>>;
 export type RecentRange = keyof typeof RANGES;
-/** A pool that comes and goes must not add a column each time. */
+/** Bounds memory use when pools are repeatedly created and deleted. */
 const MAX_POOLS = 12;
 const POOL = 'pool:';
 
 export type Samples = {
-  /** A probe that has ended. */
   probed(probe: Probe): void;
-  /** The member's numbers, and the used share of each of its pools (0 to 1), as of the times in them. */
+  /** Records the member's metrics and pool usage (0 to 1) at the timestamps in `vitals`. */
   measured(vitals: Vitals, pools: ReadonlyMap<string, number>): void;
   series(range: RecentRange, nowMs: number): Series;
-  /** Moves all of it by this much, after the clock was set. */
+  /** Shifts all samples after a clock jump. */
   move(byMs: number): void;
 };
 
-/** What the probes of the step under way have come to. */
+/** Probe totals for the current step. */
 type Tally = { step: number; asked: number; answered: number; sumMs: number; maxMs: number };
 
 function newRange(range: RecentRange): { stepMs: number; track: Track; tally: Tally } {
@@ -83,7 +82,7 @@ function count(tally: Tally, step: number, latencyMs: number | null): void {
   tally.maxMs = Math.max(tally.maxMs, latencyMs);
 }
 
-/** Values are kept in 32 bits; more digits than they hold would be made up. */
+/** Values are stored as 32-bit floats, so further digits would be noise. */
 const rounded = (values: (number | null)[], digits: number): (number | null)[] =>
   values.map((value) => (value === null ? null : Number(value.toFixed(digits))));
 

@@ -121,7 +121,7 @@ it('takes product, version and clustering from the server', () => {
     cluster: { product: 'incus', serverVersion: '6.0.4', clustered: true },
     parts: { server: { status: 'ok', observedAtMs: 5 } },
   });
-  // By what it offers: LXD 5.21 has them from its third release on.
+  // Detected by API extension, because LXD 5.21 has identities only from its third release.
   const hasIdentities = (...offered: string[]) =>
     withServer(first, { ...server, version: '5.21.1', apiExtensions: new Set(offered) }, 5).cluster
       .hasIdentities;

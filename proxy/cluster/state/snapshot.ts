@@ -1,4 +1,4 @@
-/** Folds what a roll call heard into the snapshot of a cluster. Pure: each function returns a new snapshot. */
+/** Pure functions that apply poll results to a cluster snapshot. */
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import type { ServerInfo } from '../../lxd/read/roll-call.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
@@ -32,7 +32,7 @@ export type Watched = {
   probeIntervalMs: number;
 };
 
-/** The snapshot of a cluster of which nothing has been heard yet. */
+/** Creates the snapshot of a cluster that has not responded yet. */
 export function firstSnapshot(cluster: Watched, nowMs: number): ClusterSnapshot {
   const { key, name, demo, rollCallIntervalMs, probeIntervalMs } = cluster;
   return {
@@ -71,11 +71,11 @@ const withPart = (snapshot: ClusterSnapshot, part: PartName, state: PartState): 
   parts: { ...snapshot.parts, [part]: state },
 });
 
-/** A part that was heard well, and nothing of it is kept besides that. */
+/** Marks a part as successfully read. */
 export const withHeard = (snapshot: ClusterSnapshot, part: PartName, nowMs: number): ClusterSnapshot =>
   withPart(snapshot, part, heardAt(nowMs));
 
-/** Notes why something of a part that was just heard is missing. */
+/** Records why a successfully read part is incomplete. */
 export const withLeftOut = (
   snapshot: ClusterSnapshot,
   part: PartName,
@@ -85,7 +85,7 @@ export const withLeftOut = (
     ? snapshot
     : withPart(snapshot, part, { ...snapshot.parts[part], failure: leftOut });
 
-/** A part that failed: its value and that value's time stay. */
+/** Marks a part as failed, and preserves its last value and timestamp. */
 export function withFailure(
   snapshot: ClusterSnapshot,
   part: PartName,
@@ -95,7 +95,6 @@ export function withFailure(
   return withPart(snapshot, part, failedAt(snapshot.parts[part], failure, nowMs));
 }
 
-/** How a ring stands. */
 export const withRing = (
   snapshot: ClusterSnapshot,
   ring: keyof Rings,
@@ -118,14 +117,14 @@ export function withServer(snapshot: ClusterSnapshot, server: ServerInfo, nowMs:
   };
 }
 
-/** The list as `answeringMember` gave it (null: who that was is not known). */
+/** Applies a member list. `answeringMember` is the member that returned it, or null if unknown. */
 export function withMembers(
   snapshot: ClusterSnapshot,
   listed: readonly LxdMember[],
   answeringMember: string | null,
   nowMs: number,
 ): ClusterSnapshot {
-  // What is found after a while in which there was no list began at some time in between.
+  // After a gap without a fresh list, the exact time of a status change is unknown.
   const list = snapshot.parts.members;
   const witnessed = list.status !== 'pending' && isFresh(list, snapshot, nowMs);
   const predecessor = predecessorsOf(snapshot.members, listed);
@@ -152,7 +151,7 @@ export function withMembers(
   };
 }
 
-/** The cluster has evacuated a member by itself. */
+/** Marks a member as evacuated automatically by cluster healing. */
 export const withHealed = (snapshot: ClusterSnapshot, name: string): ClusterSnapshot => ({
   ...snapshot,
   members: snapshot.members.map((member) =>
@@ -160,12 +159,15 @@ export const withHealed = (snapshot: ClusterSnapshot, name: string): ClusterSnap
   ),
 });
 
-/** An election keeps the list waiting, so that there is none before the new leader: to have seen that is to have seen it. */
+/** The list is unavailable during an election, so a new leader after a gap this short counts as observed. */
 const LONGEST_ELECTION_MS = 60_000;
 const sawElection = ({ status, observedAtMs }: PartState, nowMs: number): boolean =>
   status !== 'pending' && observedAtMs !== null && nowMs - observedAtMs <= LONGEST_ELECTION_MS;
 
-/** During an election nobody is named; the last leader then stays, until another one is. One that is renamed still leads. */
+/**
+ * No leader is listed during an election, so the previous one is retained until a new one appears. A rename
+ * is not a change of leader.
+ */
 function leadershipOf(
   members: readonly Member[],
   was: Leadership | null,
@@ -199,16 +201,16 @@ const unprobed = (nowMs: number): Probe => ({
 });
 
 /**
- * What a probe of a member found: how fast and in which version it answered, or what was wrong. `version` null: it is
- * there, and did not say more. `outOfReach`: it is there, and this machine has no way to it, so that its silence says nothing.
- * `url`: where it answers, if not at its own.
+ * The result of a probe. `version` is null if the member responded only to an anonymous request. `outOfReach`
+ * means that the member is running but this host has no route to it. `url` is set if the member responds at
+ * an address other than the listed one.
  */
 export type ProbeFinding =
   | { latencyMs: number; version: string | null; url?: string }
   | { failure: Failure }
   | { outOfReach: Failure };
 
-/** Kinds of failure in which something did answer, though not as this member of this cluster. */
+/** Failures in which a server responded, but not as this member of this cluster. */
 const WRONG: ReadonlySet<Failure['kind']> = new Set([
   'pin-mismatch',
   'untrusted',
@@ -221,10 +223,9 @@ const WRONG: ReadonlySet<Failure['kind']> = new Set([
   'garbage',
 ]);
 
-/** What a probe found, and when it ended. */
 export type Found = { finding: ProbeFinding; atMs: number };
 
-/** Records what was found, by the URLs of members; one that has left or moved meanwhile is passed over. */
+/** Applies probe results by member URL. Results for URLs that are no longer listed are ignored. */
 export const withProbes = (
   snapshot: ClusterSnapshot,
   found: ReadonlyMap<string, Found>,
@@ -253,7 +254,6 @@ function nextProbe(was: Probe, { finding, atMs: nowMs }: Found, frame: SnapshotF
   };
 }
 
-/** What a finding says of a member. */
 export function stateOf(finding: ProbeFinding): Probe['state'] {
   if ('outOfReach' in finding) return 'pending';
   if (!('failure' in finding)) return 'answering';

@@ -1,15 +1,15 @@
-/** Columns of numbers over the last so many steps of time. A step in which nothing was put stays a gap. */
+/** A ring buffer of numeric columns over fixed time steps. Steps without a value are gaps. */
 
 export type Track = {
-  /** Puts `value` for the step that `atMs` lies in, in place of what is there. Older than the track: passed over. */
+  /** Sets the value of the step that contains `atMs`. Times older than the buffer are ignored. */
   put(column: string, atMs: number, value: number): void;
   at(column: string, atMs: number): number | null;
   columns(): string[];
-  /** The whole column up to `nowMs`, oldest first; all gaps where there is no such column. */
+  /** Returns the column up to `nowMs`, oldest first. An unknown column contains only gaps. */
   read(column: string, nowMs: number): (number | null)[];
-  /** Moves all of it by this much, after the clock was set. */
+  /** Shifts all values after a clock jump. */
   move(byMs: number): void;
-  /** When the first step of `read` begins. */
+  /** Returns the start time of the first step that `read` returns. */
   fromMs(nowMs: number): number;
 };
 
@@ -19,7 +19,7 @@ export function createTrack(stepMs: number, length: number): Track {
 
   const stepOf = (atMs: number): number => Math.floor(atMs / stepMs);
   const slotOf = (step: number): number => step % length;
-  /** Steps that are passed on the way to a newer one were gaps; what stood in their slots is from a round ago. */
+  /** Clears the skipped slots, which still contain values from the previous cycle. */
   const advance = (step: number): void => {
     if (step <= newest) return;
     const first = Math.max(newest + 1, step - length + 1);

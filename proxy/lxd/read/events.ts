@@ -1,4 +1,7 @@
-/** Frames of `GET /1.0/events`, read field by field: what else they carry, secrets of tokens among it, is dropped. */
+/**
+ * Parses frames of `GET /1.0/events`. Only known fields are copied, because the others can contain token
+ * secrets.
+ */
 import { z } from 'zod';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -36,14 +39,16 @@ const OperationFrame = z.object({
 });
 const Frame = z.discriminatedUnion('type', [LifecycleFrame, OperationFrame]);
 
-/** Clocks of members differ a little. An event comes as it happens: one that is stamped further away (ms) has our time. */
+/**
+ * Events arrive immediately, so a timestamp that is further off than this is replaced with the local time.
+ */
 const MAX_SKEW_MS = 60_000;
 const skewOf = (timestamp: number | null, nowMs: number): number =>
   timestamp === null || Math.abs(timestamp - nowMs) <= MAX_SKEW_MS ? 0 : timestamp - nowMs;
 
 const orNull = (value: string | null | undefined): string | null => (value === '' ? null : (value ?? null));
 
-/** An event as we use it, or null for what is none. `nowMs` stands in for a time that a server leaves out. */
+/** Returns null for an unrecognized frame. `nowMs` is used if the frame has no timestamp. */
 export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
   const parsed = parseSoundParts(Frame, raw);
   if (!parsed.ok) return null;
@@ -72,7 +77,7 @@ export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
       action: metadata.action,
       source,
       subject: lastPart(source),
-      // LXD 5.0 names the project of an instance in the query of its path alone.
+      // LXD 5.0 gives an instance's project only in the query string of its path.
       project: orNull(metadata.project ?? projectOf(metadata.source) ?? project),
       location: orNull(location),
       requestor: metadata.requestor ?? null,

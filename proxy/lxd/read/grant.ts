@@ -1,4 +1,4 @@
-/** What the cluster grants a client certificate, asked by the client itself. */
+/** Reads the permissions that the cluster grants to the client's own certificate. */
 import { z } from 'zod';
 import { type Result, ok } from '../../result.ts';
 import type { Grant } from '../../wire/grant.ts';
@@ -6,10 +6,12 @@ import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, listOf, read, strings } from './read.ts';
 
-/** The identity type of fine-grained authorization; those of the older kind have a word in brackets behind it. */
+/**
+ * The identity type for fine-grained authorization. Legacy certificate types have a suffix in parentheses.
+ */
 const FINE_GRAINED = 'Client certificate';
 
-/** What is granted on one thing, such as `viewer` on the server, `/1.0`. */
+/** One entitlement on one entity, such as `viewer` on the server (`/1.0`). */
 const Permission = z.object({ entity_type: z.string(), url: z.string(), entitlement: z.string() });
 export type Permission = z.infer<typeof Permission>;
 const Identity = z.object({
@@ -20,13 +22,16 @@ const Identity = z.object({
 });
 const Certificate = z.object({ restricted: z.boolean(), projects: strings });
 
-/** Where identities can be told from certificates of the older kind. */
+/** Servers with this extension distinguish identities from legacy certificates. */
 export const IDENTITIES_EXTENSION = 'access_management_tls';
 
 const fetchIdentity = (client: Pick<LxdClient, 'get'>, origin: string, options: GetOptions) =>
   read(client, origin, '/1.0/auth/identities/current', Identity, options);
 
-/** What the groups of an identity grant it; null: the certificate is of the older kind, which has none. */
+/**
+ * Returns the permissions that an identity gets from its groups. Null for a legacy certificate, which has no
+ * groups.
+ */
 export async function fetchPermissions(
   client: Pick<LxdClient, 'get'>,
   origin: string,
@@ -39,8 +44,8 @@ export async function fetchPermissions(
 }
 
 /**
- * `fingerprint`: of the certificate that `client` comes with, SHA-256 as 64 lower-case hexadecimal digits. Restricted
- * certificates may read this of themselves, on LXD and Incus alike.
+ * `fingerprint` is the SHA-256 of the client's certificate, in lowercase hex. On both LXD and Incus, a
+ * restricted certificate may read its own entry.
  */
 export async function fetchGrant(
   client: Pick<LxdClient, 'get'>,

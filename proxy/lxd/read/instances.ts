@@ -1,4 +1,7 @@
-/** Instances: what runs where. API extension `instances`. Their config and devices are dropped as they are read, but for addresses. */
+/**
+ * Reads instances (API extension `instances`). Configuration and devices are dropped while parsing, except
+ * for addresses and the evacuation origin.
+ */
 import { z } from 'zod';
 import type { Instance } from '../../wire/instance.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
@@ -10,7 +13,7 @@ const address = z.string().catch('');
 const Device = z
   .object({ 'ipv4.address': address, 'ipv6.address': address })
   .catch({ 'ipv4.address': '', 'ipv6.address': '' });
-/** What stands there in place of an address. */
+/** Placeholder values that are not addresses. */
 const NO_ADDRESSES: ReadonlySet<string> = new Set(['', 'none', 'auto']);
 
 const addresses = z
@@ -23,8 +26,9 @@ const addresses = z
   );
 
 /**
- * What an interface on an OVN network was given when the instance was started; of other networks the list says nothing. By the
- * source (lxd/device/nic_ovn.go), not seen on a server. It stays when the instance stops, and is nobody's then.
+ * The addresses assigned to an OVN interface at instance start. The list has none for other networks. The key
+ * remains after the instance stops, but is then invalid. Based on lxd/device/nic_ovn.go and not verified on a
+ * server.
  */
 const GIVEN = /^volatile\..+\.last_state\.ip_addresses$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
@@ -63,22 +67,22 @@ const InstanceAnswer = z
     };
   });
 const InstancesAnswer = answerOf(InstanceAnswer);
-/** Of all projects. */
+/** Caches only the all-projects list. */
 const lastInstances = keepLastAnswers<Instance[]>('cluster');
 
-/** Nearly all of an instance is configuration, told twice. */
+/** Most of an instance's JSON is its configuration, which appears twice. */
 const withoutConfiguration = (instance: unknown): object => {
   const { config, devices: _devices, expanded_config: _expanded, ...rest } = Object(instance);
   const kept = Object.entries(Object(config)).filter(([key]) => key === ORIGIN_KEY || GIVEN.test(key));
   return { ...rest, config: Object.fromEntries(kept) };
 };
 
-/** Each instance has 2 to 4 kB: room for 30,000 of them. */
+/** Enough for 30,000 instances at 2 to 4 kB each. */
 const MAX_LIST_BYTES = 128 * 1024 * 1024;
 
 /**
- * `GET /1.0/instances?recursion=1`: those of the whole cluster in one project, or with `null` in all of them (`all-projects`,
- * API extension `instance_all_projects`). 1.5 to 4 kB for each, nearly all of it configuration.
+ * `GET /1.0/instances?recursion=1` for one project, or for all projects if `project` is null (API extension
+ * `instance_all_projects`). Covers the whole cluster.
  */
 const fetchInstances = (
   client: LxdClient,
@@ -95,7 +99,7 @@ const fetchInstances = (
     project === null ? lastInstances : undefined,
   );
 
-/** Those of all the projects that our certificate may see. */
+/** Fetches the instances of all projects that the certificate can access. */
 export const fetchAllInstances = (
   client: LxdClient,
   origin: string,
@@ -103,7 +107,7 @@ export const fetchAllInstances = (
 ): ReadResult<Instance[]> =>
   readAllProjects(client, origin, options, (project) => fetchInstances(client, origin, project, options));
 
-/** One of them, after an event that is about it; a failure of kind `not-found` once it is gone. */
+/** Fails with kind `not-found` if the instance was deleted. */
 export const fetchInstance = (
   client: LxdClient,
   origin: string,

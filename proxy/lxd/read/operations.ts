@@ -1,4 +1,4 @@
-/** `GET /1.0/operations`: what the cluster is doing, and the same as it comes in events of type `operation`. */
+/** Reads `GET /1.0/operations`. Events of type `operation` use the same schema. */
 import { z } from 'zod';
 import type { Operation } from '../../wire/operation.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
@@ -7,14 +7,14 @@ import { progressOf } from './progress.ts';
 import { inProject, readAllProjects } from './projects.ts';
 import { type ReadResult, instant, read, text } from './read.ts';
 
-/** What is listed of one operation: hundreds of instances may be its subject. */
+/** An operation can affect hundreds of instances. */
 const MAX_SUBJECTS = 20;
-/** Of LXD's free texts. */
+/** Limit for free-text fields. */
 const MAX_CHARS = 500;
 
 const Requestor = z.object({ username: text(), protocol: text() });
 
-/** What LXD 6 says that an operation acts on; an evacuation names the instance that moves now. */
+/** The entity that an LXD 6 operation acts on. For an evacuation, it is the instance being moved. */
 const ActsOn = z.object({ entity_url: z.string() });
 const actsOn = (metadata: unknown): string[] => {
   const named = ActsOn.safeParse(metadata);
@@ -27,7 +27,7 @@ function instanceProject(urls: readonly string[]): Pick<Operation, 'project'> {
   return project === null ? {} : { project: project.slice(0, MAX_CHARS) };
 }
 
-/** Field by field, so that nothing else comes through; of `metadata` the progress and what it acts on alone. */
+/** Copies only known fields. From `metadata`, only the progress and the entity URL are used. */
 export const OperationAnswer = z
   .object({
     id: z.string(),
@@ -46,7 +46,7 @@ export const OperationAnswer = z
       .nullish()
       .catch(null)
       .transform((resources) => {
-        // Instances stand there twice, also by their name of old.
+        // Instances are also listed under the legacy key `containers`.
         const { containers, ...others } = resources ?? {};
         const lists = 'instances' in others ? Object.values(others) : [containers, ...Object.values(others)];
         return lists.flatMap((urls) => urls ?? []).filter((url) => url !== '');
@@ -74,8 +74,8 @@ const OperationsAnswer = z
   .transform((byStatus) => Object.values(byStatus ?? {}).flat());
 
 /**
- * Those of every member: the one that is asked asks the others that are online. `parameters`: of which project, as
- * `inProject` has it; '' where the server knows none (no API extension `operations_get_query_all_projects`).
+ * Covers all members, because the server queries the other online members. `parameters` comes from
+ * `inProject`, or is empty if the server lacks the API extension `operations_get_query_all_projects`.
  */
 const fetchOperations = (
   client: LxdClient,
@@ -92,8 +92,8 @@ const fetchOperations = (
   );
 
 /**
- * Those of all the projects that our certificate may see; `byProject`: the server has
- * `operations_get_query_all_projects`. An empty list is no sign of anything here: mostly there are none.
+ * Fetches the operations of all projects that the certificate can access. Set `byProject` if the server has
+ * `operations_get_query_all_projects`. An empty list is normal and does not indicate missing access.
  */
 export async function fetchAllOperations(
   client: LxdClient,

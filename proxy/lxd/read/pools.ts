@@ -1,4 +1,4 @@
-/** Storage pools: what there are, and how full one is at the server that is asked. API extension `storage`. */
+/** Reads storage pools and their usage on the queried server. API extension `storage`. */
 import { z } from 'zod';
 import { ok } from '../../result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
@@ -12,27 +12,30 @@ const PoolAnswer = z.object({ name: z.string(), driver: text(), description: tex
 const PoolsAnswer = answerOf(PoolAnswer);
 
 /**
- * Space or inodes of a pool. Go leaves out a `used` of 0. More used than there is, is no reading: an unsigned number that
- * went below zero, or a thin pool that counts what others share.
+ * Space or inode usage. Go omits `used` if it is 0. A `used` above `total` is invalid: it comes from an
+ * unsigned underflow, or from a thin pool that counts shared data.
  */
 const Usage = z
   .object({
     used: z.nullish(Amount).transform((used) => used ?? 0),
     total: Amount,
   })
-  .refine(isPossibleUse, { error: "more is used than there is, which can't be" });
-/** A block driver has no inodes and leaves them out, or at 0. */
+  .refine(isPossibleUse, { error: 'the used amount exceeds the total' });
+/** Block drivers omit inodes or report 0. */
 export const PoolUsage = z.object({
   space: Usage,
   inodes: orNull(Usage),
 });
 export type PoolUsage = z.infer<typeof PoolUsage>;
 
-/** `GET /1.0/storage-pools?recursion=1`, one list for the cluster. Incus refuses it to a restricted certificate, with 500. */
+/**
+ * `GET /1.0/storage-pools?recursion=1`, for the whole cluster. Incus returns 500 for a restricted
+ * certificate.
+ */
 const fetchPools = (client: LxdClient, origin: string, options: GetOptions): ReadResult<StoragePool[]> =>
   read(client, origin, '/1.0/storage-pools?recursion=1', PoolsAnswer, options);
 
-/** `GET /1.0/storage-pools/NAME`: which Incus grants to the same certificate. */
+/** `GET /1.0/storage-pools/NAME`, which Incus allows for a restricted certificate. */
 const fetchPool = (
   client: LxdClient,
   origin: string,
@@ -41,7 +44,7 @@ const fetchPool = (
 ): ReadResult<StoragePool> =>
   read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}`, PoolAnswer, options);
 
-/** `GET /1.0/storage-pools/NAME/resources`, bytes and counts, as the server that is asked sees the pool. */
+/** `GET /1.0/storage-pools/NAME/resources`: bytes and inode counts on the queried server. */
 export const fetchPoolUsage = (
   client: LxdClient,
   origin: string,
@@ -50,12 +53,12 @@ export const fetchPoolUsage = (
 ): ReadResult<PoolUsage> =>
   read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`, PoolUsage, options);
 
-/** 500 is what Incus says of lists that may not be read, too. */
+/** Incus also returns 500 when access to a list is denied. */
 const REFUSALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
 
 /**
- * All pools. Incus refuses the list to a restricted certificate, as an error of its own, but none of the pools in it:
- * those that are known by name otherwise, as from the states of members, are then read one by one.
+ * Fetches all pools. Incus denies a restricted certificate the list but not individual pools, so the fallback
+ * fetches each of `names`, which come from the member states.
  */
 export async function fetchAllPools(
   client: LxdClient,

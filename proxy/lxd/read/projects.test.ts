@@ -9,7 +9,7 @@ import { onlyGets } from '../testing/only-gets.ts';
 const ORIGIN = 'https://node-1:8443';
 const OPTIONS = { deadlineMs: 1000 };
 
-/** A server that lists these projects. */
+/** A client stub that returns these projects. */
 const listing = (projects: string[] | null): LxdClient =>
   onlyGets(async () =>
     ok({
@@ -86,7 +86,7 @@ describe('a list over all projects', () => {
   it('is refused to one who sees no project', async () => {
     const { result } = await read(listing([]), { all: fails('forbidden') });
     expect(result).toMatchObject({
-      error: { message: 'our certificate may see no project' },
+      error: { message: 'the client certificate has no access to any project' },
     });
   });
 

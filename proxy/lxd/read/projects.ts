@@ -1,19 +1,19 @@
-/** Projects: which of them our certificate may see, and how a list is read that it may see only project by project. */
+/** Lists the projects that the certificate can access, and reads lists project by project when necessary. */
 import { z } from 'zod';
 import { err, ok } from '../../result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read } from './read.ts';
 
-/** A certificate that names more projects than this is asked for in a row of questions that has an end. */
+/** Bounds the number of sequential per-project requests. */
 const MAX_PROJECTS = 200;
 
 const NO_PROJECTS: Failure = {
   kind: 'forbidden',
-  message: 'our certificate may see no project',
+  message: 'the client certificate has no access to any project',
 };
 
-/** The parameter of a list; null: of all projects. */
+/** Returns the query parameter for one project, or for all projects if `project` is null. */
 export const inProject = (project: string | null): string =>
   project === null ? 'all-projects=true' : `project=${encodeURIComponent(project)}`;
 
@@ -31,9 +31,9 @@ function nameIn(url: string): string | null {
 }
 
 /**
- * `GET /1.0/projects`, API extension `projects`: names of those that our certificate may see. A failure of kind `forbidden`
- * when there are none, for there is always one: Incus answers a restricted certificate that names none with empty lists,
- * which must not pass for a cluster without instances.
+ * `GET /1.0/projects` (API extension `projects`). Every server has a project, so an empty list fails with
+ * kind `forbidden`. Incus returns empty lists to a restricted certificate without projects, which must not
+ * look like a cluster without instances.
  */
 export async function fetchProjects(
   client: LxdClient,
@@ -44,12 +44,12 @@ export async function fetchProjects(
   return answer.ok && answer.value.value.length === 0 ? err(NO_PROJECTS) : answer;
 }
 
-/** Incus says 500 of lists that may not be read, as it says of everything that goes wrong. */
+/** Incus returns 500 for a denied list, as it does for any other error. */
 const MAYBE_REFUSED: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
 
 /**
- * A list over all the projects that we may see. In one question where that is granted; LXD from 5.21 on and Incus 7 refuse it
- * to a restricted certificate, whose projects are then asked for one after the other.
+ * Reads a list across all accessible projects, in one request if possible. LXD 5.21 and later and Incus 7
+ * deny that to a restricted certificate, so the fallback queries the projects sequentially.
  */
 export async function readAllProjects<T>(
   client: LxdClient,
@@ -61,7 +61,7 @@ export async function readAllProjects<T>(
   const empty = all.ok && all.value.value.length === 0;
   if (all.ok ? !empty : !MAYBE_REFUSED.has(all.error.kind)) return all;
   const projects = await fetchProjects(client, origin, options);
-  // Where no other question is answered either, the server's own error tells the most.
+  // If the fallback fails too, the server's original error is more useful.
   const failed = (failure: { ok: false; error: Failure }) =>
     !all.ok && all.error.kind === 'lxd-error' ? all : failure;
   if (!projects.ok) return failed(projects);
@@ -80,6 +80,6 @@ export async function readAllProjects<T>(
     } else if (answer.error.kind === 'not-found') gone = answer.error;
     else return failed(answer);
   }
-  // One that was deleted since it was listed has nothing in it any more.
+  // A project that was deleted after it was listed counts as empty.
   return gone === null || answered ? ok({ value: found, origin, ms, leftOut }) : failed(err(gone));
 }

@@ -13,7 +13,7 @@ import { onlyGets } from '../testing/only-gets.ts';
 const ORIGIN = 'https://node-1:8443';
 const OPTIONS = { deadlineMs: 1000 };
 
-/** A cluster that answers one question, with this metadata or as this error, and what it was asked. */
+/** A client stub that returns this metadata or error and records the requested paths. */
 function answering(metadata: unknown, error?: { code: number; text: string }) {
   const asked: string[] = [];
   const envelope =
@@ -33,7 +33,7 @@ function answering(metadata: unknown, error?: { code: number; text: string }) {
   });
   return { client, asked };
 }
-/** What was read; the failure where it was not. */
+/** Returns the parsed value or the failure. */
 const valueOf = (answer: Awaited<ReadResult<unknown>>): unknown =>
   answer.ok ? answer.value.value : answer.error;
 
@@ -249,7 +249,7 @@ describe('what can not be in the state of a member', () => {
     logical_cpus: 8,
   };
   const well = { space: { used: 1e11, total: 1e12 }, inodes: null };
-  // An unsigned difference that went below zero, as JSON carries it.
+  // An unsigned 64-bit underflow, as parsed from JSON.
   const BELOW_ZERO = 18446744073709547520;
 
   it.each([

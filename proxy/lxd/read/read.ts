@@ -1,4 +1,7 @@
-/** How an endpoint is read: asked at one server, its envelope taken off, its content parsed by a narrow schema. */
+/**
+ * Shared code for reading an endpoint: sends the request, unwraps the envelope and parses the content with a
+ * schema.
+ */
 import { z } from 'zod';
 import { type Result, ok } from '../../result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
@@ -6,14 +9,14 @@ import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelopeParts } from '../envelope.ts';
 import type { SoundParts } from '../sound-parts.ts';
 
-/** Go sends null for an empty list or map, and an older server sends nothing. */
+/** Go sends null for an empty list or map, and older servers omit the field. */
 export const listOf = <T extends z.core.$ZodType>(item: T) =>
   z.nullish(z.array(item)).transform((list) => list ?? []);
 export const strings = listOf(z.string());
-/** A list that is the whole answer, and so has to be there. */
+/** A list that is the entire response. It may be null but not missing. */
 export const answerOf = <T extends z.core.$ZodType>(item: T) =>
   z.nullable(z.array(item)).transform((list) => list ?? []);
-/** What an extension adds is null at a server without it. */
+/** For fields added by an API extension, which are null on servers without it. */
 export const orNull = <T extends z.core.$ZodType>(schema: T) =>
   z.nullish(schema).transform((value) => value ?? null);
 export const stringMap = z
@@ -26,7 +29,7 @@ export const text = (otherwise = ''): z.ZodType<string> =>
     .nullish()
     .transform((value) => (value === null || value === undefined || value === '' ? otherwise : value));
 
-/** A time as Go writes it, as ms UTC; null where there is none, which Go writes as the year 1. */
+/** Parses a Go timestamp to Unix ms. Go's zero time (year 1) becomes null. */
 export const instant = z
   .string()
   .nullish()
@@ -35,23 +38,19 @@ export const instant = z
     return Number.isNaN(atMs) || atMs <= 0 ? null : atMs;
   });
 
-/**
- * A value, who gave it and how long that took. `leftOut`: why something of it is missing, for it made no sense; null:
- * nothing is.
- */
+/** A parsed response with its origin and duration. `leftOut` is set if invalid parts were dropped. */
 export type Heard<T> = { value: T; origin: string; ms: number; leftOut?: Failure | null | undefined };
 export type ReadResult<T> = Promise<Result<Heard<T>, Failure>>;
 
 type Parsed<T> = Result<SoundParts<T>, Failure>;
 
-/** The place for the last answer to a question, and what that was parsed as. */
 type Kept<T> = { last: { body: Buffer; parsed: Parsed<T> } | null };
 
 export type LastAnswers<T> = (client: object, origin: string) => Kept<T>;
 
 /**
- * Keeps the last answer to one frequent question, so that the same bytes are not parsed again. `about`: with `server` one answer is kept
- * for each server, with `cluster` one for all.
+ * Caches the last response of a frequently polled endpoint, so that identical bytes are not parsed again.
+ * `scope` selects one entry per server or one per cluster.
  */
 export function keepLastAnswers<T>(about: 'server' | 'cluster'): LastAnswers<T> {
   const known = new WeakMap<object, Map<string, Kept<T>>>();
@@ -64,14 +63,14 @@ export function keepLastAnswers<T>(about: 'server' | 'cluster'): LastAnswers<T> 
   };
 }
 
-/** A short body is part of a block that many buffers share, and would keep all of that. */
+/** A short body is a slice of Node's shared buffer pool and would retain the whole block. */
 function copyToKeep(body: Buffer): Buffer {
   const own = Buffer.allocUnsafeSlow(body.length);
   body.copy(own);
   return own;
 }
 
-/** `GET origin + path`, its `metadata` parsed by `schema`. */
+/** Sends `GET origin + path` and parses its `metadata` with `schema`. */
 export async function read<T>(
   client: Pick<LxdClient, 'get'>,
   origin: string,

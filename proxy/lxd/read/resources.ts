@@ -1,11 +1,14 @@
-/** `GET /1.0/resources`: what a server is made of, and how much memory it uses. API extension `resources`. */
+/** `GET /1.0/resources`: a server's hardware and memory usage. API extension `resources`. */
 import { z } from 'zod';
 import { Hardware } from '../../wire/hardware.ts';
 import { possibleUse } from '../../domain/vitals.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read } from './read.ts';
 
-/** What Linux says of a link whose speed it can't tell, as that of a virtual machine: -1, in the sizes that it had over the years. */
+/**
+ * Linux reports an unknown link speed, as in a virtual machine, as -1. It appears as an unsigned 16-bit or
+ * 32-bit value.
+ */
 const NO_SPEEDS: readonly (number | null)[] = [2 ** 16 - 1, 2 ** 32 - 1];
 
 const withPossibleNumbers = ({ memory, network, ...hardware }: Hardware): Hardware => ({
@@ -33,7 +36,7 @@ const withPossibleNumbers = ({ memory, network, ...hardware }: Hardware): Hardwa
 
 const ResourcesAnswer = z.pipe(Hardware, z.transform(withPossibleNumbers));
 
-/** Of the server that is asked. Collected anew at each call, which takes it 5 to 20 ms. */
+/** The queried server collects this data on every request, which takes 5 to 20 ms. */
 export const fetchResources = (
   client: LxdClient,
   origin: string,

@@ -1,27 +1,29 @@
-/** What a certificate may read, and what it may not change: tried at the cluster itself, where nothing comes of it. */
+/** Tests a certificate's read and write permissions on the cluster, using requests that change no data. */
 import { randomBytes } from 'node:crypto';
 import { ok } from '../../result.ts';
 import type { LxdClient } from '../client.ts';
 import { IDENTITIES_EXTENSION, type Permission, fetchPermissions } from './grant.ts';
 import { fetchProjects } from './projects.ts';
 
-/** `allowed`, `refused`: as the server says. `unsupported`: it has no such thing. `unknown`: it did not say. */
+/**
+ * `unsupported` means that the server lacks the endpoint, and `unknown` that the response was inconclusive.
+ */
 export type Right = 'allowed' | 'refused' | 'unsupported' | 'unknown';
 
 export type Tried = { what: string; right: Right };
 
 export type Rights = { reads: Tried[]; writes: Tried[] };
 
-/** Of what was tried, that of which the server said so. */
+/** Returns the labels of the checks that had this result. */
 export const thoseWith = (right: Right, tried: readonly Tried[]): string[] =>
   tried.filter((each) => each.right === right).map(({ what }) => what);
 
-/** Whoever may change one of these may have members evacuated. */
+/** Write access to either of these allows evacuating members. */
 const WHOLE: ReadonlySet<string> = new Set(['cluster members', 'the cluster']);
 export const mayMaintain = ({ writes }: Rights): boolean =>
   thoseWith('allowed', writes).some((what) => WHOLE.has(what));
 
-/** `listedByProject`: the API extension from which on the list holds what is in the projects that one may see. */
+/** `listedByProject` is the API extension with which the server filters the list by accessible projects. */
 const READS: readonly (readonly [what: string, path: string, listedByProject?: string])[] = [
   ['members', '/1.0/cluster/members'],
   ['groups', '/1.0/cluster/groups'],
@@ -33,8 +35,8 @@ const READS: readonly (readonly [what: string, path: string, listedByProject?: s
 ];
 
 /**
- * Deletions of what is not there: a certificate that may not do so is refused before anybody looks, and one that may is told
- * that there is none of that name. One that names projects may change what is in them.
+ * Each check deletes a nonexistent object. The server rejects an unauthorized certificate before the lookup,
+ * and returns 404 to an authorized one. A certificate restricted to projects may modify their contents.
  */
 const WRITES: readonly (readonly [what: string, path: (nobody: string) => string])[] = [
   ['instances', (nobody) => `/1.0/instances/${nobody}`],
@@ -46,7 +48,7 @@ const WRITES: readonly (readonly [what: string, path: (nobody: string) => string
 
 const ANSWER_WITHIN_MS = 30_000;
 
-/** `extensions`: of the API, which the server has. */
+/** `extensions` are the server's API extensions. */
 export async function tryRights(
   client: LxdClient,
   origin: string,
@@ -61,7 +63,7 @@ export async function tryRights(
   return {
     reads: await Promise.all(
       READS.map(async ([what, path, listedByProject]) => {
-        // Whoever may see no project gets an empty list.
+        // A certificate without projects gets an empty list instead of an error.
         const isHidden = seesNoProject && listedByProject !== undefined && extensions.has(listedByProject);
         return { what, right: isHidden ? 'refused' : await rightOf(client, origin, 'GET', path) };
       }),
@@ -85,15 +87,15 @@ export async function tryRights(
 const ONLY_VIEWS = /^(?:can_view|viewer$)/;
 
 /**
- * An identity is told of nothing that it may not see, whether it is there or not, so that nothing follows from deletions; but the
- * server lists what its groups grant.
+ * For an identity, the server hides whether an inaccessible object exists, so test deletions prove no
+ * permission. The listed group permissions are used instead.
  */
 const changesIn = (permissions: readonly Permission[]): Tried[] =>
   [...new Set(permissions.filter(({ entitlement }) => !ONLY_VIEWS.test(entitlement)).map(placeOf))].map(
     (what) => ({ what, right: 'allowed' }),
   );
 
-/** `the cluster`, `project web`, `instance web-1`. */
+/** Returns a label such as `the cluster`, `project web` or `instance web-1`. */
 function placeOf({ entity_type, url }: Permission): string {
   const [path = ''] = url.split('?', 1);
   return entity_type === 'server'

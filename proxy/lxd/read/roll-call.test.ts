@@ -15,7 +15,7 @@ beforeAll(async () => {
   certificate = await selfSigned({ commonName: 'root@test', usage: 'server', fromMs: Date.now(), years: 1 });
 });
 
-/** A server that answers every question with this `metadata`, and a client for it. */
+/** Starts a server that always returns this `metadata`, and creates a client for it. */
 async function serverSaying(metadata: unknown): Promise<{ client: LxdClient; origin: string }> {
   const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
   const { origin } = await startTlsServer(certificate, (socket) => void socket.write(httpAnswer(body)));

@@ -1,4 +1,4 @@
-/** The endpoints that a roll call reads: one function each, with the narrow schema of what we use of its answer. */
+/** The endpoints used by the member list poll. Each schema covers only the fields that Rollcall uses. */
 import { z } from 'zod';
 import { err, ok } from '../../result.ts';
 import type { ServerFacts } from '../../wire/detail.ts';
@@ -46,9 +46,9 @@ const Environment = z.object({
   certificate_fingerprint: text(),
 });
 
-/** Hundreds of names, of which all members of a cluster have the same: they share a list, by what it says. */
+/** Interns the API extension lists, which contain hundreds of names and are the same on all members. */
 const known = new Map<string, { list: string[]; set: ReadonlySet<string> }>();
-/** A cluster has two versions at most, but for those that were there before. */
+/** A cluster runs at most two versions at a time. The remaining entries cover earlier versions. */
 const MOST_KNOWN = 8;
 function shared(list: string[]): { list: string[]; set: ReadonlySet<string> } {
   const names = list.join();
@@ -81,18 +81,17 @@ const ServerAnswer = z
     };
     return { auth, info };
   });
-/** Every member is asked with each probe. */
+/** Cached because every probe requests this endpoint. */
 const lastServers = keepLastAnswers<z.infer<typeof ServerAnswer>>('server');
 
-/** What `GET /1.0` says of the server that answers. It needs no database, so it answers without quorum, too. */
+/** The result of `GET /1.0`. That endpoint needs no database, so it also responds without quorum. */
 export type ServerInfo = {
   product: 'lxd' | 'incus';
-  /** The answering member's own name. */
   serverName: string;
   version: string;
   clustered: boolean;
   apiExtensions: ReadonlySet<string>;
-  /** All that it says of itself, for the page of the member. */
+  /** Server details for the member page. */
   facts: ServerFacts;
 };
 
@@ -116,7 +115,10 @@ const MemberAnswer: z.ZodType<LxdMember> = z.object({
 
 const Named = z.object({ server_name: z.string().min(1) });
 
-/** With a member that has no name no list can be told: to leave that one out would look as if it had left the cluster. */
+/**
+ * A nameless member invalidates the whole list, because dropping it would look like a removal from the
+ * cluster.
+ */
 const MembersAnswer = z
   .array(z.unknown())
   .refine((members) => members.every((member) => Named.safeParse(member).success), {
@@ -135,8 +137,8 @@ const GroupsAnswer = answerOf(GroupAnswer);
 const lastGroups = keepLastAnswers<ClusterGroup[]>('cluster');
 
 /**
- * `GET /1.0`: an untrusted client gets a 200, too, and no environment. `target`: the member that is to tell of itself,
- * through the one that is asked; null: that one. It takes the database to know the target.
+ * `GET /1.0`. An untrusted client also gets status 200, but no environment. If `target` is set, the request
+ * is forwarded to that member, which requires the database.
  */
 export async function fetchServer(
   client: Pick<LxdClient, 'get'>,
@@ -160,14 +162,17 @@ export async function fetchServer(
   return ok({ ...answer.value, value: info });
 }
 
-/** `GET /1.0/cluster`: `enabled` is false at a server that was removed from the cluster. */
+/** `GET /1.0/cluster`. `enabled` is false on a server that was removed from the cluster. */
 export const fetchCluster = (
   client: LxdClient,
   origin: string,
   options: GetOptions,
 ): ReadResult<ClusterInfo> => read(client, origin, '/1.0/cluster', ClusterAnswer, options);
 
-/** `GET /1.0/cluster/members?recursion=1`, in the order of joining. Any member answers for all; needs the database leader. */
+/**
+ * `GET /1.0/cluster/members?recursion=1`, in join order. Any member returns the full list, but only if there
+ * is a database leader.
+ */
 export const fetchMembers = (
   client: Pick<LxdClient, 'get'>,
   origin: string,

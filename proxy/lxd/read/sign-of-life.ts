@@ -1,4 +1,4 @@
-/** Whether a server is there that keeps us waiting. */
+/** Checks whether a server that blocks authenticated requests is still running. */
 import { once } from 'node:events';
 import { z } from 'zod';
 import type { Clock } from '../../clock.ts';
@@ -8,27 +8,29 @@ import type { Turns } from '../turns.ts';
 import { type ReadResult, read } from './read.ts';
 import { type ServerInfo, fetchServer } from './roll-call.ts';
 
-/** `GET /1.0` comes within milliseconds; who takes this long is kept from answering. */
+/** `GET /1.0` normally takes milliseconds, so a request that takes this long is blocked. */
 const KEPT_WAITING_MS = 1000;
 
 const Open = z.object({ auth: z.string() });
 
-/** The failures of a server that may be well itself. */
+/** Failures that a running server can also produce. */
 const mayLive = ({ kind }: Failure): boolean => kind === 'timeout' || kind === 'lxd-error';
 
 export type SignOptions = GetOptions & {
   clock: Clock;
-  /** Without a turn of its own the second question takes the place of the first, when that has ended. */
+  /** If no slot is free, the anonymous request waits for the first request to end and uses its slot. */
   turns?: Turns;
-  /** Resolves when the second question may begin, which takes a connection of its own. */
+  /** Resolves when the anonymous request, which needs its own connection, may start. */
   spacing?: (() => Promise<void>) | undefined;
-  /** The server is there, and does not answer those whom it may know. `ms`: how fast it answered a stranger. */
+  /**
+   * Called with the latency if the server responds to the anonymous request but not the authenticated one.
+   */
   onSign(ms: number): void;
 };
 
 /**
- * `GET /1.0`, and while that is not answered, the same without our certificate. LXD 6 looks clients up in the cluster
- * database and keeps them waiting for as long as it has no leader, but answers strangers at once.
+ * Sends `GET /1.0` and, if it blocks, repeats it without the client certificate. LXD 6 looks up clients in
+ * the cluster database and blocks while there is no leader, but responds to anonymous requests immediately.
  */
 export function fetchServerOrSign(
   client: LxdClient,
@@ -49,11 +51,14 @@ export function fetchServerOrSign(
   });
 }
 
-/** Whether a sign of life would add nothing to an answer. */
+/** Returns true if a liveness check would add no information. */
 const isSettled = (answer: Awaited<ReadResult<ServerInfo>>, { signal }: GetOptions): boolean =>
   answer.ok || !mayLive(answer.error) || signal?.aborted === true;
 
-/** Apart, since a thousand members are asked each 2 s, and hardly any of them keeps us waiting. */
+/**
+ * A separate function keeps the common path cheap: up to 1,000 members are probed every 2 s, and few of them
+ * block.
+ */
 async function askForSign(
   client: LxdClient,
   origin: string,

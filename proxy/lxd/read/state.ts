@@ -7,10 +7,9 @@ import type { GetOptions, LxdClient } from '../client.ts';
 import { PoolUsage } from './pools.ts';
 import { type ReadResult, orNull, read } from './read.ts';
 
-/** What is absent, or can't be, is null from here on. */
+/** Missing and invalid values become null. */
 const amount = orNull(Amount);
 
-/** Whether no more is free than there is; `free` is at fault where it is not. */
 const isPossibleFree = (free: number | null, total: number | null): boolean =>
   free === null || total === null || isPossibleUse({ used: free, total });
 
@@ -29,11 +28,11 @@ const SysinfoAnswer = z
   })
   .refine(({ free_ram, total_ram }) => isPossibleFree(free_ram, total_ram), {
     path: ['free_ram'],
-    error: "more is free than there is, which can't be",
+    error: 'the free amount exceeds the total',
   })
   .refine(({ free_swap, total_swap }) => isPossibleFree(free_swap, total_swap), {
     path: ['free_swap'],
-    error: "more is free than there is, which can't be",
+    error: 'the free amount exceeds the total',
   });
 
 const StateAnswer: z.ZodType<MemberState> = z.object({
@@ -44,7 +43,7 @@ const StateAnswer: z.ZodType<MemberState> = z.object({
     .transform((pools) => pools ?? {}),
 });
 
-/** Asked of the member itself: the same question to another one hangs for as long as the member is frozen. */
+/** Send this to the member itself. A forwarded request hangs for as long as the member is frozen. */
 export const fetchMemberState = (
   client: LxdClient,
   origin: string,

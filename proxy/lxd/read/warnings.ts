@@ -1,4 +1,4 @@
-/** `GET /1.0/warnings`: what LXD warns of. API extension `warnings`; refused to a restricted certificate. */
+/** `GET /1.0/warnings` (API extension `warnings`). Denied to restricted certificates. */
 import { z } from 'zod';
 import type { Warning } from '../../wire/warning.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
@@ -25,7 +25,7 @@ const WarningAnswer = z
   }));
 const WarningsAnswer = answerOf(WarningAnswer);
 
-/** All of them, the resolved ones, which stay listed, too. */
+/** Includes resolved warnings, which the server continues to list. */
 export const fetchWarnings = (
   client: LxdClient,
   origin: string,

@@ -1,18 +1,18 @@
-/** Our side of a connection in tests: a client that ends with its test. */
+/** Creates clients that are closed when their test ends. */
 import { onTestFinished } from 'vitest';
 import { type LxdClient, createLxdClient } from '../client.ts';
 import type { PinnedIdentity } from '../pinned-connector.ts';
 
 type Simulated = { viewer: { certPem: string; keyPem: string }; serverFingerprint: string };
 
-/** How a simulated cluster is to be reached by one who may view everything. */
+/** Returns the simulator's viewer certificate and pin. */
 export const identityFor = ({ viewer, serverFingerprint }: Simulated): PinnedIdentity => ({
   clientCertPem: viewer.certPem,
   clientKeyPem: viewer.keyPem,
   serverFingerprint,
 });
 
-/** `atEnd`: as for the servers beside this. */
+/** Concurrent tests must pass the `onTestFinished` of their own context as `atEnd`. */
 export function connectAs(
   identity: PinnedIdentity,
   atEnd: typeof onTestFinished = onTestFinished,

@@ -1,4 +1,4 @@
-/** Certificates that an authority issued, as for tests of who may vouch for a server. */
+/** Creates test CAs and the certificates that they issue. */
 import 'reflect-metadata';
 import { X509Certificate, webcrypto } from 'node:crypto';
 import {
@@ -16,7 +16,7 @@ const DAY_MS = 86_400_000;
 export type Issued = { certPem: string; keyPem: string; fingerprint: string };
 export type IssuingAuthority = {
   caPem: string;
-  /** For a host name; `endsInDays` below 0: it has expired. */
+  /** Issues a certificate for a host name. A negative `endsInDays` creates an expired one. */
   issue(name: string, endsInDays?: number): Promise<Issued>;
 };
 

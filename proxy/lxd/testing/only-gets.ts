@@ -1,4 +1,4 @@
-/** A client of nothing but a function that answers. */
+/** A client stub that implements only `get`. */
 import type { LxdClient } from '../client.ts';
 
 export const onlyGets = (get: LxdClient['get']): LxdClient => ({

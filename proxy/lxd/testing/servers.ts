@@ -1,6 +1,6 @@
 /**
- * Servers for tests of the connection: each ends with its test. A test that runs beside others has to say when it ends,
- * by the `onTestFinished` of its own context.
+ * Servers for connection tests. Each is closed when its test ends. Concurrent tests must pass the
+ * `onTestFinished` of their own context.
  */
 import { type Server, type Socket, connect, createServer } from 'node:net';
 import { type TLSSocket, type TlsOptions, createServer as createTlsServer } from 'node:tls';
@@ -30,18 +30,18 @@ function originOf(server: Server): string {
   return `https://127.0.0.1:${address.port}`;
 }
 
-/** An origin that takes connections and never says a word, as a frozen member does. */
+/** Accepts connections but never sends data, like a frozen member. */
 export const startDeafServer = (atEnd: AtEnd = onTestFinished): Promise<string> =>
   listen(createServer(), atEnd);
 
 export type HeldRelay = {
   origin: string;
   connections(): number;
-  /** From now on what comes is passed on, what has come before first. */
+  /** Starts forwarding, beginning with the buffered data. */
   release(): void;
 };
 
-/** A way to `target` that is blocked at first: it takes connections, and the server hears nothing of them. */
+/** A TCP relay to `target` that accepts connections but forwards no data until it is released. */
 export async function startHeldRelay(target: string): Promise<HeldRelay> {
   const held: Socket[] = [];
   let connections = 0;
@@ -67,27 +67,27 @@ export async function startHeldRelay(target: string): Promise<HeldRelay> {
   };
 }
 
-/** An origin where somebody speaks, but not TLS. */
+/** Starts a server that uses a protocol other than TLS. */
 export const startPlainServer = (): Promise<string> =>
   listen(
     createServer((socket) => void socket.end('220 mail.example ESMTP\r\n')),
     onTestFinished,
   );
 
-/** An origin where nobody listens: a port of a service long out of use, which no test is ever given. */
+/** An origin with no listener. Port 1 is obsolete and is never assigned to a test. */
 export const CLOSED_ORIGIN = 'https://127.0.0.1:1';
 
 export type RecordingServer = {
   origin: string;
-  /** Of TCP: whether TLS was finished on them is not said. */
+  /** Counts TCP connections, with or without a completed TLS handshake. */
   connections(): number;
-  /** Every byte that came over them, by arrival. */
+  /** The received chunks, in order. */
   received: string[];
 };
 
 /**
- * A TLS server that writes down what it is sent. `answer` is called for each piece that arrives, which is a whole request
- * here, with the number of requests so far, from 1.
+ * Starts a TLS server that records its input. `respond` is called for each chunk, which is a whole request in
+ * these tests, with the 1-based request number.
  */
 export async function startTlsServer(
   { certPem, keyPem }: Pem,
@@ -98,7 +98,7 @@ export async function startTlsServer(
   const received: string[] = [];
   let connections = 0;
   const server = createTlsServer(
-    // What is written is sent at once, as by the daemons.
+    // Disables Nagle's algorithm, as the real daemons do.
     { cert: certPem, key: keyPem, requestCert: true, rejectUnauthorized: false, noDelay: true, ...options },
     (socket) => {
       socket.on('error', () => {});
@@ -116,11 +116,11 @@ export async function startTlsServer(
   return { origin, connections: () => connections, received };
 }
 
-/** A whole HTTP answer. */
+/** Builds a complete HTTP response. */
 export const httpAnswer = (body: string, headers = ''): string =>
   `HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n${headers}\r\n${body}`;
 
-/** A server on its own: it trusts us, and is in no cluster. It says that whatever it is asked. */
+/** Starts a server that responds to every request as a trusting, unclustered LXD. */
 export function startLonelyServer(certificate: Pem, atEnd: AtEnd = onTestFinished): Promise<RecordingServer> {
   const environment = {
     server: 'lxd',

@@ -1,7 +1,6 @@
 /**
- * A process that watches a cluster and stops when it is told to: a line on standard output for each step, and an end of
- * its own once nothing is left that would keep it alive. The last line says for how many ms that had nothing to do but
- * to wait. Its cluster is in the variable `WATCHED`, as JSON.
+ * A child process that polls the cluster in `WATCHED` (JSON) until it receives input. It prints one line per
+ * step and exits when its event loop is empty. The last line is the idle time before exit, in ms.
  */
 import { once } from 'node:events';
 import { z } from 'zod';
@@ -35,7 +34,7 @@ const watcher = pollCluster({
   onLearned: () => {},
   onMismatch: () => {},
   clock: systemClock,
-  // The first look for somebody whose events can be heard comes as soon as it may.
+  // Minimizes the delay before the event socket connects.
   random: () => 0,
 });
 await once(process.stdin, 'data');

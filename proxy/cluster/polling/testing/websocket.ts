@@ -1,10 +1,10 @@
-/** The server's side of a websocket, by hand, so that a test can say on it whatever it likes. */
+/** A minimal WebSocket server implementation that lets tests send arbitrary frames. */
 import { createHash } from 'node:crypto';
 
 /** RFC 6455, 1.3. */
 const MAGIC = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 
-/** The answer to the upgrade that `request` (the whole text of it) asks for. */
+/** Builds the response to a raw upgrade request. */
 export function upgradeAnswer(request: string): string {
   const key = /sec-websocket-key: (\S+)/i.exec(request)?.[1] ?? '';
   const accept = createHash('sha1')
@@ -18,7 +18,7 @@ export function upgradeAnswer(request: string): string {
 
 const OPCODES = { text: 1, binary: 2 };
 
-/** One whole message of up to 64 KiB. */
+/** Encodes one unfragmented message of up to 64 KiB. */
 export function frame(kind: keyof typeof OPCODES, payload: string): Buffer {
   const body = Buffer.from(payload, 'latin1');
   const head = Buffer.alloc(4);

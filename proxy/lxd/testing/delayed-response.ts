@@ -1,7 +1,7 @@
 /**
- * A server in a thread of its own, which answers while the thread of a test is kept busy. One number that both share says
- * how far it is. 0: answers come at once. 1: the next one is held back, and its request is told of by a message. 2: it may
- * go. 3: it has gone.
+ * A server in a worker thread, so that it can respond while the test thread is blocked. The shared `step`
+ * value controls it. 0: respond immediately. 1: hold the next response and post a message. 2: send it. 3:
+ * sent.
  */
 import { createServer } from 'node:https';
 import { parentPort, workerData } from 'node:worker_threads';
