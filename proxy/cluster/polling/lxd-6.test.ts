@@ -72,7 +72,7 @@ const WELL = 'All 3 members are online and reachable.';
 const ELECTING = 'The cluster database is electing a leader; node-1 is unreachable.';
 const LOST = 'Quorum is lost: 1 of 3 voters reachable, 2 needed.';
 
-const missed = (name: string): string => `${name} unreachable; LXD says Online.`;
+const missed = (name: string): string => `${name} unreachable; LXD reports Online.`;
 const offline = (name: string): string => `${name} has been offline.`;
 const back = (name: string): string => `${name} is back, waiting for its next heartbeat.`;
 
@@ -139,7 +139,7 @@ it.each([
     const recovering =
       "The cluster database is electing a leader; until then only Rollcall's probes are live.";
     const away = names.join(' and ');
-    const firstWord = `${LOST} ${away} unreachable; LXD says Online.`;
+    const firstWord = `${LOST} ${away} unreachable; LXD reports Online.`;
     expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);
     expect(secondOf(firstWord)).toBeLessThanOrEqual(5);
     // The review lists the quorum loss first, with the missing members, and not as a data gap.
@@ -211,10 +211,10 @@ it('so it is told also once that member answers again', async () => {
 
 describe('a rolling upgrade of LXD 6', () => {
   const ONE_DONE =
-    'Upgrade under way: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
+    'Upgrade in progress: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
   const TWO_DONE =
-    'Upgrade under way: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.';
-  const LAST_AWAY = 'Upgrade under way: no member answers until node-1, the last one, has been restarted.';
+    'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.';
+  const LAST_AWAY = 'Upgrade in progress: no member responds until node-1, the last one, has been restarted.';
 
   it('is told as one thing, with what is left to do', async () => {
     const { sentences, notices } = await watchWhile(async ({ control, pass, during }) => {
@@ -243,7 +243,7 @@ describe('a rolling upgrade of LXD 6', () => {
       await pass(35);
     });
     const done =
-      'Upgrade under way: node-1 runs the newer version and waits for node-2 and node-3, which are still to be upgraded.';
+      'Upgrade in progress: node-1 runs the newer version and waits for node-2 and node-3, which are still to be upgraded.';
     expect(sentences.filter((sentence) => sentence !== missed('node-1'))).toEqual([WELL, done]);
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });

@@ -119,7 +119,7 @@ describe('a member that is there and out of reach', () => {
     expect(verdictOf(watching).reasons.find(({ code }) => code === 'out-of-reach')).toMatchObject({
       level: 'notice',
       members: ['node-3'],
-      text: 'No route from here to node-3: only LXD tells its status.',
+      text: 'No route from here to node-3: only LXD reports its status.',
     });
   });
 
