@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { makeApp } from '../testing/app.ts';
 import { makeDist } from '../testing/dist.ts';
-import { readReleased } from '../testing/released.ts';
+import { RELEASES, type Release, readReleasedJson } from '../testing/released.ts';
 
 const Schema = z.looseObject({
+  description: z.string().optional(),
   type: z.union([z.string(), z.array(z.string())]).optional(),
   enum: z.array(z.json()).optional(),
   required: z.array(z.string()).optional(),
@@ -18,6 +19,9 @@ const Schema = z.looseObject({
     return z.union([z.literal(false), Schema]).optional();
   },
   get prefixItems() {
+    return z.array(Schema).optional();
+  },
+  get oneOf() {
     return z.array(Schema).optional();
   },
   get anyOf() {
@@ -35,62 +39,76 @@ const Operation = z.object({
 });
 const Document = z.object({ paths: z.record(z.string(), z.record(z.string(), Operation)) });
 
-/** By place, such as `get /api/clusters answers 200 application/json .clusters[].name`: what is said of the value there. */
-type Places = Map<string, Set<string>>;
+/** The constraints on each value, by a path such as `get /api/clusters answers 200 application/json .clusters[].name`. */
+type Constraints = Map<string, Set<string>>;
 
-function say(places: Places, place: string, ...said: string[]): void {
-  places.set(place, new Set([...(places.get(place) ?? []), ...said]));
+function addConstraints(constraints: Constraints, place: string, ...rules: string[]): void {
+  constraints.set(place, new Set([...(constraints.get(place) ?? []), ...rules]));
 }
 
-function addSchema(places: Places, place: string, schema: Schema): void {
+/** Rewording a description is not a breaking change. A property named `description` has an object as its schema, so it is kept. */
+const withoutDescriptions = (key: string, value: unknown): unknown =>
+  key === 'description' && typeof value === 'string' ? undefined : value;
+
+function addSchema(constraints: Constraints, place: string, schema: Schema): void {
   const { type = [], enum: values, required, properties, additionalProperties, ...rest } = schema;
-  const { items, prefixItems, anyOf, ...limits } = rest;
-  say(places, place, ...[type].flat());
-  for (const [name, limit] of Object.entries(limits)) say(places, place, `${name} ${JSON.stringify(limit)}`);
-  for (const value of values ?? []) say(places, `${place} = ${JSON.stringify(value)}`);
+  const { items, prefixItems, anyOf, oneOf, description: _description, ...limits } = rest;
+  addConstraints(constraints, place, ...[type].flat());
+  for (const [name, limit] of Object.entries(limits))
+    addConstraints(constraints, place, `${name} ${JSON.stringify(limit, withoutDescriptions)}`);
+  for (const value of values ?? []) addConstraints(constraints, `${place} = ${JSON.stringify(value)}`);
   for (const [name, property] of Object.entries(properties ?? {})) {
-    addSchema(places, `${place}.${name}`, property);
-    if (required?.includes(name) === true) say(places, `${place}.${name}`, 'required');
+    addSchema(constraints, `${place}.${name}`, property);
+    if (required?.includes(name) === true) addConstraints(constraints, `${place}.${name}`, 'required');
   }
-  if (additionalProperties !== undefined) addSchema(places, `${place}.*`, additionalProperties);
-  if (items !== undefined && items !== false) addSchema(places, `${place}[]`, items);
-  for (const [index, item] of (prefixItems ?? []).entries()) addSchema(places, `${place}[${index}]`, item);
-  for (const one of anyOf ?? []) addSchema(places, place, one);
+  if (additionalProperties !== undefined) addSchema(constraints, `${place}.*`, additionalProperties);
+  if (items !== undefined && items !== false) addSchema(constraints, `${place}[]`, items);
+  for (const [index, item] of (prefixItems ?? []).entries())
+    addSchema(constraints, `${place}[${index}]`, item);
+  // Variants of a discriminated union are matched by their `kind`, so that new ones can be added in any position.
+  for (const [index, variant] of (oneOf ?? []).entries())
+    addSchema(
+      constraints,
+      `${place}<${JSON.stringify(variant.properties?.['kind']?.enum?.[0] ?? index)}>`,
+      variant,
+    );
+  for (const one of anyOf ?? []) addSchema(constraints, place, one);
 }
 
-function placesOf(document: unknown): Places {
-  const places: Places = new Map();
+function constraintsOf(document: unknown): Constraints {
+  const constraints: Constraints = new Map();
   const addContent = (place: string, content: z.infer<typeof Content> = {}): void => {
-    for (const [type, { schema }] of Object.entries(content)) addSchema(places, `${place} ${type} `, schema);
+    for (const [type, { schema }] of Object.entries(content))
+      addSchema(constraints, `${place} ${type} `, schema);
   };
   for (const [path, methods] of Object.entries(Document.parse(document).paths)) {
     for (const [method, { parameters, requestBody, responses }] of Object.entries(methods)) {
       const operation = `${method} ${path}`;
-      say(places, operation);
+      addConstraints(constraints, operation);
       for (const { in: where, name, required, schema } of parameters ?? []) {
-        addSchema(places, `${operation} takes ${where} ${name}`, schema);
-        if (required) say(places, `${operation} takes ${where} ${name}`, 'required');
+        addSchema(constraints, `${operation} takes ${where} ${name}`, schema);
+        if (required) addConstraints(constraints, `${operation} takes ${where} ${name}`, 'required');
       }
       addContent(`${operation} takes`, requestBody?.content);
       for (const [status, { content }] of Object.entries(responses)) {
-        say(places, `${operation} answers ${status}`);
+        addConstraints(constraints, `${operation} answers ${status}`);
         addContent(`${operation} answers ${status}`, content);
       }
     }
   }
-  return places;
+  return constraints;
 }
 
-/** Null where the cluster gives an impossible number: the released version then gave nothing of the member's state. */
-const UNKNOWN_SINCE = /\.state\.value\.sysinfo\.\w+$/;
+/** These fields are now null if the cluster reports an invalid number. 2bff5bf omitted the whole member state in that case. */
+const NOW_NULLABLE = /\.state\.value\.sysinfo\.\w+$/;
 
-/** What would break a program that was written for `then`. Something new does only where it has to be sent. */
-function brokenPromises(then: Places, now: Places): string[] {
-  const changed = [...then].flatMap(([place, said]) => {
-    const says = now.get(place);
-    if (says === undefined) return [`${place}: gone`];
-    const unknown = UNKNOWN_SINCE.test(place) ? 'null' : undefined;
-    const [was, is] = [said, says].map((each) =>
+/** Lists the changes that would break a client written for `then`. An addition breaks it only if it is a required input. */
+function breakingChanges(then: Constraints, now: Constraints): string[] {
+  const changed = [...then].flatMap(([place, rules]) => {
+    const currentRules = now.get(place);
+    if (currentRules === undefined) return [`${place}: gone`];
+    const unknown = NOW_NULLABLE.test(place) ? 'null' : undefined;
+    const [was, is] = [rules, currentRules].map((each) =>
       [...each]
         .filter((word) => word !== unknown)
         .toSorted()
@@ -98,33 +116,35 @@ function brokenPromises(then: Places, now: Places): string[] {
     );
     return was === is ? [] : [`${place}: was ${was}; is ${is}`];
   });
-  const demanded = [...now].flatMap(([place, says]) => {
+  const demanded = [...now].flatMap(([place, currentRules]) => {
     const [operation = '', takes] = place.split(' takes ');
     const isNew = takes !== undefined && then.has(operation) && !then.has(place);
-    return isNew && says.has('required') ? [`${place}: has to be sent now`] : [];
+    const variant = /^.*>/.exec(place)?.[0];
+    if (variant !== undefined && !then.has(variant)) return [];
+    return isNew && currentRules.has('required') ? [`${place}: has to be sent now`] : [];
   });
   return [...changed, ...demanded];
 }
 
-const released = () => placesOf(JSON.parse(readReleased('openapi.json').toString()));
+const released = (release: Release) => constraintsOf(readReleasedJson('openapi.json', release));
 
-it('the API keeps all that the released version had', async () => {
+it.each(RELEASES)('the API is compatible with %s', async (release) => {
   const dist = await makeDist();
   const app = await makeApp({ staticDir: dist.dir });
-  const now = placesOf((await app.inject('/api/openapi.json')).json());
+  const now = constraintsOf((await app.inject('/api/openapi.json')).json());
   await app.close();
   await dist.remove();
-  expect(brokenPromises(released(), now)).toEqual([]);
+  expect(breakingChanges(released(release), now)).toEqual([]);
 });
 
-it('what is gone, changed or demanded would be told', () => {
-  const now = released();
+it('detects removed, changed and newly required fields', () => {
+  const now = released('2bff5bf');
   const cluster = 'get /api/clusters/{cluster}';
   now.delete(`${cluster} takes query at`);
   now.set(`${cluster} takes query since`, new Set(['string', 'required']));
   now.set(`${cluster} answers 200 application/json .seq`, new Set(['string', 'required']));
   now.set(`${cluster} answers 200 application/json .more`, new Set(['string', 'required']));
-  expect(brokenPromises(released(), now)).toEqual([
+  expect(breakingChanges(released('2bff5bf'), now)).toEqual([
     `${cluster} takes query at: gone`,
     `${cluster} answers 200 application/json .seq: was number, required; is required, string`,
     `${cluster} takes query since: has to be sent now`,

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import type { ConfigResult } from '../config/parse-config.ts';
 import { parse, problemsOf } from '../config/testing/settings.ts';
-import { readReleased } from '../testing/released.ts';
+import { readReleased, readReleasedJson } from '../testing/released.ts';
 import { parseCommandLine } from './command-line.ts';
 import { VALUES } from './commands.ts';
 
@@ -10,8 +11,27 @@ const Commands = z.record(
   z.object({ operand: z.string().nullable(), options: z.array(z.string()) }),
 );
 
-it('takes every command and option that the released version had', () => {
-  const released = Commands.parse(JSON.parse(readReleased('commands.json').toString()));
+/** Extracts each command with its operand and options from the saved `--help` output. */
+function commandsInHelp(help: string): z.infer<typeof Commands> {
+  const sections = help.split(/^\$ rollcall /m).filter((section) => /^\w/.test(section));
+  return Object.fromEntries(
+    sections.map((section) => [
+      section.slice(0, section.indexOf(' --help')),
+      {
+        operand: /^Usage: .* \[?([A-Z]+)\]?$/m.exec(section)?.[1] ?? null,
+        options: [...section.matchAll(/^ {2}--(?!help)([a-z-]+)/gm)].map(([, option = '']) => option),
+      },
+    ]),
+  );
+}
+
+const HELP = readReleased('cli-help.txt', '7a671a7c').toString();
+
+it.each([
+  ['2bff5bf', Commands.parse(readReleasedJson('commands.json', '2bff5bf'))],
+  ['7a671a7c', commandsInHelp(HELP)],
+])('accepts every command and option of %s', (_release, released) => {
+  expect(released['start']?.options).toContain('config');
   expect(Object.keys(released)).toContain('history export');
   for (const [command, { operand, options }] of Object.entries(released)) {
     for (const option of [null, ...options]) {
@@ -39,11 +59,18 @@ const VARIABLES = [
   'ROLLCALL_LOG_LEVEL',
 ];
 
-it('knows every setting that the released version had, in the file and in the environment', () => {
-  const unknown = /there is no such setting/;
+/** The message for an unknown name, taken from the current version so that the test does not depend on its wording. */
+function unknownNameMessage(result: ConfigResult, name: string): string {
+  const problem = result.ok ? undefined : result.problems.find(({ key }) => key === name);
+  if (problem === undefined) throw new Error(`${name} was not rejected`);
+  return problem.what.replace(`"${name}"`, '').trim();
+}
+
+it('recognizes every released option and environment variable', () => {
+  const misspelled = parse('nothing: 1\n', { LXD_ENDPOINT: 'x' });
+  const messages = ['nothing', 'LXD_ENDPOINT'].map((name) => unknownNameMessage(misspelled, name));
+  const names = [...VARIABLES, ...(HELP.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
   const file = readReleased('settings.yaml').toString();
-  const variables = Object.fromEntries(VARIABLES.map((name) => [name, 'x']));
-  expect(problemsOf(parse(file, variables)).filter((problem) => unknown.test(problem))).toEqual([]);
-  const misspelt = problemsOf(parse('nothing: 1\n', { LXD_ENDPOINT: 'x' }));
-  expect(misspelt.filter((problem) => unknown.test(problem))).toHaveLength(2);
+  const problems = problemsOf(parse(file, Object.fromEntries(names.map((name) => [name, 'x']))));
+  expect(problems.filter((problem) => messages.some((message) => problem.includes(message)))).toEqual([]);
 });

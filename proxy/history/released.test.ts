@@ -1,11 +1,12 @@
 import { writeFile } from 'node:fs/promises';
-import { Readable } from 'node:stream';
 import { createInterface } from 'node:readline';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Readable } from 'node:stream';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { openTokens } from '../auth/tokens.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import { makeApp } from '../testing/app.ts';
-import { readReleased } from '../testing/released.ts';
+import { RELEASES, type Release, readReleased, readReleasedJson } from '../testing/released.ts';
 import { exportHistory } from './export.ts';
 import { importHistory } from './import.ts';
 import { createPast } from './past.ts';
@@ -15,123 +16,197 @@ import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { valueOf } from './testing/store-suite.ts';
 
 const CLUSTER = { key: 'lxd', name: 'lxd', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
-const ANSWERS = z
-  .record(z.string(), z.record(z.string(), z.unknown()))
-  .parse(JSON.parse(readReleased('answers.json').toString()));
+const API = '/api/clusters/lxd';
+const RANGES: Record<Release, string> = {
+  '2bff5bf': 'from=2026-12-18T04:27:00Z&to=2026-12-18T04:37:20Z',
+  '7a671a7c': 'from=2026-12-26T15:05:19.124Z&to=2026-12-26T15:12:19.124Z',
+};
 
 const text = z.string();
 const texts = z.array(text);
 const textOrNull = text.nullable();
-const EXPECTED = z
-  .object({
-    moments: z.array(
-      z.object({
-        at: text,
-        level: text,
-        /** By name: status, roles, what our probe found, groups, description. */
-        members: z.record(text, z.tuple([text, texts, text, texts, text])),
+const row = z.record(text, z.unknown());
+const rows = z.array(row);
+
+const ExpectedHistory = z.object({
+  moments: z.array(
+    z.object({
+      at: text,
+      level: text,
+      /** By member name: status, roles, probe state, groups, description. */
+      members: z.record(text, z.tuple([text, texts, text, texts, text])),
+    }),
+  ),
+  /** ID, time, kind, member, before, after. */
+  changes: z.array(z.tuple([z.number(), z.number(), text, textOrNull, textOrNull, textOrNull])),
+  /** Start, end, text. */
+  notes: z.array(z.tuple([z.number(), z.number(), text])),
+});
+
+/** Expected responses by URL. They are matched as subsets, because later versions may add fields. */
+type Responses = Record<string, object>;
+
+function historyResponses(release: Release): Responses {
+  const { moments, changes, notes } = ExpectedHistory.parse(readReleasedJson('expected.json', release));
+  const responses: Responses = {
+    [`${API}/changes?${RANGES[release]}&limit=1000`]: {
+      changes: changes.map(([id, atMs, kind, member, before, after]) => ({
+        id,
+        atMs,
+        kind,
+        member,
+        before,
+        after,
+      })),
+    },
+    [`${API}/notes?${RANGES[release]}`]: {
+      notes: notes.map(([fromMs, toMs, body]) => ({ fromMs, toMs, text: body })),
+    },
+  };
+  for (const { at, level, members } of moments) {
+    const listed = Object.entries(members).map(
+      ([server_name, [status, roles, state, groups, description]]) => ({
+        server_name,
+        status,
+        roles,
+        probe: { state },
+        groups,
+        description,
       }),
-    ),
-    /** Number, time, kind, member, before, after. */
-    changes: z.array(z.tuple([z.number(), z.number(), text, textOrNull, textOrNull, textOrNull])),
-    /** From when to when, and the text. */
-    notes: z.array(z.tuple([z.number(), z.number(), text])),
-  })
-  .parse(JSON.parse(readReleased('expected.json').toString()));
-const EVER = 'from=2026-12-18T04:27:00Z&to=2026-12-18T04:37:20Z';
+    );
+    responses[`${API}?at=${at}`] = { verdict: { level }, snapshot: { members: listed } };
+  }
+  return responses;
+}
 
 let scratch: Scratch;
-let answers: Record<string, unknown>;
 beforeAll(async () => {
   scratch = await makeScratch();
-  await writeFile(scratch.path('released.db'), readReleased('rollcall.db'));
-  answers = await answersFrom(scratch.path('released.db'));
 });
 afterAll(() => scratch.dispose());
 
-/** What the API answers from a store, by URL, to all that the released version was asked. All of it has to be readable. */
-async function answersFrom(path: string): Promise<Record<string, unknown>> {
+let copies = 0;
+async function copyStore(release: Release): Promise<string> {
+  const path = scratch.path(`${release}-${copies++}.db`);
+  await writeFile(path, readReleased('rollcall.db', release));
+  return path;
+}
+
+async function importStore(release: Release): Promise<string> {
+  const path = scratch.path(`${release}-${copies++}.db`);
+  const lines = createInterface({ input: Readable.from(readReleased('history.jsonl', release)) });
+  valueOf(await importHistory(path, lines));
+  return path;
+}
+
+/** Requests the URLs with the clock set to the end of the recording. Fails if any stored row is unreadable. */
+async function responsesFrom(path: string, urls: readonly string[]): Promise<Record<string, unknown>> {
   const store = valueOf(await openSqlite(path));
   const endMs = valueOf(await store.last(CLUSTER.key))?.atMs ?? 0;
   const now = () => endMs;
   const empty = (atMs: number) => firstSnapshot(CLUSTER, atMs);
   const unreadable: Unreadable[] = [];
-  const onUnreadable = (rows: readonly Unreadable[]) => void unreadable.push(...rows);
+  const onUnreadable = (skipped: readonly Unreadable[]) => void unreadable.push(...skipped);
   const past = createPast({ store, cluster: CLUSTER.key, empty, underWay: () => [], onUnreadable, now });
-  const app = await makeApp({
-    snapshots: [empty(endMs)],
-    partsOf: () => ({ past }),
-    store,
-    now,
-  });
-  const found: Record<string, unknown> = {};
-  for (const url of Object.keys(ANSWERS)) found[url] = (await app.inject(url)).json();
+  const tokens = await openTokens({ store, onTrouble: () => {}, now });
+  const app = await makeApp({ snapshots: [empty(endMs)], partsOf: () => ({ past }), store, tokens, now });
+  const responses: Record<string, unknown> = {};
+  for (const url of urls) responses[url] = (await app.inject(url)).json();
   await app.close();
   await store.close();
   expect(unreadable).toEqual([]);
-  return found;
+  return responses;
 }
 
-it.each(EXPECTED.moments)('tells of $at what was the case', ({ at, level, members }) => {
-  const listed = Object.entries(members).map(
-    ([server_name, [status, roles, state, groups, description]]) => ({
-      server_name,
-      status,
-      roles,
-      probe: { state },
-      groups,
-      description,
-    }),
-  );
-  expect(answers[`/api/clusters/lxd?at=${at}`]).toMatchObject({
-    verdict: { level },
-    snapshot: { members: listed },
+async function expectResponses(path: string, expected: Responses): Promise<void> {
+  expect(await responsesFrom(path, Object.keys(expected))).toMatchObject(expected);
+}
+
+const SOURCES = [
+  ['store', copyStore],
+  ['export', importStore],
+] as const;
+
+describe.each(RELEASES)('%s', (release) => {
+  it.each(SOURCES)('reads member states, changes and notes from the %s', async (_source, open) => {
+    await expectResponses(await open(release), historyResponses(release));
+  });
+
+  it('exports the store unchanged', async () => {
+    const path = await copyStore(release);
+    // Opening the store migrates it to the current format.
+    await valueOf(await openSqlite(path)).close();
+    const chunks: string[] = [];
+    valueOf(await exportHistory(path, async (lines) => void chunks.push(lines)));
+    expect(chunks.join('')).toBe(readReleased('history.jsonl', release).toString());
   });
 });
 
-it('lists all changes and notes', () => {
-  expect(answers[`/api/clusters/lxd/changes?${EVER}&limit=1000`]).toMatchObject({
-    changes: EXPECTED.changes.map(([id, atMs, kind, member, before, after]) => ({
-      id,
-      atMs,
-      kind,
-      member,
-      before,
-      after,
-    })),
+describe('2bff5bf', () => {
+  it.each(SOURCES)('returns the same API responses from the %s', async (_source, open) => {
+    const expected = z.record(text, row).parse(readReleasedJson('answers.json', '2bff5bf'));
+    await expectResponses(await open('2bff5bf'), expected);
   });
-  expect(answers[`/api/clusters/lxd/notes?${EVER}`]).toMatchObject({
-    notes: EXPECTED.notes.map(([fromMs, toMs, written]) => ({ fromMs, toMs, text: written })),
+
+  it('finds a stored change by text search', async () => {
+    const store = valueOf(await openSqlite(await copyStore('2bff5bf')));
+    const range = { cluster: CLUSTER.key, fromMs: 0, toMs: Date.parse('2027-01-01T00:00:00Z') };
+    const { items } = valueOf(await store.changes({ ...range, text: 'unreachable', limit: 100 }));
+    await store.close();
+    expect(items).toContainEqual(
+      expect.objectContaining({ kind: 'answering', member: 'node-1', after: 'silent' }),
+    );
   });
 });
 
-it.each([
-  ['as it is shown now', 'unreachable'],
-  ['as it was shown then', 'unreachable'],
-])('finds a change by its words %s', async (_when, words) => {
-  const store = valueOf(await openSqlite(scratch.path('released.db')));
-  const range = { cluster: CLUSTER.key, fromMs: 0, toMs: Date.parse('2027-01-01T00:00:00Z') };
-  const { items } = valueOf(await store.changes({ ...range, text: words, limit: 100 }));
-  await store.close();
-  expect(items).toContainEqual(
-    expect.objectContaining({ kind: 'answering', member: 'node-1', after: 'silent' }),
-  );
-});
+describe('7a671a7c', () => {
+  const range = RANGES['7a671a7c'];
+  const expected = z
+    .object({
+      noteRevisions: rows,
+      alerts: rows,
+      silences: rows,
+      actions: rows,
+      actionEvents: rows,
+      audit: rows,
+      tokens: rows,
+      displays: rows,
+      throwAway: z.object({ tokens: z.record(text, text) }),
+    })
+    .parse(readReleasedJson('expected.json', '7a671a7c'));
 
-// Fields may have been added since; none may be gone or say anything else.
-it('reads a released store as the released version did', () => {
-  expect(answers).toMatchObject(ANSWERS);
-});
+  it.each(SOURCES)('reads note revisions and the audit log from the %s', async (_source, open) => {
+    await expectResponses(await open('7a671a7c'), {
+      [`${API}/notes/1/revisions`]: { revisions: expected.noteRevisions },
+      [`/api/audit?${range}`]: { entries: expected.audit },
+    });
+  });
 
-it('reads a released export as the released version did', async () => {
-  const lines = createInterface({ input: Readable.from(readReleased('history.jsonl')) });
-  valueOf(await importHistory(scratch.path('imported.db'), lines));
-  expect(await answersFrom(scratch.path('imported.db'))).toMatchObject(ANSWERS);
-});
+  it.each(SOURCES)('reads action events from the %s', async (_source, open) => {
+    const url = `${API}/events?${range}&limit=1000`;
+    const responses = await responsesFrom(await open('7a671a7c'), [url]);
+    const { events } = z.object({ events: rows }).parse(responses[url]);
+    expect(events.filter(({ kind }) => kind === 'action')).toMatchObject(expected.actionEvents);
+  });
 
-it('exports a released store as the released version did', async () => {
-  const written: string[] = [];
-  const write = async (lines: string): Promise<void> => void written.push(lines);
-  valueOf(await exportHistory(scratch.path('released.db'), write));
-  expect(written.join('')).toBe(readReleased('history.jsonl').toString());
+  it('reads alerts, silences, actions, tokens and display links from the store', async () => {
+    // The field `keys` is not part of the documented API.
+    const alerts = expected.alerts.map(({ keys: _keys, ...alert }) => alert);
+    await expectResponses(await copyStore('7a671a7c'), {
+      '/api/alerts': { alerts, silences: expected.silences },
+      [`${API}/actions`]: { runs: expected.actions },
+      '/api/tokens': { tokens: expected.tokens },
+      '/api/displays': { displays: expected.displays },
+    });
+  });
+
+  it('accepts the stored tokens, except the revoked one', async () => {
+    const store = valueOf(await openSqlite(await copyStore('7a671a7c')));
+    const tokens = await openTokens({ store, onTrouble: () => {}, now: () => Date.parse('2027-01-01') });
+    const accepted = Object.entries(expected.throwAway.tokens).flatMap(([name, secret]) =>
+      tokens.programOf(secret) === null ? [] : name,
+    );
+    await store.close();
+    expect(accepted).toEqual(['prometheus', 'scripts']);
+  });
 });

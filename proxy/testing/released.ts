@@ -1,15 +1,21 @@
-/** What the released version 2bff5bf left behind: see `released/README.md`. */
+/** Reads the data of earlier releases. See `released/README.md`. */
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 
-type ReleasedFile =
-  | 'rollcall.db'
-  | 'history.jsonl'
-  | 'expected.json'
-  | 'answers.json'
-  | 'openapi.json'
-  | 'commands.json'
-  | 'settings.yaml';
+export const RELEASES = ['2bff5bf', '7a671a7c'] as const;
+export type Release = (typeof RELEASES)[number];
 
-export const readReleased = (name: ReleasedFile): Buffer =>
-  brotliDecompressSync(readFileSync(new URL(`released/2bff5bf/${name}.br`, import.meta.url)));
+type CommonFile = 'rollcall.db' | 'history.jsonl' | 'expected.json' | 'openapi.json';
+type ReleasedFiles = {
+  '2bff5bf': CommonFile | 'answers.json' | 'commands.json' | 'settings.yaml';
+  '7a671a7c': CommonFile | 'cli-help.txt' | 'metrics-names.txt' | 'webhook-example.json';
+};
+
+/** Reads from the oldest release by default. */
+export const readReleased = <R extends Release = '2bff5bf'>(name: ReleasedFiles[R], release?: R): Buffer =>
+  brotliDecompressSync(
+    readFileSync(new URL(`released/${release ?? RELEASES[0]}/${name}.br`, import.meta.url)),
+  );
+
+export const readReleasedJson = <R extends Release>(name: ReleasedFiles[R], release: R): unknown =>
+  JSON.parse(readReleased(name, release).toString());

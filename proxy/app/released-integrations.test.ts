@@ -1,0 +1,71 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { z } from 'zod';
+import type { Channel } from '../config/config.ts';
+import { requestOf } from '../features/alerts/channels.ts';
+import { messageOf } from '../features/alerts/messages.ts';
+import { startSim } from '../sim/sim.ts';
+import { readReleased, readReleasedJson } from '../testing/released.ts';
+import { clusterOf, startService } from '../testing/service.ts';
+import { Alert, type AlertMessage } from '../wire/alerts.ts';
+
+/** Lists each metric as `name type label,label`, like `metrics-names.txt`. */
+function describeMetrics(exposition: string): string[] {
+  return [...exposition.matchAll(/^# TYPE (\w+) (\w+)$/gm)].map(([, name, type]) => {
+    const labels = new RegExp(`^${name}\\{(.*)\\} `, 'm').exec(exposition)?.[1] ?? '';
+    const labelNames = [...labels.matchAll(/(\w+)="/g)].map(([, label = '']) => label);
+    return `${name} ${type} ${labelNames.toSorted().join(',')}`.trim();
+  });
+}
+
+it('exposes every metric of 7a671a7c with the same type and labels', async () => {
+  const released = readReleased('metrics-names.txt', '7a671a7c').toString().trim().split('\n');
+  const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-released-'));
+  const sim = await startSim({ members: 3 });
+  const service = await startService({ dataDir, clusters: [clusterOf(sim, 'lxd', sim.admin)] });
+  onTestFinished(async () => {
+    await service.close();
+    await sim.close();
+    await rm(dataDir, { recursive: true, force: true });
+  });
+  const missing = async (): Promise<string[]> => {
+    const current = describeMetrics((await service.app.inject('/metrics')).body);
+    return released.filter((metric) => !current.includes(metric.trim()));
+  };
+  await expect.poll(missing, { timeout: 30_000 }).toEqual([]);
+}, 60_000);
+
+const WEBHOOK: Channel = {
+  name: 'hook',
+  type: 'webhook',
+  url: 'http://127.0.0.1/hook',
+  to: '',
+  from: '',
+  secret: 'throw-away-secret',
+  levels: null,
+  clusters: null,
+  members: null,
+};
+const REQUESTS = z
+  .array(z.object({ headers: z.record(z.string(), z.string()), body: z.custom<AlertMessage>() }))
+  .parse(readReleasedJson('webhook-example.json', '7a671a7c'));
+
+it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.kind', ({ body }) => {
+  // Parsing drops the undocumented field `keys`.
+  const alert = Alert.parse(body.alert);
+  const context = { name: 'lxd', risk: null, publicUrl: 'http://127.0.0.1:24001' };
+  const request = requestOf(WEBHOOK, messageOf(alert, context, body.atMs));
+  const { keys: _keys, ...releasedAlert } = z.record(z.string(), z.unknown()).parse(body.alert);
+  expect(JSON.parse(request.body)).toMatchObject({
+    ...body,
+    title: expect.any(String),
+    text: expect.any(String),
+    alert: releasedAlert,
+  });
+});
+
+it.each(REQUESTS)('signs a webhook like 7a671a7c for an alert that $body.kind', ({ headers, body }) => {
+  expect(requestOf(WEBHOOK, body).headers).toMatchObject(headers);
+});
