@@ -1,110 +1,98 @@
 import { defineConfig, type OxlintOverride } from 'oxlint';
 
-/** Who may import whom: each folder, and what of its neighbours it may use. What is not listed is refused, so a new
- *  folder has to be thought about before it can be used. Tests may go further, see below. */
-const MAY_IMPORT: Record<string, Record<string, string[]>> = {
+/** The layers of `proxy/`, from top to bottom. A layer may import only the layers below it. `main.ts` is above all of them. */
+const PROXY_LAYERS = [
+  'cli',
+  'app',
+  'demo',
+  'sim',
+  'features',
+  'http',
+  'peers',
+  'cluster',
+  'config',
+  'auth',
+  'history',
+  'lxd',
+  'domain',
+  'wire',
+];
+
+/** The utility modules directly in `proxy/`, such as `result.ts`. */
+const PROXY_UTILITIES = '*.ts';
+
+function proxyImports(layer: string): string[] {
+  const below = PROXY_LAYERS.slice(PROXY_LAYERS.indexOf(layer) + 1);
+  // The simulator shares no code with the client that it tests.
+  if (layer === 'sim') return [PROXY_UTILITIES];
+  // These layers also run in the browser.
+  if (layer === 'domain' || layer === 'wire') return below;
+  return [...below, PROXY_UTILITIES];
+}
+
+/** The siblings that each folder may import. A new folder cannot be imported until it is listed. Tests are exempt. */
+const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
   web: {
+    pages: ['components', 'ui', 'url', 'api', 'lib'],
+    components: ['ui', 'url', 'api', 'lib'],
+    api: ['url', 'lib'],
+    url: ['lib'],
     ui: ['lib'],
     lib: [],
-    url: ['lib'],
-    api: ['url', 'lib'],
-    components: ['ui', 'url', 'api', 'lib'],
-    pages: ['components', 'ui', 'url', 'api', 'lib'],
   },
-  proxy: {
-    wire: [],
-    domain: ['wire'],
-    sim: ['clock.ts', 'self-signed.ts'],
-    lxd: ['domain', 'wire', 'clock.ts', 'result.ts'],
-    oidc: ['domain', 'wire', 'result.ts'],
-    history: ['domain', 'wire', 'result.ts', 'steady-clock.ts'],
-    demo: ['cluster', 'config', 'history', 'lxd', 'sim', 'domain', 'wire', 'clock.ts'],
-    cluster: ['config', 'history', 'lxd', 'domain', 'wire', 'clock.ts', 'result.ts'],
-    peers: ['cluster', 'history', 'wire', 'result.ts', 'steady-clock.ts'],
-    // How long the past is kept, and who may log in, is said in the words of those who see to it.
-    config: ['features', 'history', 'oidc', 'server', 'domain', 'wire', 'self-signed.ts'],
-    features: [
-      'cluster',
-      'config',
-      'history',
-      'lxd',
-      'oidc',
-      'server',
-      'domain',
-      'wire',
-      'result.ts',
-      'self-signed.ts',
-    ],
-    server: [
-      'cluster',
-      'config',
-      'demo',
-      'features',
-      'history',
-      'lxd',
-      'peers',
-      'domain',
-      'wire',
-      'result.ts',
-      'steady-clock.ts',
-    ],
-    cli: ['config', 'features', 'history', 'domain', 'wire', 'escape-control-characters.ts', 'result.ts'],
-  },
-  e2e: {
-    specs: ['fixtures', 'fixtures.ts'],
-  },
+  proxy: Object.fromEntries(PROXY_LAYERS.map((layer) => [layer, proxyImports(layer)])),
+  e2e: { specs: ['fixtures', 'fixtures.ts'] },
 };
 
 const TESTS = ['**/*.test.ts', '**/*.test.tsx', '**/*.contract.ts', '**/*.system.ts'];
 
 type Restriction = { group: string[]; message: string };
 
-/** Holds everywhere. */
-const ALWAYS: Restriction[] = [
-  {
-    group: ['**/*.test.ts', '**/*.test.tsx', '**/*.contract.ts', '**/*.system.ts', '**/*.e2e.ts'],
-    message: 'Nothing imports tests.',
-  },
+const GLOBAL_RESTRICTIONS: Restriction[] = [
+  { group: [...TESTS, '**/*.e2e.ts'], message: 'Do not import test files.' },
   { group: ['**/index', '**/index.ts'], message: 'Import the file, not a folder index.' },
 ];
 
-/** The browser and the proxy meet in the protocol and nowhere else. */
-const SIDES: Record<string, Restriction[]> = {
+const ROOT_RESTRICTIONS: Record<string, Restriction[]> = {
   web: [
     {
       group: ['**/proxy/**', '**/e2e/**', '**/bench/**'],
-      message: 'Of the proxy, web may use ~wire/* and ~domain/* alone.',
+      message: 'The web app may import proxy code only through ~wire/* and ~domain/*.',
     },
-    { group: ['node:*'], message: 'The browser has no node modules.' },
+    { group: ['node:*'], message: 'Node.js modules are not available in the browser.' },
   ],
   proxy: [
     {
       group: ['**/web/**', '**/e2e/**', '**/bench/**', '~wire/*', '~domain/*'],
-      message: 'The proxy knows neither browser nor tests.',
+      message: 'The proxy must not import from web, e2e or bench, or use the aliases of the web app.',
     },
   ],
-  e2e: [{ group: ['**/web/**'], message: 'Tests see what a user sees, not how the page is made.' }],
+  e2e: [{ group: ['**/web/**'], message: 'End-to-end tests must not import the code of the web app.' }],
 };
 
-/** Folders in which none may import its neighbour, so that each can be read, changed and removed alone. */
-const APART: ReadonlySet<string> = new Set(['proxy/features']);
+/** The subfolders of these folders must not import each other. */
+const ISOLATED_SUBFOLDERS: ReadonlySet<string> = new Set(['proxy/features']);
 
-/** Only main.ts chooses the store. */
+/** Only `main.ts` selects the store implementation. */
 const STORES = ['**/history/sqlite.ts', '**/history/postgres.ts'];
 
-/** What single folders may not import either. */
-const REFUSED: Record<string, string[]> = {
-  // Primitives know nothing of LXD, router or queries.
+const FORBIDDEN_IMPORTS: Record<string, string[]> = {
+  // UI primitives are independent of LXD, the router and the query cache.
   'web/ui': ['~wire/*', '~domain/*', 'react-router', '@tanstack/react-query'],
   // A page never imports another page.
   'web/pages': ['./*Page.tsx', './*/*Page.tsx', '../*Page.tsx', '../*/*Page.tsx'],
-  'proxy/cluster': STORES,
+  'proxy/app': STORES,
   'proxy/features': STORES,
-  'proxy/server': STORES,
-  // The contract runs in the browser too, where the small half of zod has to do.
+  'proxy/http': STORES,
+  'proxy/cluster': STORES,
+  'proxy/auth': STORES,
+  // The schemas are part of the browser bundle, so they use the smaller zod/mini.
   'proxy/wire': ['node:*', 'zod'],
   'proxy/domain': ['node:*', 'zod', 'zod/mini'],
 };
+
+/** Relative patterns need one override per folder depth. Files that are nested deeper may not import from any parent folder. */
+const MAX_DEPTH = 4;
 
 function restrict(files: string[], patterns: Restriction[], excludeFiles: string[] = []): OxlintOverride {
   return {
@@ -114,40 +102,55 @@ function restrict(files: string[], patterns: Restriction[], excludeFiles: string
   };
 }
 
-/** The rules of one folder, for the files directly in it and for those one or two folders deeper. They are one group of
- *  patterns, as the last that matches decides within a group, while an exception (!) counts in every other group too. */
-function folderOverrides(side: string, folder: string, allowed: string[]): OxlintOverride[] {
-  const reach = allowed.length === 0 ? 'no folder beside it' : allowed.join(', ');
-  const message = `${side}/${folder} may import ${reach} of ${side}: see oxlint.config.ts.`;
-  const common = [...ALWAYS, ...(SIDES[side] ?? [])].flatMap((restriction) => restriction.group);
-  const refused = [...common, ...(REFUSED[`${side}/${folder}`] ?? [])];
-  return ['../', '../../', '../../../'].map((up, depth) => {
-    const exceptions = allowed.map((name) => `!${up}${name}${name.endsWith('.ts') ? '' : '/**'}`);
-    const own = APART.has(`${side}/${folder}`) ? up.slice('../'.length) : up;
-    const group = [`${own || up}**`, ...exceptions, ...refused];
-    return restrict([`${side}/${folder}/${'*/'.repeat(depth)}*`], [{ group, message }], TESTS);
+/**
+ * All patterns of an override must be in one group. The last match wins within a group, but a negated pattern (`!`) would also
+ * exempt the import from every other group.
+ */
+function folderOverrides(root: string, folder: string, allowed: string[]): OxlintOverride[] {
+  const path = `${root}/${folder}`;
+  const message = `${path} may import only these siblings: ${allowed.join(', ') || 'none'}. See oxlint.config.ts.`;
+  const forbidden = [
+    ...[...GLOBAL_RESTRICTIONS, ...(ROOT_RESTRICTIONS[root] ?? [])].flatMap(({ group }) => group),
+    ...(FORBIDDEN_IMPORTS[path] ?? []),
+  ];
+  const byDepth = Array.from({ length: MAX_DEPTH + 1 }, (_, depth) => {
+    const toRoot = '../'.repeat(depth + 1);
+    const outside = ISOLATED_SUBFOLDERS.has(path) && depth > 0 ? '../'.repeat(depth) : toRoot;
+    const exceptions = allowed.map((name) => `!${toRoot}${name}${name.endsWith('.ts') ? '' : '/**'}`);
+    const group = [`${outside}**`, ...exceptions, `${toRoot}main.ts`, ...forbidden];
+    return restrict([`${path}/${'*/'.repeat(depth)}*`], [{ group, message }], TESTS);
   });
+  const tooDeep = {
+    group: ['../**', ...forbidden],
+    message: 'This file is nested too deeply. See oxlint.config.ts.',
+  };
+  return [restrict([`${path}/**`], [tooDeep], TESTS), ...byDepth];
 }
 
-/** Holds what the browser shows against what the proxy recorded, so it needs both. */
-const OF_BOTH_SIDES = 'web/pages/timeline/review/one-truth.test.ts';
-const sides = Object.entries(SIDES).map(([side, patterns]) =>
-  restrict([`${side}/**`], [...ALWAYS, ...patterns], [OF_BOTH_SIDES]),
+const BUILD_CONFIGS = '**/vite*.config.ts';
+/** This test compares the timeline in the web app with the history that the proxy recorded, so it imports both. */
+const CROSS_BOUNDARY_TEST = 'web/pages/timeline/review/one-truth.test.ts';
+
+const roots = Object.entries(ROOT_RESTRICTIONS).map(([root, patterns]) =>
+  restrict([`${root}/**`], [...GLOBAL_RESTRICTIONS, ...patterns], [CROSS_BOUNDARY_TEST, BUILD_CONFIGS]),
 );
-const folders = Object.entries(MAY_IMPORT).flatMap(([side, table]) =>
-  Object.entries(table).flatMap(([folder, allowed]) => folderOverrides(side, folder, allowed)),
+const folders = Object.entries(ALLOWED_IMPORTS).flatMap(([root, table]) =>
+  Object.entries(table).flatMap(([folder, allowed]) => folderOverrides(root, folder, allowed)),
 );
 
-/** What is stored is read for ever, so it must not change with anything else. */
+/** Stored rows must stay readable in all later versions, so their schemas must not depend on other code. */
 const stored = restrict(
   ['proxy/history/stored/*'],
-  [...ALWAYS, { group: ['../**'], message: 'Stored rows have formats of their own: see stored/part.ts.' }],
+  [
+    ...GLOBAL_RESTRICTIONS,
+    { group: ['../**'], message: 'Stored rows have their own schemas. See stored/part.ts.' },
+  ],
   TESTS,
 );
 
-/** Tools want a default export. */
+/** Tools require a default export from their configuration files. */
 const defaultExports: OxlintOverride = {
-  files: ['*.config.ts', '.size-limit.ts', 'bench/**/*.config.ts'],
+  files: ['**/*.config.ts', '.size-limit.ts'],
   rules: { 'import/no-default-export': 'off' },
 };
 
@@ -167,26 +170,26 @@ export default defineConfig({
     'typescript/ban-ts-comment': 'error',
     'import/no-cycle': 'error',
     'import/no-default-export': 'error',
-    'no-restricted-imports': ['error', { patterns: ALWAYS }],
-    // The compiler knows better: an exhaustive switch returns on every path.
+    'no-restricted-imports': ['error', { patterns: GLOBAL_RESTRICTIONS }],
+    // Reports exhaustive switches, which the compiler already checks.
     'typescript/consistent-return': 'off',
-    // Our objects are closures, not classes: their methods have no `this` to lose.
+    // Most objects are built from closures, so their methods do not use `this`.
     'typescript/unbound-method': 'off',
-    // Where a small function stands is a question of reading, not of correctness.
+    // Small helpers are often easier to read next to their use.
     'unicorn/consistent-function-scoping': 'off',
-    // Style sheets, fonts and reflect-metadata are imported for what they do.
+    // Style sheets, fonts and reflect-metadata are imported for their side effects.
     'import/no-unassigned-import': 'off',
-    // `fc.string()` and `z.string()` are how those libraries are written.
+    // `fc.string()` and `z.string()` are the documented way to use these libraries.
     'import/no-named-as-default-member': 'off',
-    // The compiler knows what a `then` gives.
+    // The compiler already checks the return type of `then` callbacks.
     'promise/always-return': 'off',
-    // `z.catch(schema, value)` is no promise.
+    // `z.catch(schema, value)` is mistaken for a promise method.
     'promise/valid-params': 'off',
-    // Copying a set before a loop that changes it is no mistake.
+    // Reports the copy of a set that is modified during iteration.
     'unicorn/no-useless-spread': 'off',
-    // `_name` is TypeScript's own way to say that a parameter is not used.
+    // A leading underscore marks an unused parameter.
     'no-underscore-dangle': 'off',
-    // Conditions that a callback changes look constant to it.
+    // Reports conditions that are modified in a callback.
     'no-unmodified-loop-condition': 'off',
     eqeqeq: 'error',
     'no-var': 'error',
@@ -202,11 +205,11 @@ export default defineConfig({
         'react/react-in-jsx-scope': 'off',
       },
     },
-    // Threads have no origin.
+    // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
     // The launcher runs on Node 18, which has no toSorted.
     { files: ['*.mjs', 'bin/*.mjs'], rules: { 'unicorn/no-array-sort': 'off' } },
-    ...sides,
+    ...roots,
     ...folders,
     stored,
     defaultExports,

@@ -1,4 +1,7 @@
-/** The program: reads the command line, runs the command, ends with its exit code. The only file that touches `process`. */
+/**
+ * The entry point: parses the command line, runs the command and sets the exit code. Only this file controls
+ * `process`.
+ */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -23,20 +26,24 @@ import { type Service, serve } from './app/serve.ts';
 import { successorOf } from './app/new-settings.ts';
 
 const ROOT = join(import.meta.dirname, '..');
-/** What SQLite calls a database that is in no file. */
 const IN_MEMORY = ':memory:';
-/** An open stream or a hung server must not keep us from ending. */
+/** The process exits after this time even if a stream or a hung server blocks the shutdown. */
 const CLOSE_WITHIN_MS = 5000;
-/** A terminal's Ctrl-C reaches us twice, from it and through the launcher; only a later Ctrl-C is impatience. */
+/**
+ * Ctrl-C arrives twice, from the terminal and from the launcher. Only a Ctrl-C after this window forces an
+ * exit.
+ */
 const SAME_SIGNAL_MS = 1000;
 const ANOTHER_DIRECTORY =
-  'stop that one, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
+  'stop that process, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
 
 const { version } = z
   .object({ version: z.string() })
   .parse(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')));
 
-/** What clusters, files and servers are called is theirs to choose: a terminal obeys nothing of it. */
+/**
+ * Escapes control characters, because the output can contain untrusted names of clusters, files and servers.
+ */
 function print({ exitCode, stdout, stderr }: Output): void {
   process.stdout.write(legibleLines(stdout));
   process.stderr.write(legibleLines(stderr));
@@ -53,18 +60,18 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
   const { config } = settings;
   const log = createLog(config.logLevel, process.stdout);
   process.on('uncaughtException', (error) => {
-    log.fatal({ err: error }, 'a defect of Rollcall ended it');
+    log.fatal({ err: error }, 'Rollcall crashed with an uncaught exception');
     process.exit(EXIT.failed);
   });
-  // Node would open its inspector, which gives out all that is in memory, the keys too.
-  process.on('SIGUSR1', () => log.warn('SIGUSR1: there is no inspector here'));
+  // By default, SIGUSR1 opens the Node.js inspector, which would expose private keys in memory.
+  process.on('SIGUSR1', () => log.warn('ignoring SIGUSR1: the inspector is disabled'));
   const claims = createClaims(log);
   const inUse = claims.take(config);
   if (inUse !== null) {
     print(dataInUse(config.dataDir, inUse, ANOTHER_DIRECTORY));
     return;
   }
-  /** Where browsers know us, whatever is served there. */
+  /** Reused across restarts so that browsers can reconnect. */
   let port: number | undefined;
   const succession: Succession = {
     successor(read) {
@@ -87,7 +94,7 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       replace(read) {
         const next = succession.successor(read);
         if (!next.ok) return next.error;
-        log.info('the settings were changed: they are served from now on');
+        log.info('the configuration has changed and is being applied');
         succession.serveNext(next.value);
         return null;
       },
@@ -123,15 +130,18 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       print(refused);
     }
   };
-  // Before anybody knows that it serves: a signal that comes while it starts ends it in order, too.
+  // Register the handlers first, so that a signal during startup also causes a clean shutdown.
   closeOnSignal(runs);
   await run(config);
 }
 
 type Claims = {
-  /** Takes the data directory of a run for this process. Returns the process that has it already; null: it is ours, or nobody's, which was said. */
+  /**
+   * Locks the data directory. Returns the PID of another process that holds the lock, otherwise null. Other
+   * failures are only logged.
+   */
   take(config: Config): number | null;
-  /** Leaves the data directories of earlier runs to others. */
+  /** Releases the locks on all other data directories. */
   keepOnly(config: Config): void;
 };
 
@@ -139,7 +149,7 @@ function createClaims(log: Logger): Claims {
   const locks = new Map<string, Lock>();
   return {
     take({ clusters, dataDir }) {
-      // The simulated cluster writes nothing.
+      // The demo does not write to disk.
       if (clusters.length === 0 || locks.has(dataDir)) return null;
       const lock = takeLock(dataDir, process.pid);
       if (lock.ok) locks.set(dataDir, lock.value);
@@ -147,7 +157,7 @@ function createClaims(log: Logger): Claims {
       else
         log.warn(
           { dataDir, reason: lock.error.message },
-          'the data directory could not be locked; nothing keeps a second Rollcall from writing to it (rollcall doctor says more)',
+          'the data directory could not be locked, so a second Rollcall process could write to it (run rollcall doctor for details)',
         );
       return null;
     },
@@ -164,7 +174,7 @@ function createClaims(log: Logger): Claims {
 function greeting({ clusters, source }: Config, { url }: Service): string {
   const what =
     clusters.length === 0
-      ? 'DEMO: no cluster is configured, so this is a simulated one. See README.md for your own.'
+      ? 'DEMO: no cluster is configured, so this is a simulated one. See README.md to connect your own.'
       : `Clusters from ${source}: ${clusters.map(({ name }) => name).join(', ')}.`;
   return `${what}\nRollcall ${version} is at ${url} (Ctrl-C stops it)\n`;
 }
@@ -188,7 +198,7 @@ function closeOnSignal(running: Pick<Service, 'close'>): void {
   process.on('SIGTERM', stop);
 }
 
-/** What a command needs and serving does not is loaded with the command: it would stay in memory for months. */
+/** Commands are imported on demand so that they use no memory in a long-running server. */
 async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run' }>): Promise<void> {
   const [{ env, pid }, cwd] = [process, process.cwd()];
   const readSettings = (files = systemFiles): ConfigResult =>
@@ -227,7 +237,7 @@ async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run'
   if (command === 'doctor') {
     const { doctorCommand, systemLookup } = commands;
     print(await doctorCommand({ given, cwd, settings, pid, now: Date.now, lookup: systemLookup }));
-    // A resolver or a disk that hangs must not keep us; what was written is waited for.
+    // Flush the output and exit, because a hung DNS lookup or disk would keep the process alive.
     process.stdout.write('', () => process.exit());
     return;
   }

@@ -58,13 +58,12 @@ export const AREAS: readonly Area[] = [
   {
     changed: [
       'bin/',
-      'launch.mjs',
       'rollcall.mjs',
       'package.json',
       'web/package.json',
       'Containerfile',
       '.nvmrc',
-      'vite.proxy.config.ts',
+      'proxy/vite.config.ts',
     ],
     tests: ['e2e/launcher'],
   },
@@ -76,7 +75,7 @@ export const AREAS: readonly Area[] = [
   { changed: ['web/', 'index.html', 'vite.config.ts'], tests: ['web/', PAGES] },
 
   {
-    changed: ['proxy/features/auth/', 'proxy/features/auth/', 'proxy/auth/oidc/', 'proxy/http/tls/'],
+    changed: ['proxy/features/auth/', 'proxy/auth/', 'proxy/http/tls/'],
     tests: ['proxy/', 'e2e/system/tls', 'e2e/system/tokens', 'e2e/system/reverse-proxy', PAGES],
   },
   { changed: ['proxy/cli/', 'proxy/config/'], tests: ['proxy/', 'e2e/system/', 'e2e/launcher'] },

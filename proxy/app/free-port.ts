@@ -1,16 +1,16 @@
-/** Waits for an address that was ours a moment ago. */
 import { createServer } from 'node:net';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-const TRY_EVERY_MS = 100;
+const RETRY_INTERVAL_MS = 100;
 
 /**
- * Resolves once it can be listened on, or after `withinMs`. Between two runs of the service in one process any connection of this
- * machine may get the port for a moment, where it is among those that the system gives out.
+ * Resolves when the port is free or after `timeoutMs`. While the service restarts, the operating system can briefly assign a port
+ * in the ephemeral range to an outgoing connection.
  */
-export async function untilFree(address: { host: string; port: number }, withinMs: number): Promise<void> {
-  const tries = Math.ceil(withinMs / TRY_EVERY_MS);
-  for (let count = 0; count < tries && !(await isFree(address)); count += 1) await pause(TRY_EVERY_MS);
+export async function untilFree(address: { host: string; port: number }, timeoutMs: number): Promise<void> {
+  const attempts = Math.ceil(timeoutMs / RETRY_INTERVAL_MS);
+  for (let count = 0; count < attempts && !(await isFree(address)); count += 1)
+    await sleep(RETRY_INTERVAL_MS);
 }
 
 const isFree = (address: { host: string; port: number }): Promise<boolean> =>

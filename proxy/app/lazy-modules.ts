@@ -1,4 +1,4 @@
-/** What is large, and few who serve need: loaded by whoever has no cluster yet, a database, or a provider to log in by. */
+/** Large modules that only the demo, PostgreSQL and OIDC need. They are imported on demand to save memory. */
 export { startDemo } from '../demo/demo.ts';
 export { createOidc } from '../auth/oidc/login.ts';
 export { placeInUse } from '../history/place-in-use.ts';

@@ -21,14 +21,14 @@ describe('new settings in the place of those in use', () => {
     [
       'can not be used',
       parse(fileWith({ clientKey: '' })),
-      /^the settings can't be used: rollcall\.yaml:\d+/,
+      /^the configuration is invalid: rollcall\.yaml:\d+/,
     ],
     [
       'listen elsewhere',
       parse(`listen: 127.0.0.1:9999\n${fileWith()}`),
       /^listen is now 127\.0\.0\.1:9999 .* started with 127\.0\.0\.1:8484$/,
     ],
-    ['speak https', parse(`tls:\n  cert: own.crt\n  key: own.key\n${fileWith()}`), /^tls was changed/],
+    ['speak https', parse(`tls:\n  cert: own.crt\n  key: own.key\n${fileWith()}`), /^tls has changed/],
   ])('are not when they %s', (_, read, why) => {
     expect(successorOf(demo(null), read)).toEqual({ ok: false, error: expect.stringMatching(why) });
   });

@@ -1,22 +1,22 @@
-/** One run of the service after another in the same process, so that new settings can be served without a restart. */
+/** Restarts the service inside the same process to apply a new configuration. */
 import { isDeepStrictEqual } from 'node:util';
 
 export type Handover<Settings, Run> = {
   /**
-   * Closes the run before, if there is one, and then serves from these, unless it does so already. Null: it was ended meanwhile.
-   * Rejects as `serve` does.
+   * Closes the current service and starts a new one, unless the configuration is unchanged. Resolves to null
+   * if `close` was called in the meantime, and rejects if the service fails to start.
    */
   serve(settings: Settings): Promise<Run | null>;
-  /** Ends it for good, whatever is under way: what is just being started is waited for and closed. */
+  /** Stops permanently. A service that is still starting is closed as soon as it has started. */
   close(): Promise<void>;
 };
 
-/** `serve`: starts a run from settings. No two are ever there at once, as they listen on one address. */
+/** Only one service runs at a time, because they all listen on the same address. */
 export function createHandover<Settings, Run extends { close(): Promise<void> }>(
   serve: (settings: Settings) => Promise<Run>,
 ): Handover<Settings, Run> {
   let last: Promise<Run | null> = Promise.resolve(null);
-  /** Whoever changes the settings asks for a new run, and so does whoever finds them changed. */
+  /** Used to skip duplicates: enrollment and the file watcher can both request the same restart. */
   let asked: Settings | null = null;
   let ended = false;
 
@@ -26,7 +26,7 @@ export function createHandover<Settings, Run extends { close(): Promise<void> }>
       await (await before)?.close();
       return next();
     })();
-    // What could not be started was told to whoever asked for it, and there is nothing of it to be closed.
+    // The caller receives the error through `run`. A failed start leaves no service to close.
     last = run.catch(() => {
       asked = null;
       return null;

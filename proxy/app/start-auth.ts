@@ -1,4 +1,3 @@
-/** Who may log in, and how, as the settings have it. */
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Config } from '../config/config.ts';
@@ -14,21 +13,21 @@ import { startAccess } from '../auth/login-authenticator.ts';
 import { createPatientClock } from '../steady-clock.ts';
 import { type VouchingSettings, type Vouching, createVouching } from '../auth/trusted-header.ts';
 
-/** How soon it counts at the latest that a command revoked a token. */
+/** The maximum delay before a token that was revoked with the CLI stops working. */
 const LOOK_EVERY_MS = 2000;
 
 export type LogInDeps = {
   config: Config;
   store: HistoryStore;
-  /** Others on the same database; null: there can be none. */
+  /** Null unless the database is shared. */
   peers: Peers | null;
-  /** A simulated cluster is shown: nothing is kept over a restart. */
+  /** In demo mode, session keys are not saved to disk. */
   demo: boolean;
   log: FastifyBaseLogger;
   now(): number;
 };
 
-/** What the last run ended stays ended. */
+/** Sets up the configured login methods. Sessions that were revoked before a restart stay revoked. */
 export async function startLogIns({
   config,
   store,
@@ -49,7 +48,7 @@ export async function startLogIns({
   if (!endings.ok) {
     log.warn(
       { reason: endings.error.message },
-      'which sessions were ended could not be read, so everybody has to log in again',
+      'could not read the revoked sessions, so all users must log in again',
     );
   }
   const { sessions: limits, accounts, oidc, header } = access;
@@ -72,7 +71,7 @@ export async function startLogIns({
       : await shareSessionKeys(own, peers, longestMs + KEY_LASTS_MS, (reason) =>
           log.warn(
             { reason },
-            'the key of sessions could not be shared: others do not know who logs in here',
+            'could not share the session key: other Rollcall processes will not accept logins made here',
           ),
         );
   const { learn, ...logIns } = startAccess({
@@ -87,7 +86,11 @@ export async function startLogIns({
     endings: endings.ok ? endings.value : null,
     keep(ending) {
       void store.addEnding(ending).then((kept) => {
-        if (!kept.ok) log.error({ reason: kept.error.message }, 'a log-out holds only until the next start');
+        if (!kept.ok)
+          log.error(
+            { reason: kept.error.message },
+            'could not save a logout: the session will be valid again after a restart',
+          );
       });
     },
     lookEveryMs: Math.min(config.rollCallIntervalMs, LOOK_EVERY_MS),
@@ -102,11 +105,11 @@ export async function startLogIns({
   return { ...logIns, tokens };
 }
 
-/** Somebody else's word for who somebody is: of those who are not listed, it is told that they gave it. */
+/** Sets up trusted header authentication, and logs attempts to use it from untrusted addresses. */
 const vouchingBy = (header: VouchingSettings, log: FastifyBaseLogger): Vouching =>
   createVouching(header, (address) =>
     log.warn(
       { address, header: header.name },
-      'a user was named by an address that is not in access.header.from, which counts for nothing',
+      'ignored the user header from an address that is not in access.header.from',
     ),
   );

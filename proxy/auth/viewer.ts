@@ -1,7 +1,5 @@
 /** Who asks, and what that person may see and do. */
 import type { Role, SessionViewer, Way } from '../wire/session.ts';
-import type { Clusters } from '../cluster/clusters.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 
 /** Which clusters somebody may see: all of them, or those with these keys. */
 export type VisibleClusters = 'all' | readonly string[];
@@ -49,15 +47,19 @@ export function allows(access: RouteAccess, { role, by }: Pick<Viewer, 'role' | 
 export const sees = (sight: VisibleClusters, cluster: string): boolean =>
   sight === 'all' || sight.includes(cluster);
 
-export const clustersSeen = (clusters: Clusters, sight: VisibleClusters): Cluster[] =>
-  clusters.all().filter(({ key }) => sees(sight, key));
+type ClusterList<T> = { all(): readonly T[] };
+
+export const clustersSeen = <T extends { key: string }>(
+  clusters: ClusterList<T>,
+  sight: VisibleClusters,
+): T[] => clusters.all().filter(({ key }) => sees(sight, key));
 
 /** The cluster of this key, or, where none is named, the first, as far as it may be seen. */
-export const inSight = (
-  clusters: Clusters,
+export const inSight = <T extends { key: string }>(
+  clusters: ClusterList<T>,
   key: string | null,
   sight: VisibleClusters,
-): Cluster | undefined => clustersSeen(clusters, sight).find((each) => key === null || each.key === key);
+): T | undefined => clustersSeen(clusters, sight).find((each) => key === null || each.key === key);
 
 /** As it is told to the viewer's own page. */
 export const shown = ({ name, role, by }: Viewer): SessionViewer => ({ name, role, by });

@@ -45,18 +45,18 @@ it('takes four lines for a mailbox and a chat, with defaults for the rest', () =
 });
 
 it.each([
-  ['{ type: slak, url: "https://x" }', /type: "slak" is no type; use slack/],
-  [
-    '{ type: slack, url: "hooks.example/SECRET" }',
-    /url: is no address that can be used; begin it with https:\/\//,
-  ],
+  ['{ type: slak, url: "https://x" }', /type: "slak" is not a channel type; use slack/],
+  ['{ type: slack, url: "hooks.example/SECRET" }', /url: is not a supported URL; start it with https:\/\//],
   ['{ type: email, url: "smtp://x" }', /to: is missing/],
-  ['{ type: email, url: "smtp://x", to: "a@b, c@d" }', /to: "a@b, c@d" is no e-mail address/],
-  ['{ type: slack, url: "https://x", clusters: [nope] }', /clusters\[0\]: "nope" is no cluster; use prod/],
-  ['{ type: slack, url: "https://x", secret: s }', /secret: is of no use to slack/],
+  ['{ type: email, url: "smtp://x", to: "a@b, c@d" }', /to: "a@b, c@d" is not an email address/],
+  [
+    '{ type: slack, url: "https://x", clusters: [nope] }',
+    /clusters\[0\]: "nope" is not a configured cluster; use prod/,
+  ],
+  ['{ type: slack, url: "https://x", secret: s }', /secret: is not supported for slack/],
   [
     '{ type: slack, url: "https://x" }\n    - { type: slack, url: "https://y" }',
-    /"slack" is what an earlier one is called, too/,
+    /"slack" is already used by another channel/,
   ],
 ])('%s is refused in one line that tells no secret', (channel, line) => {
   const problems = problemsOf(parse(`alerts:\n  channels:\n    - ${channel}\n${fileWith()}`));

@@ -1,8 +1,6 @@
-/** Who is told when something is wrong with a cluster. */
-import { CHANNEL_TYPES, type Channel } from '../features/alerts/channels.ts';
-import type { AlertSettings } from '../features/alerts/alerts.ts';
 import { HOUR_MS, SECOND_MS } from '../domain/time.ts';
 import { Level } from '../wire/verdict.ts';
+import { type AlertSettings, CHANNEL_TYPES, type Channel } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
@@ -13,7 +11,7 @@ type Written = NonNullable<Settings['alerts']>;
 export const DEFAULT_ALERTS: AlertSettings = { channels: [], afterMs: 15 * SECOND_MS, aliveUrl: null };
 const LEVELS = Level.options.filter((level) => level !== 'ok');
 
-/** What `alerts` says. `clusters`: the keys of all that there are. */
+/** Reads the `alerts` section. `clusters` lists the keys of all configured clusters. */
 export function readAlerts(alerts: Section<Written>, clusters: readonly string[]): AlertSettings {
   const names = new Set<string>();
   const channels = alerts.sections('channels').flatMap((written) => {
@@ -21,8 +19,8 @@ export function readAlerts(alerts: Section<Written>, clusters: readonly string[]
     if (channel === null) return [];
     if (names.has(channel.name))
       written.problem(
-        `${quote(channel.name)} is what an earlier one is called, too`,
-        'give each a name of its own',
+        `${quote(channel.name)} is already used by another channel`,
+        'give each channel a unique name',
       );
     names.add(channel.name);
     return channel;
@@ -39,18 +37,18 @@ function readChannel(
   channel: Section<Written['channels'][number]>,
   clusters: readonly string[],
 ): Channel | null {
-  const type = channel.read('type', oneOf(CHANNEL_TYPES, 'no type'));
+  const type = channel.read('type', oneOf(CHANNEL_TYPES, 'not a channel type'));
   if (type === undefined) return null;
   const isMail = type === 'email';
   const url = channel.read('url', parseUrl(isMail ? ['smtps:', 'smtp:'] : ['https:', 'http:']));
   const to = channel.read('to', parseAddress);
   const from = channel.read('from', parseAddress);
   if (isMail && !channel.has('to'))
-    channel.problem('is missing', 'say which address is to get the mail', 'to');
+    channel.problem('is missing', 'set the email address of the recipient', 'to');
   if (channel.has('secret') && type !== 'webhook')
-    channel.problem(`is of no use to ${type}`, 'remove it: only a webhook is signed', 'secret');
-  const levels = channel.list('levels', oneOf(LEVELS, 'no level'));
-  const only = channel.list('clusters', oneOf(clusters, 'no cluster'));
+    channel.problem(`is not supported for ${type}`, 'remove it: only webhooks are signed', 'secret');
+  const levels = channel.list('levels', oneOf(LEVELS, 'not an alert level'));
+  const only = channel.list('clusters', oneOf(clusters, 'not a configured cluster'));
   if (url === undefined || (isMail && to === undefined)) return null;
   return {
     name: channel.text('name') ?? type,
@@ -65,16 +63,16 @@ function readChannel(
   };
 }
 
-/** It may be a secret, so it is never repeated. */
+/** The error omits the URL, because it can be a secret. */
 const parseUrl =
   (protocols: readonly string[]) =>
   (text: string): Parsed<string> =>
     protocols.includes(URL.parse(text)?.protocol ?? '')
       ? { ok: true, value: text }
-      : wrong('is no address that can be used', `begin it with ${protocols.join('// or ')}//`);
+      : wrong('is not a supported URL', `start it with ${protocols.join('// or ')}//`);
 
-/** One address alone: a line end would begin another header. */
+/** Accepts a single address. Whitespace is rejected because a line break could inject a mail header. */
 const parseAddress = (text: string): Parsed<string> =>
   /^[^\s@<>,;"]+@[^\s@<>,;"]+$/.test(text)
     ? { ok: true, value: text }
-    : wrong(`${quote(text)} is no e-mail address`, 'write one such as ops@example.org');
+    : wrong(`${quote(text)} is not an email address`, 'use an address such as ops@example.org');

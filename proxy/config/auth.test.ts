@@ -40,7 +40,9 @@ describe('access', () => {
   it('can be for some clusters alone', () => {
     const only = (key: string) => fileWith() + accounts(...ANA, `clusters: [${key}]`);
     expect(configOf(only('prod')).access?.accounts).toMatchObject([{ name: 'ana', clusters: ['prod'] }]);
-    expect(problemsOf(parse(only('lab')))).toEqual([expect.stringMatching(/"lab" is no cluster/)]);
+    expect(problemsOf(parse(only('lab')))).toEqual([
+      expect.stringMatching(/"lab" is not a configured cluster/),
+    ]);
   });
 
   it('is what opens it to other machines, with a warning where passwords could be read on the way', () => {
@@ -58,27 +60,24 @@ describe('access', () => {
     [
       'access: {}',
       [
-        '1: access: lets nobody log in; list accounts, each with a name, a password and a role, or set oidc or header',
+        '1: access: has no login method; add accounts (each with a name, password and role), or set oidc or header',
       ],
     ],
-    ['access:', ['1: access: is empty; write a map (lines of "key: value")']],
-    ['access: open', ['1: access: is the single value "open"; write a map (lines of "key: value")']],
-    ['acces: {}', ['1: acces: there is no such setting; did you mean access?']],
+    ['access:', ['1: access: is empty; use a map (lines of "key: value")']],
+    ['access: open', ['1: access: is the single value "open"; use a map (lines of "key: value")']],
+    ['acces: {}', ['1: acces: unknown option; did you mean access?']],
     [
       'access: { acounts: [] }',
       [
-        '1: access.acounts: there is no such setting; did you mean accounts?',
-        '1: access: lets nobody log in; list accounts, each with a name, a password and a role, or set oidc or header',
+        '1: access.acounts: unknown option; did you mean accounts?',
+        '1: access: has no login method; add accounts (each with a name, password and role), or set oidc or header',
       ],
     ],
     [
       'access: { accounts: [] }',
       ['1: access.accounts: is an empty list; list at least one, with a name, a password and a role'],
     ],
-    [
-      accounts(...ANA, 'roles: x'),
-      ['6: access.accounts[0].roles: there is no such setting; did you mean role?'],
-    ],
+    [accounts(...ANA, 'roles: x'), ['6: access.accounts[0].roles: unknown option; did you mean role?']],
     [
       accounts('name: ana', 'role: operator'),
       ['3: access.accounts[0].password: is missing; add a single value'],
@@ -106,21 +105,21 @@ describe('access', () => {
     [
       `${accounts(...ANA)}    - { name: 7, password: x, role: viewer }\n    - {name: ana, password: "${HASH}", role: viewer}`,
       [
-        '6: access.accounts[1].password: is not the hash of a password; run `rollcall passwd`, and write the line that it prints',
-        '7: access.accounts[2].name: "ana" is the name of an earlier account too; rename one of them',
+        '6: access.accounts[1].password: is not a password hash; run `rollcall passwd` and paste its output here',
+        '7: access.accounts[2].name: "ana" is already used by another account; rename one of them',
       ],
     ],
     [
       `${accounts(...ANA)}  sessions: { idle: 1m }`,
-      ['6: access.sessions.idle: "1m" is out of range; choose from 5m to 400d'],
+      ['6: access.sessions.idle: "1m" is out of range; use a value from 5m to 400d'],
     ],
     [
       `${accounts(...ANA)}  sessions: { idle: 2d, longest: 1d }`,
-      ['6: access.sessions.idle: "2d" is longer than longest, which is 1d; choose so that idle <= longest'],
+      ['6: access.sessions.idle: "2d" exceeds longest, which is 1d; reduce idle or increase longest'],
     ],
     [
       `${accounts(...ANA)}  sessions: { idel: 2d }`,
-      ['6: access.sessions.idel: there is no such setting; did you mean idle?'],
+      ['6: access.sessions.idel: unknown option; did you mean idle?'],
     ],
   ])('%s', (yaml, problems) => {
     const said = problems.map((problem) =>
@@ -167,7 +166,7 @@ describe('what stands in front', () => {
   ])('has no public address in %s', (url) => {
     expect(problemsOf(parse(`publicUrl: "${url}"\n`))).toEqual([
       expect.stringContaining(
-        'write an address such as https://rollcall.example.org or https://example.org/rollcall',
+        'use a URL such as https://rollcall.example.org or https://example.org/rollcall',
       ),
     ]);
   });

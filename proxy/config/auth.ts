@@ -19,7 +19,7 @@ const LONGEST_MS = 400 * DAY_MS;
 
 type Written = Section<NonNullable<Settings['access']>>;
 
-/** Who may log in; null: nobody has to. `publicUrl`: where browsers find us. `clusters`: the keys of all that there are. */
+/** Reads the `access` section. Returns null if it is absent, which disables login. */
 export function readAccess(
   settings: Section<Settings>,
   around: { env: Environment; files: Files },
@@ -35,8 +35,8 @@ export function readAccess(
     header: readHeader(access),
   };
   if (!access.has('accounts') && !access.has('oidc') && !access.has('header')) {
-    const remedy = 'list accounts, each with a name, a password and a role, or set oidc or header';
-    access.problem('lets nobody log in', remedy);
+    const remedy = 'add accounts (each with a name, password and role), or set oidc or header';
+    access.problem('has no login method', remedy);
   }
   return config;
 }
@@ -48,19 +48,19 @@ function readLimits(access: Written): SessionLimits {
   const idleMs = idle ?? Math.min(DEFAULT_LIMITS.idleMs, longest ?? Number.POSITIVE_INFINITY);
   const longestMs = longest ?? Math.max(DEFAULT_LIMITS.longestMs, idleMs);
   if (idleMs > longestMs) {
-    const what = `${quote(formatDuration(idleMs))} is longer than longest, which is ${formatDuration(longestMs)}`;
-    access.problem(what, 'choose so that idle <= longest', 'sessions', 'idle');
+    const what = `${quote(formatDuration(idleMs))} exceeds longest, which is ${formatDuration(longestMs)}`;
+    access.problem(what, 'reduce idle or increase longest', 'sessions', 'idle');
   }
   return { idleMs, longestMs };
 }
 
 function readAccounts(access: Written, clusters: readonly string[]): Account[] {
-  const parseName = once(parseAccountName, 'is the name of an earlier account too', 'rename one of them');
+  const parseName = once(parseAccountName, 'is already used by another account', 'rename one of them');
   return access.sections('accounts').flatMap((account) => {
     const name = account.read('name', parseName);
     const password = account.read('password', parsePassword);
     const role = account.read('role', oneOf(Role.options, 'not a role'));
-    const only = account.list('clusters', oneOf(clusters, 'no cluster'));
+    const only = account.list('clusters', oneOf(clusters, 'not a configured cluster'));
     if (name === undefined || password === undefined || role === undefined) return [];
     return { name, password, role, ...(account.has('clusters') && { clusters: only }) };
   });
@@ -69,11 +69,11 @@ function readAccounts(access: Written, clusters: readonly string[]): Account[] {
 function parseAccountName(text: string): Parsed<string> {
   const name = text.normalize('NFC');
   if (name.length <= MAX_NAME && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name)) return { ok: true, value: name };
-  return wrong(`${quote(text)} can't be an account's name`, `use 1 to ${MAX_NAME} visible characters`);
+  return wrong(`${quote(text)} is not a valid account name`, `use 1 to ${MAX_NAME} visible characters`);
 }
 
-/** What is written there may be a password, so it is never repeated. */
+/** The error omits the value, because it could be a plaintext password. */
 const parsePassword = (text: string): Parsed<string> =>
   parsePasswordHash(text) === null
-    ? wrong('is not the hash of a password', 'run `rollcall passwd`, and write the line that it prints')
+    ? wrong('is not a password hash', 'run `rollcall passwd` and paste its output here')
     : { ok: true, value: text };

@@ -1,118 +1,156 @@
 import type { X509Certificate } from 'node:crypto';
 import type { Account } from '../auth/account.ts';
-import type { AlertSettings } from '../features/alerts/alerts.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import type { OidcSettings } from '../auth/oidc/settings.ts';
 import type { VouchingSettings } from '../auth/trusted-header.ts';
 import type { PostgresPlace } from '../history/place.ts';
 import type { Retention } from '../history/store.ts';
+import type { Level } from '../wire/verdict.ts';
 import type { Spot } from './problems.ts';
 
-/** How much the log says; pino's own names. */
+/** The log levels of pino. */
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
-/** A client certificate and its key. Holds key material: never log it whole. */
+/** Contains a private key. Never log this object. */
 export type ClientPair = { clientCertPem: string; clientKeyPem: string; clientCertNotAfterMs: number };
 
-/** One cluster, with everything that is needed to talk to it. Holds key material: never log it whole. */
+/** Contains private keys. Never log this object. */
 export type ClusterConfig = ClientPair & {
-  /** The id of the cluster in URLs, in the API and in the store: of the settings, or made from its name. */
+  /**
+   * The cluster ID in URLs, the API and the store. It is the configured `id`, or is derived from the name.
+   */
   key: string;
   name: string;
-  /** Which of the two it was given in; `demo`: in neither, it is simulated. */
   from: 'file' | 'environment' | 'demo';
-  /** Origins in the order given, without duplicates: `https://host:port`, no trailing slash. */
+  /** Unique origins in configured order, as `https://host:port` without a trailing slash. */
   endpoints: string[];
-  /** Where members are asked themselves, by name; those not in it at their address in the member list, or where they are found. */
+  /** Probe addresses by member name. Other members are probed at their listed or discovered address. */
   members?: Record<string, string>;
-  /** By which many clusters are grouped and found, such as `site: vienna`. */
+  /** Used to group and filter clusters, for example `site: vienna`. */
   labels?: Record<string, string>;
-  /** SHA-256 of the server's certificate (DER): 64 lower-case hexadecimal digits. */
+  /** The SHA-256 hash of the server certificate (DER), as 64 lowercase hex digits. */
   serverFingerprint: string;
-  /** What the settings pin, where the cluster has another certificate since. */
+  /** The fingerprint in the configuration. Set only if the cluster has since changed its certificate. */
   settingsFingerprint?: string;
-  /** Who may vouch for another certificate: an authority, for one name alone. */
+  /** A CA that is trusted to issue a new server certificate, but only for this name. */
   authority?: { caPem: string; name: string };
   /**
-   * Whom Rollcall acts as when an operator has the cluster do something, and for nothing else; none: it only reads. `withoutLogIn`:
-   * also for those who need not log in.
+   * The client certificate that is used only for actions. Without it, the cluster is read-only.
+   * `withoutLogIn` allows actions even when login is disabled.
    */
   actions?: ClientPair & { withoutLogIn: boolean };
-  /** `null` when only the fingerprint of the server's certificate was configured. */
+  /** Null if only the fingerprint of the server certificate is configured. */
   serverCertNotAfterMs: number | null;
-  /** Absolute; null: it came from no files. */
+  /** Null if the certificates were not read from files. */
   files: ClusterFiles | null;
 };
 
-/** Where the certificates and the key of a cluster were read from; `serverCert` null: only its fingerprint was given. */
+/** Absolute paths. `serverCert` is null if only a fingerprint is configured. */
 export type ClusterFiles = { clientCert: string; clientKey: string; serverCert: string | null };
 
-/** Where to serve. `port` 0 lets the system choose one; an IPv6 host stands without brackets. */
+/** Port 0 selects any free port. An IPv6 host has no brackets. */
 export type ListenAddress = { host: string; port: number };
 
-/** A certificate that can be presented, and its key. Holds key material: never log it whole. */
+/** The server certificate and its private key. Never log this object. */
 export type TlsPair = {
-  /** The certificate, and those of its issuers after it. */
+  /** The certificate, followed by its issuer chain. */
   certPem: string;
   keyPem: string;
   certificate: X509Certificate;
   notAfterMs: number;
-  /** The host names that it is for, in lower case, without wildcards. */
+  /** The host names in the certificate, in lowercase and excluding wildcards. */
   names: string[];
 };
 
-/** The two files as they were written, and where; they are read again when they change. */
+/**
+ * The configured certificate and key paths, which can be relative to `directory`. The files are reloaded when
+ * they change.
+ */
 export type WrittenTls = {
   cert: string;
   key: string;
-  /** Relative paths start here. */
   directory: string;
   spot(field: 'cert' | 'key'): Spot;
 };
 
-/** What `tls` says; `pair` is what the files held at the start. */
+/** `pair` is the content of the files at startup. */
 export type TlsConfig = { written: WrittenTls; pair: TlsPair };
-/** Who may log in. */
+
 export type AccessConfig = {
   sessions: SessionLimits;
   accounts: Account[];
-  /** By a provider; null: not so. Holds a secret: never log it whole. */
+  /** Null disables OIDC. Contains the client secret, so never log it. */
   oidc: OidcSettings | null;
-  /** By a header of a reverse proxy's; null: not so. */
+  /** Null disables trusted header authentication. */
   header: VouchingSettings | null;
 };
 
-/** What the proxy runs on; made by `parseConfig`, immutable afterwards. */
+export const CHANNEL_TYPES = [
+  'email',
+  'slack',
+  'mattermost',
+  'discord',
+  'ntfy',
+  'alertmanager',
+  'webhook',
+] as const;
+
+export type Channel = {
+  name: string;
+  type: (typeof CHANNEL_TYPES)[number];
+  /** Never log this URL. It can contain a password or be a secret itself. */
+  url: string;
+  /** `to` and `from` apply only to email. */
+  to: string;
+  from: string;
+  /** The key that signs webhook requests. Null sends them unsigned. */
+  secret: string | null;
+  /** For each of these three filters, null matches all alerts. */
+  levels: readonly Level[] | null;
+  clusters: readonly string[] | null;
+  members: readonly string[] | null;
+};
+
+export type AlertSettings = {
+  channels: readonly Channel[];
+  /** How long a problem must last before its alert fires, and how long it must be absent before the alert resolves. */
+  afterMs: number;
+  /** A heartbeat URL, requested once a minute while all channels are working. Null disables the heartbeat. */
+  aliveUrl: string | null;
+};
+
+/** The validated configuration. `parseConfig` creates it, and it is never modified. */
 export type Config = {
   listen: ListenAddress;
-  /** The names by which browsers may ask for it, in lower case; addresses and `localhost` go without saying. */
+  /** Allowed host names, in lowercase. IP addresses and `localhost` are always allowed. */
   hosts: string[];
-  /** The certificate that is presented to browsers; null: plain HTTP is served. */
+  /** Null serves plain HTTP. */
   tls: TlsConfig | null;
-  /** Where browsers find it: an origin, and the path below which, where there is one. Null: it was not said. */
+  /** The external URL: an origin and an optional base path. Null if not configured. */
   publicUrl: string | null;
-  /** Whose `X-Forwarded-*` is believed: addresses, and nets as CIDR. */
+  /** IP addresses and CIDR ranges whose `X-Forwarded-*` headers are trusted. */
   trustedProxies: string[];
-  /** Null: whoever reaches it may do everything. */
+  /** Null disables login, which gives every client full access. */
   access: AccessConfig | null;
-  /** Who is told when something is wrong; null: nobody. Holds secrets: never log it whole. */
+  /** Contains secrets, so never log it. */
   alerts: AlertSettings;
-  /** The operator asked to serve beyond the loopback address although there is no login. */
+  /** Allows listening on a non-loopback address without login. */
   insecureListen: boolean;
-  /** Absolute; the directory for everything that the proxy writes. It need not exist yet. */
+  /** The absolute path of the directory for all files that Rollcall writes. It might not exist yet. */
   dataDir: string;
-  /** The database that has the history; null: it is in a file there. Holds a password: never log it whole. */
+  /** Null stores the history in a SQLite file in `dataDir`. Contains a password, so never log it. */
   store: PostgresPlace | null;
   logLevel: LogLevel;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
-  /** How long the past is kept, and how big it may become. */
   history: { retention: Retention };
-  /** Empty: no cluster is configured, run the demo. */
+  /** An empty list starts the demo. */
   clusters: ClusterConfig[];
-  /** The settings file, absolute; null: there is none. */
+  /** The absolute path of the configuration file, or null if there is none. */
   file: string | null;
-  /** Where the settings came from, for the log: a file's path, `environment`, `defaults`, or a list of these. */
+  /**
+   * The origin of the configuration, for the log: a file path, `environment`, `defaults`, or a list of these.
+   */
   source: string;
 };

@@ -1,4 +1,4 @@
-/** Somebody for whom a reverse proxy vouches by a header. */
+/** Parses the configuration for trusted header authentication. */
 import { readName } from '../domain/user-name.ts';
 import { createNets } from '../auth/networks.ts';
 import type { VouchingSettings } from '../auth/trusted-header.ts';
@@ -11,14 +11,14 @@ import { parseYesOrNo, type Parsed, wrong } from './values.ts';
 const PEOPLE = ['operators', 'viewers'] as const;
 const GROUPS = ['operatorGroups', 'viewerGroups'] as const;
 
-/** What `access.header` says; `null` when it says nothing, or nothing that can be used, and then the findings say why. */
+/** Returns null if `access.header` is absent or invalid. Errors are reported on the section. */
 export function readHeader(access: Section<NonNullable<Settings['access']>>): VouchingSettings | null {
   const header = access.section('header');
   if (header === undefined) return null;
   const name = header.read('name', parseHeaderName);
   const groups = header.read('groups', parseHeaderName) ?? null;
   if (groups !== null && groups === name)
-    header.problem('is also the header of the name', 'name the one that lists groups', 'groups');
+    header.problem('is the same header as name', 'use the header that lists the groups', 'groups');
   const settings = {
     groups,
     from: header.list('from', parseVouchingNet),
@@ -30,47 +30,49 @@ export function readHeader(access: Section<NonNullable<Settings['access']>>): Vo
   };
   for (const key of GROUPS) {
     if (header.has(key) && !header.has('groups'))
-      header.problem('has no effect without groups', 'name the header that lists groups', key);
+      header.problem('has no effect without groups', 'set groups to the header that lists the groups', key);
   }
   if (!settings.everyone && ![...PEOPLE, ...GROUPS].some((key) => header.has(key)))
-    header.problem('gives nobody a role', 'list operators, viewers or groups of them, or set everyone: true');
+    header.problem(
+      'assigns no roles',
+      'list operators, viewers, operatorGroups or viewerGroups, or set everyone: true',
+    );
   return name === undefined || settings.from.length === 0 ? null : { name, ...settings };
 }
 
-/** Headers that mean something else, and that browsers or proxies send by themselves. */
+/** Standard headers that browsers or proxies send for other purposes. */
 const TAKEN =
   /^(?:host|cookie|authorization|proxy-.*|origin|referer|user-agent|connection|upgrade|via|forwarded|x-forwarded-(?:for|host|proto|port)|x-real-ip|accept.*|content-.*|sec-.*|if-.*|x-rollcall)$/;
 
 function parseHeaderName(text: string): Parsed<string> {
   const name = text.toLowerCase();
-  const remedy = 'name the header in which the reverse proxy sends it, such as X-Forwarded-User';
+  const remedy = 'use the header that the reverse proxy sets, such as X-Forwarded-User';
   if (!/^[a-z0-9!#$%&'*+.^_`|~-]{1,64}$/.test(name))
-    return wrong(`${quote(text)} is not the name of a header`, remedy);
-  return TAKEN.test(name) ? wrong(`${quote(text)} has another meaning`, remedy) : { ok: true, value: name };
+    return wrong(`${quote(text)} is not a valid header name`, remedy);
+  return TAKEN.test(name) ? wrong(`${quote(text)} is a reserved header`, remedy) : { ok: true, value: name };
 }
 
-/** The shortest prefixes of nets that one could have of one's own. */
 const SHORTEST_PREFIX = 8;
-/** Addresses of IPv4 within IPv6: as many as there are of IPv4. */
+/** The start of the IPv4-mapped IPv6 range. A network that includes it can match every IPv4 client. */
 const MAPPED = '::ffff:0:0';
 
-/** Whoever is in it can say to be anybody. */
+/** Rejects very large ranges, because any client in the range can impersonate any user. */
 function parseVouchingNet(text: string): Parsed<string> {
   const net = parseNet(text);
   const prefix = text.split('/')[1];
   const isWide =
     net.ok && prefix !== undefined && (Number(prefix) < SHORTEST_PREFIX || createNets([text])(MAPPED));
-  const what = `${quote(text)} matches far too many addresses, which could all claim any name`;
-  return isWide ? wrong(what, 'name only the address of the reverse proxy') : net;
+  const what = `${quote(text)} matches too many addresses, and any of them could impersonate a user`;
+  return isWide ? wrong(what, 'list only the address of the reverse proxy') : net;
 }
 
 function parsePersonName(text: string): Parsed<string> {
   const name = readName(text);
   if (name !== null && !name.includes(',')) return { ok: true, value: name };
-  return wrong(`${quote(text)} can't be somebody's name`, 'use 1 to 64 visible characters, without commas');
+  return wrong(`${quote(text)} is not a valid user name`, 'use 1 to 64 visible characters, without commas');
 }
 
 const parseGroupName = (text: string): Parsed<string> =>
   text.includes(',')
-    ? wrong(`${quote(text)} has a comma in it`, 'list each group by itself')
+    ? wrong(`${quote(text)} contains a comma`, 'list each group separately')
     : { ok: true, value: text.normalize('NFC') };

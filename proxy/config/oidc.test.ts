@@ -61,7 +61,7 @@ describe('access.oidc', () => {
   it.each([null, PUBLIC, HEADER])('warns of a secret that is for no provider (%j)', (yaml) => {
     const warnings = warningsOf(parse(yaml, { ROLLCALL_OIDC_CLIENT_SECRET: SECRET }));
     expect(warnings).toEqual([
-      'environment: ROLLCALL_OIDC_CLIENT_SECRET: has no effect without access.oidc; set access.oidc in the settings file, or unset it',
+      'environment: ROLLCALL_OIDC_CLIENT_SECRET: has no effect without access.oidc; set access.oidc in the configuration file, or unset the variable',
     ]);
     expect(warningsOf(parse(yaml))).toEqual([]);
   });
@@ -91,70 +91,70 @@ describe('access.oidc', () => {
     [
       oidc(ISSUER, CLIENT, ROLES).replace(PUBLIC, ''),
       [
-        '2: access.oidc: needs publicUrl: the provider sends browsers back there; set publicUrl, such as https://rollcall.example.org',
+        '2: access.oidc: requires publicUrl, because the provider redirects users to it; set publicUrl, such as https://rollcall.example.org',
       ],
     ],
     [oidc(CLIENT, ROLES), ['3: access.oidc.issuer: is missing; add a single value']],
     [oidc(ISSUER, ROLES), ['3: access.oidc.clientId: is missing; add a single value']],
     [oidc(ISSUER, CLIENT), [expect.stringContaining('3: access.oidc.roles: is missing')]],
-    [
-      oidc(ISSUER, CLIENT, 'roles: {}'),
-      [expect.stringContaining('6: access.oidc.roles: gives nobody a role')],
-    ],
+    [oidc(ISSUER, CLIENT, 'roles: {}'), [expect.stringContaining('6: access.oidc.roles: assigns no roles')]],
     [
       oidc(ISSUER, CLIENT, 'roles: { operator: [] }'),
       [expect.stringContaining('list a name, or remove the line')],
     ],
     [
       oidc(ISSUER, CLIENT, 'roles: { admin: [x] }'),
-      [
-        expect.stringContaining('roles.admin: there is no such setting'),
-        expect.stringContaining('gives nobody a role'),
-      ],
+      [expect.stringContaining('roles.admin: unknown option'), expect.stringContaining('assigns no roles')],
     ],
     [
       oidc('issuer: http://sso.example.org', CLIENT, ROLES),
-      [expect.stringContaining('"http://sso.example.org" is not https')],
+      [expect.stringContaining('"http://sso.example.org" does not use https')],
     ],
-    [oidc('issuer: http://127.0.0.1.evil.example', CLIENT, ROLES), [expect.stringContaining('is not https')]],
+    [
+      oidc('issuer: http://127.0.0.1.evil.example', CLIENT, ROLES),
+      [expect.stringContaining('does not use https')],
+    ],
     [
       oidc('issuer: sso.example.org', CLIENT, ROLES),
-      [expect.stringContaining('"sso.example.org" is not a https URL')],
+      [expect.stringContaining('"sso.example.org" is not an https URL')],
     ],
     [
       oidc('issuer: "https://sso.example.org?x=1"', CLIENT, ROLES),
-      [expect.stringContaining('has more in it')],
+      [expect.stringContaining('must not contain credentials')],
     ],
     [
       oidc('issuer: https://sso.example.org/.well-known/openid-configuration', CLIENT, ROLES),
-      [expect.stringContaining('leave out /.well-known')],
+      [expect.stringContaining('remove /.well-known')],
     ],
-    [oidc(ISSUER, 'clientId: "a\\nb"', ROLES), [expect.stringContaining("can't be the id of a client")]],
+    [oidc(ISSUER, 'clientId: "a\\nb"', ROLES), [expect.stringContaining('is not a valid client ID')]],
     [
       oidc(ISSUER, CLIENT, ROLES, 'label: "a\\u202eb"'),
-      [expect.stringContaining("can't be the name of the provider")],
+      [expect.stringContaining('is not a valid provider name')],
     ],
     [
       oidc(ISSUER, CLIENT, ROLES, 'scopes: [profile]'),
-      [expect.stringContaining('7: access.oidc.scopes: lacks openid')],
+      [expect.stringContaining('7: access.oidc.scopes: must include openid')],
     ],
     [
       oidc(ISSUER, CLIENT, ROLES, 'scopes: [openid profile]'),
-      [expect.stringContaining('lacks openid'), expect.stringContaining('"openid profile" is not a scope')],
+      [
+        expect.stringContaining('must include openid'),
+        expect.stringContaining('"openid profile" is not a scope'),
+      ],
     ],
     [oidc(ISSUER, CLIENT, ROLES, 'clientSecret: x'), [expect.stringContaining('clientSecretFile')]],
     [
       oidc(ISSUER, CLIENT, ROLES, 'clientSecretFile: gone'),
       [
         expect.stringContaining(
-          'can\'t read "gone": no such file; give the path of a file with the secret in it',
+          'cannot read "gone": no such file; use the path of a file that contains the secret',
         ),
       ],
     ],
     [oidc(ISSUER, CLIENT, ROLES, 'clientSecretFile: empty.secret'), [expect.stringContaining('is empty')]],
     [
       oidc(ISSUER, CLIENT, ROLES, 'clientSecretFile: client.key'),
-      [expect.stringContaining('is not the secret of a client')],
+      [expect.stringContaining('is not a valid client secret')],
     ],
   ])('%s', (yaml, problems) => {
     const said = problems.map((problem) =>

@@ -2,12 +2,12 @@
 import { type AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import type { Alerts } from '../features/alerts/alerts.ts';
 import { openAccess } from '../auth/authenticator.ts';
 import { type AppDeps, buildApp } from '../app/app.ts';
+import type { Config } from '../config/config.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { NOW_MS, snapshotOf } from '../domain/testing/scenes.ts';
-import { settingsAnswer } from '../domain/testing/settings.ts';
+import { TEST_CONFIG } from './config.ts';
 import { type Upstream } from './upstream.ts';
 import { createTestClusters } from './clusters.ts';
 import type { TestHistory } from './past.ts';
@@ -15,7 +15,12 @@ import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 export const RUN = 'run-1';
 
-export type TestApp = Partial<AppDeps> & {
+export type TestApp = Partial<Omit<AppDeps, 'config'>> & {
+  /** Overrides for `TEST_CONFIG`. */
+  config?: Partial<Config>;
+  hosts?: readonly string[];
+  /** The heartbeat interval of streams. */
+  beatMs?: number;
   /** Of clusters that are not given. */
   snapshots?: readonly ClusterSnapshot[];
   /** What there is of them beside the snapshot. */
@@ -24,20 +29,14 @@ export type TestApp = Partial<AppDeps> & {
   history?: TestHistory;
 };
 
-const NO_ALERTS: Alerts = {
-  state: () => ({ channels: [], alerts: [], silences: [] }),
-  silence: (draft, by) => ({ ...draft, by, id: 'silence' }),
-  unsilence: () => {},
-  test: async () => ({ channels: [] }),
-  refresh: async () => {},
-  stop: () => {},
-};
-
 /** An app that serves one cluster, `prod`, in which all is well at `NOW_MS`; nothing of it listens. */
 export const makeApp = ({
   snapshots = [snapshotOf()],
   partsOf,
   history,
+  config,
+  hosts = [],
+  beatMs = 2000,
   ...deps
 }: TestApp = {}): Promise<FastifyInstance> =>
   buildApp({
@@ -46,19 +45,19 @@ export const makeApp = ({
       ...partsOf?.(key),
     })),
     store: history?.store ?? openMemory(),
-    hosts: [],
+    storeLocation: null,
+    config: { ...TEST_CONFIG, hosts: [...hosts], rollCallIntervalMs: beatMs, ...config },
+    clusterConfigs: () => [],
     access: openAccess(),
     passwords: null,
     oidc: null,
     tokens: null,
-    alerts: NO_ALERTS,
     peers: null,
-    settings: settingsAnswer,
     tls: null,
     log: pino({ level: 'silent' }),
     version: '1.2.3',
     run: RUN,
-    beatMs: 2000,
+    startedAtMs: NOW_MS,
     enrolling: null,
     staticDir: null,
     now: () => NOW_MS,

@@ -47,7 +47,9 @@ export async function sendHostileRequests(
     });
 
   const findKey = remnantFinder(cluster.ours.keyPem);
-  const asSent = new RegExp(`^GET (\\S+) HTTP/1\\.1\r\nhost: ${new URL(cluster.origin).host}\r\n\r\n$`);
+  const asSent = new RegExp(
+    `^GET (\\S+) HTTP/1\\.1\r\nhost: ${new URL(cluster.origin).host}\r\nuser-agent: Rollcall/\\S+\r\n\r\n$`,
+  );
   const asked = new Map<string, number>();
   const statuses = new Map<string, number>();
   /** Most refusals are alike, and looking for pieces of a key takes its time. */

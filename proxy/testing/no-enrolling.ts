@@ -1,4 +1,4 @@
-import type { Enrolling } from '../features/enroll/routes.ts';
+import type { Enrolling } from '../http/enroller.ts';
 
 /** For services that are not asked to enrol anything. */
 export const NO_ENROLLING: Enrolling = {

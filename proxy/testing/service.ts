@@ -1,15 +1,11 @@
 /** All of Rollcall as `rollcall start` runs it, on a free port, with simulated clusters. */
 import { pino } from 'pino';
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
-import { DEFAULT_RETENTION } from '../history/retention.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { type ServeDeps, type Service, serve } from '../app/serve.ts';
 import type { PemPair, Sim } from '../sim/sim.ts';
+import { TEST_CONFIG } from './config.ts';
 import { NO_ENROLLING } from './no-enrolling.ts';
-
-/** Polled so often, so that tests wait for little. */
-const EVERY_MS = 200;
 
 const NEXT_CENTURY_MS = Date.UTC(2100, 0);
 
@@ -30,21 +26,7 @@ export const clusterOf = (sim: Sim, key = 'prod', client: PemPair = sim.restrict
 type Settings = Pick<Config, 'dataDir' | 'clusters'> & Partial<Config>;
 
 export const configOf = (settings: Settings): Config => ({
-  listen: { host: '127.0.0.1', port: 0 },
-  insecureListen: false,
-  hosts: [],
-  tls: null,
-  publicUrl: null,
-  trustedProxies: [],
-  access: null,
-  alerts: DEFAULT_ALERTS,
-  store: null,
-  logLevel: 'info',
-  rollCallIntervalMs: EVERY_MS,
-  probeIntervalMs: EVERY_MS,
-  history: { retention: DEFAULT_RETENTION },
-  file: null,
-  source: 'test',
+  ...TEST_CONFIG,
   ...settings,
 });
 

@@ -23,8 +23,6 @@ import type { Requester, StoredRun } from './stored-run.ts';
 import { countedInstances } from './tracked-instances.ts';
 import { createRunPublisher } from './visible-runs.ts';
 
-export type { Peers };
-
 type StartResult = Result<ActionStarted, Rejection>;
 
 export type Actions = {
@@ -34,6 +32,8 @@ export type Actions = {
   start(cluster: Cluster, request: ActionRequest, requester: Requester): Promise<StartResult>;
   /** A `busy` error if another run involves the same member, group or instance. */
   conflictWith(cluster: string, action: Action): ApiError | null;
+  /** Loads the stored runs, resumes the unfinished ones and starts publishing their progress. */
+  startTracking(): Promise<void>;
   stop(): void;
 };
 
@@ -51,7 +51,7 @@ const POLL_INTERVAL_MS = SECOND_MS;
 /** How long the response waits for a removal, so that an immediate failure is returned directly. */
 const REMOVAL_GRACE_MS = 2 * SECOND_MS;
 
-export async function startActions(deps: ActionsDeps): Promise<Actions> {
+export function createActions(deps: ActionsDeps): Actions {
   const { clusters, audit, log, now, peers } = deps;
   const stopping = new AbortController();
   const runs = createRunStore(deps);
@@ -115,12 +115,7 @@ export async function startActions(deps: ActionsDeps): Promise<Actions> {
     return ok({ ...stored.run, joinToken });
   };
 
-  await ownership.syncRuns();
-  peers?.listen('records', ownership.syncRuns);
-  const timer = setInterval(() => {
-    publish();
-    if (ownership.hasForeignRuns()) void ownership.syncRuns();
-  }, POLL_INTERVAL_MS);
+  let timer: NodeJS.Timeout | undefined;
 
   return {
     runs: (key) => runs.list().flatMap(({ cluster, run }) => (cluster === key ? run : [])),
@@ -141,6 +136,14 @@ export async function startActions(deps: ActionsDeps): Promise<Actions> {
       const result = startRun(cluster, request, stored).finally(() => starting.delete(id));
       starting.set(id, { stored, result });
       return result;
+    },
+    async startTracking() {
+      await ownership.syncRuns();
+      peers?.listen('records', ownership.syncRuns);
+      timer = setInterval(() => {
+        publish();
+        if (ownership.hasForeignRuns()) void ownership.syncRuns();
+      }, POLL_INTERVAL_MS);
     },
     stop() {
       stopping.abort();

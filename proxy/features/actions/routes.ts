@@ -1,10 +1,8 @@
 /** The routes under `/api/clusters/:cluster/actions`. */
-import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
+import type { FastifyInstance } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import type { HistoryStore } from '../../history/store.ts';
 import type { Access } from '../../auth/authenticator.ts';
-import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { requireOwnOrigin } from '../../http/plugins/same-origin.ts';
@@ -22,18 +20,10 @@ import {
 import { ApiError } from '../../wire/api.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { actAs } from './acting.ts';
-import { type Peers, startActions } from './actions.ts';
+import type { Actions } from './actions.ts';
 import { assessAction, refusedPreview } from './preview/preview.ts';
 
-export type ActionRoutesDeps = {
-  clusters: Clusters;
-  store: HistoryStore;
-  access: Access;
-  audit: Audit;
-  log: FastifyBaseLogger;
-  now(): number;
-  peers: Peers | null;
-};
+export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: Access; now(): number };
 
 /** Room for the names of 100 instances, and for the settings of a member. */
 const BODY_LIMIT = 128 * 1024;
@@ -43,10 +33,8 @@ const WRITES =
   ' The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
 const REFUSED = { 400: ApiError, 403: ApiError, 404: ApiError, 413: ApiError, 415: ApiError, 503: ApiError };
 
-export async function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): Promise<void> {
-  const { clusters, access, now } = deps;
-  const actions = await startActions(deps);
-  app.addHook('preClose', async () => actions.stop());
+export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): void {
+  const { actions, clusters, access, now } = deps;
   const base = '/api/clusters/:cluster/actions';
   const writing = { bodyLimit: BODY_LIMIT, onRequest: [requireOwnOrigin, requireJson] };
 

@@ -10,7 +10,7 @@ import type { HistoryStore } from '../../history/store.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
 import { AlertMessage } from '../../wire/alerts.ts';
 import { type Alerts, type AlertsDeps, startAlerts } from './alerts.ts';
-import type { Channel } from './channels.ts';
+import type { Channel } from '../../config/config.ts';
 import { startSharedAlerts } from './shared-alerts.ts';
 import { type Send, send } from './send.ts';
 

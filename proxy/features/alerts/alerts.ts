@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { FastifyBaseLogger } from 'fastify';
 import * as z from 'zod/mini';
+import type { AlertSettings, Channel } from '../../config/config.ts';
 import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryStore, KeptRecord } from '../../history/store.ts';
 import {
@@ -12,21 +13,13 @@ import {
   Silence,
   type SilenceDraft,
 } from '../../wire/alerts.ts';
-import { type Channel, isFor } from './channels.ts';
+import { isFor } from './channels.ts';
 import { messageOf, stuckMessage, testChannels } from './messages.ts';
 import { createOutbox } from './outbox.ts';
 import { type KeptAlert, type Outages, createOutages } from './outages.ts';
 import { problemsOf, quorumAtRisk } from './problems.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { type Send, call } from './send.ts';
-
-export type AlertSettings = {
-  channels: readonly Channel[];
-  /** How long a problem has to last to be told, and has to be gone to be over, ms. */
-  afterMs: number;
-  /** Is asked each minute while all that is to be told can be told; null: nothing is. */
-  aliveUrl: string | null;
-};
 
 export type Alerts = {
   state(): AlertsAnswer;

@@ -1,7 +1,8 @@
 import { createHmac } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import { CHANNEL_TYPES, type Channel, isFor, requestOf } from './channels.ts';
+import { CHANNEL_TYPES, type Channel } from '../../config/config.ts';
+import { isFor, requestOf } from './channels.ts';
 
 const HOSTILE = '<!channel> @everyone **x** [here](https://evil.example) `y`\u202e';
 const message: AlertMessage = {

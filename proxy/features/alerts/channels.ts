@@ -1,33 +1,7 @@
 /** Where alerts go, and in which words each receiver takes them. Names from a cluster are text there, and never markup or a call to somebody. Pure. */
 import { createHmac } from 'node:crypto';
+import type { Channel } from '../../config/config.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import type { Level } from '../../wire/verdict.ts';
-
-export const CHANNEL_TYPES = [
-  'email',
-  'slack',
-  'mattermost',
-  'discord',
-  'ntfy',
-  'alertmanager',
-  'webhook',
-] as const;
-
-export type Channel = {
-  name: string;
-  type: (typeof CHANNEL_TYPES)[number];
-  /** May hold a password, or be a secret itself: never log it. */
-  url: string;
-  /** Of e-mail. */
-  to: string;
-  from: string;
-  /** By which a webhook is signed; null: it is not. */
-  secret: string | null;
-  /** Null: all. */
-  levels: readonly Level[] | null;
-  clusters: readonly string[] | null;
-  members: readonly string[] | null;
-};
 
 export type HttpRequest = { url: string; headers: Record<string, string>; body: string };
 

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../domain/duration.ts';
 import type { Alert, AlertMessage, AlertsTested } from '../../wire/alerts.ts';
-import type { Channel } from './channels.ts';
+import type { Channel } from '../../config/config.ts';
 import type { Send } from './send.ts';
 
 /** Names and words of a cluster may have line ends and what is not seen in them. */

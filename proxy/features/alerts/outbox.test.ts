@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { DAY_MS } from '../../domain/time.ts';
 import { err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import type { Channel } from './channels.ts';
+import type { Channel } from '../../config/config.ts';
 import { createOutbox } from './outbox.ts';
 
 const CHANNEL: Channel = {

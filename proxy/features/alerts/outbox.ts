@@ -1,7 +1,7 @@
 /** One queue for each receiver: in order, and again until it is taken, with growing pauses. What waits is kept elsewhere. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import type { Channel } from './channels.ts';
+import type { Channel } from '../../config/config.ts';
 import type { Send } from './send.ts';
 
 export type Outbox = {

@@ -1,8 +1,9 @@
 /** Hands one message to one receiver, and says why it was not taken. Nothing is asked but the address in the settings. */
 import type * as undici from 'undici';
+import type { Channel } from '../../config/config.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import { type Channel, plainText, requestOf } from './channels.ts';
+import { plainText, requestOf } from './channels.ts';
 
 /** `reason`: never the address, which may be a secret. `waitMs`: what the receiver asked for; null: it did not. */
 export type NotSent = { reason: string; waitMs: number | null };

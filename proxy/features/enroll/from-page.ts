@@ -1,31 +1,40 @@
-/** Enrolment from the page: into the settings, and in the place of the simulated cluster where that is shown. */
+/**
+ * Enrollment from the browser. Updates the configuration and, if the demo is running, replaces it with the
+ * new cluster.
+ */
 import type { Config } from '../../config/config.ts';
 import type { ConfigResult } from '../../config/parse-config.ts';
 import { answerOf } from './response.ts';
 import type { Enrolled } from './enroll.ts';
 import type { EnrollFailure } from './failure.ts';
 import { type Result, ok } from '../../result.ts';
-import type { Enrolling } from './routes.ts';
+import type { Enrolling } from '../../http/enroller.ts';
 import type { EnrolmentDraft } from '../../wire/enrolment.ts';
 
 export type EnrollingDeps = {
-  /** Absolute. */
+  /** Absolute path. */
   configFile: string;
-  /** False: clusters of the settings are served, and what is new in these is taken up by itself. */
+  /**
+   * False if configured clusters are already being served. The configuration watcher then picks up the new
+   * one.
+   */
   endsDemo: boolean;
   enroll(draft: EnrolmentDraft): Promise<Result<Enrolled, EnrollFailure>>;
   readSettings(): ConfigResult;
 } & Succession;
 
-/** How a run has another one take its place in the same process. */
+/** Replaces the running server with a new one in the same process. */
 export type Succession = {
-  /** What a run from these settings would serve, with all that it needs for itself taken; or why it can't be served here. */
+  /**
+   * Validates the new configuration and acquires its resources. Returns an error message if this process
+   * cannot serve it.
+   */
   successor(read: ConfigResult): Result<Config, string>;
-  /** Ends what is served, and serves this. */
+  /** Stops the current server and starts one with this configuration. */
   serveNext(next: Config): void;
 };
 
-/** All that can be known to fail is tried while the simulated cluster is still there to say so. */
+/** Checks for every predictable failure while the demo server is still running and can report it. */
 export function enrollingInto(deps: EnrollingDeps): Enrolling {
   let next: Config | null = null;
   return {

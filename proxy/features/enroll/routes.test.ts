@@ -3,7 +3,7 @@ import { pino } from 'pino';
 import { err, ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
 import type { Enrolment, EnrolmentDraft } from '../../wire/enrolment.ts';
-import type { Enrolling } from './routes.ts';
+import type { Enrolling } from '../../http/enroller.ts';
 
 const TOKEN = 'c2VjcmV0LXRva2Vu'.repeat(20);
 const DONE: Enrolment = {
@@ -101,7 +101,7 @@ describe('enrolment from the page', () => {
       await first.promise;
       return ok(LATER);
     });
-    // It is sent once somebody waits for it.
+    // The request is not sent until `then` is called.
     const under = post(DRAFT).then((answer) => answer);
     await expect.poll(async () => (await post(DRAFT)).statusCode).toBe(409);
     first.resolve();

@@ -1,29 +1,16 @@
-/** `/api/enrolment`: has a cluster trust Rollcall and writes it into the settings, from the page. */
+/** The `/api/enrolment` routes, which add a cluster from the browser. */
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
+import type { Enrolling } from '../../http/enroller.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import type { Result } from '../../result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Enrolment, EnrolmentDraft, EnrolmentOffer } from '../../wire/enrolment.ts';
 import { sentence } from './response.ts';
 
-export type Enrolling = {
-  /** Absolute. */
-  configFile: string;
-  /** Whether the simulated cluster is shown, and ends for the first real one. */
-  endsDemo: boolean;
-  /** `kind`: whether what was given is at fault, or what the cluster said of it. Words never repeat the token. */
-  enrol(
-    draft: EnrolmentDraft,
-  ): Promise<Result<Enrolment, { kind: 'settings' | 'server'; what: string; remedy: string }>>;
-  /** Ends the demo and serves what was enrolled, unless it takes a restart; called when the answer has gone out. */
-  takeUp(): void;
-};
-
-/** A token, its name, and what JSON makes of them. */
+/** Enough for a trust token and a cluster name. */
 const BODY_LIMIT = 16 * 1024;
 
-/** `enrolling` null: not offered here. */
+/** If `enrolling` is null, both routes return 404. */
 export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | null): void {
   let busy = false;
   let takenUp = false;
@@ -34,9 +21,9 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
       config: { access: 'operator' },
       schema: {
         tags: ['enrolment'],
-        summary: 'Whether a cluster can be added from the page',
+        summary: 'Check whether clusters can be added from the browser',
         description:
-          '404 where other machines can reach this one, where it takes a login, and where the clusters are not named in a file.',
+          'Returns 404 if Rollcall is reachable from other machines, requires login, or gets its clusters from environment variables.',
         response: { 200: EnrolmentOffer, 404: ApiError },
       },
     },
@@ -57,11 +44,11 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
       config: { access: 'operator' },
       schema: {
         tags: ['enrolment'],
-        summary: 'Adds a cluster by the token that it printed',
+        summary: 'Add a cluster with a trust token',
         description:
-          'Makes a key and a certificate, has the cluster trust it, and writes settings and files. Takes effect within seconds: ' +
-          'the simulated cluster ends, and real ones that are shown already stay. Where restart is not null it takes a restart. ' +
-          'Body: JSON. Pages of Rollcall prove themselves by their Origin; a program sends the header X-Rollcall: 1.',
+          'Creates a key and a certificate, adds the certificate to the cluster, and updates the configuration. Takes effect within seconds: ' +
+          'the demo ends, and existing clusters remain. If restart is not null, Rollcall must be restarted. ' +
+          'The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.',
         body: EnrolmentDraft,
         response: { 201: Enrolment, 400: ApiError, 404: ApiError, 409: ApiError, 502: ApiError },
       },
@@ -76,7 +63,8 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
         const outcome = await enrolling.enrol(EnrolmentDraft.parse(request.body));
         if (outcome.ok) {
           takenUp = enrolling.endsDemo && outcome.value.restart === null;
-          // Also if whoever asked has gone: the cluster trusts us by now.
+          // Apply the result even if the client has disconnected, because the cluster already trusts the new
+          // certificate.
           finished(reply.raw, () => enrolling.takeUp());
           return await reply.code(201).send(outcome.value);
         }
@@ -85,7 +73,7 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
           .code(kind === 'settings' ? 400 : 502)
           .send(apiError('not-enrolled', sentence(what), sentence(remedy)));
       } finally {
-        // Another token would be spent on a process that is about to close its doors.
+        // Stay busy if the service is about to restart, so that a second single-use token is not wasted.
         busy = takenUp;
       }
     },
@@ -94,7 +82,7 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
 
 const NOT_OFFERED = apiError(
   'not-offered',
-  'This page adds clusters only if no other machine can reach this address, there is no log-in, and the clusters are named in a file.',
-  "Run this on Rollcall's machine: rollcall enroll TOKEN. The new cluster then appears by itself.",
+  'Clusters can be added here only if Rollcall is unreachable from other machines, has no login, and reads its clusters from a file.',
+  'Run this on the Rollcall host: rollcall enroll TOKEN. The new cluster then appears automatically.',
 );
 const BUSY = apiError('busy', 'Another cluster is being added.', 'Wait until that is done.');

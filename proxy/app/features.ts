@@ -1,0 +1,35 @@
+import { actionsFeature } from '../features/actions/feature.ts';
+import { alertsFeature } from '../features/alerts/feature.ts';
+import { auditFeature } from '../features/audit/feature.ts';
+import { authFeature } from '../features/auth/feature.ts';
+import { clustersFeature } from '../features/clusters/feature.ts';
+import { enrollFeature } from '../features/enroll/feature.ts';
+import { exportFeature } from '../features/export/feature.ts';
+import { forwardFeature } from '../features/forward/feature.ts';
+import { historyFeature } from '../features/history/feature.ts';
+import { metricsFeature } from '../features/metrics/feature.ts';
+import { notesFeature } from '../features/notes/feature.ts';
+import { searchFeature } from '../features/search/feature.ts';
+import { servicesFeature } from '../features/services/feature.ts';
+import { settingsFeature } from '../features/settings/feature.ts';
+import { streamFeature } from '../features/stream/feature.ts';
+import type { Feature } from '../http/feature.ts';
+
+/** Features are registered, started and stopped in this order. It is also the order of the OpenAPI document. */
+export const FEATURES: readonly Feature[] = [
+  clustersFeature,
+  searchFeature,
+  servicesFeature,
+  historyFeature,
+  notesFeature,
+  authFeature,
+  actionsFeature,
+  alertsFeature,
+  enrollFeature,
+  auditFeature,
+  settingsFeature,
+  exportFeature,
+  streamFeature,
+  metricsFeature,
+  forwardFeature,
+];

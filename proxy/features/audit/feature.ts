@@ -1,0 +1,6 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerAudit } from './routes.ts';
+
+export const auditFeature: Feature = (app, deps) => {
+  registerAudit(app, deps);
+};

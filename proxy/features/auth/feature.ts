@@ -1,0 +1,12 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerDisplays } from './display-routes.ts';
+import { registerLogIn } from './oidc-routes.ts';
+import { registerSession } from './session-routes.ts';
+import { registerTokens } from './token-routes.ts';
+
+export const authFeature: Feature = (app, { access, passwords, oidc, tokens, audit, clusters, now }) => {
+  registerSession(app, { access, passwords, audit });
+  registerDisplays(app, { access, tokens, audit, clusters: clusters.keys });
+  registerTokens(app, { access, tokens, audit, clusters: clusters.keys, now });
+  registerLogIn(app, { access, oidc, audit });
+};

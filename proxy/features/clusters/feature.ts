@@ -1,0 +1,12 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerHealth } from './health-routes.ts';
+import { registerInstances } from './instance-routes.ts';
+import { registerMembers } from './member-routes.ts';
+import { registerClusters } from './routes.ts';
+
+export const clustersFeature: Feature = (app, deps) => {
+  registerClusters(app, deps);
+  registerMembers(app, deps);
+  registerInstances(app, deps);
+  registerHealth(app, deps);
+};

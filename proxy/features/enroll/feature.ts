@@ -1,0 +1,18 @@
+import type { Config } from '../../config/config.ts';
+import { isLoopback } from '../../config/values.ts';
+import type { Feature } from '../../http/feature.ts';
+import { registerEnrolment } from './routes.ts';
+
+export const enrollFeature: Feature = (app, { config, enrolling }) => {
+  registerEnrolment(app, allowsEnrollment(config) ? enrolling : null);
+};
+
+/**
+ * Enrollment writes files, so remote clients must not reach it. An extra host name implies a reverse proxy, and therefore
+ * remote clients. Clusters from environment variables would override a cluster that is added to the file.
+ */
+const allowsEnrollment = ({ clusters, access, hosts, listen }: Config): boolean =>
+  clusters.every(({ from }) => from === 'file') &&
+  access === null &&
+  hosts.every((host) => host === listen.host) &&
+  isLoopback(listen.host);

@@ -1,0 +1,16 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerAllChanges } from './all-changes-routes.ts';
+import { registerChanges } from './changes-routes.ts';
+import { registerEvents } from './events-routes.ts';
+import { registerSamples } from './samples-routes.ts';
+import { registerTrails } from './trails-routes.ts';
+import { registerUptime } from './uptime-routes.ts';
+
+export const historyFeature: Feature = (app, deps) => {
+  registerTrails(app, deps);
+  registerUptime(app, deps);
+  registerChanges(app, deps);
+  registerAllChanges(app, deps);
+  registerEvents(app, deps);
+  registerSamples(app, deps);
+};

@@ -1,0 +1,6 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerNotes } from './routes.ts';
+
+export const notesFeature: Feature = (app, deps) => {
+  registerNotes(app, deps);
+};

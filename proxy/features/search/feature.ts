@@ -1,0 +1,6 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerSearch } from './routes.ts';
+
+export const searchFeature: Feature = (app, { clusters }) => {
+  registerSearch(app, clusters);
+};

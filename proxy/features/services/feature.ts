@@ -1,0 +1,6 @@
+import type { Feature } from '../../http/feature.ts';
+import { registerServices } from './routes.ts';
+
+export const servicesFeature: Feature = (app, deps) => {
+  registerServices(app, deps);
+};
