@@ -8,7 +8,6 @@ import { statusOf } from './status.ts';
 import type { Pools } from './storage/pools.ts';
 import type { World } from './world.ts';
 
-/** A member with the fields and names of `GET /1.0/cluster/members/{name}`. */
 export type ApiMember = ApiMemberSettings & {
   server_name: string;
   url: string;
@@ -18,7 +17,7 @@ export type ApiMember = ApiMemberSettings & {
   architecture: string;
 };
 
-/** What an operator may change, which is also all that the ETag covers. */
+/** The editable fields. The ETag covers only these. */
 export type ApiMemberSettings = {
   roles: string[];
   failure_domain: string;
@@ -37,7 +36,7 @@ export function settingsOf(world: World, member: Member): ApiMemberSettings {
   };
 }
 
-/** The member as a daemon shows it at `nowMs`: the status is made at that moment. */
+/** Builds the API object, with the status computed for `nowMs`. */
 export function apiMember(world: World, member: Member, nowMs: number): ApiMember {
   return {
     ...settingsOf(world, member),
@@ -56,8 +55,10 @@ export function apiMember(world: World, member: Member, nowMs: number): ApiMembe
 
 type StateOptions = { seed: number; guise: Guise; pools: Pools };
 
-/** `GET /1.0/cluster/members/{name}/state` at `nowMs`: what the member's machine is doing, and how full its pools are.
- *  Bytes, seconds, counts. */
+/**
+ * The body of `GET /1.0/cluster/members/{name}/state` at `nowMs`. Sizes are in bytes and the uptime is in
+ * seconds.
+ */
 export function memberState(member: Member, nowMs: number, { seed, guise, pools }: StateOptions) {
   const host = hostOf(member.id, seed);
   const figures = figuresOf(member, host, nowMs);
@@ -94,7 +95,6 @@ const apiGroup = (world: World, name: string, description: string, members: read
   ...(world.guise.extensions.includes('clustering_groups_config') ? { config: {} } : {}),
 });
 
-/** All groups; `default` comes first. */
 export function apiGroups(world: World): ApiGroup[] {
   const members = world.members();
   return [...world.groups].map(([name, description]) => {

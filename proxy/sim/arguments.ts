@@ -6,19 +6,19 @@ import { guiseNames } from './guise.ts';
 
 export const usage = `Usage: node proxy/sim/main.ts [options]
 
-A simulated LXD or Incus cluster on loopback, until Ctrl-C.
+Runs a simulated LXD or Incus cluster on loopback until you press Ctrl-C. Defaults are in parentheses.
 
-  --members N           how many (5)
-  --instances N         how many on all of them together (6 to a member)
+  --members N           number of members (5)
+  --instances N         total number of instances (6 per member)
   --guise NAME          ${guiseNames.join(', ')} (lxd-5.21)
-  --speed N             thresholds, heartbeats and elections take 1/N of their time (1)
-  --seed N              the same seed gives the same figures (1)
-  --failure-domains N   deal the members to so many (1)
-  --cluster-network     members have a network of their own, which no client is in
-  --base-port N         port of the first member, the others follow (any free ones)
-  --control-port N      HTTP control API on this port (any free one)
-  --cert-dir DIR        where to write the certificates and keys of client, restricted and projects, and cluster.crt (sim-certs)
-  --story               let the demo's story run
+  --speed N             run timeouts, heartbeats and elections N times faster (1)
+  --seed N              seed for the generated data (1)
+  --failure-domains N   spread the members over N failure domains (1)
+  --cluster-network     use a separate cluster network that clients cannot reach
+  --base-port N         first of the members' consecutive ports (any free ports)
+  --control-port N      port of the HTTP control API (any free port)
+  --cert-dir DIR        directory for the generated certificates and keys (sim-certs)
+  --story               run the demo's faults and background activity
   --help
 `;
 
@@ -38,10 +38,9 @@ const Options = z.object({
   story: z.boolean().default(false),
 });
 
-/** What a simulated cluster is started with on the command line. */
 export type Arguments = z.output<typeof Options>;
 
-/** Throws ZodError for values that make no sense, and the error of Node for options that there are not. */
+/** Throws a ZodError for an invalid value, or the `parseArgs` error for an unknown option. */
 export function readArguments(args: string[]): Arguments | 'help' {
   const flags = ['cluster-network', 'story', 'help'];
   const names = [...Object.keys(Options.shape), 'help'];

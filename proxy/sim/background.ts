@@ -4,23 +4,30 @@ import type { Timings } from './timings.ts';
 
 export type Work = NewOperation & {
   seconds: number;
-  /** What is going on, in the daemons' words: `download`, `create_instance_from_image_unpack`, `migrate`, ...; without
-   *  one it does not say how far it has come. */
+  /**
+   * The server's name for the stage, such as `download` or `migrate`. Without a stage, no progress is
+   * reported.
+   */
   stage?: string | undefined;
-  /** What it fails with in the end. */
+  /** If set, the operation fails with this error. */
   error?: string | undefined;
 };
 
 const bytesPerSecond = 97_300_000;
 
-/** How the daemons say how far it has come: words under a key of its own, and the same in parts. Strings all. */
+/**
+ * Servers report progress twice: as a text under a per-stage key, and as separate fields. All values are
+ * strings.
+ */
 const progressOf = (stage: string, percent: number): Record<string, unknown> => ({
   [`${stage}_progress`]: `${stage.endsWith('unpack') ? 'Unpack' : 'rootfs'}: ${percent}% (97.30MB/s)`,
   progress: { percent: String(percent), speed: String(bytesPerSecond), stage },
 });
 
-/** Has an operation go on for a while, telling each second how far it has come. It ends by itself, unless it is cancelled
- *  or lost with its member before. */
+/**
+ * Runs an operation that reports progress every second until it finishes, is canceled or its member goes
+ * down.
+ */
 export function runInBackground(
   { seconds, stage, error, ...begun }: Work,
   { clock, timings, operations }: { clock: Clock; timings: Timings; operations: Operations },

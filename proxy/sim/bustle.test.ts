@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => sim.close());
 
-/** Lets promises that are ready go on, and the cluster, whose timers are real ones, too. */
+/** Flushes pending promises and yields to the cluster's real timers. */
 const settle = async (): Promise<void> => {
   for (let round = 0; round < 50; round++) await Promise.resolve();
   await setImmediate();
@@ -58,7 +58,7 @@ it('does one thing after the other, and leaves as many instances as it found', a
     'operation',
   ];
   await until(2 * once.length);
-  // The cluster's own timers are real: on a busy machine the next deed may have begun.
+  // The cluster uses real timers, so on a busy machine the next activity may have started.
   expect(done.slice(0, 2 * once.length)).toEqual([...once, ...once]);
   expect(await control.instances()).toEqual(before);
   bustle.stop();

@@ -4,7 +4,6 @@ import { pick } from './random.ts';
 import { play } from './story.ts';
 import type { Scene, StoryOptions } from './story.ts';
 
-/** What of the control it takes. */
 export type BustleControl = Methods<
   Pick<
     SimControl,
@@ -19,15 +18,14 @@ export type BustleControl = Methods<
 >;
 
 type Stage = Parameters<Scene<BustleControl>['act']>[0] & {
-  /** A member that may be given something to do. */
   member: string;
-  /** An instance of the project default that runs there, if there is one. */
+  /** A running instance of the default project on that member, if any. */
   instance: InstanceView | undefined;
 };
 
 const project = 'default';
 
-/** What people do to instances all day. Each deed leaves as many as it found. */
+/** Typical user activity. No activity changes the final number of instances. */
 const deeds: readonly ((stage: Stage) => Promise<void>)[] = [
   async ({ control, member, pass }) => {
     await control.startOperation({
@@ -91,6 +89,6 @@ const scenes = deeds.map((deed): Scene<BustleControl> => ({
   },
 }));
 
-/** Has instances come and go, and operations run, one deed after the other, beside whatever happens to the members. */
+/** Runs instance activities and operations in a loop, independently of member faults. */
 export const startBustle = (control: BustleControl, options: StoryOptions = {}): { stop(): void } =>
   play(control, scenes, 4, options);

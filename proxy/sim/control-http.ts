@@ -8,17 +8,16 @@ const loopbackHosts = new Set(['127.0.0.1', 'localhost', '[::1]']);
 
 export type ControlServer = { url: string; close(): Promise<void> };
 
-/** Of the control's methods those that do something. */
+/** Returns the control methods that change the cluster. */
 export const faultsOf = (control: SimControl) =>
   Object.entries(control).flatMap(([name, method]) =>
     'run' in method ? [{ name, summary: method.summary, example: method.example, run: method.run }] : [],
   );
 
-/** Serves the control over HTTP on 127.0.0.1, port 0 for any free one. `GET /control` lists the faults. Rejects with the
- *  system's error when the port can't be had. */
+/** Serves the control API on 127.0.0.1. Port 0 picks a free port. Rejects if the port is unavailable. */
 export async function serveControl(control: SimControl, port: number): Promise<ControlServer> {
   const app = fastify({ forceCloseConnections: true });
-  // Another content type is refused: a form of some web page could send it.
+  // Accept only JSON, so that a cross-site form cannot post here.
   app.removeAllContentTypeParsers();
   app.addContentTypeParser(
     'application/json',
@@ -27,13 +26,14 @@ export async function serveControl(control: SimControl, port: number): Promise<C
       JSON.parse(String(body).trim() || '{}'),
   );
   app.addHook('onRequest', async ({ hostname }, reply) => {
-    // A web page elsewhere can make a browser ask us under its own host name: that is not how we are called.
-    if (!loopbackHosts.has(hostname)) await reply.code(403).send({ error: 'this is for loopback alone' });
+    // Check the host name to prevent DNS rebinding.
+    if (!loopbackHosts.has(hostname))
+      await reply.code(403).send({ error: 'the control API accepts only loopback host names' });
   });
   app.setNotFoundHandler((request, reply) =>
     reply
       .code(404)
-      .send({ error: `there is no ${request.method} ${request.url}; GET /control lists what there is` }),
+      .send({ error: `${request.method} ${request.url} not found; GET /control lists the faults` }),
   );
   app.setErrorHandler((error, _request, reply) => {
     if (error instanceof z.ZodError) return reply.code(400).send({ error: z.prettifyError(error) });

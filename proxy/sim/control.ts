@@ -22,24 +22,24 @@ type Machine = {
   cluster: Cluster;
   fleet: Fleet;
   log: LoggedRequest[];
-  /** From now on the node's connections are shown a certificate of its own, and no longer the cluster's. */
+  /** Makes the node present its own certificate instead of the cluster certificate. */
   giveOwnCertificate: (node: Node) => Promise<void>;
-  /** From now on new connections to all members are shown another certificate. */
+  /** Replaces the cluster certificate for new connections. */
   updateCertificate: () => Promise<void>;
-  /** The failure domain of the member that joins as the n-th, from 0. */
+  /** `index` is the member's zero-based position in join order. */
   failureDomainOf: (index: number) => string;
-  /** Members have a network of their own. */
   clusterNetwork: boolean;
 };
 
 export type SimControl = ReturnType<typeof controlOf>;
-/** A member as the simulation knows it, which is more than its API tells. */
+/** A member's simulation state, including fields that the LXD API does not expose. */
 export type MemberView = Awaited<ReturnType<SimControl['members']>>[number];
-/** An instance, with the name of the member that it is on. */
 export type InstanceView = Awaited<ReturnType<SimControl['instances']>>[number];
 
-/** Everything that can be done to the simulated cluster, on the world and on the daemons together, and what there is to see. A
- *  method rejects with `ControlError` when there is no such member or it can't be done in its state. */
+/**
+ * Creates the methods that inspect the cluster and inject faults. They reject with `ControlError` if the
+ * member does not exist or its state does not allow the change.
+ */
 export function controlOf({
   cluster,
   fleet,
@@ -54,7 +54,7 @@ export function controlOf({
   const nodeNamed = (name: string): Node => {
     const member = world.find(name);
     const node = member && fleet.nodeOf(member);
-    if (!node) throw new ControlError('unknown-member', `there is no member ${JSON.stringify(name)}`);
+    if (!node) throw new ControlError('unknown-member', `member ${JSON.stringify(name)} not found`);
     return node;
   };
 
@@ -64,7 +64,7 @@ export function controlOf({
     await daemon.close();
   };
 
-  /** `prepare`: what is done just before it listens. */
+  /** `prepare` runs just before the daemon starts listening. */
   const powerOn = async ({ member, daemon }: Node, prepare = (): void => {}): Promise<void> => {
     if (member.power === 'up') return;
     await sleep(clock, world.timings.startUpMs);
@@ -79,7 +79,10 @@ export function controlOf({
     daemon.thaw();
   };
 
-  /** Replaces the daemon by one that is in no cluster. One that is down or frozen can't do so before it is up again. */
+  /**
+   * Restarts the daemon as a standalone server. For a stopped or frozen daemon, this takes effect when it is
+   * back.
+   */
   const goAlone = async (node: Node): Promise<void> => {
     const { member, daemon } = node;
     await giveOwnCertificate(node);
@@ -99,7 +102,6 @@ export function controlOf({
 
   const view = ({ member, daemon: { slowMs }, garbage }: Node) => {
     const { name, url, power, frozen, role, failureDomain, description, groups } = member;
-    /** As a daemon with a working database would say it now. */
     const { status, message } = apiMember(world, member, clock.nowMs());
     const told = { name, url, power, frozen, role, leader: member === world.leader(), status, message };
     return { ...told, failureDomain, description, groups, slowMs, garbage };
@@ -118,27 +120,27 @@ export function controlOf({
     fault(summary, {}, z.tuple([]), act);
 
   return {
-    stop: onMember(
-      'Stops the daemon properly (SIGTERM): its port is refused, a leader hands over first.',
-      (node) => powerOff(node, 'stop'),
+    stop: onMember('Stops the daemon cleanly (SIGTERM). A leader transfers leadership first.', (node) =>
+      powerOff(node, 'stop'),
     ),
-    start: onMember('Starts it again; Offline until its next heartbeat.', (node) => powerOn(node)),
+    start: onMember('Starts the daemon. The member stays Offline until its next heartbeat.', (node) =>
+      powerOn(node),
+    ),
     freeze: onMember(
-      'Freezes it (SIGSTOP): connections are accepted, TLS and requests in flight are never answered.',
+      'Freezes the daemon (SIGSTOP). TCP connects, but TLS handshakes, requests and event sockets hang.',
       ({ member, daemon }) => {
         if (member.power === 'down')
-          throw new ControlError('not-possible', `${member.name} is down and can't be frozen`);
+          throw new ControlError('not-possible', `${member.name} is down and cannot be frozen`);
         daemon.freeze();
         world.freeze(member);
       },
     ),
-    thaw: onMember('Thaws it (SIGCONT): everything that waited is answered at once.', thaw),
-    kill: onMember(
-      'Crashes it (SIGKILL): port and connections go at once; a leader leaves an election behind.',
-      (node) => powerOff(node, 'kill'),
+    thaw: onMember('Resumes the daemon (SIGCONT) and its pending requests.', thaw),
+    kill: onMember('Kills the daemon (SIGKILL). Killing the leader causes an election.', (node) =>
+      powerOff(node, 'kill'),
     ),
     slow: fault(
-      'Delays each of its answers by `ms` of real time; 0 ends that.',
+      'Delays every response by `ms` of real time. 0 resets it.',
       { ...example, ms: 1500 },
       z.tuple([Name, z.int().min(0).max(600_000)]),
       (member, ms) => {
@@ -146,7 +148,7 @@ export function controlOf({
       },
     ),
     garbage: fault(
-      'Has it answer nonsense of a kind (below); `null` ends that.',
+      'Sends malformed responses of the given kind. `null` resets it.',
       { ...example, kind: 'not-json' },
       z.tuple([Name, z.enum(garbageKinds).nullable()]),
       (member, kind) => {
@@ -154,74 +156,74 @@ export function controlOf({
       },
     ),
     setClock: fault(
-      'Sets its clock wrong by `seconds`, as the `Date` of its answers tells; 0 ends that.',
+      'Skews the `Date` response header by `seconds`. 0 resets it.',
       { ...example, seconds: 300 },
       z.tuple([Name, z.int().min(-31_536_000).max(31_536_000)]),
       (member, seconds) => {
         nodeNamed(member).daemon.clockAheadMs = seconds * 1000;
       },
     ),
-    evacuate: onMember('Evacuates it; done when the operation has ended.', (node) =>
+    evacuate: onMember('Evacuates the member and waits for the operation.', (node) =>
       carryOut('evacuate', node),
     ),
-    restore: onMember('Restores it after an evacuation.', (node) => carryOut('restore', node)),
-    heal: onMember('Has the cluster evacuate it by itself while it is away.', ({ member }) => {
+    restore: onMember('Restores an evacuated member.', (node) => carryOut('restore', node)),
+    heal: onMember('Marks an unresponsive member Evacuated, as cluster healing does.', ({ member }) => {
       if (member.responsive)
         throw new ControlError('not-possible', `${member.name} is up and needs no healing`);
       member.evacuation = 'evacuated';
       world.reviewVotes();
       cluster.events.lifecycle('cluster-member-healed', `/1.0/cluster/members/${member.name}`, world.actor());
     }),
-    block: onMember('Has it read Blocked, as a member of another version does.', ({ member }) => {
+    block: onMember('Sets the status to Blocked, as a version mismatch does.', ({ member }) => {
       member.blocked = true;
     }),
-    unblock: onMember('Ends that.', ({ member }) => {
+    unblock: onMember('Clears the Blocked status.', ({ member }) => {
       member.blocked = false;
     }),
-    upgrade: onMember(
-      'Restarts it with the next version (LXD 6 alone): it answers nothing until all have that, and all read Blocked.',
-      async (node) => {
-        if (!world.guise.waitsForUpgrades)
-          throw new ControlError('not-possible', `it is not known how ${world.guise.name} is upgraded`);
-        if (world.upgrades.gapOf(node.member) === 'newer')
-          throw new ControlError(
-            'not-possible',
-            `${node.member.name} has the next version and waits for the others`,
-          );
-        await powerOff(node, 'stop');
-        await powerOn(node, () => world.upgrades.upgrade(node.member));
-      },
-    ),
+    upgrade: onMember('Restarts the member with the next version (LXD 6 only).', async (node) => {
+      if (!world.guise.waitsForUpgrades)
+        throw new ControlError('not-possible', `upgrades are not simulated for ${world.guise.name}`);
+      if (world.upgrades.gapOf(node.member) === 'newer')
+        throw new ControlError(
+          'not-possible',
+          `${node.member.name} is already upgraded and is waiting for the other members`,
+        );
+      await powerOff(node, 'stop');
+      await powerOn(node, () => world.upgrades.upgrade(node.member));
+    }),
     add: fault(
-      'Joins a new member, named if you like.',
+      'Adds a member. `name` is optional.',
       { name: 'node-6' },
       z.tuple([Name.optional()]),
       async (wanted?: string) => {
         const count = fleet.nodes().length;
         const chosen = wanted ?? `node-${count + 1}`;
-        if (world.find(chosen)) throw new ControlError('not-possible', `there is a member ${chosen} already`);
+        if (world.find(chosen)) throw new ControlError('not-possible', `member ${chosen} already exists`);
         const daemon = await fleet.launch(0);
         const urls = urlsOf(daemon, clusterNetwork);
         fleet.assign(daemon, world.add({ name: chosen, ...urls, failureDomain: failureDomainOf(count) }));
         return chosen;
       },
     ),
-    remove: onMember(
-      'Takes it out of the cluster; its daemon goes on alone and trusts nobody.',
-      async (node) => {
-        if (world.members().length === 1) throw new ControlError('not-possible', 'the last member stays');
-        world.remove(node.member);
-        cluster.instances.forget(node.member);
-        cluster.volumes.forget(node.member);
-        await goAlone(node);
+    remove: onMember('Removes the member from the cluster.', async (node) => {
+      if (world.members().length === 1)
+        throw new ControlError('not-possible', 'the last member cannot be removed');
+      world.remove(node.member);
+      cluster.instances.forget(node.member);
+      cluster.volumes.forget(node.member);
+      await goAlone(node);
+    }),
+    rename: fault(
+      'Renames the member.',
+      { ...example, to: 'node-x' },
+      z.tuple([Name, Name]),
+      (member, to) => {
+        if (world.find(to)) throw new ControlError('not-possible', `member ${to} already exists`);
+        world.rename(nodeNamed(member).member, to);
       },
     ),
-    rename: fault('Renames it.', { ...example, to: 'node-x' }, z.tuple([Name, Name]), (member, to) => {
-      if (world.find(to)) throw new ControlError('not-possible', `there is a member ${to} already`);
-      world.rename(nodeNamed(member).member, to);
-    }),
     changeLeader: fault(
-      'Hands leadership over, to a voter of your choice or to any.',
+      'Transfers leadership to `to`, or to any voter if omitted.',
       { to: 'node-2' },
       z.tuple([Name.optional()]),
       async (to?: string) => {
@@ -229,14 +231,14 @@ export function controlOf({
         if (!world.changeLeader(target)) {
           throw new ControlError(
             'not-possible',
-            to ? `${to} has no vote or is not up` : 'there is no one to take over',
+            to ? `${to} is not a responsive voter` : 'no voter can become leader',
           );
         }
         await world.waitForDatabase('usual');
         return world.leader()?.name ?? '';
       },
     ),
-    loseQuorum: onAll('Kills as many voters as it takes, the leader first.', async () => {
+    loseQuorum: onAll('Kills voters, leader first, until quorum is lost.', async () => {
       const voters = fleet.nodes().filter(({ member }) => member.role === 'voter');
       const up = voters.filter(({ member }) => member.responsive);
       const leader = world.leader();
@@ -246,46 +248,43 @@ export function controlOf({
       await Promise.all(victims.map((node) => powerOff(node, 'kill')));
       return victims.map(({ member }) => member.name);
     }),
-    staleView: onAll('Has every member read Offline until the next round of heartbeats.', () =>
+    staleView: onAll('Reports all members Offline until the next heartbeat round.', () =>
       world.forgetHeartbeats(),
     ),
     refuseCertificate: fault(
-      'Treats every client as a stranger, as when the certificate was taken out of the trust store.',
+      'Treats every client as untrusted.',
       { on: true },
       z.tuple([z.boolean()]),
       (on) => {
         trust.refusesAll = on;
       },
     ),
-    /** Connections from before stay. The answer is the SHA-256 of the new certificate, lower-case hex. */
-    updateCertificate: onAll(
-      'Has all members present a new cluster certificate, as `lxc cluster update-certificate` does; for good.',
-      async () => {
-        await updateCertificate();
-        cluster.events.lifecycle('cluster-certificate-updated', '/1.0/cluster/certificate', world.actor());
-        return cluster.serverFingerprint;
-      },
-    ),
+    /** Existing connections stay open. Returns the new certificate's SHA-256 fingerprint in lowercase hex. */
+    updateCertificate: onAll('Permanently replaces the cluster certificate.', async () => {
+      await updateCertificate();
+      cluster.events.lifecycle('cluster-certificate-updated', '/1.0/cluster/certificate', world.actor());
+      return cluster.serverFingerprint;
+    }),
     setFailureDomain: fault(
-      'Puts it into a failure domain.',
+      'Sets the failure domain.',
       { ...example, failureDomain: 'rack-3' },
       z.tuple([Name, Name]),
       (member, failureDomain) => world.configure(nodeNamed(member).member, { failureDomain }),
     ),
     setDescription: fault(
-      'Describes it.',
+      'Sets the description.',
       { ...example, description: 'spare parts' },
       z.tuple([Name, Text]),
       (member, description) => world.configure(nodeNamed(member).member, { description }),
     ),
     setConfig: fault(
-      'Gives it these configuration keys and no others.',
+      'Replaces the member configuration.',
       { ...example, config: { 'scheduler.instance': 'manual' } },
       z.tuple([Name, z.record(Name, Text)]),
       (member, config) => world.configure(nodeNamed(member).member, { config }),
     ),
     setGroups: fault(
-      'Puts it into these groups, besides `default`; missing ones are made.',
+      'Sets the groups in addition to `default`, creating missing ones.',
       { ...example, groups: ['gpu'] },
       z.tuple([Name, z.array(Name).max(100).readonly()]),
       (member, groups) => {
@@ -294,12 +293,12 @@ export function controlOf({
       },
     ),
     setGroupDescription: fault(
-      'Describes a group, and makes it if there is none.',
+      'Sets the description of a group, creating it if missing.',
       { group: 'gpu', description: 'With graphics cards' },
       z.tuple([Name, Text]),
       (group, description) => world.describeGroup(group, description),
     ),
-    mend: onAll('Undoes every fault: all members up, restored, quick and making sense.', async () => {
+    mend: onAll('Clears all faults, and starts and restores all members.', async () => {
       trust.refusesAll = false;
       cluster.pools.letBe();
       world.upgrades.finish();
@@ -322,7 +321,9 @@ export function controlOf({
 
     world: async () => ({
       name: cluster.name,
-      guise: world.guise.name,
+      // The control API keeps this field name for compatibility.
+      // oxfmt-ignore
+      'guise': world.guise.name,
       database: world.databaseState(),
       leader: world.leader()?.name ?? null,
       refusesCertificates: trust.refusesAll,
@@ -334,7 +335,7 @@ export function controlOf({
         const member = world.get(memberId)?.name ?? '';
         return { name, project, type, status, member };
       }),
-    /** Null in an election and without a majority. */
+    /** Null during an election or without quorum. */
     leader: async () => world.leader()?.name ?? null,
     requests: async () => [...log],
     clearRequests: async () => {

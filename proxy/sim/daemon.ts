@@ -8,27 +8,28 @@ import type { Clock } from '../clock.ts';
 
 type Options = {
   host: string;
-  /** 0 takes any free one; it is kept over restarts. */
+  /** 0 picks a free port, which is reused after a restart. */
   port: number;
-  /** A connection that was accepted: TLS and HTTP are the business of the receiver. */
+  /** Receives each accepted TCP connection and handles TLS and HTTP. */
   onConnection: (socket: net.Socket) => void;
 };
 
-/** One member's process as its network sees it: listening, gone, or frozen, that is accepting connections (the kernel
- *  does that) and never saying a word on them. TLS and HTTP are one shared server's, so a member costs one listener. */
+/**
+ * The TCP listener of one member. When frozen, it accepts connections, as the kernel would, but never
+ * responds. All members share one HTTPS server, so each costs only a listener.
+ */
 export class Daemon {
   readonly #options: Options;
   readonly #connections = new Set<{ destroy(): unknown }>();
   #server: net.Server | undefined;
   #port: number;
-  /** While it is frozen: resolves when it is thawed. */
+  /** Set while frozen. Resolves on thaw. */
   #thawed: PromiseWithResolvers<void> | undefined;
   #unanswered: net.Socket[] = [];
-  /** The answers that it has still to give, one for each request that has reached it. */
+  /** One entry per request that has arrived but has no response yet. */
   readonly pendingAnswers = new Set<ServerResponse | Duplex>();
-  /** Added to every answer, real ms. */
+  /** Delay added to every response. It is not scaled by `speed`. */
   slowMs = 0;
-  /** By which the clock of its machine is ahead of ours. */
   clockAheadMs = 0;
 
   constructor(options: Options) {
@@ -48,7 +49,7 @@ export class Daemon {
     return this.#thawed !== undefined;
   }
 
-  /** Resolves when the port is open; rejects with the system's error when it can't be had. */
+  /** Rejects with the system error if the port is unavailable. */
   async listen(): Promise<void> {
     if (this.#server) return;
     const server = net.createServer((socket) => this.#accept(socket));
@@ -64,7 +65,7 @@ export class Daemon {
     if (address && typeof address === 'object') this.#port = address.port;
   }
 
-  /** Ends the process: the port is closed and every connection with it, at once and without a goodbye. */
+  /** Closes the port and destroys all connections immediately. */
   async close(): Promise<void> {
     const server = this.#server;
     this.#server = undefined;
@@ -79,7 +80,6 @@ export class Daemon {
     this.#thawed ??= Promise.withResolvers();
   }
 
-  /** Takes up all that was left waiting, at once. */
   thaw(): void {
     const thawed = this.#thawed;
     this.#thawed = undefined;
@@ -88,12 +88,12 @@ export class Daemon {
     thawed?.resolve();
   }
 
-  /** Resolves while the process runs: at once, or when it is thawed, or never if it is ended before. */
+  /** Resolves immediately, or on thaw if frozen. Never resolves if the daemon is closed while frozen. */
   async whenRunning(): Promise<void> {
     await this.#thawed?.promise;
   }
 
-  /** Has `connection` end together with the process. */
+  /** Destroys `connection` when the daemon closes. */
   own(connection: { destroy(): unknown; once(event: 'close', listener: () => void): unknown }): void {
     this.#connections.add(connection);
     connection.once('close', () => this.#connections.delete(connection));
@@ -108,7 +108,7 @@ export class Daemon {
   }
 }
 
-/** Opens the port again. Somebody's outgoing connection may have been given it meanwhile: that passes. */
+/** Reopens the port with retries, because an outgoing connection may be using it temporarily. */
 export async function listenAgain(daemon: Daemon, clock: Clock): Promise<void> {
   for (let triesLeft = 50; ; triesLeft--) {
     try {

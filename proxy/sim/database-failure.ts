@@ -7,7 +7,6 @@ import type { World } from './world.ts';
 
 type DatabaseError = Extract<DatabaseAnswer, { ok: false }>['error'];
 
-/** What a daemon says that could not read the database. */
 export function databaseFailure(error: DatabaseError, { databaseName }: Guise): Answer {
   switch (error) {
     case 'no-leader':
@@ -23,8 +22,10 @@ export function databaseFailure(error: DatabaseError, { databaseName }: Guise): 
   }
 }
 
-/** Where clients are looked up in the database, one that is known waits for it, whatever it asks for; a stranger never
- *  does. The answer is the daemon's error when it gave up, and undefined otherwise. */
+/**
+ * Simulates the client lookup on versions that store identities in the database. Every request from a trusted
+ * client waits for the database. Returns the error response if the wait times out.
+ */
 export async function lookUpFailure({ trust }: Client, world: World): Promise<Answer | undefined> {
   if (!world.guise.looksUpClients || trust === 'untrusted') return undefined;
   const database = await world.waitForDatabase('lookup');

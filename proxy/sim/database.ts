@@ -6,7 +6,7 @@ import type { Timings } from './timings.ts';
 
 type Voter = { id: number; responsive: boolean };
 
-/** Why the leader went: decides how long the members take to notice and elect another. */
+/** Why the leader was lost. Determines how long the election takes. */
 export type LossReason = 'crash' | 'freeze' | 'handover';
 
 type State =
@@ -14,13 +14,14 @@ type State =
   | { kind: 'electing'; inFavourOf: number | undefined; afterFault: boolean; cancel: () => void }
   | { kind: 'lost'; sinceMs: number };
 
-/** What became of waiting for the database: it works, or the error a daemon would give up with. */
 export type DatabaseAnswer =
   | { ok: true }
   | { ok: false; error: 'no-leader' | 'deadline' | 'transaction-deadline' };
 
-/** Whose patience a call has: most calls give up after 5 s without a majority, a few only after 20 s. `lookup`: the
- *  client itself is looked up, before it is known what it asks for. */
+/**
+ * Selects the timeout without quorum: 5 s for most requests and 20 s for `long`. `lookup` is for the client
+ * lookup that precedes routing.
+ */
 export type Patience = 'usual' | 'long' | 'lookup';
 
 type Options = {
@@ -28,12 +29,14 @@ type Options = {
   timings: Timings;
   random: Random;
   voters: () => Voter[];
-  /** A new leader is in office. `afterFault`: the old one did not go of its own will, or there was no majority. */
+  /** `afterFault` is true if the previous leader failed or quorum was lost. */
   onElected: (leaderId: number, afterFault: boolean) => void;
 };
 
-/** The cluster database as seen from outside: it has a leader, or elects one, or has lost its majority. Not Raft, but
- *  what Raft looks like to a client of the API. */
+/**
+ * Models the cluster database as an API client sees it: ready, electing or without quorum. It does not
+ * implement Raft.
+ */
 export class Database {
   readonly #options: Options;
   readonly #waiting = new Set<(answer: DatabaseAnswer) => void>();
@@ -52,7 +55,7 @@ export class Database {
     return this.#state.kind === 'ready' ? this.#state.leaderId : undefined;
   }
 
-  /** To be called after every change of a voter: elects, gives up or comes back as the case may be. */
+  /** Call after every change to a voter. Starts an election or marks quorum as lost if necessary. */
   reconsider(reason: LossReason): void {
     const voters = this.#options.voters();
     const responsive = voters.filter((voter) => voter.responsive);
@@ -70,7 +73,10 @@ export class Database {
     }
   }
 
-  /** The leader hands over to the voter `toId`, or to any other. False when there is no one, or no leader to do it. */
+  /**
+   * Transfers leadership to `toId`, or to any other voter. Returns false if there is no leader or no such
+   * voter.
+   */
   handOver(toId: number | undefined): boolean {
     const leaderId = this.leaderId;
     if (leaderId === undefined) return false;
@@ -80,7 +86,7 @@ export class Database {
     return true;
   }
 
-  /** Resolves at once while there is a leader, else when there is one again or the caller's patience ends. */
+  /** Resolves when there is a leader, or with an error after the timeout. */
   wait(patience: Patience): Promise<DatabaseAnswer> {
     if (this.#state.kind === 'ready') return Promise.resolve({ ok: true });
     const { afterMs, error } = this.#giveUp(patience);

@@ -16,11 +16,13 @@ const cast = [
   { name: 'rowan', failureDomain: 'hall-b', description: 'Rack B2, with one graphics card', groups: ['gpu'] },
 ];
 
-/** With this one the machines are as the cast says: two graphics cards in the third, one in the fifth, none elsewhere. */
+/**
+ * This seed generates hardware that matches the descriptions: two GPUs in the third member and one in the
+ * fifth.
+ */
 const castingSeed = 788;
 
-/** The cluster of the demo: five members in three halls, two groups, a few dozen instances, one pool that is getting full,
- *  and a story that goes on until it is closed. */
+/** Starts the demo cluster and runs its scripted faults and activity until it is closed. */
 export async function startDemo(
   options: Pick<SimOptions, 'guise' | 'speed' | 'seed' | 'basePort'> = {},
 ): Promise<Sim> {
@@ -28,7 +30,7 @@ export async function startDemo(
   const memberNames = cast.map(({ name }) => name);
   const sim = await startSim({ ...told, name: 'demo', memberNames, instances: 36 });
   const { control } = sim;
-  await control.setGroupDescription('general', 'Takes anything');
+  await control.setGroupDescription('general', 'General purpose');
   await control.setGroupDescription('gpu', 'With graphics cards');
   for (const { name, failureDomain, description, groups } of cast) {
     await control.setFailureDomain(name, failureDomain);

@@ -1,6 +1,6 @@
 import type { Guise } from './guise.ts';
 
-/** The three envelopes of the API, field for field and in the daemons' own order. */
+/** The API's response envelope, with the fields in the same order as on real servers. */
 type Envelope = {
   type: 'sync' | 'async' | 'error';
   status: string;
@@ -11,14 +11,13 @@ type Envelope = {
   metadata: unknown;
 };
 
-/** An envelope that is JSON already. */
 type Serialised = { json: Buffer };
 
-/** What a handler decides; how it goes over the wire (late, broken, not at all) is up to the member's faults. */
+/** A handler's result. The member's faults may still delay, corrupt or drop it. */
 export type Answer = {
   httpStatus: number;
   body: Envelope | string | Serialised;
-  /** Covers `etagOf`, as the daemons' own does: for members the settings alone, never the status. */
+  /** The value that is hashed for the ETag. For a member this is its editable fields, never its status. */
   etagOf?: unknown;
   location?: string;
 };
@@ -37,14 +36,13 @@ export const success = (metadata: unknown, etagOf?: unknown): Answer => ({
   ...(etagOf === undefined ? {} : { etagOf }),
 });
 
-/** A success of which came something new, at `location`. */
 export const created = (metadata: unknown, location: string): Answer => ({
   ...success(metadata),
   httpStatus: 201,
   location,
 });
 
-/** A success whose metadata is JSON already, too long to be made anew each time. */
+/** A success response with pre-serialized metadata, for bodies too large to serialize on every request. */
 export const successOf = (metadata: Buffer): Answer => {
   const [before = '', after = ''] = JSON.stringify(success('METADATA').body).split('"METADATA"');
   return {
@@ -53,7 +51,6 @@ export const successOf = (metadata: Buffer): Answer => {
   };
 };
 
-/** The body as it goes over the wire. */
 export function bytesOf({ body }: Answer): Buffer {
   if (typeof body === 'string') return Buffer.from(body);
   return 'json' in body ? body.json : Buffer.from(`${JSON.stringify(body)}\n`);
@@ -73,7 +70,7 @@ export const accepted = (operation: { id: string }): Answer => ({
   },
 });
 
-/** An error; the HTTP status is its code, except where a daemon hides it in a 200. */
+/** `httpStatus` differs from `code` only where a real server returns an error with HTTP 200. */
 export const failure = (code: number, error: string, httpStatus = code): Answer => ({
   httpStatus,
   body: { type: 'error', status: '', status_code: 0, operation: '', error_code: code, error, metadata: null },

@@ -30,7 +30,7 @@ const storageDrivers = [
 const versionOf = (driver: string): string =>
   storageDrivers.find(({ Name }) => Name === driver)?.Version ?? '1';
 
-/** What a member says of itself and its host: `environment` of `GET /1.0`. */
+/** The `environment` field of `GET /1.0`. */
 export function environmentOf(member: Member, cluster: Cluster) {
   const { guise } = cluster.world;
   const drivers = cluster.pools.list().map(({ driver }) => driver);
@@ -66,7 +66,7 @@ export function environmentOf(member: Member, cluster: Cluster) {
   };
 }
 
-/** What LXD says more since 5.21. */
+/** Fields added in LXD 5.21. */
 const newer = (guise: Guise) =>
   guise.extensions.includes('server_version_lts')
     ? {

@@ -31,13 +31,15 @@ type Upgrade = {
 type Subscriber = {
   webSocket: WebSocket;
   types: ReadonlySet<string>;
-  /** Whether what happens in a project, or in none, is for it. */
+  /** Whether the subscriber receives events of a project. Undefined stands for events without a project. */
   sees: (project: string | undefined) => boolean;
   node: Node;
 };
 
-/** `GET /1.0/events`: the sockets of all members. Each shows the events of the whole cluster; the server pings at once
- *  and at intervals. A frozen member is silent: no event, no ping, no pong. */
+/**
+ * Serves `GET /1.0/events` for all members. Each socket carries the events of the whole cluster and is pinged
+ * on connect and periodically. A frozen member sends no events, pings or pongs.
+ */
 export class EventSockets {
   readonly #options: Options;
   readonly #server = new WebSocketServer({ noServer: true, autoPong: false, maxPayload: 64 * 1024 });
@@ -49,7 +51,10 @@ export class EventSockets {
     this.#pingAll();
   }
 
-  /** What a request without an upgrade gets: what it would be refused for with one comes first. */
+  /**
+   * Handles a request without a WebSocket upgrade. Permission and parameter errors take precedence over the
+   * 400.
+   */
   answer(method: string, query: URLSearchParams, client: Client): Answer {
     if (client.trust !== 'untrusted' && method !== 'GET') return notImplemented();
     return (
@@ -100,7 +105,7 @@ export class EventSockets {
     return undefined;
   }
 
-  /** Of one project, or of all; where events are sent by project, a restricted certificate gets those of its own alone. */
+  /** Except on LXD 5.0, a restricted certificate receives only the events of its own projects. */
   #sightOf(query: URLSearchParams, client: Client): Subscriber['sees'] {
     const project = query.get('project') || 'default';
     const wantsAll = isTrue(query.get('all-projects'));
@@ -133,7 +138,7 @@ function typesOf(query: URLSearchParams, trust: Trust): string[] {
   return trust === 'admin' ? [...openTypes, 'logging'] : openTypes;
 }
 
-/** An answer to an upgrade that is not granted: written by hand, since there is no response object for it. */
+/** Writes the error response directly to the socket, because an upgrade request has no response object. */
 export function refuseUpgrade(socket: Duplex, answer: Answer): void {
   const body = bytesOf(answer);
   socket.end(

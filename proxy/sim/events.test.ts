@@ -111,7 +111,7 @@ describe.each(['incus-6', 'lxd-6'] as const)('the events of %s', (guise) => {
     await Promise.all([opened(restricted), opened(admin)]);
     await sim.control.evacuate('node-2');
     await waitFor(() => expect(frames).toHaveLength(4));
-    // The second ping from now was sent after the events, and would come after them.
+    // The second ping from now is sent after the events, so any event would arrive before it.
     const before = pinged.mock.calls.length;
     await waitFor(() => expect(pinged.mock.calls.length).toBeGreaterThan(before + 1));
     expect(heard).not.toHaveBeenCalled();

@@ -1,9 +1,11 @@
-/** The `api_extensions` that the simulated daemons announce. The first two lists are those of a real LXD 5.0.2; what
- *  other releases add is cut down to the extensions that concern a cluster's members. */
+/**
+ * The `api_extensions` of the simulated servers. The first two lists come from a real LXD 5.0.2. The lists
+ * for other versions contain only cluster-related extensions.
+ */
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** Known to LXD 5.0 and to Incus alike: they were one project then. */
+/** Common to LXD 5.0 and Incus, from before the fork. */
 export const sharedExtensions = words(`
   storage_zfs_remove_snapshots container_host_shutdown_timeout container_stop_priority
   container_syscall_filtering auth_pki container_last_used_at etag patch usb_devices
@@ -80,7 +82,7 @@ export const lxdOnlyExtensions = words(`
   candid_config candid_config_key rbac
 `);
 
-/** What LXD 5.21 adds to 5.0, cluster-related ones only. */
+/** Cluster-related extensions added between LXD 5.0 and 5.21. */
 export const lxd521Extensions = words(`
   clustering_evacuation_mode instances_state_total internal_metrics cluster_member_state cluster_healing oidc auth_user
   operations_get_query_all_projects event_lifecycle_name_and_project server_version_lts explicit_trust_token
@@ -88,20 +90,20 @@ export const lxd521Extensions = words(`
   instances_placement_scriptlet
 `);
 
-/** What LXD 6.9 adds to 5.21, cluster-related ones only. */
+/** Cluster-related extensions added between LXD 5.21 and 6.9. */
 export const lxd6Extensions = words(`
   auth_bearer cluster_links replicators clustering_evacuation_force event_security clustering_control_plane
   instance_placement_groups
 `);
 
-/** What Incus 6.0.4 adds to the shared list, cluster-related ones only. */
+/** Cluster-related extensions that Incus 6.0.4 adds to the shared list. */
 export const incus6Extensions = words(`
   clustering_evacuation_mode instances_state_total internal_metrics cluster_member_state cluster_healing oidc auth_user
   operations_get_query_all_projects event_lifecycle_name_and_project certificate_description resources_load
   resources_cpu_flags cluster_rebalance instances_placement_scriptlet clustering_evacuation_stop_options
 `);
 
-/** What Incus 7.3 adds to 6.0.4, cluster-related ones only. */
+/** Cluster-related extensions added between Incus 6.0.4 and 7.3. */
 export const incus7Extensions = words(`
   cluster_evacuating_restoring cluster_group_usedby clustering_groups_config
 `);

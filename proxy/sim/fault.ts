@@ -1,6 +1,5 @@
 import { z } from 'zod';
 
-/** A demand that the simulation can't meet: the message says why. */
 export class ControlError extends Error {
   override name = 'ControlError';
   readonly kind: 'unknown-member' | 'not-possible';
@@ -15,9 +14,11 @@ export const Name = z.string().min(1).max(253);
 export const Text = z.string().max(1000);
 export const Config = z.record(Name, Text);
 
-/** One thing that can be done to the cluster: a method for programs, which HTTP calls by `run`. `example`: the body of that as
- *  README shows it. `args`: what it takes, in the order of the example's fields. It resolves when the change is made, which
- *  for the members' view of it can be long before they notice. */
+/**
+ * Defines a control method. Code calls it directly, and the HTTP API calls its `run`. `example` is the
+ * request body shown in the README, and `args` validates the arguments in the order of its fields. The method
+ * resolves once the change is applied, which can be long before other members detect it.
+ */
 export function fault<Args extends unknown[], Result>(
   summary: string,
   example: Record<string, unknown>,
@@ -43,7 +44,7 @@ export function fault<Args extends unknown[], Result>(
   });
 }
 
-/** One that takes the whole body as it is. */
+/** Like `fault`, but passes the whole request body as one argument. */
 export const faultWith = <Input, Result>(
   summary: string,
   example: Input,
@@ -56,7 +57,7 @@ export const faultWith = <Input, Result>(
     run: async (input: unknown) => act(schema.parse(input)),
   });
 
-/** The same methods without what HTTP needs of them. */
+/** The control methods without their HTTP metadata. */
 export type Methods<Control> = {
   [Name in keyof Control]: Control[Name] extends (...args: infer Args) => infer Result
     ? (...args: Args) => Result

@@ -75,7 +75,8 @@ describe('a leader that is killed', () => {
 
 describe('without a majority', () => {
   it('/1.0 goes on with its own configuration while the database fails', async () => {
-    // The first error is told for 4 s at speed 1: two connections have to be made within that, on a busy machine, too.
+    // The first error is returned for 4 s at speed 1. Two connections must fit in that window, even on a busy
+    // machine.
     await start({ guise: 'lxd-5.0', speed: 5 });
     const killed = await sim.control.loseQuorum();
     expect(killed).toHaveLength(2);

@@ -4,31 +4,29 @@ import { Daemon } from './daemon.ts';
 import type { GarbageKind } from './garbage.ts';
 import type { Member } from './member.ts';
 
-/** A member and the process that serves it. */
 export type Node = {
   member: Member;
   daemon: Daemon;
   garbage: GarbageKind | null;
-  /** Takes up its connections: it is here that the certificate is chosen which they are shown. */
+  /** Handles the node's connections, and so determines which certificate it presents. */
   accept: Accept;
 };
 
 type Accept = (socket: net.Socket) => void;
 
-/** The daemons of all members, those of removed members too. */
+/** The daemons of all members, including removed ones. */
 export class Fleet {
   readonly #host: string;
   readonly #acceptUsually: Accept;
   readonly #byPort = new Map<number, Node>();
   readonly #daemons: Daemon[] = [];
 
-  /** `host`: the address at which all of them listen. */
   constructor(host: string, accept: Accept) {
     this.#host = host;
     this.#acceptUsually = accept;
   }
 
-  /** A new daemon, listening; `port` 0 takes any free one. It belongs to nobody yet. */
+  /** Starts a daemon that is not yet assigned to a member. Port 0 picks a free port. */
   async launch(port: number): Promise<Daemon> {
     const daemon = new Daemon({ host: this.#host, port, onConnection: (socket) => this.#accept(socket) });
     await daemon.listen();
@@ -42,7 +40,7 @@ export class Fleet {
     return node;
   }
 
-  /** The node that a connection has reached; undefined once the connection is gone. */
+  /** Returns undefined once the socket is closed. */
   nodeAt(socket: net.Socket): Node | undefined {
     return socket.localPort === undefined ? undefined : this.#byPort.get(socket.localPort);
   }
@@ -69,10 +67,10 @@ export class Fleet {
 export const urlOf = ({ host, port }: Daemon): string =>
   `https://${host.includes(':') ? `[${host}]` : host}:${port}`;
 
-/** A network that no client is in: nobody listens there, and what members say to each other goes no such way. */
+/** Stands in for a cluster network that clients cannot reach. No daemon listens on this address. */
 const clusterHost = '127.77.0.1';
 
-/** Where the other members find a daemon, and where clients do. */
+/** `url` is the address for other members, and `clientUrl` the address for clients. */
 export const urlsOf = (daemon: Daemon, clusterNetwork: boolean): Pick<Member, 'url' | 'clientUrl'> => ({
   url: clusterNetwork ? `https://${clusterHost}:${daemon.port}` : urlOf(daemon),
   clientUrl: urlOf(daemon),

@@ -5,8 +5,10 @@ import type { Answer } from './envelope.ts';
 import type { Member } from './member.ts';
 import type { SimRequest } from './request.ts';
 
-/** Has `subject` answer, through the member that was asked: one that is gone takes long and fails, and of a frozen one
- *  there is no answer until it is thawed. */
+/**
+ * Forwards a request to `subject`. If that member is down, the request fails after a delay. If it is frozen,
+ * the request waits for the thaw.
+ */
 export async function answerOf(
   subject: Member,
   { cluster, member }: SimRequest,
@@ -24,7 +26,7 @@ export async function answerOf(
   return answer(subject);
 }
 
-/** Has the member answer that `?target=` names, which takes the database to know; the one that was asked otherwise. */
+/** Forwards the request to the member in `?target=`, if any. Resolving the name requires the database. */
 export async function answerOfTarget(
   request: SimRequest,
   answer: (subject: Member) => Answer,

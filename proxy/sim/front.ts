@@ -20,7 +20,7 @@ import type { Cluster } from './request.ts';
 import { answer } from './routes.ts';
 import type { Client } from './trust.ts';
 
-/** A request as it arrived at a member, answered or not; `path` with its query. `trust`: who asked. */
+/** Logged on arrival, whether or not a response follows. `path` includes the query string. */
 export type LoggedRequest = {
   atMs: number;
   member: string;
@@ -29,7 +29,6 @@ export type LoggedRequest = {
   path: string;
 };
 
-/** So many are remembered. */
 const loggedRequests = 20_000;
 
 export type FrontOptions = {
@@ -40,8 +39,10 @@ export type FrontOptions = {
   log: LoggedRequest[];
 };
 
-/** The one TLS and HTTP/1.1 server behind the ports of all that present the same certificate. It listens nowhere itself:
- *  the daemons hand it their connections, and it knows by the local port of a connection whom the client wanted. */
+/**
+ * The HTTPS server shared by all members that present the same certificate. It does not listen itself. The
+ * daemons pass it their connections, and the local port identifies the member.
+ */
 export class Front {
   readonly #server: Server;
   #options: FrontOptions | undefined;
@@ -63,12 +64,11 @@ export class Front {
     this.#server.on('tlsClientError', (_error, socket) => socket.destroy());
   }
 
-  /** New connections are shown this certificate. */
+  /** Replaces the certificate for new connections. */
   present({ certPem, keyPem }: CertifiedKey): void {
     this.#server.setSecureContext({ cert: certPem, key: keyPem });
   }
 
-  /** From now on connections are served. */
   open(options: FrontOptions): void {
     this.#options = options;
   }
@@ -110,7 +110,7 @@ export class Front {
     else options.eventSockets.accept({ request, socket, head, pathname, query, client, node });
   }
 
-  /** Has the request reach its member, which takes as long as that does not run; it owes an answer on `owed` then. */
+  /** Logs the request, marks its response as pending and waits until the member is running. */
   async #arrive(request: IncomingMessage, owed: ServerResponse | Duplex) {
     const options = this.#options;
     const { socket, url = '/', method = 'GET' } = request;
@@ -129,20 +129,20 @@ export class Front {
     owed.once('close', () => pendingAnswers.delete(owed));
     await cluster.whenRunning(node.member);
     const refusal = await lookUpFailure(client, cluster.world);
-    // As it was sent, undecoded.
+    // The path is not decoded.
     const [pathname = '', ...query] = url.split('?');
     return { options, node, client, refusal, pathname, query: new URLSearchParams(query.join('?')) };
   }
 }
 
-/** The parsed body; undefined when there is none, or no JSON. */
+/** Returns undefined if the body is missing or is not JSON. */
 const readJson = async (request: IncomingMessage): Promise<unknown> =>
   request.method === 'GET' || request.method === 'HEAD' ? undefined : json(request).catch(() => undefined);
 
-/** Go's server counts the length of short bodies and sends longer ones in chunks. */
+/** Go's HTTP server sets Content-Length for short bodies and uses chunked encoding for longer ones. */
 const chunkedFromBytes = 2048;
 
-/** Puts an answer on the wire, in the daemons' way or as nonsense. */
+/** Sends the response, corrupted if `garbage` is set. */
 function respond(response: ServerResponse, reply: Answer, garbage: GarbageKind | null): void {
   if (response.destroyed) return;
   const isText = typeof reply.body === 'string';

@@ -12,12 +12,12 @@ export const garbageKinds = [
   'stall',
   'reset',
 ] as const;
-/** The ways in which a member can answer nonsense: see README. */
+/** The kinds of malformed response. The README describes each. */
 export type GarbageKind = (typeof garbageKinds)[number];
 
 const hugeMebibytes = 256;
 
-/** Answers nonsense of the given kind in place of the true `body`. */
+/** Sends a malformed response instead of `body`. */
 export function sendGarbage(response: ServerResponse, kind: GarbageKind, body: string): void {
   const json = { 'Content-Type': 'application/json' };
   switch (kind) {
@@ -36,7 +36,7 @@ export function sendGarbage(response: ServerResponse, kind: GarbageKind, body: s
       return;
     case 'huge-body':
       response.writeHead(200, json);
-      // As fast as the client takes it, and no longer than it listens.
+      // The pipeline applies backpressure and stops when the client disconnects.
       pipeline(Readable.from(hugeBody()), response).catch(() => {});
       return;
     case 'wrong-length':
@@ -52,7 +52,7 @@ export function sendGarbage(response: ServerResponse, kind: GarbageKind, body: s
   }
 }
 
-/** A well-formed string of 256 MiB. */
+/** Valid JSON that contains a 256 MiB string. */
 function* hugeBody(): Generator<string> {
   yield '{"type":"sync","status":"Success","status_code":200,"metadata":"';
   const chunk = 'x'.repeat(2 ** 20);

@@ -1,5 +1,7 @@
-/** Times and durations as Go prints them, for the texts of the API. Our times are ms; the digits below a millisecond are
- *  made up from the time itself, so that they look right and stay the same for the same time. */
+/**
+ * Formats times and durations as Go does. Inputs are in milliseconds, so the sub-millisecond digits are
+ * derived from the input to look realistic and be deterministic.
+ */
 
 const madeUpNanos = (ms: number): number => (Math.abs(ms) * 7919) % 1_000_000;
 
@@ -10,7 +12,9 @@ const fraction = (ms: number): string => {
   return digits === '' ? '' : `.${digits}`;
 };
 
-/** `time.Duration.String()`: `20.465676514s`, `1m19.65s`, `1h0m3s`; rounded to whole seconds on demand. */
+/**
+ * Like `time.Duration.String()`: `20.465676514s`, `1m19.65s`, `1h0m3s`. `rounded` rounds to whole seconds.
+ */
 export function goDuration(ms: number, options: { rounded: boolean }): string {
   const shownMs = options.rounded ? Math.round(ms / 1000) * 1000 : ms;
   const totalSeconds = Math.floor(shownMs / 1000);

@@ -12,41 +12,45 @@ export const guiseNames = ['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7']
 export type GuiseName = (typeof guiseNames)[number];
 export type Product = 'lxd' | 'incus';
 
-/** What LXD 5.0 does, and others do differently: such a difference lives here, unless an API extension tells of it or LXD 5.0 is alone
- *  with it. */
+/**
+ * The behavior of LXD 5.0, which other versions override. Version differences belong here unless an API
+ * extension signals them or they are unique to LXD 5.0.
+ */
 const habits = {
   /** LXD >= 6.7 calls a voter `database-voter` and does not give the leader that role in addition. */
   voterRole: 'database',
   /** Newer Incus writes `20s` where all others write `20.465676514s`. */
   roundedMessage: false,
   blockedMessage: 'Needs updating to newer version',
-  /** What an operation acts on is `entity_url` in its metadata, and its `resources` are empty. */
+  /** Operations identify their subject with `entity_url` in the metadata and leave `resources` empty. */
   namesEntity: false,
-  /** `err_code` in operations. */
+  /** Operations have an `err_code` field. */
   operationErrorCode: false,
-  /** An untrusted client is told whether it presented a certificate. */
+  /** `GET /1.0` reports whether the client presented a certificate. */
   saysClientCertificate: false,
   restrictedError: 'not authorized',
-  /** An untrusted client is not told of the API extensions. */
+  /** API extensions are hidden from untrusted clients. */
   hidesExtensions: false,
-  /** What one is told who is not trusted. */
   strangerError: 'not authorized',
   groupNotFoundError: 'Cluster group not found',
-  /** HTTP status of a refused event type, and of a call forwarded to a member that is down. */
+  /**
+   * HTTP status for a forbidden event type. The next field is for a request forwarded to a member that is
+   * down.
+   */
   refusedEventsStatus: 500,
   forwardErrorStatus: 500,
-  /** The database in error texts. */
+  /** The database name in error messages. */
   databaseName: 'dqlite',
   groupsUsedBy: false,
-  /** `/wait` for a failed operation answers an error envelope inside HTTP 200. */
+  /** `/wait` on a failed operation returns an error envelope with HTTP 200. */
   waitAnswersError: false,
-  /** Who shows a certificate that may be known waits for the database, whatever is asked for: it is looked up there. */
+  /** Client certificates are looked up in the database, so every request from a known client waits for it. */
   looksUpClients: false,
-  /** After a fault the new leader goes on with the heartbeats that the old one had written. */
+  /** After a failover, the new leader keeps the heartbeats that the old leader recorded. */
   keepsHeartbeats: false,
-  /** A member that is Offline or evacuated has no vote, also when nobody can take it over. */
+  /** An Offline or evacuated member loses its vote, even if no other member can replace it. */
   dropsAbsentVoters: false,
-  /** A member that was upgraded answers nothing until all of them are, and all read Blocked meanwhile. */
+  /** An upgraded member does not respond until all members are upgraded. Until then, all are Blocked. */
   waitsForUpgrades: false,
   /** `PATCH` of a cluster group fails unless the group has exactly one member. */
   patchesOnlyGroupsOfOne: false,
@@ -58,13 +62,13 @@ export type Guise = typeof habits & {
   product: Product;
   version: string;
   extensions: string[];
-  /** A restricted certificate may not list the instances of all projects, not even of its own; the HTTP status. */
+  /** If set, restricted certificates get this HTTP status when they list instances with `all-projects`. */
   refusesAllProjects?: 403 | 500;
-  /** Where the text of a trust token is taken from. */
+  /** The request fields that can carry a trust token. */
   tokenFields: readonly ('password' | 'trust_token')[];
-  /** How /1.0 shows the configuration to one who may not see it. */
+  /** The `config` value in `GET /1.0` for clients that may not read it. */
   hiddenConfig: null | Record<string, never>;
-  /** What takes another time than with the others, at speed 1. */
+  /** Overrides of the default timings, at speed 1. */
   timings?: Partial<Timings>;
 };
 
@@ -151,10 +155,13 @@ export const guises: Record<GuiseName, Guise> = {
   'incus-7': incus7,
 };
 
-/** The guise asked for, or the product's usual one. Throws RangeError when the two contradict each other. */
+/**
+ * Returns the named version, or the product's default. Throws a RangeError if `name` belongs to another
+ * product.
+ */
 export function chooseGuise(product: Product | undefined, name: GuiseName | undefined): Guise {
   const guise = guises[name ?? (product === 'incus' ? 'incus-6' : 'lxd-5.21')];
   if (product && guise.product !== product)
-    throw new RangeError(`guise ${guise.name} is not one of ${product}`);
+    throw new RangeError(`version ${guise.name} does not belong to product ${product}`);
   return guise;
 }

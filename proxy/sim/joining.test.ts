@@ -30,7 +30,7 @@ describe('joining and leaving', () => {
         expect(member.knowsTrusted).toBe(false);
         while (!member.knowsTrusted && clock.nowMs() < joinedAtMs + 13_000) clock.advance(100);
         expect(member.knowsTrusted).toBe(true);
-        // A round that had asked everybody before does not count.
+        // A round that contacted the members before the join does not count.
         expect(member.heartbeatAtMs).toBeGreaterThanOrEqual(joinedAtMs);
         world.remove(member);
         expect(member.knowsTrusted).toBe(false);

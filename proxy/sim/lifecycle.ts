@@ -24,7 +24,7 @@ type Lifecycle = {
   project?: string;
 };
 
-/** What an event may tell besides; `project` is the default one unless said. */
+/** `project` defaults to `default`. */
 type More = {
   project?: string | undefined;
   name?: string | undefined;
@@ -33,17 +33,16 @@ type More = {
   requestor?: Requestor | null | undefined;
 };
 
-/** The client as events name it: with its port by LXD, without by Incus. */
+/** LXD includes the client's port in the address, and Incus does not. */
 export const requestorOf = ({ fingerprint, address }: Client, guise: Guise): Requestor => ({
   username: fingerprint ?? '',
   protocol: 'tls',
   address: guise.product === 'incus' ? address.replace(/:\d+$/, '') : address,
 });
 
-/** Who is said to have done what the control API did. */
+/** The requestor of changes made through the control API. */
 const simulation: Requestor = { username: 'simulation', protocol: 'unix', address: '@' };
 
-/** The cluster's events: makes the frames and hands each to whoever listens. */
 export class EventBus {
   readonly #clock: Clock;
   readonly #guise: Guise;
@@ -54,7 +53,7 @@ export class EventBus {
     this.#guise = guise;
   }
 
-  /** The answer ends the subscription. */
+  /** Returns a function that unsubscribes. */
   subscribe(listener: (frame: EventFrame) => void): () => void {
     this.#listeners.add(listener);
     return () => {
@@ -62,12 +61,12 @@ export class EventBus {
     };
   }
 
-  /** `location` is the member that acted, which need not be the one acted upon. */
+  /** `location` is the member that performed the action, which may differ from the affected member. */
   lifecycle(action: string, source: string, location: string, more: More = {}): void {
     const { project = 'default', name, context, requestor = simulation } = more;
     const namesSubject = this.#guise.extensions.includes('event_lifecycle_name_and_project');
     const subject = namesSubject && name !== undefined ? { name, project } : {};
-    // LXD 5.0 tells of nobody who did something to an instance.
+    // LXD 5.0 omits the requestor from instance events.
     const isAnonymous = this.#guise.name === 'lxd-5.0' && action.startsWith('instance-');
     const actor = isAnonymous || requestor === null ? {} : { requestor };
     this.#publish({

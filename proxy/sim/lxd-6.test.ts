@@ -1,4 +1,4 @@
-/** Holds the guise `lxd-6` against what a real LXD 6.9 was seen to do. */
+/** Compares the simulated `lxd-6` with observations of a real LXD 6.9. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
@@ -21,7 +21,7 @@ const known: Client = {
   address: '127.0.0.1:1',
 };
 
-/** Whoever leads comes first among those that may, so that lists can be compared. */
+/** Sorted so that lists compare equal whichever member is the leader. */
 const sorted = (list: readonly string[]): string[] => list.toSorted();
 
 const listOf = ({ world, clock }: Scene): string[] =>
@@ -30,7 +30,9 @@ const listOf = ({ world, clock }: Scene): string[] =>
     return [status, ...roles].join(' ');
   });
 
-/** Lets time pass until it is so; the seconds that took, which are Infinity when it is not within two minutes. */
+/**
+ * Advances the clock until the condition is true. Returns the elapsed seconds, or Infinity after two minutes.
+ */
 function secondsUntil({ clock }: Scene, isSo: () => boolean): number {
   for (let tenths = 0; tenths < 1200; tenths++) {
     if (isSo()) return tenths / 10;
@@ -44,7 +46,7 @@ const expectWithin = (seconds: number, [least, most]: readonly [number, number])
   expect(seconds).toBeLessThanOrEqual(most);
 };
 
-/** A cluster of three after some time in which nothing happened; whatever that was, the same must hold. */
+/** Runs `check` on three-member clusters with random seeds and idle times. */
 function anyMoment(check: (stage: Scene) => void): void {
   fc.assert(
     fc.property(fc.nat(1000), fc.integer({ min: 0, max: 20_000 }), (seed, atMs) => {
@@ -141,7 +143,7 @@ describe('over HTTP, LXD 6', () => {
     await sim.control.clearRequests();
     const [, second = ''] = sim.endpoints;
     const asked = ask(`${second}/1.0`, { client: sim.restricted });
-    // The clock stands still: nobody else can be answered yet.
+    // The clock is stopped, so only untrusted clients can get a response.
     const { json, status } = await ask(`${second}/1.0`);
     expect(status).toBe(200);
     expect(json).toMatchObject({ metadata: { auth: 'untrusted' } });
@@ -159,7 +161,7 @@ describe('over HTTP, LXD 6', () => {
     const clock = fakeClock();
     const sim = await startSim({ members: 3, guise: 'lxd-6', clock });
     onTestFinished(() => sim.close());
-    /** A member is down for less than a second, however long this machine takes. */
+    /** Keeps the simulated downtime below a second, however slow the test machine is. */
     const upgrade = async (name: string): Promise<void> => {
       const waiting = clock.pending();
       const upgraded = sim.control.upgrade(name);

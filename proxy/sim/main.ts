@@ -15,7 +15,7 @@ async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });
   const write = async (name: string, content: string, mode: number): Promise<void> => {
     const file = path.join(directory, name);
-    // An older file would keep its own mode.
+    // Remove the file first, because overwriting would keep its old mode.
     await rm(file, { force: true });
     await writeFile(file, content, { mode });
   };
@@ -31,11 +31,11 @@ async function writeCertificates(sim: Sim, directory: string): Promise<void> {
 }
 
 async function run(options: Arguments): Promise<void> {
-  const { members, guise, speed, seed, instances } = options;
+  const { members, speed, seed, instances } = options;
   const basePort = options['base-port'];
   const sim = await startSim({
     members,
-    guise,
+    guise: options.guise,
     speed,
     seed,
     realKeys: true,

@@ -4,27 +4,30 @@ import type { DatabaseRole } from './roles.ts';
 import { evacuationStatus } from './status.ts';
 import type { Evacuation } from './status.ts';
 
-/** A member of the simulated cluster, as a record of facts; what follows from them is computed when asked. */
+/** The stored state of a member. Derived values such as its status are computed on request. */
 export type Member = ReturnType<typeof memberFrom>;
 
-/** What becomes of it. */
 type State = {
-  /** `down`: the port is closed. A frozen member is up: its kernel still accepts connections. */
+  /**
+   * `down` means that the port is closed. A frozen member is `up`, because its kernel still accepts
+   * connections.
+   */
   power: 'up' | 'down';
   role: DatabaseRole;
-  /** Those that operators give it, such as `event-hub`. */
+  /** Roles assigned by an operator, such as `event-hub`. */
   givenRoles: string[];
   evacuation: Evacuation;
   config: Record<string, string>;
   /** Names of the groups besides `default`. */
   groups: string[];
   isInDefaultGroup: boolean;
-  /** What the host is made to do; null: it does as it likes. Load to a thread of its processors, share of the memory in use. */
+  /** Overrides set by faults: load per CPU thread and fraction of memory in use. Null means no override. */
   forced: { load: number | null; memory: number | null };
 };
 
-/** `url`: as the member list has it, where the members find each other. `clientUrl`: where clients find it, which is the same
- *  unless the members have a network of their own. */
+/**
+ * `url` is the address in the member list. `clientUrl` differs from it only with a separate cluster network.
+ */
 export type NewMember = { name: string; url: string; clientUrl?: string; failureDomain: string };
 
 export const groupsOf = ({ groups, isInDefaultGroup }: Member): string[] =>
@@ -36,8 +39,10 @@ export const isInMaintenance = ({ evacuation }: Member, guise: Guise): boolean =
 
 const dayMs = 86_400_000;
 
-/** One that has been up for some time, with a heartbeat of the last `heartbeatSpreadMs`. `id`: the database's, in whose order
- *  members are listed, which is that of joining. */
+/**
+ * Creates a member with a random uptime and a heartbeat within the last `heartbeatSpreadMs`. `id` is the
+ * database ID, which increases in join order.
+ */
 export function memberFrom(
   { name, url, clientUrl = url, failureDomain }: NewMember,
   id: number,
@@ -60,26 +65,24 @@ export function memberFrom(
     url,
     clientUrl,
     frozen: false,
-    /** Up and not frozen, and since when. */
+    /** Up and not frozen. `changedAtMs` is the time of the last change. */
     responsive: true,
     changedAtMs: nowMs - dayMs,
-    /** What the database says, written by the leader. */
+    /** The last heartbeat that the leader recorded in the database. */
     heartbeatAtMs: nowMs - Math.floor(random() * heartbeatSpreadMs),
-    /** Whether it answered in the leader's last round of heartbeats. */
+    /** Whether the member responded in the last heartbeat round. */
     isHeard: true,
     blocked: false,
-    /** How often it was upgraded. */
+    /** The number of upgrades applied. */
     upgrades: 0,
     architecture: 'x86_64',
     failureDomain,
     description: '',
-    /** Left the cluster: its daemon goes on alone. */
+    /** The daemon of a removed member keeps running standalone. */
     removed: false,
-    /** Knows whom the cluster trusts. One that does not treats every client as a stranger. */
+    /** If false, the member has no copy of the trust store and treats every client as untrusted. */
     knowsTrusted: true,
-    /** Changes with every start of the daemon. */
     pid: 1000 + Math.floor(random() * 3000),
-    /** When its host was booted: the uptime counts from here. */
     bootedAtMs: nowMs - Math.floor((1 + random() * 90) * dayMs),
   };
 }

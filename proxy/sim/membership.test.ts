@@ -113,7 +113,7 @@ describe('a new member', () => {
     const client = sim.restricted;
     expect(await serverAt(url, client)).toEqual(untrusted);
     expect((await ask(url + membersPath, { client })).json).toEqual(error(403, 'not authorized'));
-    // Heartbeats go out each 10 s, and are through within 3 s.
+    // A heartbeat round starts every 10 s and takes 3 s.
     await time.pass(13_000);
     expect(await serverAt(url, client)).toEqual(trusted);
     expect((await ask(url + membersPath, { client })).status).toBe(200);

@@ -84,13 +84,13 @@ describe('tokens', () => {
     await sim.close();
   });
   const start = async (guise: GuiseName): Promise<void> => {
-    // Operations that ended are forgotten after a while, which is not to pass here.
+    // The fake clock keeps finished operations from expiring.
     sim = await startSim({ members: 3, guise, instances: 0, clock: fakeClock() });
   };
   const call = (path: string, client: PemPair, method = 'GET', body?: unknown) =>
     ask(`${sim.endpoints[0]}${path}`, { client, method, body });
 
-  /** Everything that comes of the types lifecycle and operation, as text. */
+  /** Collects all lifecycle and operation events as text. */
   async function listen(client: PemPair): Promise<string[]> {
     const url = `${sim.endpoints[1]}/1.0/events?type=lifecycle,operation`.replace('https:', 'wss:');
     socket = new WebSocket(url, { rejectUnauthorized: false, cert: client.certPem, key: client.keyPem });

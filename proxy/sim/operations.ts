@@ -29,7 +29,7 @@ export type Operation = {
   may_cancel: boolean;
   err: string;
   location: string;
-  /** HTTP status of the error, 0 without one. */
+  /** HTTP status of the error, or 0 if there is none. */
   err_code?: number;
   requestor?: Requestor;
 };
@@ -37,7 +37,7 @@ export type Operation = {
 export type NewOperation = {
   description: string;
   location: string;
-  /** Operations of the cluster belong to none. */
+  /** Undefined for cluster-level operations. */
   project?: string | undefined;
   class?: Operation['class'];
   resources?: Operation['resources'] | undefined;
@@ -46,33 +46,31 @@ export type NewOperation = {
   requestor?: Requestor;
 };
 
-/** An operation, and the project that it is in. */
 export type Placed = { operation: Operation; project: string | undefined };
 
-/** Who asked for what nobody did over the network. */
+/** The requestor of operations that the server starts itself. */
 const ITSELF: Requestor = { username: '', protocol: 'unix', address: '' };
 
-/** LXD 6 lists operations on several things, such as the stop of all instances, for a day after their end. */
+/** LXD 6 lists bulk operations, such as stopping all instances, for a day after they end. */
 const bulkKeptMs = 86_400_000;
 
 type Options = {
   clock: Clock;
   random: Random;
   guise: Guise;
-  /** A finished operation stays listed for this time. */
+  /** How long a finished operation stays listed. */
   keptMs: number;
   /** Called with a copy at each change of status or metadata. */
   onChange: (placed: Placed) => void;
 };
 
-/** The operations of the whole cluster. */
 export class Operations {
   readonly #options: Options;
   readonly #all = new Map<string, Placed>();
-  /** Of those that go on: resolves at their end. */
+  /** One promise per running operation, resolved when it ends. */
   readonly #ends = new Map<string, PromiseWithResolvers<void>>();
   readonly #bulk = new Set<string>();
-  /** Those that ended with their member, and where that was. */
+  /** Maps the ID of each operation that was lost when its member went down to that member's name. */
   readonly #lost = new Map<string, string>();
 
   constructor(options: Options) {
@@ -87,7 +85,7 @@ export class Operations {
     return this.#all.get(id);
   }
 
-  /** Starts one on the member `location`; end it with `finish`. The answer is the operation as first shown. */
+  /** Starts an operation and returns a copy of its initial state. End it with `finish`. */
   start({ project, requestor = ITSELF, ...given }: NewOperation): Operation {
     const { clock, random, guise } = this.#options;
     const now = goTimestamp(clock.nowMs());
@@ -118,7 +116,7 @@ export class Operations {
     return { ...operation };
   }
 
-  /** Says how far it has come. Does nothing once it has ended. */
+  /** Has no effect after the operation has ended. */
   progress(id: string, metadata: Record<string, unknown>): void {
     const operation = this.#running(id);
     if (!operation) return;
@@ -128,7 +126,7 @@ export class Operations {
     this.#tell(id);
   }
 
-  /** Ends one, with an error text when it failed. It stays listed for a little while. */
+  /** A non-empty `error` marks the operation as failed. It stays listed briefly. */
   finish(id: string, error = ''): void {
     const operation = this.#running(id);
     if (!operation) return;
@@ -141,7 +139,7 @@ export class Operations {
     return this.#running(id) !== undefined;
   }
 
-  /** Cancels one that has not ended, if it may be or `anyway`; false when there is none such. */
+  /** Returns false unless the operation is running and cancelable. `force` ignores `may_cancel`. */
   cancel(id: string, anyway = false): boolean {
     const operation = this.#running(id);
     if (!operation || !(operation.may_cancel || anyway)) return false;
@@ -150,7 +148,7 @@ export class Operations {
     return true;
   }
 
-  /** What was going on at a member that is gone is gone with it, without a word. */
+  /** Drops the operations of a member that went down, without sending events. */
   lose(location: string): void {
     for (const { operation } of this.list()) {
       if (operation.location !== location) continue;
@@ -160,12 +158,12 @@ export class Operations {
     }
   }
 
-  /** The member with which one was lost; undefined: there is none such. */
+  /** Returns the member of a lost operation, or undefined if the operation was not lost. */
   lostWith(id: string): string | undefined {
     return this.#lost.get(id);
   }
 
-  /** Resolves with the operation once it has ended, at once when it has; undefined when there is none. */
+  /** Resolves with the operation once it has ended, or with undefined if it does not exist. */
   async ended(id: string): Promise<Operation | undefined> {
     const operation = this.#all.get(id)?.operation;
     await this.#ends.get(id)?.promise;

@@ -8,6 +8,6 @@ it.each([
   { instances: -1 },
   { instances: 1.5 },
   { product: 'lxd', guise: 'incus-6' },
-] as const)('%o makes no sense', async (options) => {
+] as const)('rejects the invalid options %o', async (options) => {
   await expect(startSim(options)).rejects.toThrow(RangeError);
 });

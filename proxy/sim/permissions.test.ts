@@ -18,7 +18,7 @@ const get = async (path: string, who: Who): Promise<unknown> =>
   (await ask(`${sim.endpoints[0]}${path}`, { client: sim[who] })).json;
 
 const Instances = z.object({ metadata: z.array(z.object({ project: z.string() })) });
-/** The projects that instances in the answer are in, or the error. */
+/** Returns the projects of the listed instances, or the error response. */
 const projectsIn = (answer: unknown): unknown => {
   const list = Instances.safeParse(answer);
   return list.success ? [...new Set(list.data.metadata.map(({ project }) => project))] : answer;

@@ -14,7 +14,7 @@ export function placementControls(cluster: Cluster, memberNamed: (name: string) 
 
   const poolNamed = (name: string): Pool => {
     const pool = pools.find(name);
-    if (!pool) throw new ControlError('not-possible', `there is no storage pool ${name}`);
+    if (!pool) throw new ControlError('not-possible', `storage pool ${name} not found`);
     return pool;
   };
 

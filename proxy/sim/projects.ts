@@ -9,7 +9,7 @@ const features = {
   incus: ['images', 'networks', 'networks.zones', 'profiles', 'storage.buckets', 'storage.volumes'],
 } as const;
 
-/** The projects: `default` with everything of its own, and others that share its images and networks. */
+/** The `default` project has all features enabled. The others share its images and networks. */
 export class Projects {
   readonly #events: EventBus;
   readonly #product: Product;
@@ -19,7 +19,7 @@ export class Projects {
     this.#events = events;
     this.#product = product;
     this.#add('default', `Default ${product === 'incus' ? 'Incus' : 'LXD'} project`, () => true);
-    this.#add('web', 'What customers see');
+    this.#add('web', 'Customer-facing services');
     this.#add('batch', '');
   }
 
@@ -31,7 +31,7 @@ export class Projects {
     return this.#all.get(name);
   }
 
-  /** Makes it if there is none of that name; `location` is the member that does. */
+  /** Creates the project if it is missing. `location` is the member named in the event. */
   ensure(name: string, location: string): void {
     if (this.#all.has(name)) return;
     this.#add(name, '');

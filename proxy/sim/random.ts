@@ -1,7 +1,7 @@
-/** A seeded source of numbers in [0, 1): the same seed gives the same world, story and figures. */
+/** A seeded generator of numbers in [0, 1). */
 export type Random = () => number;
 
-/** mulberry32: small, quick, good enough for a believable world, of no use for secrets. */
+/** The mulberry32 generator. It is fast but not cryptographically secure. */
 export function seededRandom(seed: number): Random {
   let state = seed >>> 0;
   return () => {
@@ -12,18 +12,17 @@ export function seededRandom(seed: number): Random {
   };
 }
 
-/** One of `choices`, or undefined when there is none. */
 export const pick = <T>(random: Random, choices: readonly T[]): T | undefined =>
   choices[Math.floor(random() * choices.length)];
 
-/** FNV-1a, for a number that belongs to a name. */
+/** 32-bit FNV-1a hash. */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   for (const character of text) hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193);
   return hash >>> 0;
 }
 
-/** A random (version 4) UUID out of a seeded source. */
+/** A version 4 UUID from a seeded generator. */
 export function seededUuid(random: Random): string {
   const hex = Array.from({ length: 32 }, () => Math.floor(random() * 16).toString(16)).join('');
   const variant = '89ab'.charAt(Math.floor(random() * 4));
@@ -38,7 +37,7 @@ export function seededUuid(random: Random): string {
 
 export const hexDigits = '0123456789abcdef';
 
-/** So many digits of `alphabet`, as on a sticker. */
+/** A random serial number. */
 export const serial = (
   random: Random,
   length: number,

@@ -16,7 +16,7 @@ import type { Client, TrustStore } from './trust.ts';
 import type { Warnings } from './warnings.ts';
 import type { World } from './world.ts';
 
-/** What is the same for every request to the simulated cluster. */
+/** The state shared by all requests to the simulated cluster. */
 export type Cluster = {
   name: string;
   seed: number;
@@ -38,21 +38,21 @@ export type Cluster = {
   serverConfig: Record<string, string>;
   serverCertPem: string;
   serverFingerprint: string;
-  /** Takes it out of the cluster; its daemon goes on alone. */
+  /** The removed member's daemon keeps running standalone. */
   removeMember: (member: Member) => Promise<void>;
   /** Kills the member's daemon. */
   crash: (member: Member) => void;
-  /** Resolves while the member's process runs. */
+  /** Resolves once the member is able to serve requests. */
   whenRunning: (member: Member) => Promise<void>;
 };
 
-/** A request as a handler sees it: already known to be allowed, and with the database at hand if it needs that. */
+/** A request that has passed authorization and, if the route needs it, the wait for the database. */
 export type SimRequest = {
   cluster: Cluster;
-  /** The member that was asked. */
+  /** The member that received the request. */
   member: Member;
   client: Client;
-  /** The parts of the path that the route left open, decoded. */
+  /** The decoded wildcard segments of the path. */
   params: string[];
   query: URLSearchParams;
   /** The parsed body; undefined when there was none or it was not JSON. */
@@ -60,10 +60,10 @@ export type SimRequest = {
   ifMatch: string | undefined;
 };
 
-/** `recursion=1` and more: objects in place of URLs. */
+/** With `recursion=1` or higher, lists contain objects instead of URLs. */
 export const isRecursive = (query: URLSearchParams): boolean => Number(query.get('recursion') ?? '0') > 0;
 
-/** A list as objects, or else as paths. Those of LXD 5.0 are escaped, and then escaped again, so that they can't be followed. */
+/** Returns objects or paths, depending on `recursion`. LXD 5.0 encodes the paths twice, which breaks them. */
 export function listOf<Item extends { name: string }>(
   { cluster, query }: SimRequest,
   collection: string,

@@ -1,27 +1,31 @@
 import type { Guise } from './guise.ts';
 
-/** What a member is in the database: a voter, a stand-by that copies it, or a spare that has nothing to do with it. */
+/** A stand-by replicates the database without voting. A spare has no copy. */
 export type DatabaseRole = 'voter' | 'standby' | 'spare';
 
 export type RoleHolder = {
   id: number;
   role: DatabaseRole;
-  /** As the leader sees it: heard of within the offline threshold. */
+  /** Whether the leader has received a heartbeat within the offline threshold. */
   online: boolean;
   failureDomain: string;
 };
 
-/** How many of each role a cluster of `members` wants: `cluster.max_voters` 3 and `cluster.max_standby` 2, and a cluster
- *  of two has a single voter, since two voters would be worse than one. */
+/**
+ * The target role counts with `cluster.max_voters=3` and `cluster.max_standby=2`. A two-member cluster has
+ * one voter, because two would be less available than one.
+ */
 export function wantedRoles(members: number): { voters: number; standbys: number } {
   if (members < 3) return { voters: Math.min(1, members), standbys: 0 };
   return { voters: 3, standbys: Math.min(2, members - 3) };
 }
 
-/** The roles after the leader has put them right, by member id. An offline voter gives its vote to a member that is
- *  online, first of all to a stand-by, and becomes a spare; with nobody to take over it keeps its vote, unless
- *  `dropsAbsent`. Among equal candidates the failure domain with the fewest holders comes first, then the order of joining. The leader never
- *  loses its vote. Done twice it changes nothing more. */
+/**
+ * Returns the rebalanced roles by member ID. An offline voter becomes a spare and its vote moves to an online
+ * member, preferably a stand-by. Without a replacement it keeps the vote, unless `dropsAbsent` is set. Ties
+ * go to the failure domain with the fewest members in that role, then to join order. The leader never loses
+ * its vote. Idempotent.
+ */
 export function rebalance(
   holders: readonly RoleHolder[],
   leaderId: number | undefined,
@@ -72,7 +76,7 @@ export function rebalance(
   return roles;
 }
 
-/** The roles as the API spells them: leader first, and none at all for a spare. */
+/** The role names in the API. The leader role comes first, and a spare has none. */
 export function roleNames(role: DatabaseRole, isLeader: boolean, guise: Guise): string[] {
   if (role === 'spare') return [];
   if (role === 'standby') return ['database-standby'];
@@ -80,5 +84,4 @@ export function roleNames(role: DatabaseRole, isLeader: boolean, guise: Guise): 
   return guise.voterRole === 'database' ? ['database-leader', 'database'] : ['database-leader'];
 }
 
-/** How many of `voters` must be up for the database to work. */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;

@@ -28,34 +28,37 @@ import type { Client } from './trust.ts';
 type Handler = (request: SimRequest) => Answer | Promise<Answer>;
 
 type Route = {
-  /** Path with `*` for a part that is open. */
+  /** `*` matches one path segment. */
   path: string;
-  /** Verb for strangers, too. */
+  /** The method that untrusted clients may also use. */
   isOpen?: 'GET' | 'POST';
-  /** API extension without which there is no such path. */
+  /** The path exists only with this API extension. */
   needs?: string;
-  /** What is there is in the project `default`, and those may change it who may change that. */
+  /** Clients with access to the `default` project may delete this resource. */
   isInProject?: boolean;
-  /** How long it waits for the cluster database, if it reads that; most do, as is usual. */
+  /**
+   * `long` uses the long database timeout, and `unread` skips the database. By default the usual timeout
+   * applies.
+   */
   database?: 'long' | 'unread';
   get?: Handler;
-  /** Verbs that change something: for the unrestricted only. */
+  /** Write methods require an unrestricted certificate. */
   post?: Handler;
   put?: Handler;
   patch?: Handler;
   delete?: Handler;
-  /** `patch` is for everybody: a client may change what is its own, and the handler looks whether it is. */
+  /** Any trusted client may send PATCH. The handler checks ownership. */
   isOwn?: true;
-  /** API extension without which `get` is answered as not implemented. */
+  /** Without this API extension, GET returns 501. */
   getNeeds?: string;
 };
 
-/** Little can be deleted; of what there is not, one that may is told so. */
+/** Deletion is not simulated for these resources, so authorized clients get 404. */
 const deleteNobody: Handler = () => notFound();
 
 const identities = 'access_management_tls';
 
-/** Every path that is simulated. What is not here is 404, as a path unknown to the daemons is. */
+/** All simulated paths. Any other path returns 404. */
 const routes: readonly Route[] = [
   { path: '/', database: 'unread', isOpen: 'GET', get: getRoot },
   { path: '/1.0', database: 'unread', isOpen: 'GET', get: getServer },
@@ -130,7 +133,7 @@ const patterns = routes.map((route) => {
   return { route, pattern: new RegExp(`^${path}$`) };
 });
 
-/** The route of a path and its open parts. A path with an empty or malformed part belongs to none. */
+/** Returns undefined for an unknown path, or one with an empty or malformed segment. */
 function match(pathname: string): { route: Route; params: string[] } | undefined {
   const found = patterns.find(({ pattern }) => pattern.test(pathname));
   if (!found) return undefined;
@@ -144,7 +147,7 @@ function match(pathname: string): { route: Route; params: string[] } | undefined
   }
 }
 
-/** A daemon's answer to a request: unknown paths first, then strangers, verbs, restricted clients, the database. */
+/** Runs the checks in the same order as real servers: path, trust, method, permissions, database. */
 export async function answer(
   method: string,
   pathname: string,

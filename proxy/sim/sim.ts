@@ -28,36 +28,37 @@ import { noteHeartbeat, noteStart, Warnings } from './warnings.ts';
 import { World } from './world.ts';
 
 export type SimOptions = {
-  /** Of the cluster; only its own control shows it. */
+  /** The cluster name. Only the control API exposes it. */
   name?: string;
-  /** 5 unless `memberNames` says otherwise. */
+  /** Defaults to the length of `memberNames`, or 5. */
   members?: number;
   product?: Product;
-  /** The release to look like; `lxd-5.21`, or `incus-6` for that product. */
+  /** Defaults to `lxd-5.21`, or `incus-6` if `product` is Incus. */
   guise?: GuiseName;
-  /** The same seed gives the same figures, elections and heartbeats. */
+  /** The same seed gives the same metrics, elections and heartbeats. */
   seed?: number;
-  /** 10 makes thresholds, heartbeats, elections and time-outs take a tenth of their real time. */
+  /** Divides the duration of thresholds, heartbeats, elections and timeouts. */
   speed?: number;
-  /** Where all members listen; 127.0.0.1 unless told. */
+  /** The listen address of all members. Defaults to 127.0.0.1. */
   host?: '127.0.0.1' | '::1';
-  /** The members have a network of their own (`cluster.https_address` apart from `core.https_address`), which no client is in. */
+  /**
+   * Gives members a `cluster.https_address` that differs from `core.https_address` and that clients cannot
+   * reach.
+   */
   clusterNetwork?: boolean;
-  /** Names of members that no client can connect to from the start. */
+  /** Names of members that clients cannot connect to. */
   outOfReach?: readonly string[];
-  /** The first member's port, the others follow; any free ones otherwise. */
+  /** Members use consecutive ports starting here. Defaults to any free ports. */
   basePort?: number;
-  /** Members are dealt to this many failure domains `rack-1`, `rack-2`, ...; with 1 all are in `default`. */
+  /** Spreads members over the failure domains `rack-1`, `rack-2` and so on. With 1, all are in `default`. */
   failureDomains?: number;
-  /** `node-1`, `node-2`, ... for those not named. */
+  /** Members without a name here are called `node-N`. */
   memberNames?: readonly string[];
-  /** How many instances there are, on all members together; 6 to a member unless told. */
+  /** The total number of instances. Defaults to 6 per member. */
   instances?: number;
-  /** Links to other clusters and what else LXD 6.9 has; nothing unless told. */
   services?: Services;
-  /** Keys are P-384 like those of real servers. Otherwise they are P-256, whose handshakes take a fraction of the time. */
+  /** Uses P-384 keys like real servers. The default is P-256, which has much faster handshakes. */
   realKeys?: boolean;
-  /** The time of the cluster; the system's unless told. */
   clock?: Clock;
 };
 
@@ -72,16 +73,18 @@ const pairOf = ({ certPem, keyPem }: PemPair): PemPair => ({ certPem, keyPem });
 
 export type Sim = Awaited<ReturnType<typeof startSim>>;
 
-/** Starts a cluster of simulated daemons on loopback; resolves when all of them answer. Throws RangeError for options that
- *  make no sense, and the system's error (EADDRINUSE) when a port can't be had. */
+/**
+ * Starts a simulated cluster on loopback and resolves when all members are listening. Throws a RangeError for
+ * invalid options, or EADDRINUSE if a port is taken.
+ */
 export async function startSim(options: SimOptions = {}) {
   const { seed = 1, speed = 1, memberNames = [], failureDomains = 1, clusterNetwork = false } = options;
   const members = options.members ?? (memberNames.length || 5);
   const { instances = 6 * members } = options;
   if (!Number.isInteger(members) || members < 1)
-    throw new RangeError('members must be a whole number from 1 on');
+    throw new RangeError('members must be an integer of at least 1');
   if (!Number.isInteger(instances) || instances < 0)
-    throw new RangeError('instances must be a whole number from 0 on');
+    throw new RangeError('instances must be an integer of at least 0');
   if (!(speed > 0)) throw new RangeError('speed must be above 0');
   const guise = chooseGuise(options.product, options.guise);
   const timings = timingsAt(speed, guise.timings);
@@ -218,7 +221,7 @@ export async function startSim(options: SimOptions = {}) {
   });
 
   return {
-    /** `https://127.0.0.1:PORT`, or `https://[::1]:PORT`, of the members that were there at the start, in the order of joining. */
+    /** The URLs of the initial members, in join order. */
     endpoints: daemons.map(urlOf),
     get serverCertPem() {
       return cluster.serverCertPem;
@@ -227,22 +230,23 @@ export async function startSim(options: SimOptions = {}) {
     get serverFingerprint() {
       return cluster.serverFingerprint;
     },
-    /** A client certificate that may do everything. */
+    /** A client certificate with full access. */
     admin: pairOf(admin),
-    /** One that may read the cluster and change nothing. */
+    /** A restricted certificate without projects. It can only read cluster information. */
     restricted: pairOf(restricted),
-    /** One that may besides see what is in the project `default`, and change that. */
+    /** A restricted certificate that can also read and modify the `default` project. */
     restrictedWithProjects: pairOf(restrictedWithProjects),
-    /** One of an identity that may see everything and change nothing, which only LXD from 5.21 on has. */
+    /** A read-only identity that can view all resources. Real servers support this from LXD 5.21. */
     viewer: pairOf(viewer),
     control,
-    /** How many requests the daemon at `origin` has taken and not answered yet; infinite for a frozen one. What it still
-     *  owes after a turn of the event loop waits for the clock, or for a fault to end. */
+    /**
+     * The number of pending responses of the daemon at `origin`, or Infinity if it is frozen. A response that
+     * is still pending after one event loop turn is waiting for the clock or for a fault to end.
+     */
     unanswered(origin: string): number {
       const daemon = daemonAt(origin);
       return daemon?.frozen ? Number.POSITIVE_INFINITY : (daemon?.pendingAnswers.size ?? 0);
     },
-    /** Ends every member, connection and timer. */
     async close(): Promise<void> {
       clock.close();
       await fleet.close();

@@ -20,12 +20,13 @@ export const evacuationStatus = (evacuation: Evacuation, guise: Guise): string |
   return evacuation === 'evacuating' ? 'Evacuating' : 'Restoring';
 };
 
-/** Whether the last heartbeat is too old. Exactly as old as the threshold is still fine. */
+/** A heartbeat exactly as old as the threshold is not overdue. */
 export const isOverdue = (heartbeatAtMs: number, nowMs: number, thresholdMs: number): boolean =>
   nowMs - heartbeatAtMs > thresholdMs;
 
-/** A member's status and message as of `nowMs`, in the order in which the daemons decide: evacuation hides everything
- *  else, an old heartbeat comes before a wrong version. */
+/**
+ * Uses the same precedence as real servers: evacuation, then an overdue heartbeat, then a version mismatch.
+ */
 export function statusOf(
   member: StatusSource,
   nowMs: number,

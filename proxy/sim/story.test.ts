@@ -11,7 +11,7 @@ import type { StoryControl } from './story.ts';
 let demo: Sim | undefined;
 afterEach(() => demo?.close());
 
-/** Lets promises that are ready go on. */
+/** Flushes pending promises. */
 const settle = async (): Promise<void> => {
   for (let round = 0; round < 20; round++) await Promise.resolve();
 };
@@ -32,7 +32,7 @@ const member = (name: string, role: MemberView['role'], leader = false): MemberV
   garbage: null,
 });
 
-/** Writes down what the story does to a cluster that always looks well. */
+/** Records the scenario's calls on a cluster that always appears healthy. */
 function recorder(): { control: StoryControl; deeds: string[] } {
   const deeds: string[] = [];
   const members = [

@@ -6,13 +6,12 @@ import { pick, seededRandom } from './random.ts';
 import type { Random } from './random.ts';
 
 export type StoryOptions = {
-  /** As of the cluster: 10 tells the story ten times as fast. */
+  /** Divides all durations. Use the same value as for the cluster. */
   speed?: number;
   seed?: number;
   clock?: Clock;
 };
 
-/** What of the control a story needs. */
 export type StoryControl = Methods<
   Pick<
     SimControl,
@@ -23,17 +22,19 @@ export type StoryControl = Methods<
 type Stage<Control> = {
   control: Control;
   random: Random;
-  /** Waits for so many seconds at speed 1. */
+  /** The duration is scaled by `speed`. */
   pass: (seconds: number) => Promise<void>;
-  /** A member that is well and for which `fits` holds; undefined when there is none. */
+  /** Picks a random healthy member that matches `fits`, if any. */
   someone: (fits: (member: MemberView) => boolean) => Promise<MemberView | undefined>;
 };
 
-/** What happens once, and how long all is quiet after it, seconds at speed 1. */
+/** One step of a scenario and the pause after it, in seconds at speed 1. */
 export type Scene<Control> = { act: (stage: Stage<Control>) => Promise<void>; quietSeconds: number };
 
-/** Plays the scenes one after the other, over and over. Ends with `stop`, in the middle of a scene if need be, which is then left as
- *  it is. A scene that can't be played, because somebody else plays with the cluster too, is left out. */
+/**
+ * Runs the steps in a loop. `stop` interrupts the current step without undoing it. A step that fails, for
+ * example because a user also changed the cluster, is skipped.
+ */
 export function play<Control extends Pick<StoryControl, 'members'>>(
   control: Control,
   scenes: readonly Scene<Control>[],
@@ -63,8 +64,10 @@ export function play<Control extends Pick<StoryControl, 'members'>>(
 
 const follower = (member: MemberView): boolean => !member.leader;
 
-/** Each scene leaves the cluster as well as it found it and troubles one member at a time, so the majority is never at
- *  risk. The first has something to show within half a minute. */
+/**
+ * Each step affects one member and then undoes its fault, so quorum is never at risk. The first step is
+ * visible within 30 s.
+ */
 const scenes: readonly Scene<StoryControl>[] = [
   {
     quietSeconds: 25,
@@ -115,7 +118,9 @@ const scenes: readonly Scene<StoryControl>[] = [
   },
 ];
 
-/** Tells a gentle story to whoever watches: somebody is evacuated and comes back, hangs for a while, is slow, restarts,
- *  leadership moves; mostly all is well. */
+/**
+ * Runs the demo scenario: an evacuation, a freeze, a leader change, a slow member and a restart, with pauses
+ * in between.
+ */
 export const startStory = (control: StoryControl, options: StoryOptions = {}): { stop(): void } =>
   play(control, scenes, 15, options);

@@ -19,14 +19,16 @@ const Printed = z.object({ secret: z.string() });
 
 type Asked = { cluster: Cluster; member: Member; requestor: Requestor };
 
-/** Of whom, and by whom, a token is asked for. */
 export const askedBy = ({ cluster, member, client }: SimRequest): Asked => ({
   cluster,
   member,
   requestor: requestorOf(client, cluster.world.guise),
 });
 
-/** A token is an operation whose metadata has the secret, for everybody to read who may read operations. */
+/**
+ * A token is an operation with the secret in its metadata, so any client that can read operations can read
+ * the secret.
+ */
 const tokenOf = (
   { cluster, member, requestor }: Asked,
   metadata: Record<string, unknown>,
@@ -43,7 +45,7 @@ const tokenOf = (
     ...more,
   });
 
-/** A token with which a member named `serverName` may join. It expires after three hours. */
+/** Creates a join token that expires after three hours. */
 export function joinToken(serverName: string, asked: Asked): Operation {
   const { world, clock, operations, events } = asked.cluster;
   const online = world.members().filter((each) => !world.isOverdue(each));
@@ -56,7 +58,7 @@ export function joinToken(serverName: string, asked: Asked): Operation {
   return operation;
 }
 
-/** A token with which an image may be downloaded, which is what goes on then at a member of LXD 6. */
+/** LXD 6 creates this operation during an image download. */
 export const imageToken = (location: string, { operations }: Pick<Cluster, 'operations'>): Operation =>
   operations.start({
     class: 'token',
@@ -67,11 +69,11 @@ export const imageToken = (location: string, { operations }: Pick<Cluster, 'oper
     metadata: { secret: secret() },
   });
 
-/** A token with which a client may have its certificate trusted; the address is that of the member alone that made it. */
+/** Creates a client trust token. It contains only the address of the issuing member. */
 export const trustToken = (request: Readonly<Record<string, unknown>>, asked: Asked): Operation =>
   tokenOf(asked, { addresses: [new URL(asked.member.clientUrl).host], request });
 
-/** The secret in a token as the products' clients print it; undefined: it is none. */
+/** Extracts the secret from a token as the CLI prints it. Returns undefined if the token is malformed. */
 export function secretIn(token: string): string | undefined {
   try {
     return Printed.parse(JSON.parse(Buffer.from(token, 'base64').toString())).secret;
@@ -80,7 +82,10 @@ export function secretIn(token: string): string | undefined {
   }
 }
 
-/** A token for an identity that has no certificate yet. It is no operation, and the answer itself is what is printed. */
+/**
+ * Creates a token for a pending identity. Unlike other tokens, it is returned directly instead of as an
+ * operation.
+ */
 export function identityToken(name: string, groups: readonly string[], { cluster, member }: Asked): object {
   const token = {
     client_name: name,

@@ -3,54 +3,49 @@ import type { TLSSocket } from 'node:tls';
 import type { Member } from './member.ts';
 
 /**
- * What the daemons make of a client: unknown, one with a restricted certificate, an identity that may see everything and
- * change nothing or one that may do neither, or one who may do everything.
+ * A client's access level. `viewer` is a read-only identity, and `powerless` is an identity without
+ * permissions.
  */
 export type Trust = 'untrusted' | 'restricted' | 'viewer' | 'powerless' | 'admin';
 
 export type Client = {
   trust: Trust;
-  /** SHA-256 of its certificate, lower-case hex; undefined when it showed none. */
+  /** SHA-256 of the client certificate in lowercase hex, or undefined if none was presented. */
   fingerprint: string | undefined;
-  /** The certificate that it showed. */
   certPem: string | undefined;
-  /** The projects that a restricted certificate names. */
+  /** The projects that a restricted certificate can access. */
   projects: readonly string[];
-  /** `127.0.0.1:PORT` of its end of the connection. */
+  /** The client's `HOST:PORT`. */
   address: string;
 };
 
-/** What the trust store says of a certificate. */
+/** The permissions of a certificate in the trust store. */
 export type Grant =
   | { trust: 'admin' }
   | { trust: 'restricted'; projects: readonly string[] }
-  /** An identity of LXD's fine-grained authorization, which may what its groups may. */
+  /** A fine-grained LXD identity, which gets its permissions from its groups. */
   | { trust: 'identity'; groups: readonly string[] };
 
-/** A certificate that the cluster trusts. */
 export type Trusted = { name: string; certPem: string; grant: Grant };
 
-/** An identity that has no certificate yet. */
 type Expected = { name: string; groups: readonly string[] };
 
-/** The group whose members may view the server and everything in it; no other group may anything. */
+/** The group with read access to all resources. Other groups grant no permissions. */
 export const viewers = 'viewers';
 
-/** Knows the certificates that the cluster trusts. */
 export class TrustStore {
-  /** By fingerprint. */
+  /** Keyed by fingerprint. */
   readonly trusted: Map<string, Trusted>;
-  /** Identities that wait for whoever knows this secret. */
+  /** Identities that have no certificate yet, keyed by token secret. */
   readonly expected = new Map<string, Expected>();
   readonly #shown = new WeakMap<TLSSocket, { fingerprint: string; certPem: string }>();
-  /** While set, every certificate is as good as none. */
+  /** While true, every client is untrusted. */
   refusesAll = false;
 
   constructor(trusted: Map<string, Trusted>) {
     this.trusted = trusted;
   }
 
-  /** What `member` makes of the client at the other end of `socket`. */
   clientOf(socket: TLSSocket, member: Member): Client {
     const shown = this.#shownOn(socket);
     const isStranger = shown === undefined || this.refusesAll || !member.knowsTrusted;

@@ -1,16 +1,21 @@
 import type { Guise } from './guise.ts';
 import type { Member } from './member.ts';
 
-/** How a member's version compares with those of the others; undefined while all have the same. */
+/** A member's version relative to the others, or undefined if all are equal. */
 export type VersionGap = 'newer' | 'older' | undefined;
 
-/** A rolling upgrade: the members take the next version one after the other, and those that have it wait for the rest.
- *  To the database a member that waits is like any other: it sends heartbeats and votes. */
+/**
+ * Tracks a rolling upgrade. An upgraded member waits for the others before it serves requests, but still
+ * sends heartbeats and votes.
+ */
 export class Upgrades {
   readonly #members: () => readonly Member[];
-  /** Resolves when all have the same version. */
+  /** Resolves when all members have the same version. */
   #isOver = Promise.withResolvers<void>();
-  /** Until the first upgrade nobody has to be compared, which takes a thousand members a second for one list. */
+  /**
+   * Skips the version comparison until the first upgrade. With 1,000 members it adds a second to each member
+   * list.
+   */
   #hasBegun = false;
 
   constructor(members: () => readonly Member[]) {
@@ -25,7 +30,7 @@ export class Upgrades {
     return member.upgrades === newest ? 'newer' : 'older';
   }
 
-  /** Gives the member the newest version that there is, or the one after it where it has that. */
+  /** Upgrades the member to the newest version in the cluster, or to the next one if it already has that. */
   upgrade(member: Member): void {
     this.#hasBegun = true;
     const newest = Math.max(...this.#members().map(({ upgrades }) => upgrades));
@@ -33,19 +38,19 @@ export class Upgrades {
     this.reconsider();
   }
 
-  /** Gives everybody the newest version. */
+  /** Upgrades all members to the newest version in the cluster. */
   finish(): void {
     const newest = Math.max(...this.#members().map(({ upgrades }) => upgrades));
     for (const member of this.#members()) member.upgrades = newest;
     this.reconsider();
   }
 
-  /** Resolves when the member answers requests: at once, unless it waits for others. */
+  /** Resolves immediately unless the member is waiting for others to upgrade. */
   async whenServing(member: Member): Promise<void> {
     if (this.gapOf(member) === 'newer') await this.#isOver.promise;
   }
 
-  /** To be called when a member has come or gone, too: it may be the last that was waited for. */
+  /** Also call this after a membership change, because the last outdated member may have left. */
   reconsider(): void {
     if (this.#members().some((member) => this.gapOf(member) !== undefined)) return;
     this.#isOver.resolve();
@@ -53,7 +58,7 @@ export class Upgrades {
   }
 }
 
-/** The version that a member says it has: `6.9`, and `6.10` after an upgrade. */
+/** The reported version, for example `6.9`, or `6.10` after one upgrade. */
 export function serverVersionOf({ upgrades }: Member, { version }: Guise): string {
   if (upgrades === 0) return version;
   const parts = version.split('.');

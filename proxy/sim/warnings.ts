@@ -10,7 +10,7 @@ export const severities = ['low', 'moderate', 'high'] as const;
 export type Warning = {
   status: 'new' | 'acknowledged' | 'resolved';
   uuid: string;
-  /** The member that has noticed, which is not what the warning is about. */
+  /** The member that raised the warning, not the affected member. */
   location: string;
   project: string;
   type: string;
@@ -26,13 +26,13 @@ export type NewWarning = Pick<Warning, 'location' | 'type' | 'last_message'> & {
   severity?: Warning['severity'] | undefined;
   project?: string | undefined;
   entity_url?: string | undefined;
-  /** What it is about, where the API does not say so: there is one for each. */
+  /** Distinguishes warnings whose API fields are otherwise equal. */
   subject?: string | undefined;
 };
 
 type Row = { warning: Warning; subject: string };
 
-/** What the members have to complain of. What is noticed again counts as one more of the same; what is resolved stays. */
+/** Raising an existing warning increments its count. Resolved warnings stay listed. */
 export class Warnings {
   readonly #clock: Clock;
   readonly #random: Random;
@@ -87,21 +87,21 @@ export class Warnings {
     return warning;
   }
 
-  /** False: there is none. */
+  /** Returns false if the warning does not exist. */
   mark(uuid: string, status: Warning['status']): boolean {
     const row = this.#rows.find(({ warning }) => warning.uuid === uuid);
     if (row) row.warning.status = status;
     return row !== undefined;
   }
 
-  /** False: there is none. */
+  /** Returns false if the warning does not exist. */
   remove(uuid: string): boolean {
     const index = this.#rows.findIndex(({ warning }) => warning.uuid === uuid);
     if (index >= 0) this.#rows.splice(index, 1);
     return index >= 0;
   }
 
-  /** Those of the type that this member has noticed, about `subject` if one is named. The answer is how many. */
+  /** Resolves the member's warnings of a type, optionally only those for `subject`. Returns their number. */
   resolve(location: string, type: string, subject?: string): number {
     const open = this.#rows.filter(
       (row) =>
@@ -117,8 +117,10 @@ export class Warnings {
 
 const offline = 'Offline cluster member';
 
-/** What the leader makes of an answer to its heartbeat, or of none: a warning of its own, in which the member that is away
- *  is known only by its address. Another leader than the one that raised it does not resolve it. */
+/**
+ * Raises or resolves the leader's warning about a missed heartbeat. The warning identifies the member only by
+ * address. Only the leader that raised it can resolve it.
+ */
 export function noteHeartbeat(warnings: Warnings, leader: Member, member: Member, isHeard: boolean): void {
   const subject = String(member.id);
   if (isHeard) {
@@ -138,7 +140,7 @@ export function noteHeartbeat(warnings: Warnings, leader: Member, member: Member
   });
 }
 
-/** What a daemon finds to complain of in its kernel when it starts; that of the first member alone is remembered. */
+/** Raises the kernel warnings that a daemon logs at startup. Called for the first member only. */
 export function noteStart(warnings: Warnings, location: string): void {
   const found = [
     ["Couldn't find the CGroup blkio.weight", 'disk priority will be ignored'],

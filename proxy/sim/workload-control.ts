@@ -14,7 +14,7 @@ const skew = { type: 'Time skew detected between leader and local' };
 const shop = { name: 'shop-1', project: 'web' };
 
 const share = z.number().min(0).max(1).nullable();
-/** In the project `default` unless another is named. */
+/** `project` defaults to `default`. */
 const Named = z.strictObject({ name: Name, project: Name.optional() });
 type Named = z.output<typeof Named>;
 
@@ -38,15 +38,16 @@ const gerunds: Record<InstanceStatus, string | undefined> = {
   Error: undefined,
 };
 
-/** What can be done to what runs on the members, and to how much they have to do. `memberNamed` throws when there is no such
- *  member. */
+/**
+ * Controls for instances, operations, warnings and resource usage. `memberNamed` throws for an unknown
+ * member.
+ */
 export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => Member) {
   const { pools, instances, projects, operations, events, warnings, world } = cluster;
 
   const instanceNamed = ({ name, project = 'default' }: Named): Instance => {
     const instance = instances.find(project, name);
-    if (!instance)
-      throw new ControlError('not-possible', `there is no instance ${name} in the project ${project}`);
+    if (!instance) throw new ControlError('not-possible', `instance ${name} not found in project ${project}`);
     return instance;
   };
 
@@ -57,7 +58,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
     return { containers: paths('containers'), instances: paths('instances') };
   };
 
-  /** As with the real ones, there is an operation for everything that is done to an instance. */
+  /** As on real servers, every instance change creates an operation. */
   const operate = (
     description: string,
     subject: Pick<Instance, 'name' | 'project' | 'memberId'>,
@@ -85,7 +86,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
 
   return {
     setLoad: fault(
-      'Sets its load averages to `share` of its processors, above 1 for too much; `null` ends that.',
+      'Sets the load averages to `share` times the CPU count. `null` resets it.',
       { ...node, share: 1.5 },
       z.tuple([Name, z.number().min(0).max(1000).nullable()]),
       (member, load) => {
@@ -93,7 +94,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       },
     ),
     setMemoryUse: fault(
-      'Has `share` of its memory in use; `null` ends that.',
+      'Sets the fraction of memory in use. `null` resets it.',
       { ...node, share: 0.97 },
       z.tuple([Name, share]),
       (member, memory) => {
@@ -101,13 +102,13 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       },
     ),
     fillPool: fault(
-      'Fills its storage pool up to `share`, the one that all share everywhere; `null` ends that.',
+      'Sets the used fraction of a pool, on all members if it is shared. `null` resets it.',
       { ...node, pool: 'local', share: 0.92 },
       z.tuple([Name, Name, share]),
       (memberName, poolName, filled) => {
         const member = memberNamed(memberName);
         const pool = pools.find(poolName);
-        if (!pool) throw new ControlError('not-possible', `there is no storage pool ${poolName}`);
+        if (!pool) throw new ControlError('not-possible', `storage pool ${poolName} not found`);
         pools.fill(pool, member, filled);
       },
     ),
@@ -118,8 +119,8 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       ({ name, project = 'default', member: memberName, pool = 'local', status = 'Stopped', ...options }) => {
         const member = memberNamed(memberName);
         if (instances.find(project, name))
-          throw new ControlError('not-possible', `there is an instance ${name} in ${project} already`);
-        if (!pools.find(pool)) throw new ControlError('not-possible', `there is no storage pool ${pool}`);
+          throw new ControlError('not-possible', `instance ${name} already exists in project ${project}`);
+        if (!pools.find(pool)) throw new ControlError('not-possible', `storage pool ${pool} not found`);
         projects.ensure(project, member.name);
         operate('Creating', { name, project, memberId: member.id }, () => {
           const instance = instances.create({
@@ -138,17 +139,17 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         });
       },
     ),
-    startInstance: become('Starts an instance, or thaws it.', 'Running'),
-    stopInstance: become('Stops it by force, which deletes an ephemeral instance.', 'Stopped'),
-    freezeInstance: become('Freezes it.', 'Frozen'),
-    breakInstance: become('Has it read Error, without an event.', 'Error'),
-    deleteInstance: faultWith('Deletes it.', shop, Named, (named) => {
+    startInstance: become('Starts or resumes an instance.', 'Running'),
+    stopInstance: become('Force-stops an instance, deleting it if ephemeral.', 'Stopped'),
+    freezeInstance: become('Freezes an instance.', 'Frozen'),
+    breakInstance: become('Sets the instance status to Error without an event.', 'Error'),
+    deleteInstance: faultWith('Deletes an instance.', shop, Named, (named) => {
       const instance = instanceNamed(named);
       operate('Deleting', instance, () => instances.remove(instance));
     }),
-    /** The answer is its id. */
+    /** Returns the ID. */
     startOperation: faultWith(
-      'Has an operation run on it for `seconds`, telling how far it has come if it has a `stage`.',
+      'Runs an operation for `seconds`. It reports progress if `stage` is set.',
       { ...node, description: 'Downloading image', seconds: 30, stage: 'download', mayCancel: true },
       z.strictObject({
         member: Name,
@@ -161,7 +162,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         project: Name.optional(),
         instances: z.array(Name).max(1000).readonly().optional(),
         mayCancel: z.boolean().optional(),
-        /** What it fails with in the end. */
+        /** If set, the operation fails with this error. */
         error: Text.optional(),
       }),
       ({ member, mayCancel, instances: names, project, ...work }) => {
@@ -176,17 +177,17 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       },
     ),
     cancelOperation: fault(
-      'Cancels an operation, also one that clients may not cancel.',
+      'Cancels an operation, even if clients cannot.',
       { operation: '0b9d2a4e-5d0f-4c5e-9a53-3f1f6f0c7d11' },
       z.tuple([Name]),
       (id) => {
         if (!operations.cancel(id, true))
-          throw new ControlError('not-possible', `no operation ${JSON.stringify(id)} is under way`);
+          throw new ControlError('not-possible', `operation ${JSON.stringify(id)} is not running`);
       },
     ),
-    /** The answer is its id. */
+    /** Returns the ID. */
     raiseWarning: faultWith(
-      'Has it warn of something, once more if it has before; only an unrestricted certificate sees that.',
+      'Raises a warning or increments its count. Restricted certificates cannot see warnings.',
       { ...node, ...skew, message: 'Leader is 12 s ahead', severity: 'moderate' },
       z.strictObject({
         member: Name,
@@ -194,7 +195,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         message: Text,
         severity: z.enum(severities).optional(),
         project: Name.optional(),
-        /** Path of what it is about. */
+        /** API path of the affected resource. */
         entity: Text.optional(),
       }),
       ({ member, message, entity, ...warning }) =>
@@ -206,7 +207,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         }).uuid,
     ),
     resolveWarning: fault(
-      'Resolves its warnings of a type.',
+      'Resolves warnings of a type on the member.',
       { ...node, ...skew },
       z.tuple([Name, Text]),
       (member, type) => {
@@ -218,7 +219,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
       },
     ),
     sendLifecycle: faultWith(
-      'Sends an event of the type lifecycle, about anything.',
+      'Sends an arbitrary lifecycle event.',
       { ...node, action: 'image-refreshed', source: '/1.0/images/0e60015346f0' },
       z.strictObject({
         member: Name,

@@ -17,13 +17,15 @@ export type WorldOptions = {
   random: Random;
   guise: Guise;
   events: EventBus;
-  /** A round of heartbeats is over, and the leader has heard from the member, or has not. */
+  /** Called for each follower at the end of a heartbeat round. */
   onHeartbeat?: (leader: Member, member: Member, isHeard: boolean) => void;
-  /** At least one; the first is where the cluster was made. */
+  /** Must not be empty. The first member is the initial leader. */
   members: readonly NewMember[];
 };
 
-/** The cluster as it is and as its database sees it. Knows nothing of HTTP, and of no time but the clock's. */
+/**
+ * The cluster's members, database and heartbeats. It is independent of HTTP and reads time only from `clock`.
+ */
 export class World {
   readonly guise: Guise;
   readonly timings: Timings;
@@ -32,9 +34,9 @@ export class World {
   readonly #events: EventBus;
   readonly #onHeartbeat: NonNullable<WorldOptions['onHeartbeat']>;
   readonly #database: Database;
-  /** Ends the leader's round of heartbeats, which is lost then. */
+  /** Cancels the current heartbeat round and discards its results. */
   #endRound = (): void => {};
-  /** When the next step of the heartbeats is due; never, while there is no leader. */
+  /** When the next heartbeat step is due, or Infinity while there is no leader. */
   #stepAtMs = Infinity;
   readonly #members = new Map<number, Member>();
   /** Descriptions by group name. */
@@ -66,12 +68,12 @@ export class World {
     this.#beginRound();
   }
 
-  /** The members of the cluster in the order of joining. */
+  /** In join order, excluding removed members. */
   members(): Member[] {
     return [...this.#members.values()].filter((member) => !member.removed);
   }
 
-  /** By name; of a removed member only as long as no other has taken its name. */
+  /** Returns a removed member only if no current member has the same name. */
   find(name: string): Member | undefined {
     const all = [...this.#members.values()].filter((member) => member.name === name);
     return all.find((member) => !member.removed) ?? all[0];
@@ -81,7 +83,7 @@ export class World {
     return this.#members.get(id);
   }
 
-  /** Undefined while there is none: in an election, and without a majority. */
+  /** Undefined during an election or without quorum. */
   leader(): Member | undefined {
     const id = this.#database.leaderId;
     return id === undefined ? undefined : this.#members.get(id);
@@ -95,13 +97,16 @@ export class World {
     return this.#database.wait(patience);
   }
 
-  /** Its last heartbeat. A busy machine runs our timers late; that does not count against a member that would have answered. */
+  /**
+   * The time of the last heartbeat, corrected for late timers so that a busy host does not make healthy
+   * members Offline.
+   */
   heardAtMs(member: Member): number {
     const lateMs = Math.max(0, this.#clock.nowMs() - this.#stepAtMs);
     return member.heartbeatAtMs + (member.responsive && member.isHeard ? lateMs : 0);
   }
 
-  /** Whether the leader has heard of it lately; what is read as Offline otherwise. */
+  /** Whether the last heartbeat is older than the offline threshold. */
   isOverdue(member: Member): boolean {
     return isOverdue(this.heardAtMs(member), this.#clock.nowMs(), this.timings.offlineThresholdMs);
   }
@@ -128,7 +133,7 @@ export class World {
     this.#setResponsive(member, 'freeze');
   }
 
-  /** False when the member can't take over, or there is no leader to hand over. */
+  /** Returns false if there is no leader or the member cannot become leader. */
   changeLeader(to: Member | undefined): boolean {
     if (to && to.id === this.#database.leaderId) return true;
     const done = this.#database.handOver(to?.id);
@@ -136,14 +141,19 @@ export class World {
     return done;
   }
 
-  /** To be called when a member was evacuated or restored: where that costs the vote, a leader hands over before. */
+  /**
+   * Call after an evacuation or restore. On versions where evacuated members lose their vote, an evacuated
+   * leader transfers leadership first.
+   */
   reviewVotes(): void {
     const leader = this.leader();
     if (!this.guise.dropsAbsentVoters || !leader) return;
     if (leader.evacuation === 'none' || !this.changeLeader(undefined)) this.#rebalance(leader.id);
   }
 
-  /** Makes every heartbeat too old, until the leader writes the next round: all members read Offline, the leader too. */
+  /**
+   * Backdates all heartbeats, so that every member, including the leader, is Offline until the next round.
+   */
   forgetHeartbeats(): void {
     const nowMs = this.#clock.nowMs();
     for (const member of this.#members.values()) {
@@ -152,8 +162,10 @@ export class World {
     }
   }
 
-  /** A new member joins, with a heartbeat of now and the role that is wanting. A round that has asked everybody by now
-   *  has not asked it. */
+  /**
+   * Adds a member with a current heartbeat and any vacant database role. It misses a heartbeat round that has
+   * already contacted the other members.
+   */
   add(newMember: NewMember): Member {
     const member = this.#insert(newMember);
     member.heartbeatAtMs = this.#clock.nowMs();
@@ -164,7 +176,7 @@ export class World {
     return member;
   }
 
-  /** The member leaves. Its daemon may go on by itself, but forgets whom it trusted. */
+  /** The removed member's daemon may keep running, but with an empty trust store. */
   remove(member: Member): void {
     member.removed = true;
     member.knowsTrusted = false;
@@ -188,7 +200,7 @@ export class World {
     });
   }
 
-  /** Changes what an operator may change; the event says that something changed and not what. */
+  /** Applies editable fields. The event does not list the changes. */
   configure(
     member: Member,
     change: Partial<
@@ -200,7 +212,7 @@ export class World {
     this.#events.lifecycle('cluster-member-updated', `/1.0/cluster/members/${member.name}`, this.actor());
   }
 
-  /** Makes the group if there is none of that name. */
+  /** Creates the group if it is missing. */
   describeGroup(name: string, description: string): void {
     if (this.groups.get(name) === description) return;
     const action = this.groups.has(name) ? 'cluster-group-updated' : 'cluster-group-created';
@@ -208,7 +220,7 @@ export class World {
     this.#events.lifecycle(action, `/1.0/cluster/groups/${name}`, this.actor());
   }
 
-  /** The member that is said to have acted: the leader, or else any that is up. */
+  /** The member to use as the location of events: the leader, or else any responsive member. */
   actor(): string {
     return (this.leader() ?? this.members().find((member) => member.responsive))?.name ?? '';
   }
@@ -230,17 +242,21 @@ export class World {
     if (this.#database.kind !== 'ready') this.#endRound();
   }
 
-  /** After a fault the new leader knows heartbeats only from before it: until its first round all members are Offline,
-   *  or those whose heartbeat has become too old meanwhile. */
+  /**
+   * After a failover, the new leader has only old heartbeats. Until its first round, all members are Offline,
+   * or on LXD 6 only those whose heartbeat has expired.
+   */
   #takeOffice(afterFault: boolean): void {
     if (afterFault && !this.guise.keepsHeartbeats) this.forgetHeartbeats();
     if (!afterFault && this.guise.dropsAbsentVoters) this.#rebalance(this.leader()?.id);
     this.#beginRound();
   }
 
-  /** The leader's rounds of heartbeats, one each interval. Each member is asked at some moment of the round's first seconds, and the
-   *  times of the answers are written all at once at the end of these. So a healthy member's age saws between 0 and interval +
-   *  spread, 13 s at speed 1. One timer for any number of members. */
+  /**
+   * Starts a heartbeat round. Each member is contacted at a random time within the spread, and all results
+   * are recorded at its end. A healthy member's heartbeat age therefore ranges from 0 to interval + spread
+   * (13 s at speed 1). One timer serves all members.
+   */
   #beginRound(): void {
     this.#endRound();
     const { heartbeatIntervalMs, heartbeatSpreadMs } = this.timings;
@@ -270,7 +286,7 @@ export class World {
       const askedAtMs = isLeader
         ? this.#clock.nowMs()
         : startedAtMs + Math.floor(this.#random() * this.timings.heartbeatSpreadMs);
-      // As far as its last change tells.
+      // Approximated from the most recent state change.
       const wasResponsive = askedAtMs >= member.changedAtMs ? member.responsive : !member.responsive;
       member.isHeard = isLeader || wasResponsive;
       if (leader && !isLeader) this.#onHeartbeat(leader, member, member.isHeard);

@@ -35,9 +35,9 @@ describe.each([
   ['lxd-6', 'lxd', '6.9', ['database-leader']],
   ['incus-6', 'incus', '6.0.4', ['database-leader', 'database']],
   ['incus-7', 'incus', '7.3', ['database-leader', 'database']],
-] as const)('a cluster of %s', (guise, product, version, leaderRoles) => {
+] as const)('a cluster of %s', (versionName, product, version, leaderRoles) => {
   it('is read with a certificate that may only read', async () => {
-    const { sim, client, origin } = await simulated(guise);
+    const { sim, client, origin } = await simulated(versionName);
     const [server, cluster, members, groups] = await Promise.all([
       fetchServer(client, origin, DEADLINE),
       fetchCluster(client, origin, DEADLINE),
@@ -63,7 +63,7 @@ describe.each([
   });
 
   it('that does not know our certificate says so', async () => {
-    const { sim, client, origin } = await simulated(guise);
+    const { sim, client, origin } = await simulated(versionName);
     await sim.control.refuseCertificate(true);
     expect(await fetchServer(client, origin, DEADLINE)).toEqual({
       ok: false,

@@ -11,7 +11,6 @@ import type { Trusted } from '../trust.ts';
 
 const notFound = (): Answer => failure(404, 'Certificate not found');
 
-/** What is not given comes back empty. */
 const Asked = z.object({
   name: z.string().default(''),
   type: z.string().default(''),
@@ -21,7 +20,7 @@ const Asked = z.object({
   token: z.literal(true),
 });
 
-/** `POST /1.0/certificates`: a token for a client that is to be trusted, or such a client with its token. */
+/** `POST /1.0/certificates`: creates a trust token, or redeems one if the client is untrusted. */
 export function postCertificates(request: SimRequest): Answer {
   const { cluster, client } = request;
   const { guise } = cluster.world;
@@ -34,10 +33,13 @@ export function postCertificates(request: SimRequest): Answer {
 }
 
 const Redeemed = z.object({ password: z.string().catch(''), trust_token: z.string().catch('') });
-/** What an operation of the class `token` was asked for. */
+/** The metadata of a `token` operation. */
 const Request = z.object({ request: Asked, secret: z.string() });
 
-/** A token is good once, and in LXD 5.0 at the member alone that made it; anywhere else it is spent for nothing. */
+/**
+ * A token can be used once. On LXD 5.0 it works only on the member that issued it, and trying it on another
+ * member still consumes it.
+ */
 function redeem({ cluster, member, client, body }: SimRequest): Answer {
   const { operations, trust, world } = cluster;
   const given = Redeemed.safeParse(body);
@@ -64,14 +66,14 @@ function redeem({ cluster, member, client, body }: SimRequest): Answer {
   return created(null, `/1.0/certificates/${client.fingerprint}`);
 }
 
-/** Identities of fine-grained authorization are none of these. */
+/** Excludes fine-grained TLS identities. */
 function find({ cluster, params }: SimRequest): { fingerprint: string; trusted: Trusted } | undefined {
   const fingerprint = params[0] ?? '';
   const trusted = cluster.trust.trusted.get(fingerprint);
   return trusted === undefined || trusted.grant.trust === 'identity' ? undefined : { fingerprint, trusted };
 }
 
-/** `GET /1.0/certificates/{fingerprint}`: also for the restricted, and not only of themselves. */
+/** `GET /1.0/certificates/{fingerprint}`. Restricted clients can read any certificate, not only their own. */
 export function getCertificate(request: SimRequest): Answer {
   const found = find(request);
   if (found === undefined) return notFound();
@@ -90,7 +92,10 @@ export function getCertificate(request: SimRequest): Answer {
 
 const Change = z.strictObject({ certificate: z.string() });
 
-/** `PATCH /1.0/certificates/{fingerprint}` with `{"certificate": PEM}`: one takes the place of the other, by whoever has it. */
+/**
+ * `PATCH /1.0/certificates/{fingerprint}` with `{"certificate": PEM}`. Only the owner or an admin can replace
+ * a certificate.
+ */
 export function patchCertificate(request: SimRequest): Answer {
   const { client } = request;
   const found = find(request);
@@ -101,7 +106,7 @@ export function patchCertificate(request: SimRequest): Answer {
   return replaceCertificate(request, found.fingerprint, change.data.certificate);
 }
 
-/** The new certificate is trusted as the old one was, which is trusted no more, at all members at once. */
+/** Transfers the old certificate's permissions to the new one, on all members at once. */
 export function replaceCertificate({ cluster }: SimRequest, fingerprint: string, certPem: string): Answer {
   const trusted = cluster.trust.trusted.get(fingerprint);
   if (trusted === undefined) return notFound();
@@ -116,7 +121,6 @@ export function replaceCertificate({ cluster }: SimRequest, fingerprint: string,
   return success({});
 }
 
-/** `DELETE /1.0/certificates/{fingerprint}`: it is trusted no more. */
 export function deleteCertificate(request: SimRequest): Answer {
   const found = find(request);
   if (found === undefined) return notFound();

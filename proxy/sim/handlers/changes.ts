@@ -1,4 +1,4 @@
-/** What an administrator changes through the API: members and warnings. */
+/** Handlers for write requests on members and warnings. */
 import { z } from 'zod';
 
 import { settingsOf } from '../api-member.ts';
@@ -23,7 +23,10 @@ const Settings = z.object({
   groups: z.array(z.string()).default([]),
 });
 
-/** `PUT /1.0/cluster/members/{name}`: all of its settings. The cluster itself deals the roles of its database. */
+/**
+ * `PUT /1.0/cluster/members/{name}` replaces all editable fields. Database roles are assigned by the cluster
+ * and cannot be changed.
+ */
 export function putMember(request: SimRequest): Answer {
   const { world } = request.cluster;
   const member = memberOf(request);
@@ -63,7 +66,10 @@ export function postMember(request: SimRequest): Answer {
   return created(null, `/1.0/cluster/members/${encodeURIComponent(name)}`);
 }
 
-/** `DELETE /1.0/cluster/members/{name}`: one that is down or has instances or custom volumes only with `force=1`. */
+/**
+ * `DELETE /1.0/cluster/members/{name}`. Requires `force=1` if the member is down or has instances or custom
+ * volumes.
+ */
 export async function deleteMember(request: SimRequest): Promise<Answer> {
   const { cluster, query } = request;
   const member = memberOf(request);
@@ -98,7 +104,6 @@ export function putWarning({ cluster, params, body }: SimRequest): Answer {
   return success({});
 }
 
-/** `DELETE /1.0/warnings/{uuid}`. */
 export function deleteWarning({ cluster, params }: SimRequest): Answer {
   const [uuid = ''] = params;
   if (!cluster.warnings.remove(uuid)) return failure(404, 'Warning not found');

@@ -12,7 +12,6 @@ import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 import { askedBy, joinToken } from '../tokens.ts';
 
-/** `GET /1.0/cluster`. */
 export function getCluster({ cluster, member }: SimRequest): Answer {
   const metadata = {
     server_name: member.name,
@@ -28,7 +27,7 @@ export function getCluster({ cluster, member }: SimRequest): Answer {
   return success(metadata, metadata);
 }
 
-/** `GET /1.0/cluster/members`, in the order of joining. `filter` is ignored, as LXD does without a word. */
+/** `GET /1.0/cluster/members`, in join order. Like LXD, it silently ignores `filter`. */
 export function getMembers(request: SimRequest): Answer {
   const { world, clock } = request.cluster;
   const nowMs = clock.nowMs();
@@ -37,7 +36,6 @@ export function getMembers(request: SimRequest): Answer {
   );
 }
 
-/** `GET /1.0/cluster/members/{name}`. */
 export function getMember(request: SimRequest): Answer {
   const { world, clock } = request.cluster;
   const subject = subjectOf(request);
@@ -46,7 +44,7 @@ export function getMember(request: SimRequest): Answer {
     : memberNotFound();
 }
 
-/** `GET /1.0/cluster/members/{name}/state`: the member itself answers. */
+/** `GET /1.0/cluster/members/{name}/state`, forwarded to that member. */
 export async function getMemberState(request: SimRequest): Promise<Answer> {
   const subject = subjectOf(request);
   if (!subject) return memberNotFound();
@@ -62,7 +60,10 @@ const Maintenance = z.object({
   force: z.boolean().catch(false),
 });
 
-/** `POST /1.0/cluster/members/{name}/state` with `{"action": "evacuate" | "restore"}`: the member itself has to do it. */
+/**
+ * `POST /1.0/cluster/members/{name}/state` with `{"action": "evacuate" | "restore"}`, forwarded to that
+ * member.
+ */
 export async function postMemberState(request: SimRequest): Promise<Answer> {
   const { body, cluster } = request;
   const subject = subjectOf(request);
@@ -82,10 +83,10 @@ function subjectOf({ cluster, params }: SimRequest): Member | undefined {
   return subject?.removed ? undefined : subject;
 }
 
-/** Nobody looks whether it is a good name. */
+/** The name is not validated. */
 const Join = z.object({ server_name: z.string().catch('') }).catch({ server_name: '' });
 
-/** `POST /1.0/cluster/members` with `{"server_name": NAME}`: a token for a member that is to join. */
+/** `POST /1.0/cluster/members` with `{"server_name": NAME}` creates a join token. */
 export function postMembers(request: SimRequest): Answer {
   const { world } = request.cluster;
   const { server_name } = Join.parse(request.body);
@@ -95,11 +96,9 @@ export function postMembers(request: SimRequest): Answer {
     : accepted(joinToken(server_name, askedBy(request)));
 }
 
-/** `GET /1.0/cluster/groups`. */
 export const getGroups = (request: SimRequest): Answer =>
   listOf(request, '/1.0/cluster/groups', apiGroups(request.cluster.world));
 
-/** `GET /1.0/cluster/groups/{name}`. */
 export function getGroup({ cluster, params }: SimRequest): Answer {
   const { world } = cluster;
   const group = apiGroups(world).find(({ name }) => name === params[0]);

@@ -1,4 +1,3 @@
-/** Changes to cluster groups. */
 import { z } from 'zod';
 
 import { apiGroups } from '../api-member.ts';
@@ -37,7 +36,6 @@ export const membershipOf = (groups: readonly string[]): { groups: string[]; isI
   isInDefaultGroup: groups.includes('default'),
 });
 
-/** `POST /1.0/cluster/groups`. */
 export function postGroups({ cluster: { world }, body }: SimRequest): Answer {
   const group = z.object({ ...Group.shape, name: z.string().min(1) }).safeParse(body).data;
   if (group === undefined) return failure(400, 'No name provided');

@@ -1,6 +1,6 @@
 /**
- * TLS identities of LXD's fine-grained authorization, by the source of LXD 6 (lxd/identities.go@ac48e86): no server that has
- * them could be tried.
+ * TLS identities of LXD's fine-grained authorization. Based on the LXD 6 source (lxd/identities.go@ac48e86)
+ * and not verified against a real server.
  */
 import { z } from 'zod';
 
@@ -21,7 +21,9 @@ const Asked = z.object({
   trust_token: z.string().catch(''),
 });
 
-/** `POST /1.0/auth/identities/tls`: an identity that waits for its certificate, or a client with the token of one. */
+/**
+ * `POST /1.0/auth/identities/tls` creates a pending identity, or activates one if the client is untrusted.
+ */
 export function postIdentities(request: SimRequest): Answer {
   const { cluster, client } = request;
   const asked = Asked.safeParse(request.body).data ?? { name: '', token: false, groups: [], trust_token: '' };
@@ -59,7 +61,6 @@ function activate(
   return created(null, pathOf(client.fingerprint));
 }
 
-/** `GET /1.0/auth/identities/current`: who asks. */
 export function getOwnIdentity({ cluster, client }: SimRequest): Answer {
   const trusted = cluster.trust.trusted.get(client.fingerprint ?? '');
   if (trusted === undefined) return failure(404, 'Identity not found');
@@ -90,7 +91,10 @@ const Change = z.object({
   tls_certificate: z.string().default(''),
 });
 
-/** `PATCH /1.0/auth/identities/tls/{fingerprint}` with `{"tls_certificate": PEM}`: its own alone, and nothing else of it. */
+/**
+ * `PATCH /1.0/auth/identities/tls/{fingerprint}` with `{"tls_certificate": PEM}`. A client can change only
+ * its own certificate.
+ */
 export function patchIdentity(request: SimRequest): Answer {
   const { cluster, client, params } = request;
   const trusted = cluster.trust.trusted.get(params[0] ?? '');

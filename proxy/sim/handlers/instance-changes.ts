@@ -1,4 +1,3 @@
-/** Changes to instances: state, location and config. */
 import { z } from 'zod';
 
 import { accepted, failure, memberNotFound, success } from '../envelope.ts';

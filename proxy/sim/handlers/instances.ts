@@ -9,8 +9,10 @@ import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';
 import type { SimRequest } from '../request.ts';
 
-/** `GET /1.0/instances`: by project and name. As objects, they come from the members that they are on: those of one that
- *  is away are errors, and one that is frozen is waited for, until it is known to be away or 30 s have passed. */
+/**
+ * `GET /1.0/instances`, sorted by project and name. With recursion, instances on unreachable members have the
+ * status Error. The request waits up to 30 s for a frozen member that is not yet Offline.
+ */
 export async function getInstances(request: SimRequest): Promise<Answer> {
   const { cluster, client, query } = request;
   const sight = instancesSeen(client, query, cluster.world.guise);
@@ -30,7 +32,7 @@ export async function getInstances(request: SimRequest): Promise<Answer> {
   );
 }
 
-/** `GET /1.0/instances/{name}`, of `?project=` or the default one. */
+/** `GET /1.0/instances/{name}`, in `?project=` or the default project. */
 export const getInstance = (request: SimRequest): Promise<Answer> =>
   forwardToInstance(request, (instance, member) => {
     const { seed } = request.cluster;
@@ -46,11 +48,9 @@ export const getInstance = (request: SimRequest): Promise<Answer> =>
     });
   });
 
-/** `GET /1.0/instances/{name}/state`. */
 export const getInstanceState = (request: SimRequest): Promise<Answer> =>
   forwardToInstance(request, (instance) => success(fullParts(instance, request.cluster.seed).state));
 
-/** The instance's own member responds. */
 async function forwardToInstance(
   request: SimRequest,
   respond: (instance: Instance, member: Member) => Answer,
@@ -74,7 +74,7 @@ function recursionOf(query: URLSearchParams): 0 | 1 | 2 {
   return asked >= 2 ? 2 : 0;
 }
 
-/** Of the members with these ids those that give no answer. */
+/** Returns the IDs of the members that do not respond. */
 async function absentMembers(request: SimRequest, ids: ReadonlySet<number>): Promise<Set<number>> {
   const { world, clock, whenRunning } = request.cluster;
   const others = [...ids].flatMap((id) => world.get(id) ?? []).filter((each) => each !== request.member);

@@ -4,7 +4,6 @@ import type { Answer } from '../envelope.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
-/** `GET /1.0/networks` of one project. */
 export function getNetworks(request: SimRequest): Answer {
   const { cluster, client, query } = request;
   const { world, projects, networks } = cluster;

@@ -10,7 +10,7 @@ import type { SimRequest } from '../request.ts';
 
 const notFound = (): Answer => failure(404, 'Operation not found');
 
-/** `GET /1.0/operations`: by lower-case status, `{}` when there are none. */
+/** `GET /1.0/operations`, grouped by lowercase status. Returns `{}` if there are none. */
 export function getOperations({ cluster, client, query }: SimRequest): Answer {
   const sight = operationsSeen(client, query, cluster.world.guise);
   if (!sight.ok) return sight.answer;
@@ -24,7 +24,10 @@ export function getOperations({ cluster, client, query }: SimRequest): Answer {
   return success(byStatus);
 }
 
-/** `GET /1.0/operations/{id}`. Only newer LXD looks whose it is. One that was lost with its member is asked for there. */
+/**
+ * `GET /1.0/operations/{id}`. Only newer LXD checks permissions. If the operation's member went down, the
+ * request is forwarded to that member.
+ */
 export async function getOperation(request: SimRequest): Promise<Answer> {
   const { world, operations } = request.cluster;
   const member = world.find(operations.lostWith(request.params[0] ?? '') ?? '');
@@ -33,8 +36,10 @@ export async function getOperation(request: SimRequest): Promise<Answer> {
   return 'httpStatus' in found ? found : success(found);
 }
 
-/** `GET /1.0/operations/{id}/wait`, for `timeout` seconds, or without limit when that is -1 or missing. A failed
- *  operation comes as it is, or on some servers as an error inside HTTP 200. */
+/**
+ * `GET /1.0/operations/{id}/wait`. Waits for `timeout` seconds, or indefinitely if it is -1 or missing. Some
+ * versions return a failed operation as an error with HTTP 200.
+ */
 export async function waitForOperation(request: SimRequest): Promise<Answer> {
   const { cluster, query } = request;
   const found = find(request);
@@ -51,7 +56,7 @@ export async function waitForOperation(request: SimRequest): Promise<Answer> {
     : success(current);
 }
 
-/** `DELETE /1.0/operations/{id}`: cancels it. */
+/** `DELETE /1.0/operations/{id}` cancels the operation. */
 export function deleteOperation(request: SimRequest): Answer {
   const { cluster, client, member } = request;
   const found = find(request);
@@ -64,7 +69,7 @@ export function deleteOperation(request: SimRequest): Answer {
   return success({});
 }
 
-/** The operation that the path names, or why it is not shown. */
+/** Returns the operation in the path, or an error response. */
 function find({ cluster, client, params }: SimRequest): Operation | Answer {
   const { guise } = cluster.world;
   const placed = cluster.operations.get(params[0] ?? '');

@@ -6,14 +6,12 @@ import type { Project } from '../projects.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
-/** `GET /1.0/projects`: those that the client may see, which may be none. */
 export function getProjects(request: SimRequest): Answer {
   const { cluster, client } = request;
   const projects = cluster.projects.list().filter(({ name }) => mayView(client, name));
   return listOf(request, '/1.0/projects', projects, (project) => apiProject(project, request));
 }
 
-/** `GET /1.0/projects/{name}`. */
 export function getProject(request: SimRequest): Answer {
   const { cluster, client, params } = request;
   const { guise } = cluster.world;

@@ -8,13 +8,12 @@ import type { Member } from '../member.ts';
 import { isRecursive } from '../request.ts';
 import type { Cluster, SimRequest } from '../request.ts';
 
-/** Cluster-wide configuration: it is in the database. */
+/** Cluster-wide configuration, which real servers store in the database. */
 const clusterConfig = { 'images.auto_update_interval': '0' };
 
-/** `GET /`: the versions of the API. */
 export const getRoot = (): Answer => success(['/1.0']);
 
-/** `GET /1.0`: answers without a database, also to strangers, who see less. Of another member with `?target=`. */
+/** `GET /1.0` works without the database. Untrusted clients get fewer fields. Supports `?target=`. */
 export async function getServer(request: SimRequest): Promise<Answer> {
   const { cluster, client } = request;
   const { guise } = cluster.world;
@@ -47,7 +46,7 @@ export async function getServer(request: SimRequest): Promise<Answer> {
   });
 }
 
-/** The member's own keys, and the cluster's while the database can be read. */
+/** Includes the cluster-wide keys only while the database is available. */
 function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): Record<string, string> {
   const own = {
     'cluster.https_address': new URL(member.url).host,
@@ -56,14 +55,14 @@ function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): 
   return world.databaseState() === 'ready' ? { ...own, ...clusterConfig, ...extra } : own;
 }
 
-/** `GET /1.0/resources`: of the member that is asked, or of `?target=`. Needs no database but for finding that one. */
+/** `GET /1.0/resources`. Needs the database only to resolve `?target=`. */
 export const getResources = (request: SimRequest): Promise<Answer> =>
   answerOfTarget(request, (member) => {
     const { clock, seed, world } = request.cluster;
     return success(resourcesOf(member, clock.nowMs(), seed, world.guise));
   });
 
-/** `GET /1.0/warnings`, of all members: for those alone who may see everything. */
+/** `GET /1.0/warnings` lists the warnings of all members. Requires an admin or viewer. */
 export function getWarnings(request: SimRequest): Answer {
   const { cluster, client, query } = request;
   if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
@@ -71,7 +70,6 @@ export function getWarnings(request: SimRequest): Answer {
   return success(isRecursive(query) ? warnings : warnings.map(({ uuid }) => `/1.0/warnings/${uuid}`));
 }
 
-/** `GET /1.0/warnings/{uuid}`. */
 export function getWarning({ cluster, client, params }: SimRequest): Answer {
   if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
   const warning = cluster.warnings.list().find(({ uuid }) => uuid === params[0]);

@@ -5,7 +5,7 @@ import { pathOfInstance } from '../instances/instance.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import type { SimRequest } from '../request.ts';
 
-/** What LXD 6.9 has besides its members, with the API's own field names. */
+/** Cluster links, placement groups and replicators of LXD 6.9, with the API's field names. */
 export type Services = {
   links?: readonly { name: string; description: string; type: string; isReachable: boolean }[];
   placementGroups?: readonly PlacementGroup[];
@@ -18,7 +18,7 @@ export type Services = {
   }[];
 };
 
-/** `GET /1.0/cluster/links`. Whoever may not see them gets an empty list, as if there were none. */
+/** `GET /1.0/cluster/links`. Clients without permission get an empty list instead of an error. */
 export const getLinks = ({ cluster, client }: SimRequest): Answer =>
   success(
     maySeeAll(client)
@@ -26,7 +26,7 @@ export const getLinks = ({ cluster, client }: SimRequest): Answer =>
       : [],
   );
 
-/** `GET /1.0/cluster/links/{name}/state`: the other cluster is asked at once. */
+/** `GET /1.0/cluster/links/{name}/state` checks the linked cluster on every request. */
 export function getLinkState({ cluster, client, params }: SimRequest): Answer {
   if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
   const link = cluster.services.links?.find(({ name }) => name === params[0]);
@@ -35,7 +35,6 @@ export function getLinkState({ cluster, client, params }: SimRequest): Answer {
   return success({ cluster_link_members: [{ server_name: '', address: '127.0.0.191:8443', status }] });
 }
 
-/** `GET /1.0/placement-groups`. */
 export function getPlacementGroups({ cluster, client }: SimRequest): Answer {
   if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
   return success(
@@ -46,6 +45,6 @@ export function getPlacementGroups({ cluster, client }: SimRequest): Answer {
   );
 }
 
-/** `GET /1.0/replicators`. As with links, whoever may not see them is told that there are none. */
+/** `GET /1.0/replicators`. Clients without permission get an empty list instead of an error. */
 export const getReplicators = ({ cluster, client }: SimRequest): Answer =>
   success(maySeeAll(client) ? (cluster.services.replicators ?? []) : []);

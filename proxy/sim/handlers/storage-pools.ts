@@ -9,7 +9,7 @@ import type { Pool } from '../storage/pools.ts';
 
 const noPool = 'Storage pool not found';
 
-/** `GET /1.0/storage-pools`. Incus refuses the list to a restricted certificate, and not what is in it. */
+/** `GET /1.0/storage-pools`. Incus denies restricted certificates the list, but not the individual pools. */
 export function getStoragePools(request: SimRequest): Answer {
   const { cluster, client } = request;
   const { guise } = cluster.world;
@@ -17,7 +17,7 @@ export function getStoragePools(request: SimRequest): Answer {
   return listOf(request, '/1.0/storage-pools', cluster.pools.list(), (pool) => apiPool(pool, request));
 }
 
-/** `GET /1.0/storage-pools/{name}`. Only with `?target=` can the status be Unavailable. */
+/** `GET /1.0/storage-pools/{name}`. The status can be Unavailable only with `?target=`. */
 export async function getStoragePool(request: SimRequest): Promise<Answer> {
   const { pools } = request.cluster;
   const pool = pools.find(request.params[0] ?? '');
@@ -30,7 +30,6 @@ export async function getStoragePool(request: SimRequest): Promise<Answer> {
   });
 }
 
-/** `GET /1.0/storage-pools/{name}/resources`: as the member sees it that is asked, or `?target=`. */
 export async function getStoragePoolResources(request: SimRequest): Promise<Answer> {
   const { pools } = request.cluster;
   const pool = pools.find(request.params[0] ?? '');
@@ -38,8 +37,10 @@ export async function getStoragePoolResources(request: SimRequest): Promise<Answ
   return answerOfTarget(request, (member) => success(pools.usage(pool, member)));
 }
 
-/** The pool as the client may see it: its configuration is for those who may change it, and of what uses it, it sees what
- *  is in its projects. The members come in no particular order. */
+/**
+ * Only admins see `config`, and `used_by` is limited to the client's projects. The order of `locations`
+ * varies, as on real servers.
+ */
 function apiPool({ config, description, name, driver }: Pool, { cluster, client }: SimRequest) {
   const { world, clock } = cluster;
   const locations = world.members().map((member) => member.name);

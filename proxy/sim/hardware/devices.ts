@@ -3,7 +3,6 @@ import type { Random } from '../random.ts';
 import { kernelVersion } from './host.ts';
 import type { Host } from './host.ts';
 
-/** By the names and numbers that PCI has for it. */
 const device = (
   pci_address: string,
   driver: string,
@@ -30,7 +29,7 @@ const nvme = ['0000:57:00.0', '0000:58:00.0'].map((address) =>
   device(address, 'nvme', ['Samsung Electronics Co Ltd', '144d', 'NVMe SSD Controller PM9A1', 'a80a']),
 );
 
-/** `network`, `gpu`, `storage`, `usb` and `pci` of `GET /1.0/resources`: what is in the slots of the machine. */
+/** The `network`, `gpu`, `storage`, `usb` and `pci` fields of `GET /1.0/resources`. */
 export function devicesOf(host: Host) {
   const [network, gpu, disks] = [networkCards(host), graphicsCards(host), disksOf(host)];
   const others = [...network, ...gpu].map(({ pci_address, driver, vendor, vendor_id, product, product_id }) =>
@@ -40,14 +39,14 @@ export function devicesOf(host: Host) {
   return {
     gpu: { cards: gpu, total: gpu.length },
     network: { cards: network, total: network.length },
-    // Partitions count, too.
+    // `total` includes partitions.
     storage: { disks, total: disks.reduce((sum, { partitions }) => sum + 1 + partitions.length, 0) },
     usb: { devices: [keyboard], total: 1 },
     pci: { devices: pci, total: pci.length },
   };
 }
 
-/** What the board's remote control pretends to be. Speed in Mbit/s. */
+/** The virtual keyboard of the baseboard management controller. `speed` is in Mbit/s. */
 const keyboard = {
   bus_address: 1,
   device_address: 3,
@@ -69,8 +68,10 @@ const keyboard = {
   speed: 12,
 };
 
-/** Two ports on the board, of which the second has no cable, and two fast ones, of which in one machine in four the second
- *  has lost its link; with graphics cards one for their traffic. Speeds in Mbit/s, 0 without a link. */
+/**
+ * Two onboard ports (the second unplugged), two fast ports (the second down on a quarter of hosts), and an
+ * InfiniBand port on hosts with GPUs. Speeds are in Mbit/s, and 0 means no link.
+ */
 function networkCards({ gpus, randomFor }: Host) {
   const random = randomFor('network');
   const card = (id: string, base: ReturnType<typeof device>, speed: number, protocol = 'ethernet') => ({
@@ -142,7 +143,7 @@ function graphicsCards({ gpus, randomFor }: Host) {
 
 const mebibyte = 2 ** 20;
 
-/** Bytes. */
+/** Sizes are in bytes. */
 type Disk = {
   type: string;
   pci_address: string;
@@ -156,8 +157,10 @@ const systemDisk = { model: 'INTEL SSDSC2KB48', size: 480_103_981_056, rpm: 0 };
 const hardDisk = { model: 'ST8000NM000A-2KE', size: 8_001_563_222_016, rpm: 7200 };
 const stick = { model: 'Ultra Fit', size: 30_765_219_840, rpm: 1 };
 
-/** Two NVMe disks with the member's own pool, two SSDs with the system, in some machines rotating disks for the pool that is
- *  shared, and now and then a stick that somebody has forgotten after the installation. */
+/**
+ * Two NVMe disks for the local pool and two system SSDs. Some hosts also have hard disks for the shared pool,
+ * or a USB stick.
+ */
 function disksOf({ poolDisk, hardDisks, randomFor }: Host) {
   const random = randomFor('disks');
   const onSata = { type: 'sata', pci_address: sata.pci_address };

@@ -5,22 +5,24 @@ import type { Host } from './host.ts';
 const minuteMs = 60_000;
 const pageBytes = 4096;
 
-/** What a machine is doing at a moment. Bytes; load as Linux counts it. */
+/** Host metrics at one point in time. Memory is in bytes. */
 export type Figures = {
-  /** Averages over the last minute, 5 and 15 minutes. */
+  /** Load averages over 1, 5 and 15 minutes. */
   load: [number, number, number];
-  /** What the kernel has to give. */
+  /** Total memory, excluding the part reserved by the kernel. */
   ram: number;
-  /** Held by programs. */
+  /** Used by processes, excluding caches. */
   memoryInUse: number;
-  /** Neither held by programs nor by caches. */
+  /** Used by neither processes nor caches. */
   memoryFree: number;
-  /** Tasks of the kernel, threads included. */
+  /** Includes threads. */
   processes: number;
 };
 
-/** A value between 0 and 1 that wanders slowly: three waves of unrelated lengths, from minutes to hours. A pure function
- *  of time, so nothing has to tick for it. */
+/**
+ * Returns a slowly drifting value between 0 and 1, the sum of three sine waves with unrelated periods. It is
+ * a pure function of time, so it needs no timer.
+ */
 export const wander = (random: () => number, nowMs: number): number => {
   const waves = [7, 41, 190].map((minutes) =>
     Math.sin((nowMs / (minutes * minuteMs) + random()) * 2 * Math.PI),
@@ -32,7 +34,7 @@ export const wholePages = (bytes: number): number => Math.round(bytes / pageByte
 
 const hundredths = (value: number): number => Math.round(value * 100) / 100;
 
-/** How busy the machine is at `nowMs`: by its own habits, or as the faults of the member say. */
+/** Returns seeded metrics for `nowMs`, unless a fault overrides them. */
 export function figuresOf(member: Member, host: Host, nowMs: number): Figures {
   const random = host.randomFor('figures');
   const busy = 0.1 + random() * 0.4;

@@ -3,7 +3,7 @@ import type { Random } from '../random.ts';
 
 const gibibyte = 2 ** 30;
 
-/** What the members' hosts run: `kernel_version` of `GET /1.0`, and the version of every driver that comes with it. */
+/** Used as `kernel_version` in `GET /1.0` and as the version of in-tree drivers. */
 export const kernelVersion = '6.8.0-45-generic';
 
 const smallXeon = { vendor: 'GenuineIntel', name: 'Intel(R) Xeon(R) E-2334 CPU @ 3.40GHz', mhz: 3400 };
@@ -11,7 +11,7 @@ const xeon = { vendor: 'GenuineIntel', name: 'Intel(R) Xeon(R) Silver 4309Y CPU 
 const smallEpyc = { vendor: 'AuthenticAMD', name: 'AMD EPYC 7232P 8-Core Processor', mhz: 3100 };
 const epyc = { vendor: 'AuthenticAMD', name: 'AMD EPYC 7313P 16-Core Processor', mhz: 3000 };
 
-/** Machines as they are sold, two of each size, by the threads of all their processors. */
+/** Real server models, keyed by total CPU threads. */
 const models = {
   8: [
     { vendor: 'Dell Inc.', product: 'PowerEdge R250', processor: smallXeon, sockets: 1 },
@@ -27,7 +27,7 @@ const models = {
   ],
 } as const;
 
-/** 0.96, 1.92, 3.84 and 7.68 TB as they are sold. */
+/** Nominal sizes of 0.96, 1.92, 3.84 and 7.68 TB. */
 const smallDisk = { model: 'SAMSUNG MZQL2960HCJR-00A07', size: 960_197_124_096 };
 const poolDisks = [
   smallDisk,
@@ -36,26 +36,24 @@ const poolDisks = [
   { model: 'SAMSUNG MZQL27T6HBLA-00A07', size: 7_681_501_126_656 },
 ];
 
-/** The machine that a member runs on. All that the API says of its hardware follows from this. */
+/** A member's machine. All hardware data in the API is derived from it. */
 export type Host = ReturnType<typeof hostOf>;
 
-/** The same machine for the same seed and member, whatever its name is. */
+/** Depends only on the seed and the member ID, so a rename does not change the hardware. */
 export function hostOf(memberId: number, seed: number) {
-  /** A source of numbers for one part of it: what is made of one part does not change with another. */
+  /** Each component has its own generator, so changing one component does not affect the others. */
   const randomFor = (part: string): Random => seededRandom(hashOf(`${seed}/${memberId}/${part}`));
   const random = randomFor('machine');
-  /** Threads of all cores of all sockets. */
+  /** Total threads across all sockets. */
   const cpus = pick(random, [8, 16, 32] as const) ?? 16;
   return {
     model: models[cpus][random() < 0.5 ? 0 : 1],
     cpus,
-    /** What is plugged in, bytes; the kernel keeps a little of it for itself. */
+    /** Installed memory, including the part reserved by the kernel. */
     ramBytes: cpus * 4 * gibibyte,
-    /** Graphics cards; most machines have none. */
     gpus: cpus > 8 && random() < 0.4 ? 1 + Math.floor(random() * 2) : 0,
-    /** Each of the two NVMe disks on which the member's own pool is mirrored; bytes. */
+    /** The model of the two mirrored NVMe disks of the local pool. */
     poolDisk: pick(random, poolDisks) ?? smallDisk,
-    /** Rotating disks, for the pool that the members share. */
     hardDisks: random() < 0.4 ? 4 : 0,
     randomFor,
   };

@@ -34,7 +34,7 @@ describe('a machine', () => {
       expect(sysinfo.logical_cpus).toBe(cpu.total);
       expect(sysinfo.total_ram / memory.total).toBeGreaterThan(0.97);
       expect(sysinfo.total_ram).toBeLessThan(memory.total);
-      // What caches hold is used for the one and not for the other.
+      // `sysinfo` counts caches as used, and `resources` does not.
       expect(sysinfo.total_ram - sysinfo.free_ram).toBeGreaterThan(memory.used);
     }
   });

@@ -10,8 +10,9 @@ import type { Host } from './host.ts';
 const kibibyte = 2 ** 10;
 const mebibyte = 2 ** 20;
 
-/** `GET /1.0/resources` at `nowMs`: the machine of the member, as real ones have answered; by seed it is another model, with
- *  more or fewer cards and disks. Bytes, MHz, Mbit/s. */
+/**
+ * The body of `GET /1.0/resources` at `nowMs`, modeled on real responses. Units are bytes, MHz and Mbit/s.
+ */
 export function resourcesOf(member: Member, nowMs: number, seed: number, guise: Guise) {
   const host = hostOf(member.id, seed);
   const figures = figuresOf(member, host, nowMs);
@@ -27,7 +28,7 @@ export function resourcesOf(member: Member, nowMs: number, seed: number, guise: 
   };
 }
 
-/** Threads are numbered as Linux does: first one of each core of each socket, then the others. */
+/** Threads are numbered as in Linux: the first thread of every core, then the second. */
 function cpuOf({ cpus, model, randomFor }: Host, guise: Guise) {
   const { processor, sockets } = model;
   const cores = cpus / sockets / 2;
@@ -68,8 +69,10 @@ function cpuOf({ cpus, model, randomFor }: Host, guise: Guise) {
   };
 }
 
-/** What is plugged in, and what programs use of it. `sysinfo` of the member's state counts otherwise: the kernel's own share
- *  is not part of its total, and what caches hold is not free there. */
+/**
+ * Installed memory and memory used by processes. The member state's `sysinfo` differs: its total excludes the
+ * kernel's share, and it does not count caches as free.
+ */
 function memoryOf({ ramBytes, model: { sockets }, randomFor }: Host, { memoryInUse }: Figures) {
   const hugepages_total = randomFor('hugepages')() < 0.25 ? ramBytes / 8 : 0;
   const whole = { hugepages_total, hugepages_used: hugepages_total / 2, total: ramBytes };

@@ -5,14 +5,14 @@ import { instanceStatusCodes, isUp } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';
 
-/** Go's zero time: never, or not known. */
+/** Go's zero time, which means never or unknown. */
 const never = '0001-01-01T00:00:00Z';
-/** A stopped one that never ran: the daemons write the epoch. */
+/** Servers report the epoch for an instance that has never run. */
 const epoch = '1970-01-01T00:00:00Z';
 
 type Place = { seed: number; location: string };
 
-/** An instance as `GET /1.0/instances?recursion=1` has it. */
+/** An item of `GET /1.0/instances?recursion=1`. */
 export function apiInstance(instance: Instance, { seed, location }: Place) {
   const { config, devices, expanded_config, expanded_devices } = settingsOf(instance, seed);
   const { name, project, type, status, description, ephemeral, createdAtMs, lastUsedAtMs } = instance;
@@ -37,7 +37,7 @@ export function apiInstance(instance: Instance, { seed, location }: Place) {
   };
 }
 
-/** All that is known of one whose member does not answer, which by LXD 5.0 is not even its type. */
+/** The placeholder for an instance on an unreachable member. LXD 5.0 omits even the type. */
 export function absentInstance({ name, project, type }: Instance, location: string, guise: Guise) {
   return {
     architecture: '',
@@ -58,7 +58,7 @@ export function absentInstance({ name, project, type }: Instance, location: stri
   };
 }
 
-/** What `recursion=2` adds, cut down to what tells one that runs from others. */
+/** A minimal version of the fields that `recursion=2` adds. */
 export function fullParts({ status, project, name, memoryUsage }: Instance, seed: number) {
   const random = seededRandom(hashOf(`${seed}/${project}/${name}/state`));
   const runs = isUp({ status });

@@ -3,22 +3,21 @@ export type InstanceStatus = keyof typeof instanceStatusCodes;
 export const instanceTypes = ['container', 'virtual-machine'] as const;
 export type InstanceType = (typeof instanceTypes)[number];
 
-/** An instance, as a record of facts; its configuration is made of them when it is shown. */
+/** The stored state of an instance. Its full configuration is generated on request. */
 export type Instance = {
   id: number;
   name: string;
   project: string;
   type: InstanceType;
-  /** As its member would say it: one whose member is away reads Error whatever this is. */
+  /** The actual status. The API reports Error instead while the member is unreachable. */
   status: InstanceStatus;
-  /** The member that it is on. */
   memberId: number;
   /** The storage pool of its root disk. */
   pool: string;
   description: string;
   ephemeral: boolean;
   createdAtMs: number;
-  /** When it was last started; null: never. */
+  /** Time of the last start, or null if never started. */
   lastUsedAtMs: number | null;
   architecture: string;
   /** Overrides the generated config. An empty value removes a generated key. */
@@ -37,7 +36,7 @@ export type Device = Record<string, string>;
 export const isUp = ({ status }: Pick<Instance, 'status'>): boolean =>
   status === 'Running' || status === 'Frozen';
 
-/** Its path, with the project unless that is the default one, as lists and events have it. */
+/** Includes `?project=` except for the default project, as in lists and events. */
 export function pathOfInstance({ name, project }: Pick<Instance, 'name' | 'project'>): string {
   const path = `/1.0/instances/${encodeURIComponent(name)}`;
   return project === 'default' ? path : `${path}?project=${encodeURIComponent(project)}`;

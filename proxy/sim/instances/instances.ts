@@ -14,10 +14,10 @@ type Options = {
   events: EventBus;
   guise: Guise;
   seed: number;
-  /** How many there are at the start. */
+  /** The initial number of instances. */
   count: number;
   pools: readonly Pool[];
-  /** All members, those that have left the cluster too. */
+  /** Also finds removed members. */
   memberOf: (id: number) => Member | undefined;
 };
 
@@ -42,7 +42,7 @@ const lastPowers = { Running: 'RUNNING', Frozen: 'RUNNING', Stopped: 'STOPPED' }
 
 const keyOf = (project: string, name: string): string => `${project}/${name}`;
 
-/** The instances of the cluster. One that changes is replaced, so that the same object always says the same. */
+/** Instance objects are immutable. A change replaces the object, so it can serve as a cache key. */
 export class Instances {
   readonly #options: Options;
   readonly #all = new Map<string, Instance>();
@@ -58,7 +58,7 @@ export class Instances {
     }
   }
 
-  /** By project and name. The same array until something has changed. */
+  /** Sorted by project and name. Returns the same array until an instance changes. */
   list(): readonly Instance[] {
     this.#sorted ??= [...this.#all.values()].toSorted((one, other) =>
       one.project === other.project ? compare(one.name, other.name) : compare(one.project, other.project),
@@ -70,7 +70,7 @@ export class Instances {
     return this.#all.get(keyOf(project, name));
   }
 
-  /** One that was never started. There must be none of that name. */
+  /** Creates a stopped instance. The name must be unused in the project. */
   create({ name, project, type, member, pool, ...settings }: NewInstance): Instance {
     const instance: Instance = {
       id: this.#nextId++,
@@ -183,7 +183,7 @@ export class Instances {
     events.lifecycle(`instance-${action}`, pathOfInstance(instance), location, { project, name, ...options });
   }
 
-  /** Those of a member that has left the cluster are gone with it. */
+  /** Drops the instances of a removed member. */
   forget(member: Member): void {
     for (const { memberId, project, name } of this.list()) {
       if (memberId === member.id) this.#all.delete(keyOf(project, name));

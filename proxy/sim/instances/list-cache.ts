@@ -7,14 +7,12 @@ type Recursion = 1 | 2;
 type View = {
   recursion: Recursion;
   instances: readonly Instance[];
-  /** Name of the member of an instance, and whether it does not answer. */
   placeOf: (instance: Instance) => { location: string; isAbsent: boolean };
 };
 
 type Written = { location: string; isAbsent: boolean; text: string };
 
-/** The list of instances as JSON: thousands of them are megabytes, so each is written only once as long as nothing about
- *  it has changed. */
+/** Caches the JSON of each instance until it changes, because a list of thousands is several megabytes. */
 export class ListCache {
   readonly #seed: number;
   readonly #guise: Guise;
@@ -26,7 +24,7 @@ export class ListCache {
     this.#guise = guise;
   }
 
-  /** A JSON array. `key` tells lists apart that are asked for again and again. */
+  /** Returns a JSON array. `key` identifies the list across requests. */
   json(key: string, { recursion, instances, placeOf }: View): Buffer {
     const texts = instances.map((instance) => this.#text(recursion, instance, placeOf(instance)));
     const known = this.#joined.get(key);

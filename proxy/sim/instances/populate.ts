@@ -9,21 +9,19 @@ import { secretMark } from './settings.ts';
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
-/** What people run, by project. */
+/** Instance name prefixes, by project. */
 const roles = {
   default: ['git', 'mail', 'wiki', 'dns', 'vpn', 'monitor', 'ldap', 'backup', 'registry', 'bastion'],
   web: ['frontend', 'api', 'cache', 'db', 'queue', 'search', 'proxy', 'cdn'],
   batch: ['runner', 'worker', 'render', 'import', 'report'],
 } as const;
 
-/** Two in three are in the project default. */
 const projectOf = (random: Random): keyof typeof roles => {
   const drawn = random();
   if (drawn < 0.65) return 'default';
   return drawn < 0.88 ? 'web' : 'batch';
 };
 
-/** Mostly running; one in a hundred is broken. */
 function statusOf(random: Random): InstanceStatus {
   const drawn = random();
   if (drawn < 0.8) return 'Running';
@@ -31,7 +29,7 @@ function statusOf(random: Random): InstanceStatus {
   return drawn < 0.99 ? 'Frozen' : 'Error';
 }
 
-/** When it was last started, no longer ago than it was made; null for some of those that never were. */
+/** A random time since creation, or null for some stopped instances. */
 function lastUsed(random: Random, nowMs: number, createdAtMs: number, status: InstanceStatus): number | null {
   if (status === 'Stopped' && random() < 0.2) return null;
   return Math.round(createdAtMs + random() ** 0.3 * (nowMs - createdAtMs));
@@ -39,7 +37,7 @@ function lastUsed(random: Random, nowMs: number, createdAtMs: number, status: In
 
 type Place = { random: Random; nowMs: number; members: readonly Member[]; pools: readonly Pool[] };
 
-/** So many instances, dealt to the members; their names are unique in their project. */
+/** Generates `count` instances on random members. Names are unique within a project. */
 export function populate(count: number, { random, nowMs, members, pools }: Place): Omit<Instance, 'id'>[] {
   const taken = new Map<string, number>();
   return Array.from({ length: count }, () => {
@@ -66,7 +64,7 @@ export function populate(count: number, { random, nowMs, members, pools }: Place
       status,
       memberId: member?.id ?? 0,
       pool,
-      description: random() < 0.3 ? `The ${role} of ${project === 'default' ? 'everybody' : project}` : '',
+      description: random() < 0.3 ? `${role} for ${project === 'default' ? 'all teams' : project}` : '',
       // An evacuation would delete an ephemeral instance.
       ephemeral: false,
       architecture: member?.architecture ?? 'x86_64',

@@ -3,10 +3,10 @@ import { hashOf, hexDigits, pick, seededRandom, seededUuid, serial } from '../ra
 import type { Random } from '../random.ts';
 import type { Device, Instance } from './instance.ts';
 
-/** Begins every secret in the configuration and the devices of simulated instances, so that a test can look for them. */
+/** Prefix of every secret in instance configuration and devices, so that tests can detect leaks. */
 export const secretMark = 'sim-secret-';
 
-/** What an instance is configured with: by itself, and together with its profile. */
+/** The `expanded_` fields include the profile. */
 export type Settings = {
   config: Record<string, string>;
   devices: Record<string, Device>;
@@ -14,7 +14,7 @@ export type Settings = {
   expanded_devices: Record<string, Device>;
 };
 
-/** What the profile `default` adds. */
+/** The `default` profile. */
 const profile = {
   config: {
     'cloud-init.vendor-data':
@@ -32,7 +32,6 @@ const userData = (name: string, random: Random): string =>
 
 const images = ['ubuntu 24.04', 'ubuntu 22.04', 'Debian bookworm', 'Alpine 3.20'];
 
-/** What the daemon writes down for itself. */
 const volatileConfig = ({ lastPower }: Instance, random: Random): Record<string, string> => ({
   'volatile.base_image': serial(random, 64, hexDigits),
   'volatile.cloud-init.instance-id': seededUuid(random),
@@ -43,14 +42,16 @@ const volatileConfig = ({ lastPower }: Instance, random: Random): Record<string,
   'volatile.uuid.generation': seededUuid(random),
 });
 
-/** One that has the same address for good. */
 const staticNic = ({ project, name }: Instance): Device => {
   const hash = hashOf(`${project}/${name}`);
   const address = `10.42.${(hash >>> 8) % 256}.${2 + (hash % 250)}`;
   return { 'ipv4.address': address, name: 'eth0', network: 'br0', type: 'nic' };
 };
 
-/** The same for the same instance and seed; 2 to 4 kB as JSON, with secrets in it as real ones have. */
+/**
+ * Deterministic for an instance and seed. Like real configurations, it is 2 to 4 kB of JSON and contains
+ * secrets.
+ */
 export function settingsOf(instance: Instance, seed: number): Settings {
   const random = seededRandom(hashOf(`${seed}/${instance.project}/${instance.name}`));
   const isContainer = instance.type === 'container';
@@ -79,6 +80,6 @@ export function settingsOf(instance: Instance, seed: number): Settings {
   };
 }
 
-/** Maps come from Go in the order of their keys. */
+/** Go serializes maps in key order. */
 const sorted = <Value>(map: Record<string, Value>): Record<string, Value> =>
   Object.fromEntries(Object.entries(map).toSorted(([one], [other]) => (one < other ? -1 : 1)));

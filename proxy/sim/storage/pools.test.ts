@@ -59,7 +59,7 @@ describe('the storage pools', () => {
     const of = (pool: string, member: number) =>
       json(`/1.0/storage-pools/${pool}/resources`, sim.restricted, member).then(usedOf);
     expect(await of('local', 1)).not.toBe(await of('local', 2));
-    // Figures wander with time.
+    // Usage drifts over time.
     expect((await of('remote', 1)) / (await of('remote', 2))).toBeCloseTo(1, 3);
     const named = await json('/1.0/storage-pools/local/resources?target=node-2', sim.restricted);
     expect(usedOf(named) / (await of('local', 2))).toBeCloseTo(1, 3);

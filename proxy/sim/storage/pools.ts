@@ -8,9 +8,9 @@ export type Pool = {
   name: string;
   driver: 'dir' | 'ceph';
   description: string;
-  /** The cluster's part of its configuration; the members' own parts are not in it. */
+  /** Cluster-wide keys only, without member-specific ones. */
   config: Record<string, string>;
-  /** One for all members, so that all report the same of it. */
+  /** All members report the same usage for a shared pool. */
   isShared: boolean;
 };
 
@@ -30,16 +30,16 @@ const remote: Pool = {
   isShared: true,
 };
 
-/** Bytes, and counts of inodes; 0 of these where the driver has none. */
+/** Space is in bytes. Inode counts are 0 if the driver has no inodes. */
 type Usage = { space: { used: number; total: number }; inodes: { used: number; total: number } };
 
-type Options = { clock: Clock; seed: number; /** When the cluster was made. */ memberCount: number };
+type Options = { clock: Clock; seed: number; /** At cluster creation. */ memberCount: number };
 
-/** The storage pools: one of each member's own disks, and in clusters of three and more one that all share. */
+/** A local pool on each member, plus a shared pool in clusters of three or more members. */
 export class Pools {
   readonly #options: Options;
   readonly #pools: readonly Pool[];
-  /** Shares that faults have set, 0 to 1; by pool and, where each member has its own, member. */
+  /** Usage overrides from 0 to 1, keyed by pool and, for local pools, member. */
   readonly #filled = new Map<string, number>();
   /** `POOL/MEMBER_ID` of the pools that failed to mount. */
   readonly #unavailable = new Set<string>();
@@ -57,7 +57,7 @@ export class Pools {
     return this.#pools.find((pool) => pool.name === name);
   }
 
-  /** Fills it up to `share`; null lets it be again. A shared one is then as full at every member. */
+  /** Overrides the usage with a fraction from 0 to 1. Null clears the override. */
   fill(pool: Pool, member: Member, share: number | null): void {
     const key = keyOf(pool, member);
     if (share === null) this.#filled.delete(key);
@@ -78,7 +78,6 @@ export class Pools {
     this.#filled.clear();
   }
 
-  /** As the member sees it now. */
   usage(pool: Pool, member: Member): Usage {
     const { clock, seed, memberCount } = this.#options;
     const random = seededRandom(hashOf(`${seed}/${keyOf(pool, member)}`));

@@ -5,13 +5,13 @@ import type { PemPair } from '../sim.ts';
 
 export type Reply = { status: number; headers: IncomingHttpHeaders; text: string; json: unknown };
 
-/** Ends what hangs, and decides nothing else. */
+/** Only a guard against hanging requests. */
 const HANGS_MS = 60_000;
 
 type Ask = {
   client?: PemPair | undefined;
   method?: string;
-  /** Sent as it is, in place of the URL's, which is normalised. */
+  /** Sent verbatim instead of the URL's normalized path. */
   path?: string;
   body?: unknown;
   headers?: Record<string, string>;
@@ -19,8 +19,10 @@ type Ask = {
   timeoutMs?: number;
 };
 
-/** Asks a member, on a connection of its own unless an agent is given. Rejects when there is no whole answer in time,
- *  with `code: 'ETIMEDOUT'` then and the system's code otherwise. `json` is undefined when the body is none. */
+/**
+ * Sends a request to a member, on a new connection unless `agent` is set. Rejects with `ETIMEDOUT` on
+ * timeout, or with the system error. `json` is undefined if the body is not JSON.
+ */
 export function ask(
   url: string,
   { client, method = 'GET', path, body, headers = {}, agent, timeoutMs = HANGS_MS }: Ask = {},
@@ -66,7 +68,6 @@ function parsed(text: string): unknown {
   }
 }
 
-/** The error envelope. */
 export const error = (code: number, text: string) => ({
   type: 'error',
   status: '',
@@ -76,7 +77,6 @@ export const error = (code: number, text: string) => ({
   error: text,
   metadata: null,
 });
-/** The envelope of a good answer. */
 export const success = (metadata: unknown) => ({
   type: 'sync',
   status: 'Success',

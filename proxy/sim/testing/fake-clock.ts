@@ -3,15 +3,15 @@ import type { Clock } from '../../clock.ts';
 type Timer = { atMs: number; order: number; run: () => void };
 
 export type FakeClock = Clock & {
-  /** Lets `ms` pass: every timer due by then runs, in order, with `nowMs()` at its own time. */
+  /** Advances by `ms` and runs the due timers in order. Each timer sees its own due time in `nowMs()`. */
   advance(ms: number): void;
-  /** Lets time pass up to the next timer and runs that alone; `ms` pass when none is due by then. */
+  /** Advances to the next timer and runs only that one. Advances by `ms` if none is due by then. */
   step(ms: number): void;
-  /** How many timers are waiting. */
+  /** The number of pending timers. */
   pending(): number;
 };
 
-/** A clock that moves only when told to. Starts at 2026-01-01T00:00:00Z unless told otherwise. */
+/** A clock that advances only manually. */
 export function fakeClock(startMs = Date.UTC(2026, 0, 1)): FakeClock {
   const timers = new Set<Timer>();
   let nowMs = startMs;

@@ -1,15 +1,15 @@
-/** The system's time for a simulated cluster that a test can hold: what takes it a moment stands still in the middle while a test looks at it. */
+/** A real-time clock that a test can pause, to inspect a short-lived state of the simulated cluster. */
 import type { Clock } from '../../clock.ts';
 import { fakeClock } from './fake-clock.ts';
 
 const TICK_MS = 5;
 
 export type HoldableClock = Clock & {
-  /** Time stands still from now on. */
+  /** Pauses the clock. */
   hold(): void;
-  /** Lets `ms` pass at once. */
+  /** Advances by `ms` immediately. */
   pass(ms: number): void;
-  /** Time goes on as it does. */
+  /** Resumes the clock. */
   go(): void;
 };
 
@@ -19,7 +19,7 @@ export function holdableClock(): HoldableClock {
   let seenMs = performance.now();
   let ticking: NodeJS.Timeout | undefined;
 
-  /** What has passed since timers were last looked at. */
+  /** Real time elapsed since timers were last checked. */
   const owedMs = (): number => (isHeld ? 0 : Math.floor(performance.now() - seenMs));
   const catchUp = (): void => {
     const ms = owedMs();

@@ -1,8 +1,10 @@
-/** What a real LXD 6.9 of three members did, asked each second at each member. `list`: status and roles of the members in
- *  their order. Times are seconds after what was done, from the earliest to the latest that was seen. */
+/**
+ * Observations of a real three-member LXD 6.9 cluster, polled once per second on each member. `list` has the
+ * status and roles of each member. Times are the observed minimum and maximum, in seconds after the fault.
+ */
 export const seen = {
   well: ['Online database-leader', 'Online database-voter', 'Online database-voter'],
-  /** The fields of `GET /1.0` for one without a certificate, and the error of everything else. */
+  /** For a client without a certificate: the fields of `GET /1.0`, and the error on all other paths. */
   stranger: {
     fields: [
       'api_extensions',
@@ -34,7 +36,7 @@ export const seen = {
     listAtLast: ['Online database-leader', 'Online database-voter', 'Offline'],
     onlineAfterStartS: [3, 15],
   },
-  /** Two of three are killed. What one with a certificate is told, the first time and later. */
+  /** Two of three members are killed. These are the first and later errors that a trusted client gets. */
   quorumLost: [
     {
       afterS: [10, 11.5],
@@ -53,7 +55,10 @@ export const seen = {
     ['Online database-leader', 'Evacuated', 'Online database-voter'],
     ['Online database-leader', 'Evacuated', 'Evacuated'],
   ],
-  /** node-2 is upgraded, then node-3, then node-1. The messages of a list; who has the newer version answers nothing. */
+  /**
+   * node-2 is upgraded, then node-3, then node-1. Each row has the messages in the member list. Upgraded
+   * members do not respond.
+   */
   upgrade: [
     ['older', 'newer', 'older'],
     ['older', 'newer', 'newer'],

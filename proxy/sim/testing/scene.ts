@@ -17,7 +17,7 @@ import { World } from '../world.ts';
 
 export type Scene = Context & { clock: FakeClock };
 
-/** A world of LXD 5.0, unless told, at speed 1 with no instances unless told, and with members `node-1`, `node-2`, ..., whose time stands still until told to pass. */
+/** Creates a cluster on a fake clock at speed 1, with members `node-1`, `node-2` and so on. */
 export function scene(members: number, seed = 1, instanceCount = 0, guiseName: GuiseName = 'lxd-5.0'): Scene {
   const clock = fakeClock();
   const guise = guises[guiseName];
