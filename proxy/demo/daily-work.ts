@@ -1,4 +1,4 @@
-/** What people and their scripts would have done to the demo's instances day by day, and to its members. */
+/** Generates the demo's routine events: instance restarts, backups and member evacuations. */
 import type { LifecycleEvent } from '../wire/event.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { Operation } from '../wire/operation.ts';
@@ -10,7 +10,7 @@ import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
 const RESTARTS_A_DAY = 5;
 const BACKUPS_A_DAY = 4;
-/** From here on a pool has no room for a backup. */
+/** Backups fail when the pool is at least this full. */
 const FULL = 0.95;
 const REQUESTOR = { username: 'ops', protocol: 'unix', address: '@' };
 
@@ -27,7 +27,7 @@ export function dailyWork(now: Known, past: PastMoments, endMs: number): NewOccu
   const random = seededRandom(endMs);
   const done: NewOccurrence[] = [];
   const running = now.instances.filter(({ status }) => status === 'Running');
-  /** An instance whose member is there from then on for a while. */
+  /** Picks an instance whose member is reachable at `atMs` and one minute later. */
   const someInstance = (atMs: number): Instance | undefined =>
     pick(
       random,

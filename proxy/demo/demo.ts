@@ -1,4 +1,4 @@
-/** The demo: a simulated cluster with a past, for whoever has not configured one. */
+/** The demo: a simulated cluster with generated history, used when no cluster is configured. */
 import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { startDemo as startSimulatedCluster } from '../sim/demo.ts';
@@ -7,7 +7,7 @@ import { writePast } from './write-past.ts';
 
 export type Demo = {
   cluster: ClusterConfig;
-  /** Writes thirty made-up days into the store. Says why it could not, or null. */
+  /** Writes 30 days of generated history. Returns an error message, or null on success. */
   writePast(
     store: HistoryStore,
     beats: { rollCallIntervalMs: number; probeIntervalMs: number },
@@ -15,7 +15,9 @@ export type Demo = {
   close(): Promise<void>;
 };
 
-/** The simulated cluster, reached as a real one is: over TLS, with the certificate of an identity that may only view. */
+/**
+ * Starts the simulated cluster. Rollcall connects to it like a real one: over TLS, with a read-only identity.
+ */
 export async function startDemo(now: () => number): Promise<Demo> {
   const sim = await startSimulatedCluster();
   const cluster: ClusterConfig = {
@@ -36,7 +38,7 @@ export async function startDemo(now: () => number): Promise<Demo> {
       const { key, name } = cluster;
       const watched = { key, name, demo: true, rollCallIntervalMs, probeIntervalMs };
       const known = await readOnce(cluster, watched);
-      if (known === null) return 'the simulated cluster took too long to answer';
+      if (known === null) return 'the simulated cluster took too long to respond';
       return writePast(store, known, now());
     },
     close: () => sim.close(),

@@ -1,4 +1,4 @@
-/** The cluster of the demo as it would have been seen at any moment of its made-up past. Pure. */
+/** Computes the state of the demo cluster at any time in its generated history. */
 import { goDuration, goTime } from '../sim/go-format.ts';
 import { countByMember } from '../domain/instance.ts';
 import type { HardwareAnswer, MemberDetail } from '../wire/detail.ts';
@@ -9,17 +9,16 @@ import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 const QUARTER_MS = 15 * MINUTE_MS;
 
-/** LXD calls a member Offline when it has been silent for so long, and Online again with its next heartbeat. */
+/** LXD marks a member Offline after this long without a heartbeat, and Online again at the next heartbeat. */
 const OFFLINE_AFTER_MS = 20 * SECOND_MS;
 const HEARTBEAT_MS = 8 * SECOND_MS;
 
-/** As the simulated cluster says it of now. */
+/** Formats times the same way as the live simulated cluster. */
 const EXACT = { rounded: false };
 
-/** The pool of which the story tells. */
+/** The pool whose usage the story changes. */
 const TOLD_POOL = { member: 'elm', name: 'local' };
 
-/** All that is known of a cluster at one moment. */
 export type Known = {
   snapshot: ClusterSnapshot;
   detail(member: string): MemberDetail | undefined;
@@ -29,25 +28,27 @@ export type Known = {
 
 export type Span = { fromMs: number; toMs: number };
 
-/** From a moment on, something of a member is otherwise. */
+/** A change in a member's status or reachability. */
 type Turn = { atMs: number; member: string; status?: string; message?: string; answers?: boolean };
 
 export type PastMoments = {
   firstMs: number;
-  /** When Rollcall was stopped. */
+  /** The period in which Rollcall was stopped. */
   stopped: Span;
-  /** When no list of members could be read, since the cluster database had stopped. */
+  /** The period in which the member list was unavailable because quorum was lost. */
   noQuorum: Span;
-  /** When something became otherwise, in the order of time. */
+  /** The times of all changes, in ascending order. */
   turns: readonly number[];
-  /** The cluster then. */
   at(atMs: number): Known;
-  /** How full the pool is of which the story tells; null: the story tells of another one. */
+  /** Returns the used fraction of the story's pool, or null for any other pool. */
   fill(member: string, pool: string, atMs: number): number | null;
   answers(member: string, atMs: number): boolean;
 };
 
-/** `now`: the cluster at the end of the story, of which everything is taken that the story says nothing of. */
+/**
+ * `now` is the cluster's state at the end of the story. It supplies every value that the story does not
+ * change.
+ */
 export function pastMoments(now: Known, endMs: number): PastMoments {
   const firstMs = endMs - STORY_MS;
   const spanOf = ({ daysAgo, minutes }: { daysAgo: number; minutes: number }): Span => {
@@ -76,7 +77,7 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
       { member, atMs: fromMs, answers: false },
       { member, atMs: toMs, answers: true },
     ];
-    // Nobody can say that it is Offline while the database that holds the list has stopped.
+    // Without quorum, the cluster database cannot mark the member Offline.
     if (fromMs === noQuorum.fromMs) return answers;
     return [
       ...answers,
@@ -92,12 +93,12 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
 
   const leaders = LEADERS.map(({ member, daysAgo }, index) => {
     const atMs = Math.round(endMs - daysAgo * DAY_MS) + (index === 0 ? 0 : HEARTBEAT_MS);
-    // Without quorum nobody is elected.
+    // No leader can be elected without quorum.
     return { member, atMs: isIn(noQuorum, atMs) ? noQuorum.toMs : atMs };
   });
   const fills = FILLS.map(({ share, daysAgo }) => {
     const atMs = endMs - daysAgo * DAY_MS;
-    // Old samples are a quarter of an hour apart.
+    // Align to the 15 min steps of old samples.
     return { share, atMs: atMs - (atMs % QUARTER_MS) };
   });
 
@@ -106,7 +107,7 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
     member === TOLD_POOL.member && pool === TOLD_POOL.name
       ? (fills.findLast((each) => each.atMs <= atMs)?.share ?? null)
       : null;
-  /** When it last answered us. */
+  /** When the member last responded to Rollcall. */
   const heardAtMs = (name: string, atMs: number): number => silenceAt(name, atMs)?.fromMs ?? atMs;
 
   const memberAt = (member: Member, atMs: number, leader: string): Member => {
@@ -208,7 +209,7 @@ const isIn = ({ fromMs, toMs }: Span, atMs: number): boolean => fromMs <= atMs &
 
 const isNoLeader = (role: string): boolean => role !== 'database-leader';
 
-/** A machine that was started within the story had just been started when it began. */
+/** Clamps to one day, because the current uptime may be shorter than the story. */
 const uptimeThen = (uptimeS: number, agoMs: number): number =>
   Math.max(Math.round(uptimeS - agoMs / SECOND_MS), DAY_MS / SECOND_MS);
 
@@ -216,7 +217,7 @@ const probeAt = (now: Probe, answers: boolean, since: Since, atMs: number): Prob
   ...now,
   state: answers ? 'answering' : 'silent',
   latencyMs: answers ? now.latencyMs : null,
-  failure: answers ? null : { kind: 'timeout', message: 'no answer within 2000 ms' },
+  failure: answers ? null : { kind: 'timeout', message: 'no response within 2000 ms' },
   observedAtMs: atMs,
   since,
 });
@@ -233,12 +234,12 @@ const listedThen = <T extends PartState>(part: T, listedAtMs: number, atMs: numb
     : {
         ...part,
         status: 'failed',
-        failure: { kind: 'blocked', message: 'no answer within 2000 ms' },
+        failure: { kind: 'blocked', message: 'no response within 2000 ms' },
         observedAtMs: listedAtMs,
         failingSinceMs: listedAtMs,
       };
 
-/** The instances of a member in maintenance are stopped; of one that is Offline LXD can say nothing but Error. */
+/** An evacuated member's instances are stopped. LXD reports an offline member's instances as Error. */
 function instanceAt(instance: Instance, members: readonly Member[], atMs: number): Instance {
   const home = members.find(({ server_name }) => server_name === instance.location);
   const lastUsedAtMs = instance.lastUsedAtMs === null ? null : Math.min(instance.lastUsedAtMs, atMs);

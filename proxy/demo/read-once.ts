@@ -1,4 +1,4 @@
-/** Reads all that a cluster tells of itself, once. */
+/** Polls a cluster until one complete snapshot, including member details, is available. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Clock, systemClock } from '../clock.ts';
 import { pollCluster } from '../cluster/polling/poll-cluster.ts';
@@ -12,14 +12,16 @@ import type { Known } from './moments.ts';
 
 const GIVE_UP_AFTER_MS = 10_000;
 
-/** Pauses up to this long spare a cluster that others use, too; a simulated one needs no sparing. */
+/**
+ * Delays up to this length only limit the load on a real cluster, so they are shortened for the simulator.
+ */
 const SPARING_MS = 250;
 const hurried: Clock = {
   ...systemClock,
   setTimeout: (run, ms) => systemClock.setTimeout(run, ms <= SPARING_MS ? ms / 10 : ms),
 };
 
-/** Null: it did not tell all of it in time. */
+/** Returns null on timeout. */
 export async function readOnce(config: ClusterConfig, watched: Watched): Promise<Known | null> {
   const client = createLxdClient(config);
   const details = createMemberDetails();

@@ -1,4 +1,4 @@
-/** What would have been measured of the demo's members in its made-up past. */
+/** Generates metric samples for the demo's history. */
 import { totalInstances } from '../domain/instance.ts';
 import { type Metric, poolMetric, toKept } from '../domain/metrics.ts';
 import type { Sample } from '../history/store.ts';
@@ -6,17 +6,17 @@ import { type Random, seededRandom } from '../sim/random.ts';
 import type { Known, PastMoments } from './moments.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
-/** How finely the past is told: as the charts of an hour, a day, a week and a month need it. */
+/** Sample resolution by age, as needed by the hour, day, week and month charts. */
 const STEPS = [
   { fromAgoMs: Number.POSITIVE_INFINITY, stepMs: 15 * MINUTE_MS },
   { fromAgoMs: DAY_MS, stepMs: 3 * MINUTE_MS },
   { fromAgoMs: HOUR_MS, stepMs: 10 * SECOND_MS },
 ];
 
-/** So finely samples are kept that old: what is told in coarser steps needs no finer ones. */
+/** The finer tiers only need to cover the period that is generated at their resolution. */
 export const KEPT = { rawMs: HOUR_MS, minuteMs: DAY_MS };
 
-/** The samples of each day, the last day first: that is what is looked at first. */
+/** Yields one day at a time, newest first, because users view recent data first. */
 export function* samplesByDay(now: Known, past: PastMoments, endMs: number): Generator<Sample[]> {
   for (let dayMs = endMs - (endMs % DAY_MS); dayMs > past.firstMs - DAY_MS; dayMs -= DAY_MS) {
     const times = timesBetween(Math.max(dayMs, past.firstMs), Math.min(dayMs + DAY_MS, endMs), endMs);
@@ -72,7 +72,7 @@ function usualOf({ snapshot, detail }: Known, name: string): Usual {
 
 type Value = readonly [Metric, number];
 
-/** More by day than by night, and never quite the same. */
+/** Load follows a daily cycle, and the values get random jitter. */
 function measuredAt(usual: Usual, atMs: number, random: Random): Value[] {
   const daylight = 1 + 0.5 * Math.sin((2 * Math.PI * (atMs % DAY_MS)) / DAY_MS - Math.PI / 2);
   const about = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));

@@ -1,12 +1,11 @@
-/** What happened to the cluster of the demo in the thirty days before it was started. All of it is made up. */
+/** The fictional incidents in the 30 days before the demo starts. */
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
 export const STORY_MS = 30 * DAY_MS;
 
-/** Begins `daysAgo` days before the start of the demo. */
 type Stretch = { daysAgo: number; minutes: number };
 
-/** `silent`: it answers nobody. `evacuated`: an operator took its instances away from it. */
+/** A `silent` member is unreachable. An `evacuated` member is in maintenance. */
 export type Absence = Stretch & { member: string; kind: 'silent' | 'evacuated' };
 
 const flapping = (member: string, daysAgo: number, times: number): Absence[] =>
@@ -17,7 +16,7 @@ const flapping = (member: string, daysAgo: number, times: number): Absence[] =>
     minutes: 1,
   }));
 
-/** Two of the three voters are silent: the cluster database stops. */
+/** Two of the three voters are unreachable, so the cluster database stops. */
 export const NO_QUORUM: Stretch = { daysAgo: 11.6, minutes: 7 };
 
 export const ABSENCES: readonly Absence[] = [
@@ -32,14 +31,14 @@ export const ABSENCES: readonly Absence[] = [
   { member: 'rowan', kind: 'silent', daysAgo: 0.2, minutes: 4 },
 ];
 
-/** Who led the cluster database from then on. */
+/** Each entry is the database leader from that time on. */
 export const LEADERS: readonly { member: string; daysAgo: number }[] = [
   { member: 'birch', daysAgo: 30 },
   { member: 'cedar', daysAgo: 25.3 },
   { member: 'ash', daysAgo: 11.6 },
 ];
 
-/** How full the pool `local` of elm was from then on, 0 to 1, until it is as full as it is today. */
+/** The used fraction (0 to 1) of elm's `local` pool from each time on. */
 export const FILLS: readonly { share: number; daysAgo: number }[] = [
   { share: 0.78, daysAgo: 30 },
   { share: 0.86, daysAgo: 19 },
@@ -49,14 +48,14 @@ export const FILLS: readonly { share: number; daysAgo: number }[] = [
   { share: 0.81, daysAgo: 7 },
 ];
 
-/** Rollcall itself was stopped meanwhile. */
+/** A period in which Rollcall itself was stopped. */
 export const STOPPED: Stretch = { daysAgo: 6.3, minutes: 4 };
 
 export const NOTES: readonly (Stretch & { text: string })[] = [
   {
     daysAgo: 21.6,
     minutes: 145,
-    text: 'cedar gets its second graphics card.',
+    text: 'Installing a second graphics card in cedar.',
   },
   {
     daysAgo: 14.6,
@@ -68,8 +67,8 @@ export const NOTES: readonly (Stretch & { text: string })[] = [
     text: [
       '**Quorum lost for 7 minutes.** The switch between hall B and hall C was restarted, so birch and cedar were cut off.',
       '',
-      '- Instances went on running; nothing could be started, stopped or moved.',
-      '- To do: a second way between the halls, so that two voters never hang on one switch.',
+      '- Instances kept running, but could not be started, stopped or moved.',
+      '- To do: add a second link between the halls, so that two voters never depend on one switch.',
     ].join('\n'),
   },
   { daysAgo: 6.3, minutes: 4, text: 'Rollcall updated.' },

@@ -1,4 +1,4 @@
-/** Writes the made-up past of the demo into its store, as if Rollcall had watched it. */
+/** Writes the demo's generated history to the store, as if Rollcall had recorded it. */
 import { createClusterViews } from '../cluster/state/cluster-views.ts';
 import { createRecordWriter } from '../history/new-records.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
@@ -10,16 +10,21 @@ import { KEPT, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
-/** A change is seen against the view before it, and what follows from it, such as a list that is too old, a little later. */
+/**
+ * Offsets of the views around each change: one before it to compare against, and one after it for delayed
+ * effects such as a stale list.
+ */
 const AROUND_MS = [-2000, 0, 10_000];
 
-/** So long after the end of that past the live record has begun, and there is no gap between the two. */
+/** Extends the generated history until live recording has started, so that there is no gap between them. */
 const UNTIL_LIVE_MS = 3000;
 
-/** Names who wrote it. */
 const RUN = 'made up';
 
-/** `now`: the cluster as it is at the end of that past. Says what the store could not take, or null. */
+/**
+ * `now` is the cluster's state at the end of the history. Returns the store's error message, or null on
+ * success.
+ */
 export async function writePast(store: HistoryStore, now: Known, endMs: number): Promise<string | null> {
   const { key } = now.snapshot.cluster;
   const past = pastMoments(now, endMs);
@@ -48,14 +53,14 @@ export async function writePast(store: HistoryStore, now: Known, endMs: number):
   const writeSamples = async (): Promise<void> => {
     for (const samples of samplesByDay(now, past, endMs)) if (!(await write({ samples })).ok) return;
   };
-  // There are so many that nobody should wait for them: the page is there first.
+  // Samples are written in the background, so that they do not delay the first page load.
   void writeSamples();
   return null;
 }
 
 type Records = { facts: Fact[]; changes: RecordedChange[]; occurrences: NewOccurrence[] };
 
-/** What the recorder makes of these moments, one after the other. */
+/** Runs the record writer over the timeline's views in order. */
 function recordsOf(past: PastMoments, endMs: number): Records {
   const records: Records = { facts: [], changes: [], occurrences: [] };
   let known = past.at(past.firstMs);
@@ -83,7 +88,7 @@ function recordsOf(past: PastMoments, endMs: number): Records {
   return records;
 }
 
-/** When Rollcall could see, and why not. */
+/** Returns the facts that mark the data gaps. */
 function watchFacts({ firstMs, stopped, noQuorum }: PastMoments): Fact[] {
   const fact = (fromMs: number, value: Fact['value']): Fact => ({ kind: 'watch', name: '', fromMs, value });
   const blind = [

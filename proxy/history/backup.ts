@@ -1,16 +1,15 @@
-/** Copies a history from outside of the proxy that records it. */
 import { nameOfPlace, type Place } from './place.ts';
 import { connectToRead } from './sql/connect.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
 import type { Stored } from './store.ts';
 
-/** To a file that is not there yet, as the history stands at the beginning, whatever is recorded meanwhile. */
+/** Copies a consistent snapshot of the history to a new file. Safe to run while a proxy is recording. */
 export const backUp = (place: Place, to: string): Stored<void> =>
   attempt(async () => {
     if (typeof place !== 'string')
       throw new StoreError(
         'failed',
-        `PostgreSQL does that itself: pg_dump --schema=rollcall --format=custom --file=FILE '${nameOfPlace(place)}'`,
+        `to back up PostgreSQL, run: pg_dump --schema=rollcall --format=custom --file=FILE '${nameOfPlace(place)}'`,
       );
     const { database } = connectToRead(place);
     try {

@@ -10,7 +10,10 @@ import {
 } from '../domain/testing/scenes.ts';
 import { type Watch, createWatch } from './blind.ts';
 
-/** What is told of views that come at these times, each of which had its list at the other. Null: nobody has given one. */
+/**
+ * Feeds the tracker a view and returns its facts. The second time is when the member list was fetched, or
+ * null if it never was.
+ */
 const told = (
   watch: Watch,
   atMs: number,

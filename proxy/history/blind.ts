@@ -1,4 +1,4 @@
-/** When a change could be seen, and when not: what the recorder knows of its own blind spots. */
+/** Detects data gaps: periods in which the recorder could not have observed a change. */
 import { MISSED_BEATS, isFresh, staleAfterMs } from '../domain/freshness.ts';
 import type { BlindCause } from '../wire/moment.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
@@ -6,9 +6,9 @@ import type { Fact } from './store.ts';
 import type { WatchFact } from './stored/cluster.ts';
 
 export type Watch = {
-  /** Takes the next snapshot; gives the facts that begin with it or before it. */
+  /** Processes the next snapshot. Returns the `watch` facts that start at or before its time. */
   see(snapshot: ClusterSnapshot): Fact[];
-  /** After `sightMs` nothing was seen, or what was seen is not known any more. */
+  /** Starts a data gap right after `lastObservedMs`. */
   wasBlind(sightMs: number, cause: BlindCause): Fact[];
 };
 
@@ -19,17 +19,17 @@ export function createWatch(): Watch {
   let begunMs = Number.NEGATIVE_INFINITY;
   let seenMs: number | null = null;
   let wokeMs = Number.NEGATIVE_INFINITY;
-  /** When the first roll call of this run had ended, well or not. */
+  /** When the first poll of this run completed, successfully or not. */
   let heardMs: number | null = null;
 
-  /** Facts come in the order of time, whatever they are found by. */
+  /** Keeps facts in time order, regardless of which check produced them. */
   const turn = (fromMs: number, next: WatchFact): Fact[] => {
     if (state !== null && JSON.stringify(state) === JSON.stringify(next)) return [];
     state = next;
     begunMs = Math.max(fromMs, begunMs + 1);
     return [factOf(begunMs, next)];
   };
-  /** What was seen last was still seen. */
+  /** The gap starts 1 ms later, so that the last observation stays outside it. */
   const after = (sightMs: number, cause: BlindCause): Fact[] => turn(sightMs + 1, { state: 'blind', cause });
   const slept = ({ observedAtMs, rollCallIntervalMs }: ClusterSnapshot): Fact[] => {
     const longestMs = 2 * MISSED_BEATS * rollCallIntervalMs;
@@ -43,22 +43,22 @@ export function createWatch(): Watch {
     if (list.status === 'pending') return [];
     heardMs ??= nowMs;
     if (isFresh(list, snapshot, nowMs)) {
-      // With this view, of which everything that is found is: any sooner, and what was known before the blind spot would
-      // seem to hold until then.
+      // End the gap at this view's time, which all its facts share. An earlier end would make the data from
+      // before the gap look valid until now.
       return turn(nowMs, { state: 'watching' });
     }
     if (state?.state === 'watching') {
       return after(list.observedAtMs ?? nowMs, 'unanswered');
     }
-    // The first roll call since it woke may still be under way. What was known before this run's first holds no longer than the
-    // last run did.
+    // The first poll after waking up may still be in progress. Data from before this run's first poll is
+    // valid only until the end of the previous run.
     const waited = nowMs - Math.max(watchedSinceMs, wokeMs) > staleAfterMs(snapshot);
     return waited ? turn(Math.max(heardMs, wokeMs), { state: 'blind', cause: 'unanswered' }) : [];
   };
 
   return {
     see(snapshot) {
-      // The clock was set back: what was said of later times was said by a clock that was ahead, and ends nothing.
+      // The clock was set back. Reset the state, because its timestamps are now in the future.
       if (seenMs !== null && snapshot.observedAtMs < seenMs) {
         [state, heardMs] = [null, null];
         [begunMs, wokeMs] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];

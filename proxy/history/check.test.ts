@@ -35,33 +35,33 @@ test('a history that is sound', async () => {
 });
 
 test.each([
-  ['DELETE FROM entities WHERE name = $a', 'a fact is about nothing that is known'],
+  ['DELETE FROM entities WHERE name = $a', 'fact refers to an unknown entity'],
   [
     'DELETE FROM facts WHERE entity = (SELECT id FROM entities WHERE name = $a)',
-    'nothing is known of something: member a',
+    'entity has no facts: member a',
   ],
+  ['UPDATE entities SET last_ms = last_ms + 1 WHERE name = $a', 'entity timestamps do not match its facts'],
   [
-    'UPDATE entities SET last_ms = last_ms + 1 WHERE name = $a',
-    'the times of something are not those of its facts',
+    'UPDATE entities SET gone_ms = last_ms WHERE name = $a',
+    'entity deletion time does not match its last fact',
   ],
-  ['UPDATE entities SET gone_ms = last_ms WHERE name = $a', 'something is gone that is there'],
   [
     'UPDATE changes SET since_ms = at_ms + 1 WHERE id = 3',
-    'a change was found before it can have happened: 3',
+    'change was detected before its earliest possible time: 3',
   ],
-  ['DELETE FROM recorded', 'something is of a cluster of which nothing was recorded: prod'],
-  ['UPDATE note_revisions SET revision = 2', 'revisions of a note are missing'],
-  ['DELETE FROM notes', 'a revision is of no note'],
-  ['DELETE FROM series', 'samples are of no series'],
-  ["UPDATE samples SET data = x'ff' WHERE step_ms = 10000", 'the packed numbers end too early'],
-  ["UPDATE samples SET data = x'0001' WHERE step_ms = 10000", 'the packed numbers end too early'],
-  ["UPDATE samples SET data = x'0000000000' WHERE step_ms = 10000", 'numbers that cannot be'],
+  ['DELETE FROM recorded', 'rows refer to an unknown cluster: prod'],
+  ['UPDATE note_revisions SET revision = 2', 'note has missing revisions'],
+  ['DELETE FROM notes', 'revision refers to an unknown note'],
+  ['DELETE FROM series', 'samples refer to an unknown series'],
+  ["UPDATE samples SET data = x'ff' WHERE step_ms = 10000", 'the packed sample data is truncated'],
+  ["UPDATE samples SET data = x'0001' WHERE step_ms = 10000", 'the packed sample data is truncated'],
+  ["UPDATE samples SET data = x'0000000000' WHERE step_ms = 10000", 'invalid sample values'],
   [
     "UPDATE samples SET data = x'0002140002' WHERE step_ms = 60000",
-    'steps of 60 s are not the sum of the finer ones',
+    'the 60 s rollup does not match the finer samples',
   ],
-  ['DELETE FROM samples WHERE step_ms = 60000', 'steps of 60 s are not the sum of the finer ones'],
-  ['DELETE FROM samples WHERE step_ms = 900000', 'steps of 900 s are not the sum of the finer ones'],
+  ['DELETE FROM samples WHERE step_ms = 60000', 'the 60 s rollup does not match the finer samples'],
+  ['DELETE FROM samples WHERE step_ms = 900000', 'the 900 s rollup does not match the finer samples'],
 ])('%s', async (damage, problem) => {
   const database = new Database(file);
   database.exec(damage.replace('$a', "'a'"));

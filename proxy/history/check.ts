@@ -1,4 +1,4 @@
-/** Looks whether a history is sound: by SQLite's own check of its file, and by what must hold among its tables. */
+/** Checks the history with SQLite's integrity check and with consistency rules between the tables. */
 import { sql } from 'kysely';
 import { readHistory } from './open.ts';
 import type { Place } from './place.ts';
@@ -7,10 +7,9 @@ import { checkSamples } from './sql/check-samples.ts';
 import { attempt } from './sql/store-error.ts';
 import type { Stored } from './store.ts';
 
-/** As many problems as a person can read. */
 const MOST = 100;
 
-/** What is wrong, each in a sentence; nothing: the history is sound. */
+/** Returns one message per problem, or an empty array if the history is consistent. */
 export const checkHistory = (place: Place): Stored<string[]> =>
   attempt(() =>
     readHistory(place, async (db) => {
@@ -19,9 +18,9 @@ export const checkHistory = (place: Place): Stored<string[]> =>
           ? (await sql<{ integrity_check: string }>`PRAGMA integrity_check`.execute(db)).rows
           : [];
       const problems = file.flatMap(({ integrity_check: said }) =>
-        said === 'ok' ? [] : [`the file: ${said}`],
+        said === 'ok' ? [] : [`integrity check: ${said}`],
       );
-      // Of a damaged file nothing more can be told.
+      // The other checks are meaningless on a corrupt file.
       if (problems.length > 0) return problems.slice(0, MOST);
       return [...(await checkLists(db)), ...(await checkSamples(db))].slice(0, MOST);
     }),

@@ -1,4 +1,3 @@
-/** Facts as they come from the store, by what they are of. */
 import type * as z from 'zod/mini';
 import type { Instance } from '../wire/instance.ts';
 import type { Warning } from '../wire/warning.ts';
@@ -11,7 +10,7 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './store
 import { type Unreadable, readRow } from './stored/read.ts';
 import { WarningFact } from './stored/warning.ts';
 
-/** Facts of a moment; of members by their names. */
+/** The facts valid at one time, parsed and grouped by kind. Maps are keyed by member name. */
 export type Held = {
   frame: FrameFact | undefined;
   rings: RingsFact | undefined;
@@ -23,7 +22,7 @@ export type Held = {
   hardware: Map<string, HardwareFact>;
   instances: Instance[];
   warnings: Warning[];
-  /** Those of the facts that can't be read, and are missing in the others. */
+  /** Facts that failed to parse. They are missing from the other fields. */
   unreadable: Unreadable[];
 };
 

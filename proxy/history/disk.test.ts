@@ -1,4 +1,4 @@
-/** Disks that are full, or can only be read: real ones, so as root on Linux alone. */
+/** Uses real full and read-only file systems, so these tests run only as root on Linux. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ const mount = (...args: string[]): void => {
   execFileSync('mount', args, { stdio: 'pipe' });
 };
 
-/** Containers may have root and still not mount. */
+/** In a container, even root may be unable to mount. */
 function canMount(): boolean {
   try {
     execFileSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/mnt'], { stdio: 'pipe' });
@@ -73,7 +73,8 @@ describe.skipIf(!canMount())('a disk of its own', () => {
 
   test('that can only be read says so, can be read, and takes more as soon as it can be written', async () => {
     valueOf(await store.write(changeIn(1)));
-    // A disk that fails is made so by the system under the program; only one that nobody writes to can be made so by hand.
+    // A file system can be remounted read-only only while no file is open for writing, so close the store
+    // first.
     await store.close();
     mount('-o', 'remount,ro', dir);
     store = openInThread(file);

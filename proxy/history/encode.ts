@@ -1,4 +1,7 @@
-/** Snapshots and what belongs to them as facts. Each takes the fact that holds, and keeps of it what has not really changed. Pure. */
+/**
+ * Pure functions that convert snapshots and member details to facts. Each receives the previous fact and
+ * reuses its values where the change is insignificant, so that fewer facts are written.
+ */
 import type { HardwareAnswer, MemberDetail } from '../wire/detail.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../domain/freshness.ts';
 import type { Hardware } from '../wire/hardware.ts';
@@ -19,11 +22,14 @@ import type { HardwareFact } from './stored/hardware.ts';
 import type { HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import type { SteadyRing } from './stored/part.ts';
 
-/** Part of the whole by which a slow amount has to move to be written anew. */
+/** A slowly changing amount is rewritten once it has changed by this fraction of its total. */
 const SLOW_SHARE = 0.02;
-/** Clocks and the time that an answer takes make a boot time differ by this much, ms. */
+/** The computed boot time varies this much because of clock skew and response latency. */
 const BOOT_TOLERANCE_MS = 10_000;
-/** Pauses of rings follow what an answer costs, which is never twice the same. */
+/**
+ * Slow poll intervals depend on response times, so they vary constantly. Changes up to this fraction are
+ * ignored.
+ */
 const PAUSE_SHARE = 0.5;
 
 export function frameFact(snapshot: ClusterSnapshot, was: FrameFact | undefined): FrameFact {
@@ -55,7 +61,7 @@ export function frameFact(snapshot: ClusterSnapshot, was: FrameFact | undefined)
   };
 }
 
-/** The demo's certificate never ends, which JSON can't say. */
+/** The demo certificate expires at Infinity, which JSON cannot represent. */
 const finite = (atMs: number | null): number | null => (Number.isFinite(atMs) ? atMs : null);
 
 export function ringsFact({ rings, observedAtMs }: ClusterSnapshot, was: RingsFact | undefined): RingsFact {
@@ -67,7 +73,7 @@ export function ringsFact({ rings, observedAtMs }: ClusterSnapshot, was: RingsFa
     instances: ring('instances'),
     operations: ring('operations'),
     warnings: ring('warnings'),
-    // Nothing is asked for: events are heard for as long as the socket is open.
+    // Events are pushed, not polled, so they are fresh as long as the socket is open.
     events: { ...steadyPart(was?.events, rings.events, true), everyMs: rings.events.everyMs },
   };
 }
@@ -100,14 +106,14 @@ export function memberFact(
   };
 }
 
-/** What a lane says of a member: nothing of LXD's where its word is too old to stand. */
+/** The member's timeline entry. `status` is null if the reported status is stale. */
 export function memberLaneOf(member: Member, frame: SnapshotFrame, nowMs: number): MemberLane {
   const lxd = lxdWord(member, frame, nowMs);
   const { state, slow } = ourWord(member.probe, frame, nowMs);
   return { status: lxd.stale ? null : lxd.word, ours: state, ...(slow === true ? { slow } : {}) };
 }
 
-/** A warning that goes on is the same, however often it is counted. */
+/** Keeps the previous count and last-seen time, so that a recurring warning produces no new fact. */
 export const warningFact = (warning: Warning, was: Warning | undefined): Warning =>
   was === undefined
     ? warning
@@ -219,7 +225,7 @@ export function hardwareFact(
   };
 }
 
-/** Hardware is looked at many times for each time that it is read, and has hundreds of parts. */
+/** Cached because hardware has hundreds of parts and is encoded far more often than it is fetched. */
 const resting = new WeakMap<Hardware, Hardware>();
 
 function restingOf(hardware: Hardware): Hardware {
@@ -228,7 +234,7 @@ function restingOf(hardware: Hardware): Hardware {
   return known;
 }
 
-/** Without what moves while the machine runs. */
+/** Clears the values that change at runtime: CPU frequencies and memory usage. */
 const atRest = (hardware: Hardware): Hardware => ({
   ...hardware,
   cpu:

@@ -29,7 +29,7 @@ beforeEach(async () => {
 });
 afterEach(() => scratch.dispose());
 
-/** Something of everything, of two clusters. */
+/** Writes every kind of row for two clusters. */
 async function fill(): Promise<void> {
   const store = valueOf(await openSqlite(file));
   for (let hour = 1; hour <= 60; hour += 1) {
@@ -88,7 +88,7 @@ test('what was exported and imported is exported as the same text', async () => 
   const { rows } = valueOf(await original.size());
   expect(Object.values(rows)).not.toContain(0);
   expect(valueOf(await imported.size())).toMatchObject({ rows });
-  // Numbers go on where they were.
+  // IDs continue from the same value in both stores.
   for (const store of [original, imported]) {
     const more = batch(61, DAY_0 + 61 * HOUR, { occurrences: [lifecycle(DAY_0 + 61 * HOUR, 'web-2')] });
     valueOf(await store.write(more));
@@ -116,23 +116,23 @@ test('an import into a history that is not empty is refused', async () => {
 
 const FIRST_FACT = '{"table":"facts","row":{"id":1,';
 test.each([
-  ['no JSON', (text: string) => text.replace(FIRST_FACT, '{'), /^line \d+: this is no JSON$/],
-  ['no export', () => '{"some":"file"}\n', /^line 1: this is no export/],
-  ['nothing', () => '', /^line 1: it ends too early$/],
+  ['no JSON', (text: string) => text.replace(FIRST_FACT, '{'), /^line \d+: invalid JSON$/],
+  ['no export', () => '{"some":"file"}\n', /^line 1: not a history export/],
+  ['nothing', () => '', /^line 1: unexpected end of file$/],
   [
     'cut short',
     (text: string) => text.slice(0, text.lastIndexOf('\n', text.length - 2) + 1),
-    /: it ends too early$/,
+    /: unexpected end of file$/,
   ],
   [
     'a line left out',
     (text: string) => text.replace(/\{"table":"changes".*\n/, ''),
-    /rows were written, \d+ are here$/,
+    /expected \d+ rows, found \d+$/,
   ],
   [
     'an unknown table',
     (text: string) => text.replace('"table":"changes"', '"table":"x"'),
-    /there is no table "x"$/,
+    /unknown table "x"$/,
   ],
   [
     'a wrong value',
@@ -143,9 +143,9 @@ test.each([
   [
     'a row twice',
     (text: string) => text.replace('"facts","row":{"id":2,', '"facts","row":{"id":1,'),
-    /that is there twice/,
+    /duplicate row/,
   ],
-  ['something after the end', (text: string) => `${text}{}\n`, /there is more after the end$/],
+  ['something after the end', (text: string) => `${text}{}\n`, /unexpected data after the footer$/],
 ])('garbage is refused and leaves nothing behind: %s', async (_what, spoil, message) => {
   const copy = scratch.path('copy.db');
   expect(await importHistory(copy, linesOf(spoil(await textOf(file))))).toMatchObject({

@@ -1,4 +1,4 @@
-/** Writes a history down as text: a header, a line of JSON for each row, and how many these were. */
+/** Exports the history as JSON Lines: a header, one line per row, and a footer with the row count. */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import { readHistory } from './open.ts';
 import type { Place } from './place.ts';
@@ -7,10 +7,8 @@ import { attempt } from './sql/store-error.ts';
 import { KEYS, type Sql } from './sql/tables.ts';
 import type { Stored } from './store.ts';
 
-/** Rows read at a time. */
 const ROWS = 1000;
 
-/** Which rows of a table are of one cluster. */
 const OF: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
   recorded: (cluster) => sql`cluster = ${cluster}`,
   writers: (cluster) => sql`cluster = ${cluster}`,
@@ -24,13 +22,13 @@ const OF: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
   due: (cluster) => sql`series in (select id from series where cluster = ${cluster})`,
   notes: (cluster) => sql`cluster = ${cluster}`,
   note_revisions: (cluster) => sql`note in (select id from notes where cluster = ${cluster})`,
-  // Of no cluster, so it goes with all of them or not at all.
+  // Audit entries belong to no cluster, so only a full export includes them.
   audit: () => sql`1 = 0`,
 };
 
 /**
- * Writes a history as it stands at the beginning, of one cluster or of all. `write` takes some lines at a time.
- * Gives the number of rows.
+ * Exports a consistent snapshot of one cluster or of all clusters. `write` receives several lines per call.
+ * Returns the number of rows.
  */
 export const exportHistory = (
   place: Place,

@@ -27,7 +27,7 @@ test('what has been recorded for days tells how much happens', () => {
   const changesOf = (size: StoreSize) => forecast(size, DEFAULT_RETENTION).tables['changes'] ?? 0;
   expect(changesOf(sized(10, 1000))).toBeCloseTo(10 * changesOf(sized(10, 100)), 0);
   expect(changesOf(sized(10, 1000))).toBeCloseTo(changesOf(sized(20, 2000)), 0);
-  // After a few minutes it tells nothing.
+  // A few minutes of data do not affect the forecast.
   expect(changesOf(sized(0.01, 1000))).toBe(changesOf(sized(0.01, 0)));
 });
 

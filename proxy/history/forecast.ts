@@ -1,26 +1,26 @@
-/** How large the history becomes when everything has been kept for as long as it is to be. Pure. */
+/** Estimates the size of the history once every retention period is full. */
 import { samplesName } from './sql/size.ts';
 import { MINUTE, QUARTER, RAW, type Tier } from './sql/tiers.ts';
 import type { Retention, StoreSize } from './store.ts';
 import { DAY_MS } from '../domain/time.ts';
 
-/** Bytes by table, with their indexes. */
+/** Bytes per table, including indexes. */
 export type Forecast = { tables: Record<string, number>; total: number };
 
-/** A cluster of which nothing has been recorded yet. */
+/** A cluster that has no history yet. */
 export type PlannedCluster = { members: number; poolsPerMember: number };
 
 const FIXED_METRICS = 9;
 
-/** Measured on a year of 50 members, indexes and what pages leave free included. */
+/** Measured on one year of data for 50 members. Includes indexes and unused page space. */
 const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110 };
 
-/** Per member and day, where a cluster has not been watched for a whole day yet. */
+/** Rows per member per day, assumed until a full day has been recorded. */
 const USUAL = { facts: 4, changes: 1.2, occurrences: 16 };
 
 /**
- * By what has been recorded so far: of each cluster as many series as it has now, and as much happening as there was. `planned`:
- * clusters that come on top of that.
+ * Extrapolates from each cluster's current number of series and the row rates so far, then adds the `planned`
+ * clusters.
  */
 export function forecast(
   size: StoreSize,
@@ -43,18 +43,21 @@ export function forecast(
   return { tables, total: sumOf(Object.values(tables)) };
 }
 
-/** Expired chunks go when those of the next coarser steps are whole, so up to a day more is there. */
+/**
+ * A chunk is deleted only when its chunk in the next coarser tier has expired entirely, which adds up to one
+ * day.
+ */
 const bytesOfSeries = ({ stepMs, chunkMs }: Tier, keptMs: number): number =>
   ((keptMs + DAY_MS / 2) / stepMs) * BYTES.point + ((keptMs + DAY_MS / 2) / chunkMs) * BYTES.chunk;
 
-/** In its first minute a cluster has members, and no numbers yet. */
+/** In its first minute, a cluster has members but no series yet. */
 const seriesIn = ({ series, members }: StoreSize['clusters'][number]): number =>
   Math.max(series, members * FIXED_METRICS);
 
 const seriesOf = ({ members, poolsPerMember }: PlannedCluster): number =>
   members * (FIXED_METRICS + poolsPerMember);
 
-/** Of all clusters together: tables do not tell them apart. */
+/** The rate for all clusters combined, because row counts are per table. */
 function perDay({ rows, clusters }: StoreSize, table: keyof typeof USUAL): number {
   const members = sumOf(clusters.map((cluster) => cluster.members));
   const days = Math.max(0, ...clusters.map(({ firstMs, lastMs }) => (lastMs - firstMs) / DAY_MS));

@@ -1,6 +1,6 @@
 /**
- * The past as the routes read it: the same shapes as the live answers, of another moment. What comes undefined is not there:
- * no such member then.
+ * The interface through which routes read history. Results have the same shapes as the live responses.
+ * Undefined means that the member did not exist at that time.
  */
 import type { Result } from '../result.ts';
 import type { ClusterView } from '../wire/delta.ts';
@@ -15,22 +15,24 @@ type Found<T> = Promise<Result<T, StoreFailure>>;
 
 export type RangeQuery = Omit<ListQuery, 'cluster'>;
 
-/** Of one cluster. Moments are ms since 1970 UTC, and not in the future. */
+/** Reads the history of one cluster. Times are Unix milliseconds and must not be in the future. */
 export type Past = {
-  /** `seq` is 0; of changes and events the last `MAX_CHANGES` and `MAX_EVENTS` up to the moment. Before the first record: an empty cluster. */
+  /**
+   * The view has `seq` 0 and the last `MAX_CHANGES` changes and `MAX_EVENTS` events up to `atMs`. Before the
+   * first record, the cluster is empty.
+   */
   view(atMs: number): Found<{ view: ClusterView; moment: Moment }>;
   detail(member: string, atMs: number): Found<MemberDetail | undefined>;
   hardware(member: string, atMs: number): Found<HardwareAnswer | undefined>;
   instances(member: string, atMs: number): Found<InstancesAnswer | undefined>;
-  /** Of the whole cluster. */
   allInstances(atMs: number): Found<InstancesAnswer>;
-  /** The range that ends at the moment. */
+  /** The range ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): Found<Series | undefined>;
   trails(fromMs: number, toMs: number, nowMs: number, member?: string): Found<Trails | undefined>;
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): Found<Page<RecordedChange> & Rows<RecordedChange>>;
-  /** What the cluster itself told of: events, operations that ended, warnings that came and went. */
+  /** Lifecycle events, finished operations, and the start and end of warnings. */
   occurrences(
     query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): Found<Page<Occurrence> & Rows<Occurrence>>;

@@ -1,16 +1,20 @@
-/** What a cluster's record says last, with which the next run goes on. */
+/** Reads the last recorded state of a cluster, from which the next run resumes. */
 import { type Result, ok } from '../result.ts';
 import { MAX_OPERATIONS } from '../wire/operation.ts';
 import { memberOfLane, VIEW_KINDS, instanceKind } from './facts.ts';
 import type { Fact, HistoryStore, Last, StoreFailure } from './store.ts';
 
 /**
- * Null: nothing has been recorded. `ended`: ids of operations and actions whose end was recorded recently, and which may still be listed.
- * `latestMs`: the latest time that anything was written for, which is after `last` where a clock was ahead.
+ * Null if the cluster has no history. `ended` lists the IDs of operations and actions whose end was recorded
+ * recently and that may still be listed. `latestMs` is the latest timestamp ever written, which is after
+ * `last.atMs` if the clock was ahead.
  */
 export type Holding = { last: Last; latestMs: number; facts: Fact[]; ended: string[] } | null;
 
-/** LXD 6 lists bulk operations for a day after their end; a clock that differs, and one that waits to be written, have room in this. */
+/**
+ * LXD 6 lists bulk operations for a day after they end. The extra hour allows for clock skew and delayed
+ * writes.
+ */
 const LISTED_WITHIN_MS = 25 * 3_600_000;
 
 const KINDS = [...VIEW_KINDS, 'server', 'hardware', 'lane'];

@@ -1,4 +1,4 @@
-/** Makes a history of what `export.ts` wrote: all of it, or nothing where anything is wrong with it. */
+/** Imports the output of `export.ts` in a single transaction. */
 import { sql } from 'kysely';
 import { writeHistory } from './open.ts';
 import type { Place } from './place.ts';
@@ -9,14 +9,13 @@ import { StoreError, attempt } from './sql/store-error.ts';
 import type { Sql } from './sql/tables.ts';
 import type { Stored } from './store.ts';
 
-/** Rows written at a time. */
 const ROWS = 500;
 
 export type Row = Record<string, unknown>;
 
 /**
- * Into a history that is not there yet, or holds nothing: otherwise `conflict`. What is wrong with the lines is told with the
- * number of the line. Gives the number of rows.
+ * Fails with `conflict` unless the target is new or empty. Errors in the input include the line number.
+ * Returns the number of rows.
  */
 export const importHistory = (place: Place, lines: AsyncIterable<string>): Stored<number> =>
   attempt(() =>
@@ -34,7 +33,7 @@ export async function requireEmpty(db: Sql): Promise<void> {
   for (const table of Object.keys(EXPORTED)) {
     const { rows } = await sql`select 1 from ${sql.table(table)} limit 1`.execute(db);
     if (rows.length > 0)
-      throw new StoreError('conflict', 'there is a history already: only an empty one can be imported into');
+      throw new StoreError('conflict', 'the database already contains history; use an empty database');
   }
 }
 
@@ -51,14 +50,14 @@ async function importLines(db: Sql, lines: AsyncIterable<string>): Promise<numbe
     const value = jsonOf(line, number);
     if (number === 1) {
       if (!Header.safeParse(value).success)
-        throw wrong(number, 'this is no export of a history, or one of a newer Rollcall');
+        throw wrong(number, 'not a history export, or exported by a newer Rollcall');
       continue;
     }
-    if (ended) throw wrong(number, 'there is more after the end');
+    if (ended) throw wrong(number, 'unexpected data after the footer');
     const footer = Footer.safeParse(value);
     if (footer.success) {
       if (footer.data.rows !== count)
-        throw wrong(number, `${footer.data.rows} rows were written, ${count} are here`);
+        throw wrong(number, `expected ${footer.data.rows} rows, found ${count}`);
       ended = true;
       continue;
     }
@@ -68,7 +67,7 @@ async function importLines(db: Sql, lines: AsyncIterable<string>): Promise<numbe
     waiting.rows.push(row);
     count += 1;
   }
-  if (!ended) throw wrong(number + 1, 'it ends too early');
+  if (!ended) throw wrong(number + 1, 'unexpected end of file');
   await flush();
   return count;
 }
@@ -77,19 +76,19 @@ function jsonOf(line: string, number: number): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw wrong(number, 'this is no JSON');
+    throw wrong(number, 'invalid JSON');
   }
 }
 
 function rowOf(value: unknown, number: number): { table: ExportedTable; row: Row } {
   const line = Line.safeParse(value);
-  if (!line.success) throw wrong(number, 'this is no row');
+  if (!line.success) throw wrong(number, 'not a valid row');
   const { table } = line.data;
-  if (!isExportedTable(table)) throw wrong(number, `there is no table "${table}"`);
+  if (!isExportedTable(table)) throw wrong(number, `unknown table "${table}"`);
   const row = EXPORTED[table].safeParse(line.data.row);
   if (row.success) return { table, row: toKept(row.data) };
   const [issue] = row.error.issues;
-  throw wrong(number, `${table}: ${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'wrong'}`);
+  throw wrong(number, `${table}: ${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid'}`);
 }
 
 const toKept = (row: Row): Row =>
@@ -100,12 +99,12 @@ async function insert(db: Sql, table: ExportedTable, rows: readonly Row[], numbe
     await insertRows(db, table, rows);
   } catch (error) {
     if (isConstraint(error))
-      throw wrong(number, `${table}: a row that is there twice at this line or up to ${ROWS} before it`);
+      throw wrong(number, `${table}: duplicate row on this line or in the ${ROWS} lines before it`);
     throw error;
   }
 }
 
-/** All with the same columns. */
+/** All rows must have the same columns. */
 export async function insertRows(db: Sql, table: string, rows: readonly Row[]): Promise<void> {
   const columns = Object.keys(rows[0] ?? {});
   const names = sql.join(columns.map((name) => sql.ref(name)));
@@ -115,7 +114,7 @@ export async function insertRows(db: Sql, table: string, rows: readonly Row[]): 
   }
 }
 
-/** Whether a row was refused for what is there already: by SQLite, or by PostgreSQL. */
+/** Detects a constraint violation, such as a duplicate key, in SQLite or PostgreSQL. */
 const isConstraint = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && /^(?:SQLITE_CONSTRAINT|23)/.test(String(error.code));
 

@@ -1,4 +1,7 @@
-/** The instances of every member as facts. There are thousands, so they are gone through only when they were read anew. */
+/**
+ * Tracks each member's instances as facts. There can be thousands, so they are compared only when a new list
+ * has been fetched.
+ */
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { instanceKind, instanceName, memberOfInstanceKind } from './facts.ts';
@@ -11,7 +14,7 @@ export type ListedInstances = Iterable<Instance>;
 export type InstanceLedgers = {
   hear(snapshot: ClusterSnapshot, all: () => ListedInstances | null): void;
   dropMember(member: string, fromMs: number): void;
-  /** Takes of these facts what are instances, in place of all that is known. */
+  /** Replaces the current state with the instance facts among `facts`. */
   restore(facts: readonly Fact[]): void;
 };
 

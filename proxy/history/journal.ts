@@ -1,15 +1,19 @@
-/** What is to be written, in batches, one after the other, for as long as it takes. Holds a bounded part of it while writing fails. */
+/**
+ * Queues records and writes them in sequential batches, retrying until each succeeds. The queue is bounded
+ * while writes fail.
+ */
 import type { RecordedChange } from '../wire/change.ts';
 import type { Batch, Fact, HistoryStore, NewOccurrence, Sample, StoreFailure } from './store.ts';
 
-/** What comes this close together is written together. */
 const GATHER_MS = 200;
-/** While nothing happens, this often it is written that nothing did. */
+/** An empty batch is written at this interval, to record that the cluster was still being observed. */
 const HEARTBEAT_MS = 10_000;
 const RETRY_MS = 2000;
-/** A write that takes this long is as good as one that failed: nobody knows whether it will end. */
+/** A write that takes longer is reported as failed, because it may never complete. */
 const HANGS_AFTER_MS = 10_000;
-/** What is held while writing fails. Samples go first: a gap in a curve is seen to be one. */
+/**
+ * Queue limits while writes fail. Samples are dropped first, because a gap in a chart is easy to recognize.
+ */
 const MAX_HELD = 50_000;
 const MAX_HELD_SAMPLES = 50_000;
 
@@ -24,23 +28,25 @@ export type JournalDeps = {
   store: Pick<HistoryStore, 'write'>;
   cluster: string;
   run: string;
-  /** A batch was written that vouches for everything up to then. */
+  /** Called after a successful write. The history is complete up to `atMs`. */
   onWritten(atMs: number): void;
   onFailure(failure: StoreFailure): void;
-  /** What was held is gone, for there was too much of it or the store is another one: it has to be read to know what it holds. */
+  /**
+   * Called when the queue was discarded because it overflowed or the store was replaced. The caller must read
+   * the store again to learn its state.
+   */
   onOverflow(): void;
 };
 
 export type Journal = {
-  /** Everything up to `atMs` was seen, and this is what came of it. */
+  /** Queues the entries that result from all observations up to `atMs`. */
   add(atMs: number, entries: Partial<Entries>): void;
-  /** The record begins at this time, whatever was written for earlier ones. */
+  /** Sets the start of the history, even if records with earlier times exist. */
   begin(atMs: number): void;
-  /** What is written next follows a record that ended then; undefined: there is none. */
+  /** Sets the end of the previous run's history, or undefined if there is none. */
   follow(atMs: number | undefined): void;
-  /** Resolves once all has been written, or writing has failed. */
+  /** Resolves when the queue has been written or the write has failed. */
   flush(): Promise<void>;
-  /** Whether a write is under way, of which it is not known yet how it ends. */
   busy(): boolean;
   stop(): void;
 };
@@ -50,7 +56,7 @@ const nothing = (): Entries => ({ facts: [], changes: [], occurrences: [], sampl
 const joined = <T>(list: T[], more: readonly T[] | undefined): T[] =>
   more === undefined || more.length === 0 ? list : [...list, ...more];
 
-export const HANGING: StoreFailure = { kind: 'busy', message: 'the disk or the database does not answer' };
+export const HANGING: StoreFailure = { kind: 'busy', message: 'the disk or database is not responding' };
 
 export function createJournal(deps: JournalDeps): Journal {
   const { store, cluster, run, onWritten, onFailure, onOverflow } = deps;
@@ -92,7 +98,7 @@ export function createJournal(deps: JournalDeps): Journal {
       if (written.error.kind === 'forgotten') startAnew();
       return;
     }
-    // After an overflow it is another one, or none, that is waited for.
+    // After an overflow, `batch` is null or a newer batch.
     if (batch === next) batch = null;
     writtenMs = next.atMs;
     onWritten(next.atMs);
@@ -108,7 +114,7 @@ export function createJournal(deps: JournalDeps): Journal {
   const drop = (): void => {
     held = nothing();
     batch = null;
-    // What is gone is not vouched for.
+    // Do not mark the period of the dropped entries as recorded.
     seenMs = null;
     onOverflow();
   };

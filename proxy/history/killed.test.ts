@@ -8,6 +8,6 @@ beforeEach(async () => {
 });
 afterEach(() => scratch.dispose());
 
-// killed.slow.test.ts does it many more times.
+// killed.slow.test.ts repeats this with many more kills.
 test('a writer that is killed loses nothing that it acknowledged, and writes nothing twice', () =>
   expectNothingLost(scratch.path('rollcall.db'), [4, 11]));

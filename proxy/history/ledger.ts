@@ -1,4 +1,4 @@
-/** The facts of one kind that hold, as they were written last: says which are new. */
+/** Remembers the last written value of each fact of one kind, so that only changes are emitted. */
 import { isDeepStrictEqual } from 'node:util';
 import type * as z from 'zod/mini';
 import type { Fact, Json } from './store.ts';
@@ -8,11 +8,11 @@ export type Ledger<T extends Json> = {
   kind: string;
   get(name: string): T | undefined;
   names(): string[];
-  /** Emits the fact where it says anything else than the one that holds; gives whether it does. */
+  /** Emits a fact if the value has changed. Returns true if it has. */
   put(name: string, fromMs: number, value: T): boolean;
-  /** From now on there is no such thing. */
+  /** Emits a null fact, which marks the entity as deleted from `fromMs`. */
   drop(name: string, fromMs: number): void;
-  /** A fact of this kind that holds, as the store has it. */
+  /** Loads a fact from the store without emitting it. */
   restore(fact: Fact): void;
   clear(): void;
 };
@@ -22,7 +22,7 @@ export function createLedger<T extends Json>(
   schema: z.ZodMiniType<T>,
   emit: (fact: Fact) => void,
 ): Ledger<T> {
-  /** Undefined: it could not be read, and is only known to be there. */
+  /** An undefined value means that the fact exists but failed to parse. */
   const held = new Map<string, T | undefined>();
   return {
     kind,
@@ -30,7 +30,7 @@ export function createLedger<T extends Json>(
     names: () => [...held.keys()],
     put(name, fromMs, value) {
       const known = held.get(name);
-      // The newer of two that say the same is in use elsewhere, too.
+      // Store the new object even if it is equal: other code references it too, so the old one can be freed.
       held.set(name, value);
       if (isDeepStrictEqual(known, value)) return false;
       emit({ kind, name, fromMs, value });
@@ -40,7 +40,7 @@ export function createLedger<T extends Json>(
       if (held.delete(name)) emit({ kind, name, fromMs, value: null });
     },
     restore(fact) {
-      // That it can't be read was told when it was recalled.
+      // Parse errors were already reported when the state was loaded.
       held.set(fact.name, readRow(schema, fact, []));
     },
     clear: () => held.clear(),

@@ -25,7 +25,7 @@ async function end(holder: ChildProcess): Promise<void> {
   await once(holder, 'close');
 }
 
-/** Another process that tries to take the lock, and what came of it. */
+/** Starts another process that tries to acquire the lock, and returns its output. */
 async function another(): Promise<{ holder: ChildProcess; said: string }> {
   const holder = spawn(process.execPath, [HOLDER, dir], { stdio: ['pipe', 'pipe', 'inherit'] });
   holders.push(holder);

@@ -1,8 +1,8 @@
 /**
- * One process writes to a data directory. What says so is a lock that the system takes back when the process ends, in
- * whatever way: a file that merely names a process would outlive a power cut, and in containers the same small numbers
- * come back. The lock is SQLite's own, on a file beside the history, as its locks work on every system; the number of
- * the process that holds it stands in the header of that file, where everybody can read it.
+ * Ensures that only one process writes to a data directory. The operating system releases the lock however
+ * the process exits. A PID file would survive a power failure, and containers reuse the same low PIDs. This
+ * uses SQLite's locking, which works on every platform, on a file next to the history. The holder's PID is
+ * stored in that file's header.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,15 +11,15 @@ import { err, ok, type Result } from '../result.ts';
 
 export type Lock = { release(): void };
 
-/** `unavailable`: no lock can be had here, as of a directory that is read-only or a disk that is full. `message` is for people. */
+/** `unavailable` means that locking is impossible, for example in a read-only directory or on a full disk. */
 export type LockRefusal = { kind: 'held'; pid: number } | { kind: 'unavailable'; message: string };
 
 export const lockFile = (dataDir: string): string => join(dataDir, 'rollcall.lock');
 
-/** A database that nobody refers to is closed when its memory is reclaimed, and its lock would be gone with it. */
+/** Keeps a reference to each database. Garbage collection would otherwise close it and release the lock. */
 const HELD = new Set<Database.Database>();
 
-/** Takes the lock of a data directory, which is made if it is missing. */
+/** Locks the data directory, creating it if necessary. */
 export function takeLock(dataDir: string, pid: number): Result<Lock, LockRefusal> {
   let file: Database.Database | undefined;
   try {
@@ -35,8 +35,10 @@ export function takeLock(dataDir: string, pid: number): Result<Lock, LockRefusal
   }
 }
 
-/** Begins to write and goes no further, which keeps out all other writers. Its number has to be written before, so
- *  somebody else may come in between: then once more. */
+/**
+ * Leaves a write transaction open, which blocks all other writers. The PID must be committed first, so the
+ * loop retries if another process gets in between.
+ */
 function hold(file: Database.Database, pid: number): void {
   for (;;) {
     file.exec('BEGIN IMMEDIATE');
@@ -57,7 +59,7 @@ function holderOf(file: Database.Database): number {
   return Number(file.pragma('user_version', { simple: true }));
 }
 
-/** Who holds it may be about to write down its number, which keeps out readers too. */
+/** The holder may be writing its PID, which briefly blocks readers too. */
 function patientlyHolderOf(file: Database.Database): number {
   file.pragma('busy_timeout = 2000');
   return holderOf(file);

@@ -1,6 +1,6 @@
 /**
- * Moves a history from SQLite to PostgreSQL while it goes on being recorded. Both are compared a page of rows at a time, and what differs is
- * copied; so that it does not matter what was copied before, and what has changed since.
+ * Moves the history from SQLite to PostgreSQL while recording continues. The two are compared page by page
+ * and only differing pages are copied, so the move can be repeated or resumed.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
@@ -13,15 +13,16 @@ import { StoreError, attempt } from './sql/store-error.ts';
 import { KEYS, type Sql } from './sql/tables.ts';
 import type { Stored } from './store.ts';
 
-/** Rows compared at a time. */
 const ROWS = 1000;
-/** What is recorded while the first comparison takes longer is copied by a second one, which is faster. */
+/**
+ * If the first pass takes longer than this, a faster second pass copies the rows recorded in the meantime.
+ */
 const QUICK_MS = 5000;
 
-/** So many rows were the same in both, as they were at `atMs`. */
+/** The number of rows, which were identical in both databases as of `atMs`. */
 export type Moved = { rows: number; atMs: number };
 
-/** Into a database that holds no history, or one that was moved there and is not used yet: otherwise `conflict`. */
+/** Fails with `conflict` unless the target is empty or contains only an unused copy from an earlier move. */
 export const moveHistory = (from: string, to: PostgresPlace, now: () => number): Stored<Moved> =>
   attempt(() =>
     writeHistory(to, async (copy) => {
@@ -44,7 +45,7 @@ async function begin(copy: Sql): Promise<void> {
   await sql`update format set copy = 'begun'`.execute(copy);
 }
 
-/** Gives the number of rows. */
+/** Returns the number of rows. */
 async function copyAll(original: Sql, copy: Sql): Promise<number> {
   let count = 0;
   for (const [table, keys] of Object.entries(KEYS)) count += await copyTable(original, copy, table, keys);
@@ -65,7 +66,7 @@ async function copyTable(original: Sql, copy: Sql, table: string, keys: readonly
     const rows = (await read(original, after, ROWS)).map(asKept);
     const last = rows.length < ROWS ? undefined : rows.at(-1);
     const page = last === undefined ? after : sql<SqlBool>`${after} and (${columns}) <= (${valuesOf(last)})`;
-    // One more would be one too many.
+    // Read one extra row to detect surplus rows in the copy.
     const isCopied = async () => isDeepStrictEqual(await read(copy, page, ROWS + 1), rows);
     if (!(await isCopied())) {
       await copy.transaction().execute(async (trx) => {
@@ -73,7 +74,7 @@ async function copyTable(original: Sql, copy: Sql, table: string, keys: readonly
         await insertRows(trx, table, rows);
       });
       if (!(await isCopied()))
-        throw new StoreError('failed', `${table}: it keeps other rows than it was given`);
+        throw new StoreError('failed', `${table}: the copied rows differ from the original`);
     }
     count += rows.length;
     if (last === undefined) return count;
@@ -81,6 +82,5 @@ async function copyTable(original: Sql, copy: Sql, table: string, keys: readonly
   }
 }
 
-/** As PostgreSQL keeps it. */
 const asKept = (row: Row): Row =>
   Object.fromEntries(Object.entries(row).map(([name, value]) => [name, withoutNul(value)]));

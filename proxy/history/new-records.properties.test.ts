@@ -19,7 +19,7 @@ import { VerdictLane } from './stored/lanes.ts';
 import { readRow } from './stored/read.ts';
 import { openMemory } from './testing/memory-store.ts';
 
-/** What of a snapshot is kept as it was, however old: all but figures that move with every read. */
+/** The parts of a snapshot that are stored exactly: all except the values that change with every poll. */
 const steadyOf = (snapshot: ClusterSnapshot) => {
   const { observedAtMs: nowMs, cluster, leadership, groups, parts, members, warnings } = snapshot;
   const part = (name: keyof typeof parts) => {
@@ -48,7 +48,7 @@ const steadyOf = (snapshot: ClusterSnapshot) => {
   };
 };
 
-/** Writes a history down, in one go or with a new start of the recorder in the middle. */
+/** Records the snapshots, optionally restarting the recorder partway through. */
 async function recorded(history: readonly ClusterSnapshot[], restartAt: number) {
   const store = openMemory();
   const make = () =>
@@ -88,7 +88,7 @@ async function recorded(history: readonly ClusterSnapshot[], restartAt: number) 
   return { store, past };
 }
 
-/** A scene that has not been heard yet is no sight of anything, and nothing is kept of it. */
+/** Snapshots from before the first poll are not recorded. */
 const heard = (history: readonly ClusterSnapshot[]): ClusterSnapshot[] =>
   history.filter(({ parts }) => parts.members.status !== 'pending');
 

@@ -1,4 +1,7 @@
-/** Turns what the board shows into facts and occurrences: only what has become different, and looks at no more than it must. */
+/**
+ * Converts cluster views to facts and events. Emits only changes, and skips data that the delta shows to be
+ * unchanged.
+ */
 import * as z from 'zod/mini';
 import { verdictOf } from '../domain/diff.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
@@ -29,34 +32,40 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './store
 import { WarningFact } from './stored/warning.ts';
 import { memberWarnedOf } from '../domain/warning.ts';
 
-/** What is known of single members beyond the view. */
+/** Provides the member data that is not part of the view. */
 export type Depth = {
   detail(member: string): MemberDetail | undefined;
   hardware(member: string): HardwareAnswer | undefined;
-  /** Of the whole cluster; null: not known. */
+  /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
 };
 
-/** Warnings are read this seldom at the most: one that is not much older than that began when LXD says it did. */
+/**
+ * The longest delay before a poll finds a new warning. If LXD's first-seen time is within it, that time is
+ * used as the start.
+ */
 const WARNING_DELAY_MS = 120_000;
 const beganAtMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
   firstSeenAtMs !== null && firstSeenAtMs <= nowMs && nowMs - firstSeenAtMs < WARNING_DELAY_MS
     ? firstSeenAtMs
     : nowMs;
 
-/** Rings that fail at one member and not at the next would turn with every answer. */
+/**
+ * Minimum interval between `rings` facts. A slow poll that fails for only some members would otherwise change
+ * status with every response.
+ */
 const RINGS_EVERY_MS = 30_000;
 
 export type NewRecords = { facts: Fact[]; occurrences: NewOccurrence[] };
 
 export type Chronicle = {
   /**
-   * Facts that hold in the store, so that they are not written again; everything is looked at with the next view. `ended`: operations and actions
-   * whose end is in the store.
+   * Loads the current facts from the store so that they are not written again. The next view is compared in
+   * full. `ended` lists the operations and actions whose end is already stored.
    */
   restore(facts: readonly Fact[], ended?: readonly string[]): void;
   hear(view: ClusterView, delta: Delta): NewRecords;
-  /** What has become of these members beyond the view. */
+  /** Returns facts for the changed details and hardware of these members. */
   look(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
 };
 
@@ -90,7 +99,10 @@ export function createRecordWriter(depth: Depth): Chronicle {
   let isFirst = true;
   let knowsWarnings = false;
   let ringsAtMs = Number.NEGATIVE_INFINITY;
-  /** By name, what was last recorded of that which changes by time alone: it is looked at with every view. */
+  /**
+   * The last recorded state of each member that can change through time alone, and so must be checked on
+   * every view.
+   */
   const lastSeen = new Map<string, MemberLane & { isFresh: boolean }>();
 
   const hearMembers = (snapshot: ClusterSnapshot, delta: Delta): void => {
@@ -128,7 +140,10 @@ export function createRecordWriter(depth: Depth): Chronicle {
       instances.dropMember(name, nowMs);
     }
   };
-  /** No list has been read in this run: who was a member in the last one may be one still, and nobody has seen how it is. */
+  /**
+   * No member list has been fetched in this run. Members from the previous run may still exist, so mark their
+   * status as unknown.
+   */
   const loseSight = ({ observedAtMs: nowMs }: ClusterSnapshot): void => {
     for (const name of members.names()) lanes.put(memberLane(name), nowMs, { status: null, ours: 'unknown' });
   };
@@ -146,11 +161,11 @@ export function createRecordWriter(depth: Depth): Chronicle {
     for (const warning of list) {
       const was = warnings.get(warning.uuid);
       warnings.put(warning.uuid, nowMs, warningFact(warning, was));
-      // What there was when the record began, began before it.
+      // Warnings in the first list started before recording did.
       if (was === undefined && knowsWarnings) tell('began', warning, beganAtMs(warning, nowMs));
     }
     knowsWarnings = true;
-    // A list that is full may have left it out.
+    // The list may be truncated, so a missing warning may still be active.
     if (list.length >= MAX_WARNINGS) return found;
     const here = new Set(list.map(({ uuid }) => uuid));
     for (const uuid of warnings.names()) {
@@ -189,7 +204,7 @@ export function createRecordWriter(depth: Depth): Chronicle {
       if (delta.operations !== null || isFirst) {
         occurrences.push(...operations.ended(snapshot.operations, snapshot.observedAtMs));
       }
-      // Nothing has been heard in this run: what is shown is what was known before.
+      // The first poll has not completed, so the view still shows data from the previous run.
       if (snapshot.parts.members.status === 'pending') {
         isFirst = true;
         return { facts: emitted(), occurrences };

@@ -1,4 +1,6 @@
-/** What of a step from one view to the next is an occurrence: events that were heard, and operations and actions that have ended. */
+/**
+ * Extracts history events from a view update: lifecycle events, and operations and actions that have ended.
+ */
 import type { ActionRun } from '../wire/action.ts';
 import type { Delta } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
@@ -9,7 +11,7 @@ import type { NewOccurrence } from './store.ts';
 
 const MEMBER_PATH = '/1.0/cluster/members/';
 
-/** The member that an event is about, or else the one that acted. */
+/** Returns the member that the event is about, or else the member on which it occurred. */
 function memberOf({ source, subject, location }: LifecycleEvent): string | null {
   return source.startsWith(MEMBER_PATH) && subject !== '' ? subject : location;
 }
@@ -23,9 +25,12 @@ export const heardIn = ({ events }: Pick<Delta, 'events'>): NewOccurrence[] =>
   }));
 
 export type OperationWatch = {
-  /** Ends that an earlier run has recorded: LXD may list these operations for some time more. */
+  /** Marks operations whose end an earlier run recorded. LXD may still list them. */
   recorded(ids: readonly string[]): void;
-  /** Takes the list as it is now; gives those that have ended since. One that is gone unseen is as it was seen last. */
+  /**
+   * Returns the operations that have ended since the previous list. An operation that disappeared is returned
+   * in its last known state.
+   */
   ended(list: readonly Operation[], nowMs: number): NewOccurrence[];
 };
 
@@ -42,7 +47,7 @@ export function createOperationWatch(): OperationWatch {
       const ended = list.filter(
         (operation) => isFinal(operation) && !final.has(operation.id) && !earlier.has(operation.id),
       );
-      // A list that is full may have left it out.
+      // The list may be truncated, so a missing operation may still be running.
       const gone =
         list.length >= MAX_OPERATIONS ? [] : [...underWay.values()].filter(({ id }) => !here.has(id));
       underWay = new Map(

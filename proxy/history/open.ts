@@ -1,4 +1,4 @@
-/** Opens a history, wherever it is kept, from outside of the proxy that records it. */
+/** Opens a SQLite or PostgreSQL history from outside the proxy that records it. */
 import { ok } from '../result.ts';
 import type { Place, PostgresPlace } from './place.ts';
 import { openPostgres } from './postgres.ts';
@@ -12,7 +12,7 @@ import type { HistoryStore, Stored } from './store.ts';
 export const openStore = async (place: Place): Stored<HistoryStore> =>
   typeof place === 'string' ? openSqlite(place) : ok(openPostgres(place));
 
-/** Reads it as it is at the beginning, whatever is recorded meanwhile. Throws where there is none, or none that this version writes. */
+/** Runs `work` on a consistent snapshot. Throws if the history is missing or not in the current format. */
 export async function readHistory<T>(place: Place, work: (db: Sql) => Promise<T>): Promise<T> {
   if (typeof place !== 'string')
     return usePostgres(place, 'read', (db) => db.transaction().setAccessMode('read only').execute(work));
@@ -25,7 +25,7 @@ export async function readHistory<T>(place: Place, work: (db: Sql) => Promise<T>
   }
 }
 
-/** Writes all of it, and makes it where there is none. */
+/** Opens the history for a bulk write, creating it if necessary. */
 export async function writeHistory<T>(place: Place, work: (db: Sql) => Promise<T>): Promise<T> {
   if (typeof place !== 'string') return usePostgres(place, 'replace', work);
   const { database, sql } = connect(place);
@@ -36,7 +36,7 @@ export async function writeHistory<T>(place: Place, work: (db: Sql) => Promise<T
   }
 }
 
-/** However long it takes: somebody waits for it who can end it. */
+/** Uses no query timeout, because the user who runs the command can interrupt it. */
 async function usePostgres<T>(place: PostgresPlace, use: Use, work: (db: Sql) => Promise<T>): Promise<T> {
   const db = connectPostgres(place, {
     most: 1,

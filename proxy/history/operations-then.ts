@@ -1,22 +1,22 @@
-/** The operations of a moment, from those that ended around it. Pure. */
+/** Reconstructs the operation list at a past time from the operations that ended around it. */
 import type { Occurrence } from '../wire/occurrence.ts';
 import { MAX_OPERATIONS, type Operation } from '../wire/operation.ts';
 import { compareOperations, isFinal } from '../domain/operation.ts';
 
-/** For how long one that has ended stays in sight, as on the live board. */
+/** How long a finished operation stays listed. Matches the live dashboard. */
 const ENDED_KEPT_MS = 30_000;
 const FAILED_KEPT_MS = 5 * 60_000;
 
 export type Around = {
-  /** Those that had ended by the moment. */
+  /** Operations that had ended by the requested time. */
   before: readonly Occurrence[];
-  /** Those that ended after it. */
+  /** Operations that ended after the requested time. */
   after: readonly Occurrence[];
-  /** Those that go on now. */
+  /** Operations that are running now. */
   now: readonly Operation[];
 };
 
-/** As it was before it ended. Which progress it had made is not kept. */
+/** Returns the operation as it was while running. Progress is not stored. */
 const running = (operation: Operation): Operation => ({
   ...operation,
   status: 'Running',

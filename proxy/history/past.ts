@@ -1,4 +1,4 @@
-/** The past of one cluster, read back from the store in the shapes of the present. */
+/** Reads the history of one cluster and returns it in the shapes of the live API. */
 import { type Result, ok } from '../result.ts';
 import { assess } from '../domain/assess.ts';
 import { MAX_CHANGES } from '../wire/change.ts';
@@ -22,27 +22,30 @@ import type { Unreadable } from './stored/read.ts';
 import { type Renaming, blindSpotsOf, trailsOf } from './trails.ts';
 import { sawNothing } from '../domain/recording-gap.ts';
 
-/** A number this old still stands beside the time it is of; what is kept longest is in steps of 15 min. */
+/** Maximum age of a sample shown for a given time. The coarsest tier has 15 min steps. */
 const READING_WITHIN_MS = 20 * 60_000;
-/** The recorder writes at least each 10 s; when it has not for this long, what went on since is not recorded. */
+/**
+ * The recorder writes at least every 10 s. After this long without a write, the time since then counts as a
+ * data gap.
+ */
 const UNWRITTEN_AFTER_MS = 30_000;
-/** Operations that failed stay in sight for 5 min. */
+/** Failed operations stay listed for 5 min. */
 const ENDED_WITHIN_MS = 5 * 60_000;
 const MAX_RENAMINGS = 100;
 
 export type PastDeps = {
   store: HistoryStore;
   cluster: string;
-  /** The cluster of which nothing is known. */
+  /** Returns a snapshot without any data. */
   empty(atMs: number): ClusterSnapshot;
-  /** Operations that are under way now: of those that will have been, none has been recorded yet. */
+  /** Operations that are running now. They are not stored until they end. */
   underWay(): readonly Operation[];
-  /** With every answer: what of it this version can't read; mostly nothing. */
+  /** Called on every read with the rows that this version cannot parse, usually none. */
   onUnreadable(rows: readonly Unreadable[]): void;
   now(): number;
 };
 
-/** Ends the work with the first failure, so that what follows can be written as if there were none. */
+/** Aborts a read at the first store failure, so that each step does not have to check its result. */
 class Failed extends Error {
   readonly failure: StoreFailure;
   constructor(failure: StoreFailure) {
@@ -67,7 +70,7 @@ async function found<T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>
 }
 
 export function createPast({ store, cluster, empty, underWay, onUnreadable, now }: PastDeps): Past {
-  /** What `make` makes. It puts down in `unreadable` what this version can't read of what it needs. */
+  /** Runs `make` and reports the unreadable rows that it collects. */
   const answer = <T>(make: (unreadable: Unreadable[]) => Promise<T>): Promise<Result<T, StoreFailure>> =>
     found(async () => {
       const unreadable: Unreadable[] = [];
@@ -84,11 +87,11 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
     return rows.items;
   };
 
-  /** What is not recorded at the end of the record, because it can't be written at present. */
+  /** Returns an open data gap at the end of the history if writes have stopped. */
   const unwritten = (lastMs: number): BlindSpot[] =>
     now() - lastMs > UNWRITTEN_AFTER_MS ? [{ fromMs: lastMs + 1, toMs: null, cause: 'not-recorded' }] : [];
 
-  /** Of the moment: what it is worth, and the facts of these kinds. */
+  /** Returns the facts of these kinds at `atMs`, and whether that time was recorded. */
   const atMoment = async (
     atMs: number,
     kinds: readonly string[],
@@ -137,7 +140,10 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
     return operationsThen({ before, after, now: underWay() }, atMs);
   };
 
-  /** What `make` makes of the facts of one that was a member at the moment, and of those that are about no member. */
+  /**
+   * Calls `make` with the member's facts and the cluster-wide facts. Returns undefined if the member did not
+   * exist at `atMs`.
+   */
   const ofMember = <T>(
     member: string,
     atMs: number,
@@ -179,7 +185,10 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
         moment: { ...moment, unreadable: unreadable.length },
       };
     });
-  /** Why the cluster was at the level that it had first: no change within the range tells of that. */
+  /**
+   * Adds the verdict sentence to the first known level, because no change within the range explains that
+   * level.
+   */
   const withSentence = async (levels: Trails['levels']): Promise<Trails['levels']> => {
     const index = levels.findIndex(({ level }) => level !== 'unknown');
     const first = levels[index];

@@ -1,16 +1,16 @@
-/** Which history is used where there are two: that of a file, and a database that the settings name. */
+/** Chooses between an existing history file and a configured PostgreSQL database. */
 import { existsSync } from 'node:fs';
 import { readHistory } from './open.ts';
 import { type Place, type PostgresPlace, historyFile, placeOf } from './place.ts';
 import { inTime } from './recall.ts';
 import { attempt } from './sql/store-error.ts';
 
-/** `passedOver`: the database of the settings, which has no history, while there is one in the file. */
+/** `ignoredDatabase` is set if the file is used because the configured database has no history. */
 export type PlaceInUse = { place: Place; passedOver: PostgresPlace | null };
 
 /**
- * `DATABASE_URL` may have been set for another program. So a database without a history takes the place of a file that has one only
- * when that was moved there: until then the past would seem to be lost.
+ * `DATABASE_URL` may be set for another program. An existing file therefore stays in use until its history
+ * has been moved to the database. Otherwise the history would appear to be lost.
  */
 export async function placeInUse(settings: Parameters<typeof placeOf>[0]): Promise<PlaceInUse> {
   const place = placeOf(settings);

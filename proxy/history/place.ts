@@ -1,24 +1,23 @@
-/** Where a history is kept. */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The path of a file of SQLite, or a database of PostgreSQL. */
+/** A SQLite file path or a PostgreSQL database. */
 export type Place = string | PostgresPlace;
 
-/** Holds a password, and maybe a key: never log it whole. */
+/** Contains a password and possibly a private key. Never log the whole object. */
 export type PostgresPlace = {
-  /** A name, an address, or the directory of a socket. */
+  /** A host name, an IP address or a Unix socket directory. */
   host: string;
   port: number;
   database: string;
   user: string;
-  /** Null: none is needed, or it is in PGPASSWORD, as for PostgreSQL's own programs. */
+  /** Null if no password is needed or it is in PGPASSWORD. */
   password: string | null;
-  /** Null: nothing is encrypted. */
+  /** Null for an unencrypted connection. */
   tls: PostgresTls | null;
 };
 
-/** PEM; null: there is none. `check`: what has to be right about the certificate of the server. */
+/** `check` selects how the server certificate is verified. */
 export type PostgresTls = {
   check: 'name' | 'authority' | 'nothing';
   caPem: string | null;
@@ -26,11 +25,10 @@ export type PostgresTls = {
   keyPem: string | null;
 };
 
-/** Of these settings. */
 export const placeOf = ({ store, dataDir }: { store: PostgresPlace | null; dataDir: string }): Place =>
   store ?? historyFile(dataDir);
 
-/** As people are told of it: without the password. */
+/** Formats the location for display, without the password. */
 export function nameOfPlace(place: Place): string {
   if (typeof place === 'string') return place;
   const { host, port, database, user } = place;
@@ -39,10 +37,10 @@ export function nameOfPlace(place: Place): string {
   return `postgres://${user}@${server}:${port}/${database}${isSocket ? `?host=${host}` : ''}`;
 }
 
-/** The file of the history in a data directory. SQLite has two more beside it, `-wal` and `-shm`, while it is open. */
+/** While this file is open, SQLite also creates `-wal` and `-shm` files next to it. */
 export const historyFile = (dataDir: string): string => join(dataDir, 'rollcall.db');
 
-/** What it and the two beside it take, bytes; what is not there takes none. */
+/** Total size of the database file and its `-wal` and `-shm` files. Missing files count as 0. */
 export const bytesOnDisk = (path: string): number =>
   [path, `${path}-wal`, `${path}-shm`]
     .map((each) => statSync(each, { throwIfNoEntry: false })?.size ?? 0)

@@ -1,6 +1,7 @@
 /**
- * The history in a database of PostgreSQL. Opening it never fails: while the database can't be reached, every call says so, and tries
- * again. Of several Rollcalls that use one database the one records that has the lease for it; see `proxy/peers`.
+ * The PostgreSQL store. Opening never fails: while the database is unreachable, each call tries to reconnect
+ * and returns an error. If several proxies share the database, only the lease holder records. See
+ * `proxy/peers`.
  */
 import type { PostgresPlace } from './place.ts';
 import { connectPostgres } from './sql/postgres.ts';
@@ -11,9 +12,8 @@ import { createSqlStore } from './sql/store.ts';
 import { StoreError } from './sql/store-error.ts';
 import type { HistoryStore } from './store.ts';
 
-/** Pages read at once, and notes and the like are written. */
+/** Pool size for reads and small writes such as notes. */
 const CONNECTIONS = 6;
-/** A server that takes longer for one statement is as good as gone. */
 const WITHIN_MS = 15_000;
 
 export function openPostgres(place: PostgresPlace): HistoryStore {
@@ -25,14 +25,14 @@ export function openPostgres(place: PostgresPlace): HistoryStore {
       prepare: (client) => prepare(client, 'keep'),
     });
   const db = connect(CONNECTIONS);
-  /** Recording does not wait for pages. */
+  /** A separate connection, so that recording never waits for reads. */
   const recorder = connect(1);
-  /** One batch after the other: who has to wait for a connection is refused after a while. */
+  /** Batches are queued here, because waiting for a pool connection would time out. */
   let last = Promise.resolve();
   return createSqlStore(db, {
     bytes: () => bytesOf(db),
     exceeds: (maxBytes) => exceeds(db, maxBytes),
-    // PostgreSQL uses again what is free.
+    // PostgreSQL reuses free space.
     shrink: () => false,
     reading: (work) => db.transaction().setAccessMode('read only').execute(work),
     recording({ run }, write) {
@@ -41,7 +41,7 @@ export function openPostgres(place: PostgresPlace): HistoryStore {
       return written;
     },
     backup: async () => {
-      throw new StoreError('failed', 'PostgreSQL makes backups itself');
+      throw new StoreError('failed', 'use pg_dump to back up PostgreSQL');
     },
     close: () => recorder.destroy(),
   });

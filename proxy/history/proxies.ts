@@ -1,4 +1,4 @@
-/** The Rollcalls that use a database now, as each of them notes there. */
+/** Lists the proxies that are currently registered in the database. */
 import { sql } from 'kysely';
 import { readHistory } from './open.ts';
 import type { PostgresPlace } from './place.ts';
@@ -6,10 +6,10 @@ import { POLLING } from './sql/postgres-peers.ts';
 import { attempt } from './sql/store-error.ts';
 import type { Stored } from './store.ts';
 
-/** `aheadMs`: of the clock of the database; below 0: behind it. */
+/** `aheadMs` is the proxy's clock offset from the database clock. It is negative if the proxy is behind. */
 export type KnownProxy = { name: string; polls: boolean; aheadMs: number };
 
-/** One that has noted nothing for so long is gone. */
+/** A proxy without a heartbeat for this long is considered stopped. */
 const SEEN_WITHIN = sql.lit('30 s');
 
 export const readProxies = (place: PostgresPlace): Stored<KnownProxy[]> =>

@@ -1,10 +1,10 @@
-/** The numbers of members at a moment, in the units they are shown in; null where they had not been measured lately. Pure. */
+/** Member metrics at one time, in display units. A value is null if there is no recent sample. */
 import { type FixedMetric, METRICS, fromKept, isMetric, poolMetric } from '../domain/metrics.ts';
 import type { Sample } from './store.ts';
 
 export type Readings = {
   of(member: string, metric: FixedMetric): number | null;
-  /** Used bytes of a pool. */
+  /** Used bytes. */
   pool(member: string, pool: string): number | null;
 };
 
@@ -17,10 +17,9 @@ export function readingsOf(samples: readonly Sample[]): Readings {
   return { of: read, pool: (member, pool) => read(member, poolMetric(pool)) };
 }
 
-/** Whole ones of what is counted in whole ones. */
 export const whole = (value: number | null): number | null => (value === null ? null : Math.round(value));
 
-/** With the digits that are kept. */
+/** Rounds to the precision at which the metric is stored. */
 export const kept = (metric: FixedMetric, value: number | null): number | null => {
   if (value === null) return null;
   const { scale } = METRICS[metric];

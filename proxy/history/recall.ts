@@ -1,4 +1,4 @@
-/** What a run of the proxy begins with: what the last one knew of a cluster, read at the start within a bounded time. */
+/** Loads a cluster's last recorded state at startup, with a timeout. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { Judged } from '../domain/diff.ts';
@@ -15,7 +15,7 @@ import type { HistoryStore, Sample } from './store.ts';
 import { VerdictLane } from './stored/lanes.ts';
 import { type Unreadable, readRow } from './stored/read.ts';
 
-/** A disk that is slow must not keep anybody from seeing what is now. */
+/** A slow disk must not delay the live dashboard. */
 const READ_WITHIN_MS = 3000;
 
 export type Recalled = {
@@ -23,16 +23,15 @@ export type Recalled = {
   /** Newest first. */
   changes: RecordedChange[];
   events: RecordedEvent[];
-  /** The last numbers of the members. */
+  /** The latest sample of each metric. */
   samples: Sample[];
-  /** What this version can't read of all that. */
   unreadable: Unreadable[];
 };
 
-/** How old (ms) a number may be to be what was so at the end. */
+/** Older samples do not count as part of the last state. */
 const SAMPLED_WITHIN_MS = 20 * MINUTE_MS;
 
-/** Undefined: it could not be read, or not in time. */
+/** Resolves to undefined on timeout. */
 export async function inTime<T>(reading: Promise<T | undefined>): Promise<T | undefined> {
   const giveUp = new AbortController();
   const late = pause(READ_WITHIN_MS, undefined, { signal: giveUp.signal }).catch(() => undefined);
@@ -46,7 +45,7 @@ export async function inTime<T>(reading: Promise<T | undefined>): Promise<T | un
 export const recall = (store: HistoryStore, cluster: string): Promise<Recalled | undefined> =>
   inTime(readLast(store, cluster));
 
-/** As `recall`, however long it takes. `known`: lists to go on with where theirs can't be read. */
+/** Like `loadSavedState`, but without a timeout. `fallback` supplies the lists that cannot be read. */
 export async function readLast(
   store: HistoryStore,
   cluster: string,
@@ -81,22 +80,25 @@ export async function readLast(
 }
 
 /**
- * The store goes by time, the board by number, to tell what is new. Where a clock was set back the two differ, and what is
- * old would be told and written again.
+ * The store sorts by time, but the view detects new entries by ID. The orders differ after the clock was set
+ * back, and old entries would then be published and written again.
  */
 const byNumber = <T extends { id: number }>(items: readonly T[]): T[] =>
   items.toSorted((a, b) => b.id - a.id);
 
-/** With which numbers of changes go on. Where the store can't tell, they go on from the time, which is higher than any before. */
+/**
+ * Returns the ID after which new changes are numbered. If the store is unavailable, returns the current time,
+ * which is higher than any earlier ID.
+ */
 export async function lastChangeId(store: HistoryStore, nowMs: number): Promise<number> {
   const last = await inTime(store.lastChangeId());
   return last?.ok === true ? last.value : nowMs;
 }
 
 /**
- * `first`, the snapshot of a cluster of which nothing is known, with what was known of it at the end of the last run. Every
- * part is pending, with the time of its last good value, so that nothing of it passes for live. `samples`: how fast the members
- * answered, against which they may be slow now.
+ * Fills the empty snapshot `first` with the state from the end of the previous run. Every part is marked
+ * pending and keeps its last observation time, so it cannot be mistaken for live data. `samples` supplies the
+ * earlier latencies, as a baseline for detecting slow members.
  */
 export function knownSnapshot(
   first: ClusterSnapshot,
@@ -135,7 +137,6 @@ export function knownSnapshot(
   };
 }
 
-/** The last verdict; null: there was none. */
 export function lastJudgement(holding: Holding): Judged | null {
   const fact = holding?.facts.find(({ kind, name }) => kind === 'lane' && name === VERDICT_LANE);
   const verdict = fact === undefined ? undefined : readRow(VerdictLane, fact, []);

@@ -49,7 +49,7 @@ function begin(differs: Partial<RecorderDeps> = {}): void {
     startedAtMs: Date.now(),
     now: Date.now,
     numberFrom: (last) => (numberedFrom = last),
-    // Whoever has recorded once goes on by itself.
+    // A recorder that has already written resumes without calling this.
     onReadable: () => turns.push('begin anew'),
     onTurn: ({ state }) => turns.push(state),
     ...differs,
@@ -75,7 +75,7 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-/** The scene as it is seen now: everything that is fresh in it is so now. */
+/** Publishes the snapshot with its fresh timestamps set to the current time. */
 function see(
   differs: Partial<ClusterSnapshot> = {},
   events: Parameters<TestClusters['publish']>[1] = [],
@@ -95,7 +95,7 @@ function see(
   return nowMs;
 }
 const pass = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
-/** Looks every two seconds for a while. */
+/** Publishes a snapshot every 2 s for `ms`. */
 async function watchFor(ms: number, differs: Partial<ClusterSnapshot> = {}): Promise<void> {
   for (let passed = 0; passed < ms; passed += 2000) {
     see(differs);
@@ -395,7 +395,7 @@ describe('a recorder', () => {
     store.fail({ kind: 'disk-full', message: 'full' });
     await watchFor(16_000);
     expect(turns).toEqual(['failing']);
-    // More than is held.
+    // Exceeds the journal's queue limit.
     register.instances.replace(Array.from({ length: 60_000 }, (_, index) => instance(`i-${index}`)));
     const rings = { ...snapshotOf().rings, instances: { ...ring(), observedAtMs: Date.now() } };
     see({ rings });
@@ -434,7 +434,7 @@ describe('a recorder', () => {
 
   it('leaves it to another Rollcall for as long as that records, and goes on from there', async () => {
     await watchFor(10_000);
-    store.fail({ kind: 'elsewhere', message: 'another Rollcall records into the database' });
+    store.fail({ kind: 'elsewhere', message: 'another Rollcall is recording to the database' });
     await watchFor(30_000);
     expect(recorder.recording().state).toBe('recording');
     expect(turns).toEqual([]);

@@ -1,4 +1,4 @@
-/** Writes down what the board of one cluster shows, for as long as it can; says how that goes. */
+/** Records the views of one cluster in the store and reports the recording status. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordedChange } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
@@ -14,47 +14,48 @@ import type { HistoryStore, StoreFailure } from './store.ts';
 const TICK_MS = 1000;
 const SETTLES_WITHIN_MS = 500;
 const SAMPLES_EVERY_MS = 60_000;
-/** How long it takes to look at all members beyond the view, and at how many at most in a second. */
+/**
+ * Member details are checked in rotation: all members within this period, subject to the rate limit below.
+ */
 const LOOK_WITHIN_S = 10;
 const MOST_LOOKS_PER_S = 20;
-/** How soon the store is read again after it could not be. */
 const READ_AGAIN_MS = 5000;
 
-/** It was read in vain once before, at the start. */
+/** Short, because the read at startup has already failed. */
 const HANGS_AFTER_MS = 2000;
 
 export type RecorderDeps = {
   store: Pick<HistoryStore, 'write' | 'last' | 'lastChangeId' | 'at' | 'over' | 'occurrences'>;
   cluster: string;
-  /** Names this run of the proxy. */
+  /** Identifies this run of the proxy. */
   run: string;
   depth: Depth;
-  /** What was read at the start; undefined: it could not be read. */
+  /** The state read at startup, or undefined if the read failed. */
   holding: Holding | undefined;
   startedAtMs: number;
-  /** Something was seen since then that could not be recorded. */
+  /** True if observations since `startedAtMs` could not be recorded. */
   hasLost?: boolean;
   now(): number;
-  /** Told the highest number that a recorded change has, when others may have recorded some. */
+  /** Receives the highest stored change ID whenever another proxy may have recorded changes. */
   numberFrom(lastChangeId: number): void;
   /**
-   * Told when the store can be read after it could not be at the start, to begin with another recorder: then all that has changed meanwhile
-   * is found. None: this one begins, and what has changed until then is not told.
+   * Called when the store becomes readable after failing at startup. The caller should start a new recorder,
+   * which detects the changes made in the meantime. If omitted, this recorder continues and those changes are
+   * not reported.
    */
   onReadable?(): void;
-  /** Recording begins to fail, or goes on. */
+  /** Called when recording starts to fail or recovers. */
   onTurn(recording: Recording): void;
 };
 
 export type Recorder = {
-  /** Each new view of the cluster, and the step to it. */
   hear(view: ClusterView, delta: Delta): void;
   recording(): Recording;
-  /** The clock was set forward by so much, or back where it is below 0. */
+  /** Handles a clock jump. `byMs` is negative if the clock was set back. */
   clockSet(byMs: number): void;
-  /** Resolves once what was heard so far is written, or that takes longer than a reader would wait. */
+  /** Resolves when all views so far have been written, or after a short timeout. */
   settled(): Promise<void>;
-  /** Writes what is left, unless that takes too long, and ends. */
+  /** Writes the remaining records and stops. */
   stop(): Promise<void>;
 };
 
@@ -64,24 +65,28 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const chronicle = createRecordWriter(depth);
   const watch = createWatch();
   let firstMs: number | null = null;
-  /** Since when there was a record before this run. */
+  /** The start of the history that existed before this run. */
   let earlierMs: number | null = null;
   /**
-   * In the first run: the clock was set forward by more than had been recorded, so it had been behind from the start, and wrote
-   * down a past that there never was. `firstMs`: where that began.
+   * Set in the first run if the clock jumps forward by more than the recorded duration. The clock is then
+   * assumed to have been behind from the start, so the earlier timestamps are invalid. `firstMs` is the
+   * original start of the history.
    */
   let behind: { byMs: number; firstMs: number } | null = null;
   let failure: StoreFailure | null = null;
   let failingSinceMs: number | null = null;
   let snapshot: ClusterSnapshot | null = null;
-  /** Whether it is known what the store holds. What is seen while it is not can't be written. */
+  /** False while the state of the store is unknown. Observations cannot be written during that time. */
   let knows = false;
-  /** Whether it ever was. From then on there may be batches of this run in the store, which another recorder would count anew. */
+  /**
+   * Once true, the store may contain batches of this run, and a new recorder would reuse their sequence
+   * numbers.
+   */
   let hasKnown = false;
   let stopped = false;
   /**
-   * What our probes found before the first list of this run. The facts that it leaves wait for that list, and so must it:
-   * a change that is written without them would be found, and told, once more by the next run.
+   * Changes that probes detected before this run's first member list. Their facts wait for that list, so the
+   * changes must wait too. Otherwise the next run could detect and report them again.
    */
   let early: RecordedChange[] = [];
 
@@ -89,8 +94,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   let latestMs = Number.NEGATIVE_INFINITY;
   let sampledAtMs = startedAtMs;
   /**
-   * The past is found by its time, so what was written by a clock that was ahead would hide what comes after it. When the
-   * clock is set back all facts are written again, and once more when it has caught up.
+   * History is looked up by time, so facts written while the clock was ahead would hide newer ones. All facts
+   * are therefore rewritten when the clock is set back, and again when it catches up.
    */
   const followClock = (nowMs: number): void => {
     const isBack = nowMs < lastMs;
@@ -99,7 +104,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     latestMs = Math.max(latestMs, nowMs);
     if (isBack || hasCaughtUp) chronicle.restore([]);
     if (!isBack) return;
-    // It would wait for what is newer than the times that it was given by the clock that was ahead.
+    // The old sampler would ignore samples until the clock had caught up.
     sampler = createSampler();
     sampledAtMs = nowMs;
   };
@@ -117,7 +122,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     onTurn(recording());
   };
   const fail = (next: StoreFailure): void => {
-    // It is recorded all the same.
+    // Another proxy is recording, so this is not a failure.
     if (next.kind === 'elsewhere') {
       recover();
       return;
@@ -141,7 +146,6 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     },
   });
 
-  /** Goes on from what the store holds. */
   const takeUp = (holding: Holding): void => {
     [knows, hasKnown] = [true, true];
     chronicle.restore(holding?.facts ?? [], holding?.ended);
@@ -149,7 +153,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     journal.follow(holding?.last.atMs);
     if (holding === null) return;
     const { last } = holding;
-    // Only where a clock was ahead: otherwise nothing has to be written twice.
+    // Only if the clock was ahead. Otherwise no facts need rewriting.
     if (holding.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, holding.latestMs];
     const before = last.atMs < startedAtMs;
     const blind = before ? watch.wasBlind(last.atMs, 'not-running') : [];
@@ -196,7 +200,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     if (facts.length > 0) journal.add(snapshot.observedAtMs, { facts });
   };
 
-  /** The record begins with the first list of members: of a moment before it there is nothing to show. */
+  /** The history starts with the first member list, because there is no data to show before it. */
   const hasBegun = (): boolean => firstMs !== null || (snapshot?.parts.members.observedAtMs ?? null) !== null;
 
   const tick = (): void => {
@@ -241,7 +245,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       if (earlierMs !== null) {
         if (byMs > 0 && firstMs < earlierMs) beginAt(earlierMs);
       } else if (behind !== null) {
-        // It had been right from the start, and wrong only since it was set forward.
+        // If this reverts the forward jump, the clock was correct originally.
         if (-byMs <= behind.byMs / 2) return;
         beginAt(behind.firstMs);
         behind = null;
@@ -265,7 +269,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   };
 }
 
-/** Members of which anything may have been measured since. */
+/** Returns the members that may have new measurements in this delta. */
 function measured({ members }: ClusterSnapshot, delta: Delta): ClusterSnapshot['members'] {
   const named = new Set([
     ...Object.keys(delta.pulses),

@@ -1,4 +1,4 @@
-/** A past moment in the shapes of the present, from the facts and the samples of then. Pure. */
+/** Pure functions that rebuild snapshots and member details from stored facts and samples. */
 import type { HardwareAnswer, InstancesAnswer, MemberDetail, MemberPool } from '../wire/detail.ts';
 import type { Recording } from '../wire/moment.ts';
 import type { Operation } from '../wire/operation.ts';
@@ -13,7 +13,9 @@ import type { FrameFact } from './stored/cluster.ts';
 import type { HostFact, MemberFact, PoolsFact } from './stored/member.ts';
 import type { Dated, SteadyPart, SteadyRing } from './stored/part.ts';
 
-/** The moment, and when was last looked: the moment itself, or else the beginning of the blind spot that it lies in. */
+/**
+ * `seenMs` is the time of the last observation: `atMs` itself, or the start of the data gap that contains it.
+ */
 export type Then = { atMs: number; seenMs: number };
 
 const observedAt = (observed: Dated, { seenMs }: Then): number | null =>
@@ -33,15 +35,15 @@ const ringAt = (ring: SteadyRing, then: Then): RingState => ({
 
 const NEVER: SteadyPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
 
-/** Of something that was recorded, and is missing because this version can't read it. */
+/** The state of a part that was recorded but that this version cannot parse. */
 const UNREADABLE: SteadyPart = {
   status: 'failed',
-  failure: { kind: 'garbage', message: 'what was recorded cannot be read by this version of Rollcall' },
+  failure: { kind: 'garbage', message: 'the recorded data cannot be read by this version of Rollcall' },
   failingSinceMs: null,
   observed: null,
 };
 
-/** The part of a fact of this kind that is not there. */
+/** Returns the part state to use when a fact of this kind is missing. */
 const partWithout = (kind: string, { unreadable }: Pick<Held, 'unreadable'>): SteadyPart =>
   unreadable.some((row) => row.kind === kind) ? UNREADABLE : NEVER;
 
@@ -77,10 +79,10 @@ function memberPools(member: string, fact: PoolsFact | undefined, readings: Read
   );
 }
 
-/** A total is written down anew only once it has moved by a thousandth. */
+/** A stored total is updated only when it changes by 0.1%. */
 const TOTAL_TOLERANCE = 1.001;
 
-/** Used bytes as they were recorded; null where so much can't have been used, which was recorded once all the same. */
+/** Returns null for an impossible usage value, which older history may contain. */
 const possibleThen = (used: number | null, total: number | null): number | null =>
   used !== null && total !== null && isPossibleUse({ used, total: total * TOTAL_TOLERANCE }) ? used : null;
 
@@ -90,7 +92,6 @@ const loadAt = (member: string, readings: Readings): Vitals['load'] => {
   return one === null || five === null || fifteen === null ? null : [one, five, fifteen];
 };
 
-/** What stays known of a member: these facts, and its numbers. */
 type Of = { name: string; held: Held; readings: Readings; moment: Then };
 
 function vitalsAt({ name, held, readings, moment: then }: Of, pools: MemberPool[] | null): Vitals {
@@ -125,11 +126,10 @@ function vitalsAt({ name, held, readings, moment: then }: Of, pools: MemberPool[
   };
 }
 
-/** As of when it was read. */
+/** The uptime when the member state was last fetched. */
 const uptimeAt = ({ bootAtMs }: { bootAtMs: number }, { observed }: SteadyPart, then: Then): number =>
   Math.max(0, Math.round(((observedAt(observed, then) ?? then.seenMs) - bootAtMs) / 1000));
 
-/** The cluster as it was. `operations`: those of then. */
 export function snapshotAt(
   frame: FrameFact,
   held: Held,
@@ -143,7 +143,7 @@ export function snapshotAt(
     const fact = held.members.get(name);
     return fact === undefined ? [] : [{ fact, pools: memberPools(name, held.pools.get(name), readings) }];
   });
-  // Who is missing may have been in trouble, so the list does not stand.
+  // A missing member may have been unhealthy, so an incomplete list is marked as failed.
   const list = listed.length < order.length ? UNREADABLE : parts.members;
   const members = listed.map(({ fact, pools }): Member => {
     const name = fact.server_name;
@@ -174,7 +174,7 @@ const worstFirst = (a: ClusterSnapshot['warnings'][number], b: ClusterSnapshot['
   (b.lastSeenAtMs ?? 0) - (a.lastSeenAtMs ?? 0) ||
   a.uuid.localeCompare(b.uuid);
 
-/** Parts and values as they were; a value is null where any number of it was not measured lately. `held`: of this member alone. */
+/** A value is null if any of its metrics has no recent sample. `facts` must contain only this member. */
 export function detailAt(member: string, held: Held, readings: Readings, then: Then): MemberDetail {
   const [server, host, pools] = [held.servers.get(member), held.hosts.get(member), held.pools.get(member)];
   const value = memberPools(member, pools, readings);
@@ -216,7 +216,7 @@ function stateAt(
   };
 }
 
-/** `held`: of this member alone. */
+/** `facts` must contain only this member. */
 export function hardwareAt(member: string, held: Held, readings: Readings, then: Then): HardwareAnswer {
   const fact = held.hardware.get(member);
   const value = fact?.value ?? null;
@@ -227,7 +227,10 @@ export function hardwareAt(member: string, held: Held, readings: Readings, then:
   };
 }
 
-/** `held`: of one member alone, or of all of them. By what is counted, it is known whether there was a list. */
+/**
+ * `facts` contains one member or all members. The presence of counts shows whether an instance list had been
+ * fetched.
+ */
 export function instancesAt(held: Held, then: Then): InstancesAnswer {
   const value = held.counts.size > 0 ? held.instances.toSorted(compareInstances) : null;
   const isWhole = held.unreadable.every(({ kind }) => kind === 'member');

@@ -1,7 +1,7 @@
 import type { Retention } from './store.ts';
 import { DAY_MS, HOUR_MS } from '../domain/time.ts';
 
-/** What is kept unless the settings say otherwise. 400 days: a year, and the same weeks of the year before beside it. */
+/** 400 days covers a year plus a few weeks for year-over-year comparison. */
 export const DEFAULT_RETENTION: Retention = {
   changesMs: 400 * DAY_MS,
   rawMs: 48 * HOUR_MS,

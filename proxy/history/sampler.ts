@@ -1,4 +1,4 @@
-/** The numbers of members, gathered into steps of 10 s as they are kept. */
+/** Aggregates member metrics into 10 s steps for storage. */
 import type { MemberDetail } from '../wire/detail.ts';
 import { totalInstances } from '../domain/instance.ts';
 import { type Metric, poolMetric, toKept } from '../domain/metrics.ts';
@@ -6,22 +6,25 @@ import type { Member } from '../wire/snapshot.ts';
 import type { Sample } from './store.ts';
 
 const SAMPLE_STEP_MS = 10_000;
-/** How often a number that is no reading of its own is put down. */
+/** Sampling interval for instance counts, which have no observation time of their own. */
 const COUNT_EVERY_MS = 60_000;
 
 export type Sampler = {
-  /** Takes of a member what is newer than what it was given before; its detail is asked for where that is. */
+  /**
+   * Adds the member's measurements that are newer than those already added. `detail` is called only when
+   * needed.
+   */
   take(member: Member, nowMs: number, detail: () => MemberDetail | undefined): void;
-  /** The steps that have ended, once. */
+  /** Removes and returns the completed steps. */
   ended(nowMs: number): Sample[];
-  /** All of them: there will be no more. */
+  /** Removes and returns all steps, including incomplete ones. Used at shutdown. */
   rest(): Sample[];
 };
 
-/** When each number of a member was taken last. */
+/** When each group of metrics was last sampled. */
 type Taken = { probe: number; state: number; resources: number; pools: number; counts: number };
 
-/** `open`: the steps that have not ended. */
+/** `open` contains the incomplete steps. */
 type Sampled = { member: string; taken: Taken; open: Map<Metric, Sample> };
 
 const ONCE: Taken = { probe: 0, state: 0, resources: 0, pools: 0, counts: 0 };

@@ -1,9 +1,12 @@
-/** The numbers of a member over a range as the charts have them, from samples. Pure. */
+/** Converts stored samples to a member's chart series. */
 import { type FixedMetric, type Metric, fromKept, isMetric, poolOfMetric } from '../domain/metrics.ts';
 import type { Series, SeriesRange } from '../wire/series.ts';
 import type { SampleRow } from './store.ts';
 
-/** Steps of each range and how many of them it has: a week and a month as they are kept, an hour and a day as live. */
+/**
+ * The hour and day ranges use the same steps as the live series. The week and month ranges align with the
+ * stored steps.
+ */
 const RANGES = {
   hour: { stepMs: 10_000, length: 360 },
   day: { stepMs: 180_000, length: 480 },
@@ -11,7 +14,7 @@ const RANGES = {
   month: { stepMs: 3_600_000, length: 720 },
 } as const satisfies Record<SeriesRange, { stepMs: number; length: number }>;
 
-/** The steps of the range that ends with the one that `atMs` lies in. */
+/** Returns the bounds of the range whose last step contains `atMs`. */
 export function stepsOf(range: SeriesRange, atMs: number): { stepMs: number; fromMs: number; toMs: number } {
   const { stepMs, length } = RANGES[range];
   const toMs = (Math.floor(atMs / stepMs) + 1) * stepMs;
@@ -22,7 +25,7 @@ type Column = (number | null)[];
 
 const rounded = (value: number, digits: number): number => Number(value.toFixed(digits));
 
-/** `totals`: bytes of each pool in all; one that is not among them is left out. */
+/** `totals` gives each pool's capacity in bytes. Pools without a total are omitted. */
 export function seriesOf(
   range: SeriesRange,
   atMs: number,
@@ -64,7 +67,7 @@ export function seriesOf(
   };
 }
 
-/** `live`, with what is known of the steps in which it has gaps. Both are of the same range and moment. */
+/** Fills the gaps in `live` from `past`. Both must cover the same range. */
 export function filledIn(live: Series, past: Series): Series {
   if (live.stepMs !== past.stepMs || live.fromMs !== past.fromMs) return live;
   const fill = (own: Column | undefined, other: Column | undefined): Column =>

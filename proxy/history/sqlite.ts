@@ -1,4 +1,7 @@
-/** The history in a file of SQLite, in this thread: for commands and tests. The proxy has it in a thread of its own. */
+/**
+ * The SQLite store, running in the calling thread. Used by commands and tests. The proxy runs it in a worker
+ * thread.
+ */
 import Database from 'better-sqlite3';
 import { bytesOnDisk } from './place.ts';
 import { type Connection, MEMORY, connect } from './sql/connect.ts';
@@ -6,16 +9,16 @@ import { createSqlStore, type Host } from './sql/store.ts';
 import { attempt } from './sql/store-error.ts';
 import type { HistoryStore, Stored } from './store.ts';
 
-/** Opens the file, and makes it and its directory where there are none. `:memory:` is kept nowhere. */
+/** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
 export const openSqlite = (path: string): Stored<HistoryStore> =>
   attempt(() => {
     const connection = connect(path);
     return createSqlStore(connection.sql, hostOf(connection, path));
   });
 
-/** Of these pages the file is cut shorter in one go. */
+/** Pages released per vacuum step. */
 const SHRINK_PAGES = 500;
-/** What is free of the file is soon used again; only more than this part of it is given back. */
+/** Free pages are soon reused, so the file is shrunk only if more than this fraction is free. */
 const FREE_SHARE = 0.25;
 
 function hostOf({ database, sql }: Connection, path: string): Host {
@@ -40,7 +43,7 @@ function hostOf({ database, sql }: Connection, path: string): Host {
   };
 }
 
-/** From a second connection that reads the file as it is now, whatever is written meanwhile. */
+/** Uses a second connection to get a consistent snapshot while writes continue. */
 async function backUp(database: Database.Database, path: string, to: string): Promise<void> {
   if (path === MEMORY) {
     await database.backup(to);

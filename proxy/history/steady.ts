@@ -1,13 +1,15 @@
-/** What of a thing that is read again and again is the same as before: then what was written of it stays as it is. Pure. */
+/**
+ * Helpers that return the previously stored value when a polled value has not changed significantly, so that
+ * no new fact is written.
+ */
 import type { Failure, PartState } from '../wire/snapshot.ts';
 import { steadyWords } from '../domain/steady-words.ts';
 import type { Dated, SteadyPart } from './stored/part.ts';
 
-/** As it was written, where it is the same but for figures. */
+/** Returns the previous text if only its numbers differ. */
 export const steadyText = (was: string | undefined, is: string): string =>
   was !== undefined && steadyWords(was) === steadyWords(is) ? was : is;
 
-/** As it was written, where it has moved by no more than `tolerance` since. */
 export const steadyNumber = (was: number | null | undefined, is: number, tolerance: number): number =>
   typeof was === 'number' && Math.abs(is - was) <= tolerance ? was : is;
 
@@ -18,7 +20,10 @@ export function steadyFailure(was: Failure | null | undefined, is: Failure | nul
 
 export const dated = (observedAtMs: number | null, fresh: boolean): Dated => (fresh ? 'fresh' : observedAtMs);
 
-/** A part; `fresh`: its value is young enough to stand. One that fails has a time of its own also while that is. */
+/**
+ * Only a successful part is stored as `fresh`. A failing part keeps its timestamp even if its value is still
+ * recent.
+ */
 export const steadyPart = (
   was: SteadyPart | undefined,
   { status, failure, observedAtMs, failingSinceMs }: PartState,

@@ -31,7 +31,7 @@ const someBatches = fc
   .array(fc.array(aFact, { maxLength: 6 }), { maxLength: 8 })
   .map((all) => all.map((facts, index) => batch(index + 1, DAY_0 + index, { facts })));
 
-/** The last fact of each thing up to a moment, found by looking at all of them in the order in which they were written. */
+/** Reference model: finds each entity's last fact at `atMs` by scanning all facts in write order. */
 function modelAt(batches: readonly Batch[], kind: string, atMs: number): Map<string, Fact> {
   const held = new Map<string, Fact>();
   for (const one of batches.flatMap(({ facts }) => facts)) {
@@ -105,7 +105,7 @@ test('what is no whole number is refused', () => {
     );
 });
 
-/** Some of two days, in steps of 10 s, with hours in which much is measured. */
+/** Samples in 10 s steps over two days, concentrated in a few hours. */
 const aSample: fc.Arbitrary<Sample> = fc
   .record({
     member: fc.constantFrom('node-1', 'node-2'),
@@ -128,7 +128,7 @@ const someEvents: fc.Arbitrary<Event[]> = fc.array(
 );
 
 test('roll-ups are the sums of what was measured, whenever it came and whenever it was rolled up', async () => {
-  // The finer steps go soon, so that late samples come after that, too.
+  // Short retention for the finer tiers, so that some samples arrive after their tier has expired.
   const retention = {
     changesMs: 400 * DAY,
     rawMs: 2 * HOUR,

@@ -1,6 +1,6 @@
 /**
- * Where the past is kept: what a store of any kind has to do. Nothing here knows SQL; `sqlite.ts` and `postgres.ts` do.
- * Times are integer ms since 1970 UTC. Methods never throw: what went wrong is a value with a kind.
+ * The interface that every history store implements. See `sqlite.ts` and `postgres.ts`. Times are integer
+ * Unix milliseconds. Methods never throw: they return a failure with a kind.
  */
 import type { Result } from '../result.ts';
 import type { AuditEntry } from '../wire/audit.ts';
@@ -15,9 +15,12 @@ import type { StoredOccurrence } from './stored/occurrence.ts';
 import type { Unreadable } from './stored/read.ts';
 
 /**
- * `newer`: the file was made by a later version of Rollcall. `conflict`: an edit is based on a revision that is no longer
- * the last one. `elsewhere`: another Rollcall records into the same store, and what is seen here is recorded there. `forgotten`: the store lacks what this run wrote before, as when its file was taken away: the next batch has to
- * be the first of the run again, with all that holds. `message` is for people.
+ * The less obvious failure kinds:
+ * - `newer`: a later version of Rollcall created the store.
+ * - `conflict`: an edit is based on an outdated revision.
+ * - `elsewhere`: another proxy is recording to the same store.
+ * - `forgotten`: this run's earlier batches are missing, for example because the file was deleted. The run
+ * must restart at `seq` 1 and write all current facts again.
  */
 export type StoreFailureKind =
   | 'disk-full'
@@ -38,13 +41,12 @@ export type Stored<T> = Promise<Result<T, StoreFailure>>;
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**
- * Something that holds from `fromMs` on, until the next fact of the same kind and name does: a frame, a member, what a
- * lane says. `value` null: from then on there is no such thing. A kind is any word; see `facts.ts` for those there are, and
- * `stored/` for what they hold.
+ * A value that is valid from `fromMs` until the next fact with the same kind and name. A null value means
+ * that the entity was deleted. See `facts.ts` for the kinds and `stored/` for their schemas.
  */
 export type Fact = { kind: string; name: string; fromMs: number; value: Json };
 
-/** What was measured of a member in the 10 s from `atMs` on, in the whole units of `METRICS`. */
+/** The measurements of one metric in the 10 s from `atMs`, in the integer units of `METRICS`. */
 export type Sample = {
   member: string;
   metric: Metric;
@@ -55,7 +57,7 @@ export type Sample = {
   max: number;
 };
 
-/** An occurrence before the store has given it its number. */
+/** An event before the store has assigned its ID. */
 export type NewOccurrence = StoredOccurrence extends infer One
   ? One extends StoredOccurrence
     ? Omit<One, 'id'>
@@ -63,19 +65,22 @@ export type NewOccurrence = StoredOccurrence extends infer One
   : never;
 
 /**
- * What is written at once, wholly or not at all. A batch that comes a second time (same run, and a `seq` no higher than the last one
- * written) changes nothing, so whoever does not know whether it was written can send it again.
+ * Records that are written atomically. A duplicate (same run, `seq` not above the last one written) is
+ * ignored, so a write is safe to retry.
  */
 export type Batch = {
   cluster: string;
-  /** Names the run of the proxy; `seq` rises by one within it. */
+  /** Identifies the run of the proxy. `seq` increases by one per batch within a run. */
   run: string;
   seq: number;
-  /** Until when the recorder vouches for what it wrote: everything up to here was seen. */
+  /** The history is complete up to this time. */
   atMs: number;
-  /** The record begins here: what is older has the times of a clock that was behind. */
+  /** Overrides the start of the history. Older records were timestamped by a clock that was behind. */
   beginsMs?: number | undefined;
-  /** Of the first batch of a run: `atMs` of the last one before it, as it was read. Undefined: there was none. */
+  /**
+   * In a run's first batch, the `atMs` of the last stored batch that the run read. Undefined if there was
+   * none.
+   */
   afterMs?: number | undefined;
   facts: readonly Fact[];
   changes: readonly StoredChange[];
@@ -83,7 +88,6 @@ export type Batch = {
   samples: readonly Sample[];
 };
 
-/** What a recorder needs to go on where the last one ended. */
 export type Last = {
   firstMs: number;
   /** `atMs` of the last batch. */
@@ -93,43 +97,42 @@ export type Last = {
 export type ListQuery = {
   cluster: string;
   fromMs: number;
-  /** Not within. */
+  /** Exclusive. */
   toMs: number;
   member?: string | undefined;
-  /** In what is shown of it, whatever the case. */
+  /** Case-insensitive search in the displayed text. */
   text?: string | undefined;
   limit: number;
-  /** Of the last answer; anything else is a failure of kind `not-found`. */
+  /** The `next` value of the previous page. An invalid cursor fails with `not-found`. */
   cursor?: string | undefined;
 };
 
 /** Newest first. */
 export type Page<T> = { items: T[]; next: string | null };
 
-/** `unreadable`: rows that this version can't read, and that are missing in `items`. */
+/** Rows that this version cannot parse are listed in `unreadable` instead of `items`. */
 export type Rows<T> = { items: T[]; unreadable: Unreadable[] };
 
 export type AuditQuery = Pick<ListQuery, 'fromMs' | 'toMs' | 'limit' | 'cursor'>;
 
 /**
- * Sessions that end before their time: one session by its id, or all that somebody began up to `atMs`. `untilMs`: by when
- * they would have ended anyway.
+ * Revokes one session by ID, or all sessions that a user started up to `atMs`. `untilMs` is when they would
+ * have expired anyway.
  */
 export type Ending = { kind: 'session' | 'everywhere'; subject: string; atMs: number; untilMs: number };
 
 /**
- * What opens a wall or lets a program in, as it is kept. `role`: of the program; null: it is a display link. `tokenSha256`: of the token,
- * which itself is kept nowhere; hex.
+ * A display link or an API token. `role` is null for a display link. Only the token's hex digest is stored.
  */
 export type KeptToken = Display & { role: Role | null; expiresAtMs: number | null; tokenSha256: string };
 
 /**
- * What has to outlast a crash and is no part of the past, such as an alert that goes on. `body`: whatever its kind has. `untilMs`: it is forgotten
- * then; null: not yet.
+ * State that must survive a restart but is not history, such as an active alert. The record is deleted at
+ * `untilMs`, unless that is null.
  */
 export type KeptRecord = { kind: string; id: string; atMs: number; untilMs: number | null; body: Json };
 
-/** A roll-up of one step, in the whole units of `METRICS`. */
+/** The rollup of one step, in the integer units of `METRICS`. */
 export type SampleRow = Sample;
 
 export type SamplesQuery = {
@@ -138,38 +141,39 @@ export type SamplesQuery = {
   metrics?: readonly string[] | undefined;
   fromMs: number;
   toMs: number;
-  /** A multiple of 10 s. Steps begin at whole multiples of it since 1970. */
+  /** A multiple of 10 s. Steps are aligned to the Unix epoch. */
   stepMs: number;
 };
 
-/** How long what is kept, ms. */
 export type Retention = {
   changesMs: number;
-  /** In steps of 10 s, 1 min and 15 min. */
+  /** Retention of the 10 s, 1 min and 15 min tiers. */
   rawMs: number;
   minuteMs: number;
   quarterMs: number;
-  /** Beyond this the oldest samples go first, then events, then changes. */
+  /** Above this size, the oldest samples are deleted first, then events, then changes. */
   maxBytes: number;
 };
 
 export type StoreSize = {
-  /** Of the file and what belongs to it. */
+  /** Includes auxiliary files such as the write-ahead log. */
   bytes: number;
-  /** Rows of each table. */
   rows: Readonly<Record<string, number>>;
   clusters: { cluster: string; members: number; firstMs: number; lastMs: number; series: number }[];
 };
 
 export type HistoryStore = {
   write(batch: Batch): Stored<void>;
-  /** Null: nothing has been recorded of this cluster. */
+  /** Null if the cluster has no history. */
   last(cluster: string): Stored<Last | null>;
-  /** The highest number that a change has; 0: there is none. */
+  /** Returns 0 if there are no changes. */
   lastChangeId(): Stored<number>;
-  /** The facts of these kinds that hold at a moment. Those that are null then are left out. */
+  /** Returns the facts that are valid at `atMs`, excluding null facts. */
   at(cluster: string, kinds: readonly string[], atMs: number): Stored<Fact[]>;
-  /** As `at(fromMs)`, and all that begin in between, nulls too; by kind, name and time. `toMs` is not within. */
+  /**
+   * Returns `at(fromMs)` plus all facts that start before `toMs`, including null facts. Sorted by kind, name
+   * and time.
+   */
   over(cluster: string, kinds: readonly string[], fromMs: number, toMs: number): Stored<Fact[]>;
   changes(
     query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
@@ -177,45 +181,48 @@ export type HistoryStore = {
   occurrences(
     query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): Stored<Page<Occurrence> & Rows<Occurrence>>;
-  /** Operations that had begun by a moment and ended within a day after it. */
+  /** Returns the operations that had started by `atMs` and ended within the following day. */
   operationsUnderWay(cluster: string, atMs: number): Stored<Rows<Occurrence>>;
-  /** From the finest steps that are kept for the whole range and are no coarser than `stepMs`; by member, metric, time. */
+  /**
+   * Returns samples in steps of `stepMs`, sorted by member, metric and time. Prefers a tier that covers the
+   * whole range.
+   */
   samples(query: SamplesQuery): Stored<SampleRow[]>;
-  /** The last sample of every metric of every member (or of one) at a moment, no older than `withinMs`. */
+  /** Returns the last sample of each metric at `atMs`, if it is at most `withinMs` old. */
   samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): Stored<SampleRow[]>;
-  /** Those that touch the range, by when they begin. */
+  /** Returns the notes that overlap the range, sorted by start time. */
   notes(cluster: string, fromMs: number, toMs: number, deleted: boolean): Stored<Note[]>;
   addNote(cluster: string, note: Omit<Note, 'id' | 'revision' | 'deleted'>): Stored<Note>;
-  /** Adds a revision to note `id`; the last must be `basedOn`. */
+  /** Fails with `conflict` unless `basedOn` is the latest revision. */
   reviseNote(
     cluster: string,
     id: number,
     basedOn: number,
     revision: Pick<Note, 'fromMs' | 'toMs' | 'text' | 'author' | 'editedAtMs' | 'deleted'>,
   ): Stored<Note>;
-  /** The newest first. */
+  /** Newest first. */
   revisions(cluster: string, id: number): Stored<Note[]>;
-  /** The newest first. */
+  /** Newest first. */
   audit(query: AuditQuery): Stored<Page<AuditEntry>>;
   addAudit(entry: Omit<AuditEntry, 'id'>): Stored<void>;
-  /** One takes the place of an earlier one of the same subject. */
+  /** Replaces an earlier revocation for the same subject. */
   addEnding(ending: Ending): Stored<void>;
   endings(): Stored<Ending[]>;
-  /** In the order in which they were made. */
+  /** In creation order. */
   tokens(): Stored<KeptToken[]>;
   /**
-   * One takes the place of the one of the same id, and what was revoked stays so. Those that ended before `forgetBeforeMs` are forgotten at
-   * the same time.
+   * Inserts or updates a token. A revoked token stays revoked. Also deletes tokens that were revoked or
+   * expired before `forgetBeforeMs`.
    */
   putToken(token: KeptToken, forgetBeforeMs: number): Stored<void>;
-  /** By `atMs`. */
+  /** Sorted by `atMs`. */
   records(): Stored<KeptRecord[]>;
-  /** All of them or none; each takes the place of the one of the same kind and id. What is to be forgotten by now is. */
+  /** Atomically inserts or updates the records by kind and ID, and deletes expired records. */
   putRecords(records: readonly KeptRecord[], nowMs: number): Stored<void>;
-  /** Rolls up what has become old enough and deletes what has become too old. Does a bounded piece of work; true: there is more. */
+  /** Does a bounded amount of rollup and deletion. Returns true if more work remains. */
   upkeep(retention: Retention, nowMs: number): Stored<boolean>;
   size(): Stored<StoreSize>;
-  /** Copies the whole store, as it stands at the beginning, to a new file while it goes on being written. */
+  /** Copies a consistent snapshot to a new file while writes continue. */
   backup(path: string): Stored<void>;
   close(): Promise<void>;
 };

@@ -1,4 +1,4 @@
-/** What the record says of a range as stretches of time, from the facts of lanes and of blind spots. Pure. */
+/** Builds the status history of a time range from `lane` and `watch` facts. */
 import type { BlindSpot } from '../wire/moment.ts';
 import type { Span, Trails } from '../wire/series.ts';
 import { LEADER_LANE, VERDICT_LANE, memberOfLane } from './facts.ts';
@@ -11,8 +11,8 @@ import { type Unreadable, readRow } from './stored/read.ts';
 type Range = { fromMs: number; toMs: number };
 
 /**
- * The blind spots that facts of kind `watch` tell of; the last may go on. Where one can't be read nobody can say that a
- * change would have been seen.
+ * Returns the data gaps described by `watch` facts. The last gap may be open. An unreadable fact counts as a
+ * gap.
  */
 export function blindSpotsOf(facts: readonly Fact[], unreadable: Unreadable[]): BlindSpot[] {
   const spots: BlindSpot[] = [];
@@ -30,7 +30,7 @@ type Stretch = { fromMs: number };
 const isAlike = (a: Stretch, b: Stretch): boolean =>
   JSON.stringify({ ...a, fromMs: 0 }) === JSON.stringify({ ...b, fromMs: 0 });
 
-/** Stretches that say the same as the one before are one with it. */
+/** Merges consecutive intervals that have the same value. */
 function merged<T extends Stretch>(stretches: readonly T[]): T[] {
   const list: T[] = [];
   for (const stretch of stretches) {
@@ -41,8 +41,8 @@ function merged<T extends Stretch>(stretches: readonly T[]): T[] {
 }
 
 /**
- * The stretches as far as anybody looked, within the range: `unknown` stands in every spot, and what held before one holds
- * again after it unless something else begins with its end.
+ * Clips the intervals to the range and fills each data gap with `unknown`. After a gap, the earlier value
+ * resumes unless a new interval has started.
  */
 export function overlaid<T extends Stretch>(
   stretches: readonly T[],
@@ -70,11 +70,10 @@ export function overlaid<T extends Stretch>(
   return merged(found);
 }
 
-/** A name that a member had before, until `atMs`. */
 export type Renaming = { atMs: number; before: string; after: string };
 
 export type TrailsOf = {
-  /** Of kinds `lane` and `watch`, as `over` gives them. */
+  /** The `lane` and `watch` facts, as returned by `HistoryStore.over`. */
   facts: readonly Fact[];
   /** Oldest first. */
   renamings: readonly Renaming[];
@@ -82,7 +81,7 @@ export type TrailsOf = {
   firstMs: number | null;
   range: Range;
   nowMs: number;
-  /** Takes the facts that can't be read. What they say is not known. */
+  /** Collects the facts that fail to parse. Their intervals are shown as unknown. */
   unreadable: Unreadable[];
 };
 
@@ -102,7 +101,7 @@ export function trailsOf({ facts, renamings, blind, firstMs, range, nowMs, unrea
   }
   for (const [atMs, together] of Map.groupBy(renamings, (each) => each.atMs)) follow(members, atMs, together);
   const nothing = blind.filter(sawNothing);
-  // Before the record begins nobody looked either.
+  // The time before the first record is also a gap.
   const spots =
     firstMs === null
       ? nothing
@@ -142,8 +141,8 @@ function spanOf(fact: Fact, unreadable: Unreadable[]): Span {
 }
 
 /**
- * A member that was renamed takes its past along, whoever has its old name since: another one, or itself again. What is left
- * of a name that nobody has any more is no lane. Members that were renamed together may have exchanged their names.
+ * Moves a renamed member's history to its new name, even if the old name is reused later. The lane of an old
+ * name that is not reused is removed. Simultaneous renames may swap names.
  */
 function follow(members: Map<string, Span[]>, atMs: number, renamings: readonly Renaming[]): void {
   const known = new Map(members);

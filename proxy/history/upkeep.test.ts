@@ -7,7 +7,7 @@ const MINUTE = 60_000;
 const DAY_MS = 86_400_000;
 
 let wrongByMs = 0;
-/** Up to when changes were deleted, each time. */
+/** The cutoff for changes in each upkeep call. */
 let deletedTo: number[] = [];
 let stop = (): void => {};
 

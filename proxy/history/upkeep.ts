@@ -1,23 +1,23 @@
-/** Rolls up what has become old, and deletes what has become too old, a small piece at a time. */
+/** Schedules rollups and the deletion of expired data in small steps. */
 import { LEAP_MS, steadyMs } from '../steady-clock.ts';
 import type { HistoryStore, Retention } from './store.ts';
 
 const EVERY_MS = 60_000;
-/** Between two pieces, so that what is to be written and read comes in between. */
+/** A pause between steps lets reads and writes through. */
 const PAUSE_MS = 50;
 /**
- * So long the clock has to run without a leap before anything is deleted by it: one that is ahead makes all of the past
- * too old. What is kept for days can wait for an hour.
+ * Data expires only after the clock has run this long without a jump, because a clock that is ahead would
+ * expire the whole history. Retention is measured in days, so the delay is harmless.
  */
 const TRUSTED_AFTER_MS = 60 * 60_000;
 
 export type UpkeepClock = {
   now(): number;
-  /** A clock that nobody sets. */
+  /** A monotonic clock. */
   steadyMs?(): number;
 };
 
-/** Returns the way to stop. What fails is tried again with the next minute. */
+/** Returns a function that stops the schedule. A failed step is retried after a minute. */
 export function startUpkeep(
   store: Pick<HistoryStore, 'upkeep'>,
   retention: Retention,
@@ -41,7 +41,7 @@ export function startUpkeep(
   };
 }
 
-/** Whether the clock has run evenly for long enough, as of each call. */
+/** Returns a function that checks whether the clock has run long enough without a jump. */
 function trustIn({ now, steadyMs: steady = steadyMs }: UpkeepClock): () => boolean {
   let startedAtMs = now() - steady();
   let evenSinceMs = steady();
@@ -53,7 +53,7 @@ function trustIn({ now, steadyMs: steady = steadyMs }: UpkeepClock): () => boole
   };
 }
 
-/** Everything since 1970; how big the whole may become still holds. */
+/** Disables expiry by age. The size limit still applies. */
 const keepingAll = ({ maxBytes }: Retention, nowMs: number): Retention => ({
   changesMs: nowMs,
   rawMs: nowMs,

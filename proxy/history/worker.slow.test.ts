@@ -2,8 +2,8 @@ import { makeScratch } from './testing/scratch.ts';
 import { historyStoreTests } from './testing/store-suite.ts';
 import { openInThread } from './worker.ts';
 
-// Each test starts a thread. What a store does without one is in sqlite.test.ts, and that a thread changes nothing of it in
-// worker.test.ts.
+// Slow because each test starts a thread. sqlite.test.ts tests the store directly, and worker.test.ts checks
+// that the thread gives the same results.
 historyStoreTests('in a thread of its own', async () => {
   const place = await makeScratch();
   const store = openInThread(place.path('rollcall.db'));

@@ -25,7 +25,7 @@ const DURING = { cluster: 'prod', fromMs: 0, toMs: DAY_0 + DAY, limit: 1 };
 const NOTE = { fromMs: DAY_0, toMs: null, text: 'a cable', author: 'ana', editedAtMs: DAY_0 + 1 };
 const ENTRY = { kind: 'log-in', name: 'ana', by: 'account', address: '192.0.2.1', detail: null } as const;
 
-/** Something of everything that a store can be asked, in this order. */
+/** One call for each store method, run in this order. */
 const QUESTIONS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore) => Promise<unknown> } =
   {
     write: (store) =>
@@ -62,7 +62,7 @@ const QUESTIONS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryS
     records: (store) => store.records(),
     upkeep: (store) => store.upkeep(DEFAULT_RETENTION, DAY_0 + HOUR),
     size: (store) => store.size(),
-    // What goes wrong comes back, too.
+    // Failures are returned across the thread boundary too.
     backup: (store) => store.backup('/nowhere/backup.db'),
   };
 
@@ -133,11 +133,11 @@ describe('the thread and its file', () => {
     await rename(scratch.path('rollcall.db'), scratch.path('elsewhere.db'));
     await keepUp(store, DAY_0);
     expect(valueOf(await store.lastChangeId())).toBe(0);
-    // Whoever goes on writing is told that it has to begin anew.
+    // The next write fails with `forgotten`, so the writer must restart its run.
     expect(await store.write(changeIn(2))).toMatchObject({ ok: false, error: { kind: 'forgotten' } });
     valueOf(await store.write({ ...changeIn(2), seq: 1 }));
     await store.close();
-    // What the file that is gone had beside it is not taken for that of the new one.
+    // The new file must not reuse the deleted file's `-wal` and `-shm` files.
     expect(valueOf(await checkHistory(scratch.path('rollcall.db')))).toEqual([]);
     store = openInThread(scratch.path('rollcall.db'));
     expect(valueOf(await store.lastChangeId())).toBe(2);

@@ -1,6 +1,6 @@
 /**
- * The history in a thread of its own. Opening it never fails: while the file or the database cannot be opened, every call says
- * so, and tries again. A thread that crashed is started again by the next call.
+ * Runs the store in a worker thread. Opening never fails: while the file or database is unavailable, each
+ * call tries to open it and returns an error. The next call restarts a crashed thread.
  */
 import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -8,15 +8,15 @@ import type { Place } from './place.ts';
 import type { HistoryStore, StoreFailure, Stored } from './store.ts';
 import type { Args, Method } from './worker/calls.ts';
 
-/** A disk that hangs must not keep the program from ending. */
+/** A hung disk must not prevent the process from exiting. */
 const CLOSE_WITHIN_MS = 3000;
 
 const startThread = (place: Place): Worker =>
   new Worker(new URL('./worker/thread.ts', import.meta.url), { workerData: place, name: 'history' });
 
-/** `:memory:` is kept nowhere. `start`: for tests, which have to end it. */
+/** `:memory:` opens an in-memory database. Tests pass `start` to get access to the worker. */
 export function openInThread(place: Place, start = startThread): HistoryStore {
-  /** What comes back has the type that its method has there: both threads are of one build. */
+  /** Replies need no validation, because both threads run the same build. */
   const replies = new EventEmitter();
   const waiting = new Set<number>();
   let worker: Worker | undefined;
@@ -37,7 +37,7 @@ export function openInThread(place: Place, start = startThread): HistoryStore {
     const ended = (reason: string): void => {
       if (worker !== started) return;
       worker = undefined;
-      failAll({ kind: 'failed', message: `the thread of the history ended: ${reason}` });
+      failAll({ kind: 'failed', message: `the history worker thread exited: ${reason}` });
     };
     started.on('message', ({ id, result }) => {
       settle(id, result);

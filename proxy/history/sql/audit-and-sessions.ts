@@ -1,16 +1,16 @@
-/** Who did what, and which sessions were ended before their time. */
+/** Stores the audit log and session revocations. */
 import type { AuditEntry } from '../../wire/audit.ts';
 import type { AuditQuery, Ending, Page } from '../store.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import type { Sql } from './tables.ts';
 
-/** Anybody can have a log-in refused, so of those no more are kept than help to see what goes on. */
+/** Anonymous clients can cause failed logins, so the number of these entries is capped. */
 export const MAX_REFUSED = 10_000;
-/** Deleted at a time. */
 const ROWS = 1000;
 
 export async function addAudit(db: Sql, { atMs, ...entry }: Omit<AuditEntry, 'id'>): Promise<void> {
-  // What writes does so in a transaction: it finds out where a newer Rollcall has changed the tables.
+  // Every write uses a transaction, because starting one checks whether a newer Rollcall has migrated the
+  // schema.
   await db.transaction().execute(async (trx) => {
     await trx
       .insertInto('audit')
@@ -44,7 +44,7 @@ export async function listAudit(
   return { items, next: rows.length > limit && last !== undefined ? formatCursor(last) : null };
 }
 
-/** Deletes what is too old, and what was refused too often; gives whether there is more. */
+/** Deletes expired entries and failed logins above the cap. Returns true if more remain. */
 export async function expireAudit(db: Sql, fromMs: number): Promise<boolean> {
   const old = db.selectFrom('audit').select('id').where('at_ms', '<', fromMs).limit(ROWS);
   const refused = db
@@ -62,7 +62,7 @@ export async function expireAudit(db: Sql, fromMs: number): Promise<boolean> {
   return more;
 }
 
-/** Those whose sessions would have ended by now anyway are forgotten at the same time. */
+/** Also deletes the revocations of sessions that have expired anyway. */
 export async function addEnding(db: Sql, { kind, subject, atMs, untilMs }: Ending): Promise<void> {
   await db.transaction().execute(async (trx) => {
     await trx.deleteFrom('access_endings').where('until_ms', '<', atMs).execute();

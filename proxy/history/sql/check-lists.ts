@@ -1,19 +1,19 @@
-/** What must hold of facts, changes, occurrences and notes. */
+/** Consistency checks for facts, changes, events and notes. */
 import { sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
-/** What is wrong, and which rows are: `what` names each of them. */
+/** Each query returns the rows that violate the rule, identified by the `what` column. */
 const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: string }>> }[] = [
   {
-    problem: 'a fact is about nothing that is known',
+    problem: 'fact refers to an unknown entity',
     rows: sql`select cast(id as text) as what from facts where entity not in (select id from entities)`,
   },
   {
-    problem: 'nothing is known of something',
+    problem: 'entity has no facts',
     rows: sql`select kind || ' ' || name as what from entities where id not in (select entity from facts)`,
   },
   {
-    problem: 'the times of something are not those of its facts',
+    problem: 'entity timestamps do not match its facts',
     rows: sql`
       select kind || ' ' || name as what from entities
       join (select entity, min(from_ms) as first, max(from_ms) as last from facts group by entity) as own
@@ -21,7 +21,7 @@ const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: str
       where first_ms > own.first or last_ms <> own.last`,
   },
   {
-    problem: 'something is gone that is there, or the other way round',
+    problem: 'entity deletion time does not match its last fact',
     rows: sql`
       select kind || ' ' || name as what from entities
       join facts on facts.entity = entities.id and facts.from_ms = entities.last_ms
@@ -29,11 +29,11 @@ const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: str
         or (value is not null and gone_ms is not null)`,
   },
   {
-    problem: 'a change was found before it can have happened',
+    problem: 'change was detected before its earliest possible time',
     rows: sql`select cast(id as text) as what from changes where since_ms > at_ms`,
   },
   {
-    problem: 'something is of a cluster of which nothing was recorded',
+    problem: 'rows refer to an unknown cluster',
     rows: sql`
       select distinct cluster as what from (
         select cluster from entities union select cluster from changes union select cluster from occurrences
@@ -42,7 +42,7 @@ const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: str
       where cluster not in (select cluster from recorded)`,
   },
   {
-    problem: 'revisions of a note are missing',
+    problem: 'note has missing revisions',
     rows: sql`
       select cast(notes.id as text) as what from notes
       left join (select note, count(*) as number, max(revision) as last from note_revisions group by note) as said
@@ -50,7 +50,7 @@ const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: str
       where said.note is null or said.number <> said.last`,
   },
   {
-    problem: 'a revision is of no note',
+    problem: 'revision refers to an unknown note',
     rows: sql`select cast(note as text) as what from note_revisions where note not in (select id from notes)`,
   },
 ];

@@ -1,4 +1,4 @@
-/** What must hold of samples: that they can be read, and that roll-ups are the sums of what they were made of. */
+/** Checks that samples can be decoded and that each rollup matches the finer samples it was built from. */
 import { type Point, rollUp } from './points.ts';
 import { keptFrom, readChunks } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
@@ -13,7 +13,7 @@ export async function checkSamples(db: Sql): Promise<string[]> {
     .distinct()
     .where('samples.series', 'not in', db.selectFrom('series').select('id'))
     .execute();
-  const problems = orphans.map(({ series }) => `samples are of no series: ${series}`);
+  const problems = orphans.map(({ series }) => `samples refer to an unknown series: ${series}`);
   const kept = await keptFrom(db);
   for (const series of await db.selectFrom('series').selectAll().orderBy('id').execute())
     problems.push(...(await checkSeries(db, series, kept)));
@@ -38,7 +38,7 @@ async function checkSeries(db: Sql, series: Series, kept: (tier: Tier) => number
         Number.MIN_SAFE_INTEGER,
         Number.MAX_SAFE_INTEGER,
       )) {
-        if (!isSound(chunk.points, chunk.fromMs, tier)) tell('numbers that cannot be', chunk.fromMs);
+        if (!isSound(chunk.points, chunk.fromMs, tier)) tell('invalid sample values', chunk.fromMs);
         points.push(...chunk.points);
       }
     } catch (error) {
@@ -49,7 +49,7 @@ async function checkSeries(db: Sql, series: Series, kept: (tier: Tier) => number
     const finer = finerThan(tier);
     if (finer === undefined) continue;
     const atMs = differsAt(tier, points, read.get(finer) ?? [], kept(finer), due);
-    if (atMs !== undefined) tell(`steps of ${tier.stepMs / 1000} s are not the sum of the finer ones`, atMs);
+    if (atMs !== undefined) tell(`the ${tier.stepMs / 1000} s rollup does not match the finer samples`, atMs);
   }
   return problems;
 }
@@ -64,7 +64,10 @@ function isSound(points: readonly Point[], fromMs: number, { stepMs, chunkMs }: 
   return fromMs % chunkMs === 0;
 }
 
-/** The first step that is not what the finer ones come to, where these are all kept and nothing is due. */
+/**
+ * Returns the time of the first step that differs from the rollup of the finer tier. Skips steps whose finer
+ * samples have expired or whose rollup is pending.
+ */
 function differsAt(
   { stepMs, chunkMs }: Tier,
   points: readonly Point[],

@@ -1,4 +1,4 @@
-/** Opens a SQLite file for `kysely`, with what is special about SQLite. */
+/** Opens and configures a SQLite file for `kysely`. */
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
@@ -11,14 +11,13 @@ export const MEMORY = ':memory:';
 
 /** How long a write waits for another process, such as an import. */
 const BUSY_TIMEOUT_MS = 5000;
-/** Statements that are kept prepared. */
 const PREPARED = 200;
-/** After a large piece of work the log of what was written is cut down to this. */
+/** The write-ahead log is truncated to this size after a large transaction. */
 const LOG_BYTES = 64 * 1024 * 1024;
 
 export type Connection = { sql: Sql; database: Database.Database };
 
-/** Makes the directory and the file where there are none. Throws what is wrong with them. */
+/** Creates the directory and the file if necessary. Throws if they are unusable. */
 export function connect(path: string): Connection {
   if (path !== MEMORY) {
     mkdirSync(dirname(path), { recursive: true });
@@ -30,7 +29,7 @@ export function connect(path: string): Connection {
     keepOlder(database, path);
     prepare(database);
     migrate(database);
-    // A file that only can be read is found out about now.
+    // Detect a read-only file now rather than at the first write.
     database.exec('BEGIN IMMEDIATE; ROLLBACK');
   } catch (error) {
     database.close();
@@ -39,27 +38,30 @@ export function connect(path: string): Connection {
   return connectionOf(database);
 }
 
-/** Before a file of an older format is changed it is copied beside itself: whoever goes back to the older Rollcall has it. */
+/** Copies a file in an older format before migrating it, so that the user can downgrade. */
 function keepOlder(database: Database.Database, path: string): void {
   const version = olderVersionOf(database);
   if (version === null) return;
   const copy = `${path}.format-${version}`;
-  // One that is there was not finished, or holds the same.
+  // An existing copy is either incomplete or identical.
   rmSync(copy, { force: true });
   makePrivate(copy);
   database.prepare('VACUUM INTO ?').run(copy);
 }
 
-/** A new file is its owner's alone, and so are those that SQLite puts beside it. One that is there keeps its mode. */
+/**
+ * Creates the file with owner-only permissions, which SQLite also applies to `-wal` and `-shm`. An existing
+ * file keeps its mode.
+ */
 function makePrivate(path: string): void {
   try {
     closeSync(openSync(path, 'wx', 0o600));
   } catch {
-    // It is there, or can't be made: opening it as a database says which.
+    // The file exists or cannot be created. Opening the database reports the second case.
   }
 }
 
-/** Opens a file that there is, and changes nothing about it. Throws where it is none that this version writes. */
+/** Opens an existing file read-only. Throws unless it is in the current format. */
 export function connectToRead(path: string): Connection {
   const database = new Database(path, { readonly: true, fileMustExist: true, timeout: BUSY_TIMEOUT_MS });
   try {
@@ -80,18 +82,22 @@ function connectionOf(database: Database.Database): Connection {
 }
 
 function prepare(database: Database.Database): void {
-  // Counts only while the file has no table yet.
+  // Takes effect only before the first table is created.
   database.pragma('auto_vacuum = INCREMENTAL');
   database.pragma('journal_mode = WAL');
-  // What was acknowledged is on the disk, also when the power fails.
+  // Committed transactions must survive a power failure.
   database.pragma('synchronous = FULL');
   database.pragma(`journal_size_limit = ${LOG_BYTES}`);
-  // In kB. It fills up and stays; the system keeps the same pages, and can take them back.
+  // In kB. Kept small because SQLite never frees this cache, whereas the OS caches the same pages and can
+  // reclaim them.
   database.pragma('cache_size = -2000');
   database.pragma('temp_store = MEMORY');
 }
 
-/** Transactions are begun by what writes alone, so they lock at once; statements are prepared once. */
+/**
+ * Caches prepared statements. Only writers start transactions, so every transaction takes the write lock
+ * immediately.
+ */
 function forKysely(database: Database.Database): SqliteDatabase {
   const prepared = new Map<string, SqliteStatement>();
   return {

@@ -1,4 +1,4 @@
-/** Where a list goes on: after the item of this time and number. Opaque to who carries it. */
+/** An opaque pagination cursor encodes the time and ID of the last item returned. */
 import * as z from 'zod/mini';
 import { StoreError } from './store-error.ts';
 
@@ -9,10 +9,10 @@ const Parts = z.tuple([z.int(), z.int()]);
 export const formatCursor = ({ atMs, id }: Position): string =>
   Buffer.from(JSON.stringify([atMs, id])).toString('base64url');
 
-/** Throws `not-found` at anything that `formatCursor` did not make. */
+/** Throws `not-found` if the cursor did not come from `formatCursor`. */
 export function parseCursor(cursor: string): Position {
   const parts = Parts.safeParse(jsonOf(Buffer.from(cursor, 'base64url').toString()));
-  if (!parts.success) throw new StoreError('not-found', `there is no page at the cursor "${cursor}"`);
+  if (!parts.success) throw new StoreError('not-found', `invalid cursor "${cursor}"`);
   const [atMs, id] = parts.data;
   return { atMs, id };
 }

@@ -1,24 +1,23 @@
-/** Deletes changes and occurrences that are too old. */
+/** Deletes expired changes and events. */
 import type { Sql } from './tables.ts';
 
-/** Deleted at a time. */
 const ROWS = 1000;
 
 type List = 'changes' | 'occurrences';
 
-/** Gives whether there is more. */
+/** Returns true if more remain. */
 export async function expireLists(db: Sql, fromMs: number): Promise<boolean> {
   const changes = await drop(db, 'changes', fromMs);
   const occurrences = await drop(db, 'occurrences', fromMs);
   return changes >= ROWS || occurrences >= ROWS;
 }
 
-/** The oldest, whatever their age; gives whether there were any. */
+/** Deletes the oldest rows regardless of age. Returns true if any were deleted. */
 export const dropOldest = async (db: Sql, list: List): Promise<boolean> =>
   (await drop(db, list, Number.MAX_SAFE_INTEGER)) > 0;
 
 async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
-  // The last one stays, for its number: those of later ones rise from there.
+  // Always keep the last row, because new IDs continue from its ID.
   const last = await db
     .selectFrom(list)
     .select((eb) => eb.fn.max('id').as('id'))
@@ -34,7 +33,7 @@ async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
   return Number(numDeletedRows);
 }
 
-/** Runs that wrote last so long ago that nothing of them can come a second time; the last run of a cluster stays. */
+/** Deletes runs that are too old to resend a batch. The last run of each cluster is kept. */
 export async function expireRuns(db: Sql, fromMs: number): Promise<void> {
   await db
     .deleteFrom('writers')

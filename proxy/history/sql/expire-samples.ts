@@ -1,13 +1,15 @@
-/** Deletes samples that are too old, in whole chunks of the next coarser steps, so that these always are made of all or nothing. */
+/**
+ * Deletes expired samples. The cutoff is aligned to the chunks of the next coarser tier, so a rollup is never
+ * rebuilt from partial data.
+ */
 import type { Retention } from '../store.ts';
 import { keptFrom } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { MINUTE, QUARTER, RAW, TIERS, type Tier, coarserThan, floorTo } from './tiers.ts';
 
-/** Chunks deleted at a time. */
 const CHUNKS = 2000;
 
-/** Gives whether there is more. */
+/** Returns true if more remain. */
 export async function expireSamples(db: Sql, retention: Retention, nowMs: number): Promise<boolean> {
   const lengths: readonly (readonly [Tier, number])[] = [
     [RAW, retention.rawMs],
@@ -21,7 +23,9 @@ export async function expireSamples(db: Sql, retention: Retention, nowMs: number
   return more;
 }
 
-/** From now on nothing older is kept in these steps, except for what has not been rolled up yet. */
+/**
+ * Advances the tier's retention cutoff toward `atMs`, but not past samples that still need to be rolled up.
+ */
 export async function keepFrom(db: Sql, tier: Tier, atMs: number): Promise<void> {
   await db.transaction().execute(async (trx) => {
     const fromMs = await limitOf(trx, tier, atMs);
@@ -58,7 +62,10 @@ async function deleteBefore(db: Sql, { stepMs }: Tier, fromMs: number): Promise<
   return numDeletedRows >= CHUNKS;
 }
 
-/** The oldest of what may be deleted before its time, with the moment up to which it would go; undefined: nothing may. */
+/**
+ * Returns the oldest chunk that may be deleted early and the cutoff that would delete it, or undefined if
+ * there is none.
+ */
 export async function oldestChunk(db: Sql): Promise<{ tier: Tier; untilMs: number } | undefined> {
   const found: { tier: Tier; fromMs: number; untilMs: number }[] = [];
   for (const tier of TIERS) {

@@ -1,7 +1,4 @@
-/**
- * What of a history goes into an export: the tables in their order, and what a row of each is. The keys of a row stand in
- * the order in which they are written.
- */
+/** The export format. Tables and columns are written in the order in which they are declared here. */
 import * as z from 'zod/mini';
 import { OCCURRENCE_KINDS } from '../../wire/occurrence.ts';
 import { StoredAuditKind, StoredWay } from '../stored/audit.ts';
@@ -13,7 +10,7 @@ const text = z.string();
 const wholeOrNull = z.nullable(z.int());
 const textOrNull = z.nullable(z.string());
 
-/** `data` of samples: base64. */
+/** `samples.data` is encoded as base64. */
 export const EXPORTED = {
   recorded: z.strictObject({ cluster: text, first_ms: whole, at_ms: whole }),
   writers: z.strictObject({ cluster: text, run: text, seq: whole, at_ms: whole }),
@@ -73,15 +70,13 @@ export const EXPORTED = {
     address: text,
     detail: textOrNull,
   }),
-  // Sessions, tokens and alerts are of one installation: elsewhere they hold no longer anyway.
+  // Sessions, tokens and alerts are not exported, because they are only valid in one installation.
 } satisfies { [Table in Exclude<keyof Tables, 'access_endings' | 'displays' | 'records'>]: z.core.$ZodType };
 
 export type ExportedTable = keyof typeof EXPORTED;
 export const isExportedTable = (name: string): name is ExportedTable => Object.hasOwn(EXPORTED, name);
 
-/** The first line. */
 export const Header = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
-/** The last line: without it the text was cut short. */
+/** The last line. An export without it is truncated. */
 export const Footer = z.strictObject({ rows: whole });
-/** Every line in between. */
 export const Line = z.strictObject({ table: text, row: z.record(z.string(), z.unknown()) });

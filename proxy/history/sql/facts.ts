@@ -1,4 +1,6 @@
-/** Facts: what holds from a moment on. Any moment costs one seek for each thing that there was then. */
+/**
+ * Reads and writes facts. Reading the state at any time costs one index seek per entity that existed then.
+ */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type { Fact, Json } from '../store.ts';
 import { slices } from './slices.ts';
@@ -6,7 +8,7 @@ import type { Sql } from './tables.ts';
 
 type Entity = { kind: string; name: string; facts: Map<number, Fact> };
 
-/** Of two facts of one thing with the same beginning the later one counts. */
+/** If two facts of an entity have the same start time, the later one in the list wins. */
 export async function writeFacts(db: Sql, cluster: string, facts: readonly Fact[]): Promise<void> {
   for (const entities of slices(byEntity(facts))) {
     const ids = await upsertEntities(db, cluster, entities);
@@ -43,7 +45,7 @@ function byEntity(facts: readonly Fact[]): Entity[] {
   return [...entities.values()];
 }
 
-/** Their ids by `keyOf`. */
+/** Returns the entity IDs, keyed by `keyOf`. */
 async function upsertEntities(
   db: Sql,
   cluster: string,
@@ -97,7 +99,7 @@ export async function factsAt(
   return rows.map(toFact).toSorted(byKindNameTime);
 }
 
-/** Whether a fact is the last one of its entity up to a moment. */
+/** Matches the entity's last fact at or before `atMs`. */
 const isLastBy = (atMs: number): RawBuilder<SqlBool> =>
   sql`facts.from_ms = (select max(earlier.from_ms) from facts as earlier
     where earlier.entity = entities.id and earlier.from_ms <= ${atMs})`;
@@ -136,7 +138,7 @@ const toFact = ({ kind, name, from_ms, value }: Row): Fact => ({
   value: value === null ? null : JSON.parse(value),
 });
 
-/** By code units: databases differ in how they sort texts. */
+/** Sorts by UTF-16 code units, because databases differ in their collation. */
 function byKindNameTime(a: Fact, b: Fact): number {
   if (a.kind !== b.kind) return a.kind < b.kind ? -1 : 1;
   if (a.name !== b.name) return a.name < b.name ? -1 : 1;

@@ -1,4 +1,4 @@
-/** Changes and occurrences: lists by time, a page at a time, the newest first. */
+/** Stores changes and events, and lists them in pages, newest first. */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type * as z from 'zod/mini';
 import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
@@ -87,7 +87,7 @@ export async function listOccurrences(
   return { ...readRows('occurrence', StoredOccurrence, items), next };
 }
 
-/** An operation that took longer is not looked for. */
+/** Operations that ran longer than this are not found. */
 const LONGEST_OPERATION_MS = 24 * 60 * 60 * 1000;
 
 export async function operationsUnderWay(db: Sql, cluster: string, atMs: number): Promise<Rows<Occurrence>> {
@@ -105,10 +105,15 @@ export async function operationsUnderWay(db: Sql, cluster: string, atMs: number)
   return readRows('occurrence', StoredOccurrence, rows.map(withBody));
 }
 
-/** As a change was stored and as it is shown today: an older version may have had other words for it. */
+/**
+ * Searches both the stored text and the current description, because an older version may have worded the
+ * change differently.
+ */
 const CHANGE_WORDS = sql`shown || '\n' || words_of_change(kind, member, before, after, note)`;
 
-/** Of either table: they have these columns in common. `words`: where the text is looked for. */
+/**
+ * Builds the filters for either table. `searchText` is the expression that a text query is matched against.
+ */
 function conditions(
   query: ListQuery & { kinds?: readonly string[] | undefined },
   words = sql`shown`,
@@ -129,7 +134,7 @@ function conditions(
   return all;
 }
 
-/** Of one row more than the page may have, which tells whether there is another page. */
+/** `rows` was fetched with `limit + 1`, so an extra row means that there is another page. */
 function pageOf<T extends { atMs: number; id: number }>(rows: T[], limit: number): Page<T> {
   const items = rows.slice(0, limit);
   const last = items.at(-1);

@@ -1,13 +1,13 @@
 /**
- * How a SQLite file comes to have the tables of `tables.ts`. What has been released is never changed: what comes later is added.
- * `postgres-format.ts` makes the same of them in PostgreSQL.
+ * SQLite migrations for the tables in `tables.ts`. Never edit a released migration: append a new one.
+ * `postgres-format.ts` translates them for PostgreSQL.
  */
 import type { Database } from 'better-sqlite3';
 import { StoreError } from './store-error.ts';
 
 export const MIGRATIONS: readonly string[] = [
-  // Facts and samples are rows of their own beside a narrow index: in a table without row ids a value of more than a
-  // quarter of a page would take another page for itself.
+  // `facts` and `samples` use rowid tables with a narrow index. In a WITHOUT ROWID table, any value larger
+  // than a quarter of a page would need its own overflow page.
   `
   CREATE TABLE recorded (
     cluster TEXT PRIMARY KEY, first_ms INTEGER NOT NULL, at_ms INTEGER NOT NULL
@@ -90,30 +90,29 @@ export const MIGRATIONS: readonly string[] = [
   `,
 ];
 
-/** The version that this Rollcall writes. */
 export const SCHEMA_VERSION = MIGRATIONS.length;
 
-/** The version of a file; 0: it is empty. */
+/** Returns 0 for an empty file. */
 const versionOf = (database: Database): number => Number(database.pragma('user_version', { simple: true }));
 
-/** The version of a file that has to be brought up to date; null: it is new, or as this version writes it. */
+/** Returns the version of a file that needs migrating, or null if the file is new or current. */
 export function olderVersionOf(database: Database): number | null {
   const version = versionOf(database);
   return version === 0 || version === SCHEMA_VERSION ? null : version;
 }
 
-/** Throws where a file is of a newer version, or of another program. */
+/** Throws if the file belongs to a newer Rollcall or to another program. */
 export function refuseOthers(database: Database): void {
   const found = versionOf(database);
   if (found > SCHEMA_VERSION)
     throw new StoreError(
       'newer',
-      `the file was made by a newer Rollcall (format ${found}; this one knows up to ${SCHEMA_VERSION})`,
+      `the file was created by a newer Rollcall (format ${found}; this version supports up to ${SCHEMA_VERSION})`,
     );
   if (found === 0 && isUsed(database)) throw notOurs();
 }
 
-/** Throws where a file is not as this version writes it. */
+/** Throws unless the file is in the current format. */
 export function requireCurrent(database: Database): void {
   refuseOthers(database);
   const found = versionOf(database);
@@ -121,17 +120,17 @@ export function requireCurrent(database: Database): void {
   if (found < SCHEMA_VERSION)
     throw new StoreError(
       'cannot-open',
-      'the file was made by an older Rollcall: start this one once to bring it up to date',
+      'the file was created by an older Rollcall; start this version once to migrate it',
     );
 }
 
-/** Brings a file up to date, one whole step at a time. */
+/** Applies each pending migration in its own transaction. */
 export function migrate(database: Database): void {
   for (let version = versionOf(database); version < SCHEMA_VERSION; version += 1) {
     const step = MIGRATIONS[version] ?? '';
     database
       .transaction(() => {
-        // Another process may have been faster.
+        // Another process may have applied it already.
         if (versionOf(database) !== version) return;
         database.exec(step);
         database.pragma(`user_version = ${version + 1}`);
@@ -140,8 +139,7 @@ export function migrate(database: Database): void {
   }
 }
 
-const notOurs = (): StoreError =>
-  new StoreError('cannot-open', 'the file is a database, but no history of Rollcall');
+const notOurs = (): StoreError => new StoreError('cannot-open', 'this file is not a Rollcall database');
 
 const isUsed = (database: Database): boolean =>
   database.prepare('SELECT 1 FROM sqlite_schema LIMIT 1').get() !== undefined;

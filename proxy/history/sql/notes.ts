@@ -1,4 +1,4 @@
-/** Notes, of which every revision is kept. */
+/** Stores notes with all their revisions. */
 import type { Note } from '../../wire/history.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
@@ -22,7 +22,7 @@ const revisionsIn = (db: Sql, cluster: string) =>
     ])
     .where('cluster', '=', cluster);
 
-/** The last revisions of those that touch the range. */
+/** Returns the latest revision of each note that overlaps the range. */
 export async function listNotes(
   db: Sql,
   cluster: string,
@@ -72,13 +72,13 @@ export async function reviseNote(
     if (last.revision !== basedOn)
       throw new StoreError(
         'conflict',
-        `note ${id} was changed meanwhile: its last revision is ${last.revision}`,
+        `note ${id} has changed since it was loaded: the latest revision is ${last.revision}`,
       );
     return write(trx, { id, createdAtMs: last.createdAtMs, ...said, revision: basedOn + 1 });
   });
 }
 
-/** The newest first. Throws `not-found` where there is no such note. */
+/** Newest first. Throws `not-found` if the note does not exist. */
 export async function listRevisions(db: Sql, cluster: string, id: number): Promise<Note[]> {
   const revisions = await readRevisions(db, cluster, id);
   if (revisions.length === 0) throw new StoreError('not-found', `there is no note ${id}`);

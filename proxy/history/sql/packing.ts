@@ -1,13 +1,13 @@
 /**
- * Points of a chunk as bytes: for each the steps since the last one, and the differences from it, so that a number that hardly
- * moves takes five bytes instead of forty. Whole numbers of seven bits a byte, the low ones first; signed ones as
- * 0, -1, 1, -2 ...
+ * Delta-encodes the points of a chunk, so that a slowly changing point takes 5 bytes instead of 40. Each
+ * value is a zigzag varint: 7 bits per byte, low bits first, with signed values ordered 0, -1, 1, -2 and so
+ * on.
  */
 import type { Point } from './points.ts';
 
 const MORE = 0x80;
 
-/** `points` in order of time, all within the chunk. Throws at what is not a whole number. */
+/** `points` must be sorted by time and lie within the chunk. Throws if a value is not a safe integer. */
 export function pack(points: readonly Point[], fromMs: number, stepMs: number): Uint8Array {
   const bytes: number[] = [];
   let nextMs = fromMs;
@@ -32,7 +32,7 @@ export function unpack(data: Uint8Array, fromMs: number, stepMs: number): Point[
   return points;
 }
 
-/** The last point up to a moment; undefined: there is none. Makes no others, of which there are many. */
+/** Returns the last point at or before `untilMs`, if any, without allocating the other points. */
 export function unpackLast(
   data: Uint8Array,
   fromMs: number,
@@ -69,8 +69,8 @@ function visit(data: Uint8Array, fromMs: number, stepMs: number, each: Visitor):
 }
 
 function pushSigned(bytes: number[], value: number): void {
-  if (!Number.isSafeInteger(value)) throw new RangeError(`not a whole number that can be kept: ${value}`);
-  // No bit operations: they end at 32 bits.
+  if (!Number.isSafeInteger(value)) throw new RangeError(`not a safe integer: ${value}`);
+  // Uses arithmetic because bitwise operators truncate to 32 bits.
   let rest = value < 0 ? -2 * value - 1 : 2 * value;
   while (rest >= MORE) {
     bytes.push((rest % MORE) + MORE);
@@ -83,14 +83,14 @@ function readerOf(data: Uint8Array): { next(): number; atEnd(): boolean } {
   let at = 0;
   const byteHere = (): number => {
     const byte = data[at];
-    if (byte === undefined) throw new RangeError('the packed numbers end too early');
+    if (byte === undefined) throw new RangeError('the packed sample data is truncated');
     at += 1;
     return byte;
   };
   return {
     next() {
       let byte = byteHere();
-      // Most numbers are one byte, or two.
+      // Fast path: most values fit in one or two bytes.
       if (byte < MORE) return toSigned(byte);
       let [value, unit] = [byte - MORE, MORE];
       for (;;) {

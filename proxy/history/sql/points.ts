@@ -1,8 +1,8 @@
-/** What a series says of a step of time, and how several say it together. All whole numbers. */
+/** The aggregate of one series over one time step. All fields are integers. */
 
 export type Point = { atMs: number; count: number; min: number; sum: number; max: number };
 
-/** Points in steps of `stepMs`, in order of time, those of one step as one. The sums are exact. */
+/** Merges points into steps of `stepMs`, sorted by time. Sums are exact. */
 export function rollUp(points: readonly Point[], stepMs: number): Point[] {
   const steps: Point[] = [];
   let last: Point | undefined;
@@ -17,7 +17,7 @@ export function rollUp(points: readonly Point[], stepMs: number): Point[] {
   return steps;
 }
 
-/** As points are in most cases. */
+/** Points are usually sorted already, which saves a sort. */
 function isInOrder(points: readonly Point[]): boolean {
   let lastMs = Number.NEGATIVE_INFINITY;
   for (const { atMs } of points) {

@@ -1,4 +1,7 @@
-/** How a database of PostgreSQL comes to have the tables of `tables.ts`, in a schema of their own, and who may use them. */
+/**
+ * Creates and migrates the tables of `tables.ts` in a dedicated PostgreSQL schema, and controls access to
+ * them with advisory locks.
+ */
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
 import { MIGRATIONS, SCHEMA_VERSION } from './migrations.ts';
@@ -6,19 +9,25 @@ import { makePeerTables } from './postgres-peers.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 
-/** Advisory locks, which anybody may take by numbers: the first one of ours are the letters "roll". */
+/** Advisory lock keys are shared by all applications. The first number is "roll" in ASCII. */
 const USING = '1919904876, 1';
-/** Held by each transaction that writes. */
+/** Held by every write transaction. */
 export const WRITING = '1919904876, 2';
 
 /**
- * What a connection is for. `keep`: Rollcall itself. `peers`: what Rollcalls tell each other, which they go on doing after a newer one has
- * changed the tables of the history. `read`: a command that changes nothing. `replace`: a command that writes all of it, and bears nobody
- * beside it.
+ * The purpose of a connection:
+ * - `keep`: the proxy's store.
+ * - `peers`: coordination between proxies, which continues after a newer version has migrated the history
+ * tables.
+ * - `read`: a read-only command.
+ * - `replace`: a command that rewrites the history and needs exclusive access.
  */
 export type Use = 'keep' | 'peers' | 'read' | 'replace';
 
-/** A server that has lost sight of us must not go on holding our locks; of one that was frozen another takes the place within seconds. */
+/**
+ * These timeouts release the locks of a disconnected or frozen proxy, so that another can take over within
+ * seconds.
+ */
 const FOR_LOCKS = `
   set idle_in_transaction_session_timeout to '3s';
   set lock_timeout to '8s';
@@ -27,7 +36,7 @@ const FOR_LOCKS = `
   set tcp_keepalives_count to 3;
 `;
 
-/** Makes a new connection ready; brings the tables up to date, or makes them, unless it is only read. */
+/** Prepares a new connection. Creates or migrates the tables unless `use` is `read`. */
 export async function prepare(client: ClientBase, use: Use): Promise<void> {
   await client.query('set search_path to rollcall');
   if (use !== 'read') {
@@ -39,22 +48,19 @@ export async function prepare(client: ClientBase, use: Use): Promise<void> {
   requireKnown(version);
   if (version < SCHEMA_VERSION) {
     if (version === 0 && use === 'read')
-      throw new StoreError('not-found', 'there is no history in it yet; start Rollcall');
+      throw new StoreError('not-found', 'the database has no history yet; start Rollcall');
     if (use === 'read')
       throw new StoreError(
         'cannot-open',
-        'the history was made by an older Rollcall: start this one once to bring it up to date',
+        'the history was created by an older Rollcall; start this version once to migrate it',
       );
     await migrate(client);
   }
   if (use === 'replace') return;
   if (copy === 'begun')
-    throw new StoreError(
-      'busy',
-      'a history was being moved here, and not all of it is: run the command again',
-    );
+    throw new StoreError('busy', 'moving the history to this database did not finish; run the command again');
   if (use === 'read') return;
-  // From now on it is a history of its own, which no other may take the place of.
+  // The copy is now in use, so a later move must not overwrite it.
   if (copy !== null) await client.query('update format set copy = null');
   await makePeerTables(client, WRITING);
 }
@@ -62,13 +68,16 @@ export async function prepare(client: ClientBase, use: Use): Promise<void> {
 const madeByNewer = (version: number): StoreError =>
   new StoreError(
     'newer',
-    `the history was made by a newer Rollcall (format ${version}; this one knows up to ${SCHEMA_VERSION})`,
+    `the history was created by a newer Rollcall (format ${version}; this version supports up to ${SCHEMA_VERSION})`,
   );
 
-/** Begins a transaction that writes. Of several at once one writes, as in SQLite, so that what it has read still holds. */
+/**
+ * Starts a write transaction. The lock allows one writer at a time, as in SQLite, so the data that it reads
+ * stays valid.
+ */
 export const BEGIN = `begin; select pg_advisory_xact_lock(${WRITING}); select version from format`;
 
-/** Throws where a newer Rollcall has changed the tables, as it may have done since the connection was made. */
+/** Throws if a newer Rollcall has migrated the schema, which can happen while a connection is open. */
 export function requireKnown(version: number): void {
   if (version > SCHEMA_VERSION) throw madeByNewer(version);
 }
@@ -80,21 +89,21 @@ async function claim(client: ClientBase, use: Exclude<Use, 'read'>): Promise<voi
     throw new StoreError('busy', 'a history is being moved or imported into the database');
   }
   try {
-    // A Rollcall that is kept out looks in again and again, and is gone at once.
+    // Wait for the lock, because a proxy that is locked out holds it briefly on each reconnection attempt.
     await client.query(`select pg_advisory_lock(${USING})`);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === LOCK_TIMEOUT)
-      throw new StoreError('busy', 'a Rollcall uses the database; stop that one first');
+      throw new StoreError('busy', 'a running Rollcall is using the database; stop it first');
     throw error;
   }
 }
 
-/** SQLSTATE: it took longer than `lock_timeout`. */
+/** The SQLSTATE for exceeding `lock_timeout`. */
 const LOCK_TIMEOUT = '55P03';
 
-/** `version` 0: there is nothing. `copy`: see `FIRST`. */
+/** `version` is 0 if the schema does not exist. See `INITIAL_SCHEMA` for `copy`. */
 async function formatOf(client: ClientBase): Promise<{ version: number; copy: 'begun' | 'whole' | null }> {
-  // Not by `to_regclass`, which may not know yet what was made while this transaction waited for its lock.
+  // Avoids `to_regclass`, which may miss a table created while this transaction waited for its lock.
   const { rows } =
     await client.query(`select from pg_class join pg_namespace on pg_namespace.oid = relnamespace
     where nspname = 'rollcall' and relname = 'format'`);
@@ -104,8 +113,9 @@ async function formatOf(client: ClientBase): Promise<{ version: number; copy: 'b
 }
 
 /**
- * `copy`: the tables hold what was moved from a file, wholly or not, and nothing else was written to them since. SQLite calls our own
- * function for the words of a change that are shown today; here those count that were stored with it.
+ * `copy` is set while the tables contain only a partial or complete copy of a moved file. In SQLite,
+ * `words_of_change` returns the current description of a change. Here it is a stub, so searches match only
+ * the stored text.
  */
 const FIRST = `
   do $$ begin
@@ -119,7 +129,7 @@ const FIRST = `
 
 async function migrate(client: ClientBase): Promise<void> {
   await client.query(`begin; select pg_advisory_xact_lock(${WRITING})`);
-  // Another process may have been faster.
+  // Another process may have migrated already.
   const { version } = await formatOf(client);
   if (version === 0) {
     await requireUnicode(client);
@@ -134,11 +144,11 @@ async function requireUnicode(client: ClientBase): Promise<void> {
   const { rows } = await client.query('show server_encoding');
   const encoding = String(rows[0]?.server_encoding);
   if (encoding === 'UTF8') return;
-  const remedy = "make one with: create database rollcall encoding 'UTF8' template template0";
-  throw new StoreError('cannot-open', `the database keeps texts in ${encoding}, not in UTF8; ${remedy}`);
+  const remedy = "create a new one with: create database rollcall encoding 'UTF8' template template0";
+  throw new StoreError('cannot-open', `the database encoding is ${encoding}, not UTF8; ${remedy}`);
 }
 
-/** A step for SQLite in the words of PostgreSQL. Texts are sorted by their bytes, as there. */
+/** Translates a SQLite migration to PostgreSQL. Text is sorted bytewise, as in SQLite. */
 const inPostgres = (step: string): string =>
   step
     .replaceAll(
@@ -150,7 +160,9 @@ const inPostgres = (step: string): string =>
     .replaceAll(/\bBLOB\b/g, 'BYTEA')
     .replaceAll(/\) STRICT(?:, WITHOUT ROWID)?;/g, ');');
 
-/** Rows that came with their numbers leave those that PostgreSQL gives behind: they go on from the highest. */
+/**
+ * Inserting rows with explicit IDs does not advance the sequences, so restart each one after the highest ID.
+ */
 export async function continueNumbers(db: Sql): Promise<void> {
   for (const table of ['entities', 'facts', 'changes', 'occurrences', 'series', 'samples', 'notes', 'audit'])
     await sql`select setval(pg_get_serial_sequence(${table}, 'id'), coalesce(max(id), 0) + 1, false)

@@ -1,17 +1,18 @@
-/** What several Rollcalls on one database have in common there, besides the history. */
+/** Tables that coordinate several proxies on one database. */
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 
-/** The lease of the one that polls the clusters and records them. */
+/** The lease held by the proxy that polls and records the clusters. */
 export const POLLING = 'polling';
-/** Its connections hear of what the others write, by the name of the table. */
+/** The NOTIFY channel for writes. The payload is the table name. */
 export const CHANNEL = 'rollcall';
 
 /**
- * `leases`: who has one changes with its `holder` alone, which is part of a key: whoever holds the row FOR KEY SHARE keeps others from taking the
- * lease, and not the holder from renewing it. `proxies`: "run" is that of whoever polls. `live`: what is known now; not worth being written twice, as the log of PostgreSQL does.
+ * `leases.holder` is part of a unique key, so a FOR KEY SHARE lock on the row blocks a takeover but not a
+ * renewal. `proxies.run` is the run ID of the polling proxy. `live` contains the current state and is
+ * unlogged, because it does not need to survive a crash.
  */
 const TABLES = `
   create table leases (
@@ -38,11 +39,11 @@ const TABLES = `
     .join('\n')}
 `;
 
-/** Makes them where there are none. `lock`: the advisory lock of whoever changes the tables. */
+/** Creates the tables if they are missing. `lock` is the advisory lock for schema changes. */
 export async function makePeerTables(client: ClientBase, lock: string): Promise<void> {
   if (await isThere(client)) return;
   await client.query(`begin; select pg_advisory_xact_lock(${lock})`);
-  // Another process may have been faster.
+  // Another process may have created them already.
   if (!(await isThere(client))) await client.query(TABLES);
   await client.query('commit');
 }
@@ -55,12 +56,13 @@ async function isThere(client: ClientBase): Promise<boolean> {
 }
 
 /**
- * Throws unless this run may record, and keeps others from taking its place before the transaction has ended. One that was frozen, or cut off,
- * and does not know yet that another has gone on, is found out here. Where nobody ever had the lease, there is nobody beside it.
+ * Throws unless this run holds the lease, and blocks a takeover until the transaction ends. This stops a
+ * proxy that was frozen or disconnected and has not noticed losing the lease. If there is no lease row, there
+ * is no other proxy.
  */
 export async function requireLease(trx: Sql, run: string): Promise<void> {
   const { rows } = await sql<{ holder: string }>`
     select holder from leases where name = ${POLLING} for key share`.execute(trx);
   if (rows.some(({ holder }) => holder !== run))
-    throw new StoreError('elsewhere', 'another Rollcall records into the database');
+    throw new StoreError('elsewhere', 'another Rollcall is recording to the database');
 }

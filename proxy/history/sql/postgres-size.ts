@@ -1,20 +1,20 @@
-/** How much a history takes in PostgreSQL. */
+/** Measures the size of the history in PostgreSQL. */
 import { type RawBuilder, sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
-/** The tables that make up most of it, with the columns that can be long. */
+/** The largest tables and their variable-length columns. */
 const LARGE = {
   facts: ['value'],
   changes: ['shown', 'note'],
   occurrences: ['shown', 'body'],
   samples: ['data'],
 } as const;
-/** What a row takes besides: its other columns, and its places in indexes; about. */
+/** Approximate size of a row's other columns and index entries. */
 const ROW_BYTES = 150;
-/** So much of a table is looked at; in the rest there is as much, about. */
+/** Only this much of each table is sampled. The rest is extrapolated. */
 const LOOKED_AT_BYTES = 16 * 1024 * 1024;
 
-/** On the disk, with what is free of it. */
+/** Size on disk, including free space. */
 export const bytesOf = (db: Sql): Promise<number> =>
   numberOf(
     db,
@@ -22,7 +22,7 @@ export const bytesOf = (db: Sql): Promise<number> =>
       where relnamespace = 'rollcall'::regnamespace and relkind = 'r'`,
   );
 
-/** Whether what is kept takes more. What was deleted stays on the disk, to be used again, and does not count. */
+/** Compares the estimated size of the live rows. Space from deleted rows is reusable and does not count. */
 export async function exceeds(db: Sql, maxBytes: number): Promise<boolean> {
   if ((await bytesOf(db)) <= maxBytes) return false;
   let kept = 0;

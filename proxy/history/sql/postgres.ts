@@ -1,4 +1,7 @@
-/** PostgreSQL for `kysely`: connections are prepared once, and given up when they may be lost, so that the next query gets another. */
+/**
+ * A PostgreSQL driver for `kysely`. Each connection is prepared once. A connection that may be broken is
+ * discarded, so that the next query gets a new one.
+ */
 import { checkServerIdentity } from 'node:tls';
 import {
   CompiledQuery,
@@ -16,20 +19,18 @@ import { StoreError, isSqlState } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';
 
 export type PostgresOptions = {
-  /** Connections at once. */
   most: number;
-  /** What takes longer is given up, with its connection, ms; 0: nothing is. */
+  /** A query that times out also discards its connection. 0 disables the timeout. */
   withinMs: number;
-  /** Whether connections are kept that nobody uses for a while. */
   keepsIdle: boolean;
-  /** Makes a new connection ready. Where it throws, the connection is given up. */
+  /** Runs once per connection. If it throws, the connection is discarded. */
   prepare(client: PoolClient): Promise<void>;
 };
 
 const CONNECT_WITHIN_MS = 5000;
 const IDLE_MS = 60_000;
 
-/** Connects with the first query, and again whenever that is needed. */
+/** Connects on the first query and reconnects as needed. */
 export const connectPostgres = (place: PostgresPlace, options: PostgresOptions): Sql =>
   new Kysely<Tables>({
     dialect: {
@@ -54,7 +55,7 @@ function createDriver(place: PostgresPlace, options: PostgresOptions): Driver {
       const client = await reach(pool);
       const known = prepared.get(client);
       if (known !== undefined) return known;
-      // First of all, as it takes up errors that would end the process.
+      // Create this first: its error listener prevents a connection error from crashing the process.
       const connection = new Connection(client);
       try {
         await options.prepare(client);
@@ -72,14 +73,14 @@ function createDriver(place: PostgresPlace, options: PostgresOptions): Driver {
         const { rows } = await connection.executeQuery<{ version: number }>(CompiledQuery.raw(BEGIN));
         requireKnown(rows[0]?.version ?? 0);
       } catch (error) {
-        // It may have begun, and nobody would end it.
+        // The transaction may have started, and no caller would end it.
         if (connection instanceof Connection) connection.isLost = true;
         throw error;
       }
     },
     commitTransaction: (connection) => run(connection, 'commit'),
     async rollbackTransaction(connection) {
-      // Of a connection that is lost the server does so by itself.
+      // The server rolls back a lost connection automatically.
       if (connection instanceof Connection && !connection.isLost) await run(connection, 'rollback');
     },
     async releaseConnection(connection) {
@@ -101,10 +102,10 @@ class Connection implements DatabaseConnection {
   }
 
   readonly executeQuery: DatabaseConnection['executeQuery'] = async ({ sql, parameters }) => {
-    if (this.isLost) throw disconnected(new Error('it was lost'));
+    if (this.isLost) throw disconnected(new Error('connection lost'));
     try {
       const answer = await this.#client.query(sql, parameters.map(withoutNul));
-      // Several statements at once have an answer each.
+      // A query with several statements returns one result per statement.
       const last = [answer].flat().at(-1);
       return { rows: last?.rows ?? [], numAffectedRows: BigInt(last?.rowCount ?? 0) };
     } catch (error) {
@@ -114,7 +115,7 @@ class Connection implements DatabaseConnection {
   };
 
   streamQuery(): never {
-    throw new Error('nothing is streamed');
+    throw new Error('streaming is not supported');
   }
 
   release(): void {
@@ -122,22 +123,25 @@ class Connection implements DatabaseConnection {
   }
 }
 
-/** Texts of PostgreSQL have every character but this one. */
+/** PostgreSQL text cannot contain NUL characters. */
 export const withoutNul = <T>(value: T): T | string =>
   typeof value === 'string' && value.includes('\0') ? value.replaceAll('\0', '\uFFFD') : value;
 
 const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : '';
 
-/** Whether the server said what is wrong. Otherwise nobody knows what became of a statement, nor of its connection. */
+/**
+ * True if the server returned the error. Otherwise the state of the statement and of the connection is
+ * unknown.
+ */
 const isAnswer = (error: unknown): boolean => isSqlState(codeOf(error));
 
-/** Codes of what ends a connection, or asks for one that is prepared anew: the tables are gone. */
+/** SQLSTATEs that end the connection, or that require preparing a new one because the tables are missing. */
 const ENDS = /^(?:08|57P|25P03|42P01|3F)/;
 const isEndOf = (error: unknown): boolean => !isAnswer(error) || ENDS.test(codeOf(error));
 
 async function openPool(place: PostgresPlace, { most, withinMs, keepsIdle }: PostgresOptions): Promise<Pool> {
-  // Only who uses PostgreSQL needs it.
+  // Loaded lazily, because SQLite installations do not need it.
   const { Pool: PgPool, types } = await import('pg');
   const { host, port, database, user, password, tls } = place;
   const pool = new PgPool({
@@ -155,11 +159,11 @@ async function openPool(place: PostgresPlace, { most, withinMs, keepsIdle }: Pos
     application_name: 'rollcall',
     types: {
       getTypeParser: (oid, format) =>
-        // All our numbers are of this kind, and safe.
+        // All integer columns are BIGINT, and their values are safe integers.
         oid === types.builtins.INT8 ? Number : types.getTypeParser(oid, format),
     },
   });
-  // One that nobody uses and that ends is replaced when it is needed.
+  // Ignore errors on idle connections. The pool replaces them when needed.
   pool.on('error', () => {});
   return pool;
 }
@@ -168,19 +172,22 @@ const tlsOptions = (host: string, { check, caPem, certPem, keyPem }: PostgresTls
   ...(caPem === null ? {} : { ca: caPem }),
   ...(certPem === null || keyPem === null ? {} : { cert: certPem, key: keyPem }),
   rejectUnauthorized: check !== 'nothing',
-  // By the host of the settings: the library names none where that is an address.
+  // Verify against the configured host, because `pg` passes no server name for an IP address.
   checkServerIdentity: (_name: string, certificate: Parameters<typeof checkServerIdentity>[1]) =>
     check === 'name' ? checkServerIdentity(host, certificate) : undefined,
 });
 
-/** What people can do about what keeps us from a server, by its code or message. */
+/** Messages for common connection errors, matched by error code or message. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
-  [/timeout/i, 'it does not answer'],
-  [/password must be a/, 'it asks for a password, and none is given; name a file that has it'],
-  [/does not support SSL/, 'it has no TLS; where nobody else can listen, end its URL with ?sslmode=disable'],
+  [/timeout/i, 'the server is not responding'],
+  [/password must be a/, 'the server requires a password; configure a password file'],
+  [
+    /does not support SSL/,
+    'the server does not support TLS; on a trusted network, add ?sslmode=disable to the URL',
+  ],
   [
     /^(?:SELF_SIGNED|DEPTH_ZERO|UNABLE_TO)/,
-    'its certificate is of an unknown authority; name the file of that with sslrootcert in the URL',
+    'the server certificate is from an unknown CA; set sslrootcert in the URL to the CA file',
   ],
 ];
 
@@ -194,7 +201,7 @@ async function reach(pool: Pool): Promise<PoolClient> {
 
 function disconnected(error: unknown): StoreError {
   const code = codeOf(error);
-  // Of several addresses that all refuse there is no message.
+  // The error has no message if the host has several addresses and all of them refuse the connection.
   const message = error instanceof Error && error.message !== '' ? error.message : code;
   const known = REMEDIES.find(([pattern]) => pattern.test(code) || pattern.test(message));
   return new StoreError('cannot-open', `no connection to the database: ${known?.[1] ?? message}`);

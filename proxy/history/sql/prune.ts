@@ -1,16 +1,18 @@
-/** Deletes facts that are too old: all of an entity before the one that holds at the cutoff, and all of one that was gone by then. */
+/**
+ * Deletes expired facts. Each entity keeps the fact that is valid at the cutoff and all later ones. Entities
+ * deleted before the cutoff are removed entirely.
+ */
 import { sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
-/** Entities looked at in one go. */
 const ENTITIES = 300;
-/** How often all of them are gone through. */
+/** The interval between full passes over the entities. */
 const EVERY_MS = 60 * 60 * 1000;
 
-/** Gives whether there is more. */
+/** The returned function processes one batch and returns true if more remain. */
 export function createPruning(db: Sql): (fromMs: number, nowMs: number) => Promise<boolean> {
   let doneAtMs = Number.NEGATIVE_INFINITY;
-  /** The last entity that was looked at. */
+  /** The ID of the last entity processed. */
   let after = 0;
 
   return async (fromMs, nowMs) => {
@@ -65,7 +67,7 @@ async function deleteGone(db: Sql, entities: readonly number[]): Promise<void> {
   });
 }
 
-/** Nothing is known any more of the time before, and of series of which no sample is left. */
+/** Moves the start of the history to the cutoff and deletes series that have no samples left. */
 async function finish(db: Sql, fromMs: number): Promise<void> {
   await db.updateTable('recorded').set({ first_ms: fromMs }).where('first_ms', '<', fromMs).execute();
   await db

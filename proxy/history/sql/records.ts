@@ -1,4 +1,4 @@
-/** What alerts keep: rows of one kind or another, whose bodies are theirs. */
+/** Stores generic records, such as alert state. The owner of each kind defines its body. */
 import * as z from 'zod/mini';
 import type { KeptRecord } from '../store.ts';
 import type { Sql } from './tables.ts';

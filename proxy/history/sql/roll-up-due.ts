@@ -1,6 +1,6 @@
 /**
- * Rolls up what is due: a chunk of coarser steps is made of all of the finer ones that it stands for, anew each time. So it
- * does not matter how often that is done, nor that some of them come late.
+ * Runs pending rollups. A coarse chunk is always rebuilt from all its finer chunks, so rollups are idempotent
+ * and tolerate late samples.
  */
 import type { Point } from './points.ts';
 import { rollUp } from './points.ts';
@@ -8,12 +8,12 @@ import { readChunks, writeChunks } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
 
-/** After the end of a chunk, for what comes late; then it is rolled up once in most cases. */
+/** Waits this long after a chunk ends for late samples, so that most chunks are rolled up only once. */
 const GRACE_MS = 5 * 60 * 1000;
-/** Series at a time: some tens of ms. */
+/** A batch of this size takes tens of milliseconds. */
 const SERIES = 150;
 
-/** Gives whether there may be more. */
+/** Returns true if more may remain. */
 export async function rollUpDue(db: Sql, nowMs: number): Promise<boolean> {
   for (const tier of TIERS) {
     const finer = finerThan(tier);
@@ -48,7 +48,7 @@ async function rollUpSome(db: Sql, finer: Tier, tier: Tier, nowMs: number): Prom
   });
 }
 
-/** The series of the oldest chunk that is due and complete, once nothing of it is due in finer steps. */
+/** Finds the oldest complete chunk that is due and has no pending rollup in the finer tier. */
 async function nextDue(
   db: Sql,
   finer: Tier,

@@ -1,4 +1,4 @@
-/** Chunks of samples: how they are read and written, whatever their tier. */
+/** Reads and writes sample chunks of any tier. */
 import { pack, unpack, unpackLast } from './packing.ts';
 import type { Point } from './points.ts';
 import { slices } from './slices.ts';
@@ -9,7 +9,7 @@ export type Chunk = { series: number; fromMs: number; points: Point[] };
 
 type Row = { series: number; from_ms: number; data: Uint8Array };
 
-/** Of these series, those that begin within a stretch of time, in its order. */
+/** Returns the chunks that start within the range, in time order for each series. */
 export async function readChunks(
   db: Sql,
   tier: Tier,
@@ -25,7 +25,7 @@ export async function readChunks(
   }));
 }
 
-/** Of these series, the last point up to a moment of the chunk that begins at `fromMs`. */
+/** For each series, returns the last point at or before `untilMs` in the chunk that starts at `fromMs`. */
 export async function readLastPoints(
   db: Sql,
   tier: Tier,
@@ -64,7 +64,7 @@ async function readRows(
   return all;
 }
 
-/** In place of those that there are. */
+/** Overwrites existing chunks. */
 export async function writeChunks(db: Sql, { stepMs }: Tier, chunks: readonly Chunk[]): Promise<void> {
   const rows = chunks.map(({ series, fromMs, points }) => ({
     series,
@@ -82,7 +82,7 @@ export async function writeChunks(db: Sql, { stepMs }: Tier, chunks: readonly Ch
       .execute();
 }
 
-/** Remembers that chunks of this tier are to be made again from finer steps. */
+/** Marks chunks to be rebuilt from the finer tier. */
 export async function markDue(
   db: Sql,
   { stepMs }: Tier,
@@ -97,7 +97,7 @@ export async function markDue(
       .execute();
 }
 
-/** From when on all is kept in the steps of a tier. */
+/** Returns a lookup for each tier's retention cutoff. The tier is complete from that time on. */
 export async function keptFrom(db: Sql): Promise<(tier: Tier) => number> {
   const rows = await db.selectFrom('kept').selectAll().execute();
   return ({ stepMs }) => rows.find(({ step_ms }) => step_ms === stepMs)?.from_ms ?? Number.MIN_SAFE_INTEGER;

@@ -1,4 +1,3 @@
-/** Samples of a range, and of a moment. */
 import { isMetric } from '../../domain/metrics.ts';
 import type { SampleRow, SamplesQuery } from '../store.ts';
 import { type Point, rollUp } from './points.ts';
@@ -8,7 +7,7 @@ import { RAW, TIERS, type Tier, ceilTo, finerThan, floorTo } from './tiers.ts';
 
 type Kept = (tier: Tier) => number;
 
-/** Of whole steps: of all that touch the range. */
+/** The range is widened to whole steps. */
 export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleRow[]> {
   const { stepMs } = query;
   const fromMs = floorTo(query.fromMs, stepMs);
@@ -28,8 +27,8 @@ export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleR
 }
 
 /**
- * Sums are exact, so what is asked for can as well be made of the largest steps that go into it, of which there are the fewest; if
- * all the range is kept in them.
+ * Sums are exact, so any tier whose step divides `stepMs` gives the same result. Prefers the coarsest tier
+ * that covers the range, because it has the fewest points.
  */
 function coarsestFor(stepMs: number, fromMs: number, kept: Kept): Tier {
   const fitting = TIERS.filter((tier) => stepMs % tier.stepMs === 0);
@@ -40,7 +39,10 @@ function coarsestFor(stepMs: number, fromMs: number, kept: Kept): Tier {
   );
 }
 
-/** By series, in order of time, in the steps of the tier, also where these have not been rolled up yet. */
+/**
+ * Returns each series' points in time order at the tier's resolution. Pending rollups are computed from the
+ * finer tier.
+ */
 async function pointsOf(
   db: Sql,
   tier: Tier,
@@ -73,7 +75,7 @@ async function pointsOf(
   return points;
 }
 
-/** The series of which a chunk has to be rolled up yet, by when it begins. */
+/** Returns the series with a pending rollup, keyed by chunk start time. */
 async function dueOf(
   db: Sql,
   { stepMs, chunkMs }: Tier,
@@ -101,7 +103,7 @@ async function dueOf(
 
 type NamedSeries = { id: number; member: string; metric: SampleRow['metric'] };
 
-/** By member and metric. */
+/** Sorted by member and metric. */
 async function seriesOf(
   db: Sql,
   { cluster, members, metrics }: Pick<SamplesQuery, 'cluster' | 'members' | 'metrics'>,
@@ -127,8 +129,8 @@ function byMemberMetric(a: NamedSeries, b: NamedSeries): number {
 }
 
 /**
- * The last point of each series at a moment, from the finest steps that are kept of its time. A step that has not ended
- * `withinMs` before the moment counts, so that one of a quarter of an hour is not too old for its own middle.
+ * Returns the last point of each series at `atMs`, from the finest tier available. Age is measured from the
+ * end of a step, so a 15 min step is never too old for a time within it.
  */
 export async function readSamplesAt(
   db: Sql,
@@ -143,7 +145,7 @@ export async function readSamplesAt(
   const series = await seriesOf(db, { cluster, members: member === undefined ? undefined : [member] });
   const last = new Map<number, Point>();
   const oldestMs = floorTo(sinceMs - tier.stepMs, tier.chunkMs);
-  // Most have their last point in the newest chunk; only for the others an older one is read.
+  // Most series have their last point in the newest chunk. Older chunks are read only for the rest.
   for (let fromMs = floorTo(atMs, tier.chunkMs); fromMs >= oldestMs; fromMs -= tier.chunkMs) {
     const missing = series.flatMap(({ id }) => (last.has(id) ? [] : [id]));
     if (missing.length === 0) break;

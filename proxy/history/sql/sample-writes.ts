@@ -1,4 +1,4 @@
-/** Adds what was measured to what is there already: a step that was interrupted comes in two parts. */
+/** Merges new samples into the stored ones, because an interrupted step arrives in two parts. */
 import type { Sample } from '../store.ts';
 import { type Point, rollUp } from './points.ts';
 import { type Chunk, keptFrom, markDue, readChunks, writeChunks } from './sample-chunks.ts';
@@ -6,15 +6,14 @@ import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, coarserThan, floorTo } from './tiers.ts';
 
-/** Series that are unpacked at a time. Those of 200 members all at once take 30 MB, which the thread does not give back. */
+/** Unpacking the series of 200 members at once would use 30 MB, which the thread never releases. */
 const SERIES = 100;
 
 export async function writeSamples(db: Sql, cluster: string, samples: readonly Sample[]): Promise<void> {
   if (samples.length === 0) return;
   const idOf = await upsertSeries(db, cluster, samples);
   const kept = await keptFrom(db);
-  // What comes so late that the finer steps of its time are gone belongs into the finest that are left; what is older
-  // than all that is kept, nowhere.
+  // A late sample goes to the finest tier that still covers its time. It is dropped if no tier does.
   const tierOf = ({ atMs }: Sample): Tier | undefined => TIERS.find((tier) => atMs >= kept(tier));
   for (const [tier, late] of Map.groupBy(samples, tierOf)) {
     if (tier === undefined) continue;

@@ -1,4 +1,3 @@
-/** How much there is. */
 import { sql } from 'kysely';
 import type { StoreSize } from '../store.ts';
 import type { Sql } from './tables.ts';
@@ -15,7 +14,7 @@ const TABLES = [
   'audit',
 ] as const;
 
-/** The name in `StoreSize.rows` of the chunks in steps of so long: `samples_10s`. */
+/** Returns a tier's key in `StoreSize.rows`, such as `samples_10s`. */
 export const samplesName = (stepMs: number): string => `samples_${stepMs / 1000}s`;
 
 export async function sizeOf(db: Sql, bytes: number): Promise<StoreSize> {

@@ -1,4 +1,4 @@
-/** How many rows, or values to compare with, one statement has: databases limit its parameters. */
+/** Maximum rows or values per statement, because databases limit the number of parameters. */
 const ROWS = 500;
 
 export function slices<T>(items: readonly T[], size = ROWS): T[][] {

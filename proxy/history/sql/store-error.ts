@@ -1,9 +1,8 @@
-/** Turns what goes wrong inside the store into a failure: a kind to branch on and words to show. */
+/** Converts exceptions in the store to failures, each with a kind to branch on and a message to display. */
 import Database from 'better-sqlite3';
 import { type Result, err, ok } from '../../result.ts';
 import type { StoreFailure, StoreFailureKind } from '../store.ts';
 
-/** An error that already knows its kind. */
 export class StoreError extends Error {
   readonly kind: StoreFailureKind;
 
@@ -14,7 +13,7 @@ export class StoreError extends Error {
   }
 }
 
-/** By how the codes of SQLite begin; the first that fits. */
+/** SQLite error code prefixes. The first match wins. */
 const KINDS: readonly (readonly [string, StoreFailureKind])[] = [
   ['SQLITE_FULL', 'disk-full'],
   ['SQLITE_READONLY', 'read-only'],
@@ -25,7 +24,7 @@ const KINDS: readonly (readonly [string, StoreFailureKind])[] = [
   ['SQLITE_LOCKED', 'busy'],
 ];
 
-/** The same of PostgreSQL. Source: its documentation, appendix A. */
+/** SQLSTATE prefixes. Source: PostgreSQL documentation, appendix A. */
 const SQLSTATES: readonly (readonly [string, StoreFailureKind])[] = [
   ['53100', 'disk-full'],
   ['25006', 'read-only'],
@@ -46,7 +45,7 @@ const CODES_OF_FILES: ReadonlyMap<string, StoreFailureKind> = new Map([
   ['EROFS', 'read-only'],
 ]);
 
-/** What people call it, where SQLite's own words are hard to understand. */
+/** Plain descriptions for errors whose SQLite message is hard to understand. */
 const WORDS: Partial<Record<StoreFailureKind, string>> = {
   'disk-full': 'the disk is full',
   'read-only': 'the history cannot be written',
@@ -61,7 +60,7 @@ function toStoreFailure(error: unknown): StoreFailure {
   return { kind, message: words === undefined ? error.message : `${words} (${error.message})` };
 }
 
-/** Whether a code is one that a server of SQL gave with its answer; those of the system have other letters, as ECONNREFUSED. */
+/** Distinguishes a SQLSTATE from a system error code such as ECONNREFUSED. */
 export const isSqlState = (code: string): boolean => /^[0-9A-Z]{5}$/.test(code) && /\d/.test(code);
 
 function kindOf(error: Error): StoreFailureKind {
@@ -72,7 +71,7 @@ function kindOf(error: Error): StoreFailureKind {
   return CODES_OF_FILES.get(code) ?? (code === '' ? 'failed' : 'cannot-open');
 }
 
-/** Runs what may throw. */
+/** Runs `work` and returns any exception as a failure. */
 export async function attempt<T>(work: () => Promise<T> | T): Promise<Result<T, StoreFailure>> {
   try {
     return ok(await work());

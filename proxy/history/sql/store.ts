@@ -1,4 +1,7 @@
-/** The store in SQL that both databases understand; `host` is what each has of its own. */
+/**
+ * The store implementation shared by SQLite and PostgreSQL. `StoreBackend` supplies the database-specific
+ * parts.
+ */
 import type { Result } from '../../result.ts';
 import { err } from '../../result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
@@ -16,11 +19,14 @@ import { type Space, createUpkeep } from './upkeep.ts';
 import { writeBatch } from './write.ts';
 
 export type Host = Space & {
-  /** What is taken on the disk. */
+  /** Size on disk. */
   bytes(): number | Promise<number>;
-  /** Several reads that have to be of one moment: nothing is written in between. */
+  /** Runs several reads against one consistent snapshot. */
   reading<T>(work: (undisturbed: Sql) => Promise<T>): Promise<T>;
-  /** Has a batch written where clusters are recorded. `admit`: throws within its transaction where it is not to be. */
+  /**
+   * Calls `write` with the connection used for recording. `admit` runs inside the transaction and throws to
+   * reject the batch.
+   */
   recording(
     batch: Batch,
     write: (db: Sql, admit?: (trx: Sql) => Promise<void>) => Promise<void>,

@@ -1,16 +1,22 @@
-/** What the tables hold. Whole numbers, texts and bytes alone, so that every SQL database keeps them alike. Times are ms since 1970. */
+/**
+ * Row types. Columns are limited to integers, text and bytes, which all SQL databases store alike. Times are
+ * Unix milliseconds.
+ */
 import type { Generated, Kysely } from 'kysely';
 import type { StoredAuditKind, StoredWay } from '../stored/audit.ts';
 import type { StoredChange } from '../stored/change.ts';
 import type { StoredOccurrence } from '../stored/occurrence.ts';
 
-/** One row for a cluster. */
+/** The recorded time range of each cluster. */
 type Recorded = { cluster: string; first_ms: number; at_ms: number };
 
-/** The last batch of each run, by which one that comes twice is known. */
+/** The last batch of each run, used to detect duplicates. */
 type Writers = { cluster: string; run: string; seq: number; at_ms: number };
 
-/** What facts are about. `first_ms` and `last_ms`: of its facts. `gone_ms`: that of the last one where it is null. */
+/**
+ * The subjects of facts. `first_ms` and `last_ms` are the times of the first and last fact. `gone_ms` equals
+ * `last_ms` if the last fact is null.
+ */
 type Entities = {
   id: Generated<number>;
   cluster: string;
@@ -21,10 +27,10 @@ type Entities = {
   gone_ms: number | null;
 };
 
-/** `value`: JSON; null: there is no such thing from then on. */
+/** `value` is JSON, or null if the entity was deleted at `from_ms`. */
 type Facts = { id: Generated<number>; entity: number; from_ms: number; value: string | null };
 
-/** `shown`: the words of it that can be searched for, in lower case. */
+/** `shown` is the lowercase text that searches match. */
 type Changes = {
   id: number;
   cluster: string;
@@ -38,7 +44,7 @@ type Changes = {
   shown: string;
 };
 
-/** `since_ms`: when an operation began. `body`: JSON of what its kind has besides the columns. */
+/** `since_ms` is the start time of an operation. `body` is JSON with the fields specific to the kind. */
 type Occurrences = {
   id: Generated<number>;
   cluster: string;
@@ -52,18 +58,18 @@ type Occurrences = {
 
 type Series = { id: Generated<number>; cluster: string; member: string; metric: string };
 
-/** The points of one series in one stretch of time; see `tiers.ts` for how long these are, and `packing.ts` for `data`. */
+/** One chunk of one series. See `tiers.ts` for chunk lengths and `packing.ts` for the format of `data`. */
 type Samples = { id: Generated<number>; series: number; step_ms: number; from_ms: number; data: Uint8Array };
 
-/** Stretches that have to be rolled up (again) from the finer steps, in steps of `step_ms`. */
+/** Chunks of the `step_ms` tier that must be rolled up from the finer tier. */
 type Due = { step_ms: number; from_ms: number; series: number };
 
-/** From when on all is kept in steps of `step_ms`. No row: from the beginning. */
+/** The retention cutoff of each tier. A tier without a row is complete. */
 type Kept = { step_ms: number; from_ms: number };
 
 type Notes = { id: Generated<number>; cluster: string; created_ms: number };
 
-/** All that a note ever said. `deleted`: 0 or 1. */
+/** `deleted` is 0 or 1. */
 type NoteRevisions = {
   note: number;
   revision: number;
@@ -85,12 +91,12 @@ type Audit = {
   detail: string | null;
 };
 
-/** Sessions that ended before their time. */
+/** Revoked sessions. */
 type AccessEndings = { kind: 'session' | 'everywhere'; subject: string; at_ms: number; until_ms: number };
 
 /**
- * Display links and tokens of programs. `clusters`: a JSON array of keys; null: all. `token_sha256`: of the token, which is kept nowhere; hex.
- * `role`: of the program; null: it is a display link.
+ * Display links and API tokens. `clusters` is a JSON array of keys, or null for all clusters. Only the
+ * token's hex digest is stored. `role` is null for a display link.
  */
 type Displays = {
   id: string;
@@ -106,7 +112,7 @@ type Displays = {
   expires_ms: number | null;
 };
 
-/** What alerts keep. `until_ms`: when it is forgotten. `body`: JSON. */
+/** Generic records, such as alert state. `until_ms` is the expiry time and `body` is JSON. */
 type Records = { kind: string; id: string; at_ms: number; until_ms: number | null; body: string };
 
 export type Tables = {
@@ -130,7 +136,7 @@ export type Tables = {
 
 export type Sql = Kysely<Tables>;
 
-/** By which columns each row of a table is known. In this order rows come the same way, whichever database has them. */
+/** The primary key of each table. Sorting by it gives the same order in every database. */
 export const KEYS: Record<keyof Tables, readonly string[]> = {
   recorded: ['cluster'],
   writers: ['cluster', 'run'],

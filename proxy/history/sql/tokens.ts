@@ -1,4 +1,4 @@
-/** Tokens of display links and of programs: only their digests are here. */
+/** Stores display links and API tokens. Only token digests are stored. */
 import * as z from 'zod/mini';
 import type { KeptToken } from '../store.ts';
 import type { Sql } from './tables.ts';
@@ -44,7 +44,7 @@ export async function putToken(db: Sql, token: KeptToken, forgetBeforeMs: number
         ...used,
       })
       .onConflict((on) =>
-        // Another process may have revoked it meanwhile.
+        // Keep an existing revocation, which another process may have written.
         on.column('id').doUpdateSet((eb) => ({
           ...used,
           revoked_ms: eb.fn.coalesce('displays.revoked_ms', 'excluded.revoked_ms'),

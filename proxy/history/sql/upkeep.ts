@@ -1,4 +1,4 @@
-/** What has to be done from time to time: a bounded piece of each kind of work at a time. */
+/** Periodic maintenance. Each call does a bounded amount of each kind of work. */
 import type { Retention } from '../store.ts';
 import { expireAudit } from './audit-and-sessions.ts';
 import { dropOldest, expireLists, expireRuns } from './expire-lists.ts';
@@ -8,20 +8,20 @@ import { rollUpDue } from './roll-up-due.ts';
 import type { Sql } from './tables.ts';
 
 export type Space = {
-  /** Whether what is kept takes more than this; room that can be used again does not count. */
+  /** Reusable free space does not count toward the limit. */
   exceeds(maxBytes: number): boolean | Promise<boolean>;
-  /** Gives back some of what holds nothing; true: there is more to give back than is worth keeping. */
+  /** Releases some free space. Returns true if more should be released. */
   shrink(): boolean;
 };
 
-/** Gives whether there is more to do. */
+/** The returned function resolves to true if more work remains. */
 export function createUpkeep(
   db: Sql,
   space: Space,
 ): (retention: Retention, nowMs: number) => Promise<boolean> {
   const prune = createPruning(db);
 
-  /** While the file is too large, something has to go before its time. */
+  /** Deletes the oldest data early while the store exceeds its size limit. */
   const makeRoom = async ({ maxBytes }: Retention): Promise<boolean> => {
     if (!(await space.exceeds(maxBytes))) return false;
     const oldest = await oldestChunk(db);

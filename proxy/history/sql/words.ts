@@ -1,4 +1,4 @@
-/** The words of a change or an occurrence that are shown of it, for those who search: in lower case. */
+/** Builds the lowercase text that searches match for a change or an event. */
 import type { Change } from '../../wire/change.ts';
 import { describeAction } from '../../domain/action.ts';
 import { describeChange } from '../../domain/change.ts';
@@ -10,7 +10,7 @@ export const wordsOfChange = (change: ChangeText): string =>
 
 type ChangeText = Pick<Change, 'kind' | 'member' | 'before' | 'after' | 'note'>;
 
-/** The same of a row, as a function of SQL. */
+/** Implements the SQL function `words_of_change`. */
 export const wordsOfRow = (
   kind: ChangeText['kind'],
   member: string | null,
@@ -47,7 +47,7 @@ export function wordsOfOccurrence(occurrence: NewOccurrence): string {
   }
 }
 
-/** `instance-started` is shown as two words. */
+/** The UI displays `instance-started` as two words. */
 const spaced = (action: string): string => action.replaceAll('-', ' ');
 
 const join = (words: readonly (string | null | undefined)[]): string =>
@@ -56,5 +56,5 @@ const join = (words: readonly (string | null | undefined)[]): string =>
     .join(' ')
     .toLowerCase();
 
-/** A pattern for `like ... escape '!'` that finds a text anywhere within words. */
+/** Returns a substring pattern for `like ... escape '!'`. */
 export const patternOf = (text: string): string => `%${text.toLowerCase().replaceAll(/[!%_]/g, '!$&')}%`;

@@ -1,4 +1,4 @@
-/** One batch, wholly or not at all. */
+/** Writes a batch in a single transaction. */
 import { sql } from 'kysely';
 import type { Batch } from '../store.ts';
 import { writeFacts } from './facts.ts';
@@ -19,7 +19,7 @@ export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Pr
   });
 }
 
-/** Throws `forgotten` where this run wrote before, and nothing of it is there. */
+/** Returns false for a duplicate batch. Throws `forgotten` if this run's earlier batches are missing. */
 async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boolean> {
   const last = await db
     .selectFrom('writers')
@@ -28,7 +28,7 @@ async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boole
     .where('run', '=', run)
     .executeTakeFirst();
   if (last === undefined && seq > 1)
-    throw new StoreError('forgotten', 'the file no longer has what was written to it');
+    throw new StoreError('forgotten', 'previously written data is missing from the file');
   const written = await db
     .insertInto('writers')
     .values({ cluster, run, seq, at_ms: atMs })
@@ -40,7 +40,7 @@ async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boole
   return written.length > 0;
 }
 
-/** Notes until when the recorder vouches, and since when there is a record. */
+/** Updates the start and end of the cluster's recorded time range. */
 async function vouch(db: Sql, { cluster, atMs, beginsMs, facts }: Batch): Promise<void> {
   const firstMs = facts.reduce((earliest, { fromMs }) => Math.min(earliest, fromMs), atMs);
   await db

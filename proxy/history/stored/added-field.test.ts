@@ -7,7 +7,7 @@ import { valueOf } from '../testing/store-suite.ts';
 
 const CLUSTER = { key: 'lxd', name: 'lxd', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
 
-/** The next version: members have a rack and events a reason, which stored rows of before do not have. */
+/** Simulates a future version in which members have a rack and events have a reason. Older rows lack both. */
 async function loadNext() {
   vi.resetModules();
   vi.doMock(import('../../wire/snapshot.ts'), async (load) => {
@@ -52,7 +52,7 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const path of ['../../wire/snapshot.ts', '../../wire/event.ts', './member.ts', './event.ts'])
     vi.doUnmock(path);
-  // Other test files share what is loaded.
+  // Other test files share the module cache.
   vi.resetModules();
   await scratch.dispose();
 });
@@ -71,7 +71,7 @@ it('a field that is added to members and events leaves old moments and live page
   });
   const then = valueOf(await past.view(endMs)).view;
 
-  // As the proxy starts, before it has heard anything.
+  // The state at startup, before the first poll.
   const { changes = [], events = [], holding = null } = (await next.readLast(store, 'lxd')) ?? {};
   const first = next.knownSnapshot(empty(endMs), holding);
   const views = next.createClusterViews();

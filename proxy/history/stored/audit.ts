@@ -1,4 +1,3 @@
-/** Words in rows of `audit`. */
 import * as z from 'zod/mini';
 
 export const StoredAuditKind = z.enum([
@@ -19,6 +18,6 @@ export const StoredAuditKind = z.enum([
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 
-/** How somebody was known. */
+/** How the user was authenticated. */
 export const StoredWay = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
 export type StoredWay = z.infer<typeof StoredWay>;

@@ -1,4 +1,4 @@
-/** Facts of a whole cluster. */
+/** Schemas of cluster-wide facts. */
 import * as z from 'zod/mini';
 import { StoredSince, SteadyPart, SteadyRing } from './part.ts';
 
@@ -22,7 +22,7 @@ const StoredTrust = z.object({
   pinBy: z.exactOptional(z.enum(['cluster', 'authority'])),
 });
 
-/** Kind `frame`, without a name. `order`: names of members as LXD lists them. */
+/** Kind `frame`, with an empty name. `order` lists the member names in LXD's order. */
 export const FrameFact = z.object({
   cluster: z.object({
     key: text,
@@ -47,7 +47,7 @@ export const FrameFact = z.object({
 });
 export type FrameFact = z.infer<typeof FrameFact>;
 
-/** Kind `rings`, without a name. */
+/** Kind `rings`, with an empty name: the state of each slow poll. */
 export const RingsFact = z.object({
   state: SteadyRing,
   resources: SteadyRing,
@@ -59,7 +59,7 @@ export const RingsFact = z.object({
 });
 export type RingsFact = z.infer<typeof RingsFact>;
 
-/** Kind `watch`, without a name: whether a change could be seen. */
+/** Kind `watch`, with an empty name: marks the start or end of a data gap. */
 export const WatchFact = z.union([
   z.object({ state: z.literal('watching') }),
   z.object({

@@ -1,4 +1,4 @@
-/** A lifecycle event, as a row of `occurrences` holds it. */
+/** A lifecycle event as stored in `occurrences`. */
 import * as z from 'zod/mini';
 
 export const StoredEvent = z.object({

@@ -1,6 +1,6 @@
 /**
- * Facts of kind `hardware`, by the name of the member: without used memory and the clock frequencies of the moment, which are
- * null. Machines tell so little alike that every field has a default.
+ * Facts of kind `hardware`, named after the member. Used memory and current CPU frequencies are always null.
+ * Every field has a default, because machines vary widely in the fields they report.
  */
 import * as z from 'zod/mini';
 import { SteadyPart } from './part.ts';

@@ -1,4 +1,4 @@
-/** Facts of kind `instance@MEMBER`, by project and name. */
+/** Facts of kind `instance@MEMBER`, named `PROJECT/NAME`. */
 import * as z from 'zod/mini';
 
 export const InstanceFact = z.object({

@@ -1,11 +1,11 @@
-/** Facts of kind `lane`: what the rows of the timeline say. */
+/** Facts of kind `lane`, which are the rows of the timeline. */
 import * as z from 'zod/mini';
 
-/** Named `member:NAME`: both witnesses' words of a member. */
+/** Named `member:NAME`. `status` is the reported status and `ours` is the probe result. */
 export const MemberLane = z.object({
   status: z.nullable(z.string()),
   ours: z.enum(['pending', 'answering', 'silent', 'wrong', 'unknown', 'absent']),
-  /** It answered, far more slowly than usual. */
+  /** The member responded much more slowly than usual. */
   slow: z.exactOptional(z.literal(true)),
 });
 export type MemberLane = z.infer<typeof MemberLane>;

@@ -1,4 +1,4 @@
-/** Facts of a member, by its name. */
+/** Schemas of per-member facts. Each fact is named after its member. */
 import * as z from 'zod/mini';
 import { Dated, StoredFailure, StoredSince, SteadyPart } from './part.ts';
 
@@ -7,7 +7,7 @@ const texts = z.array(z.string());
 const number = z.number();
 const numberOrNull = z.nullable(z.number());
 
-/** Kind `member`: how LXD listed it, and what our probe found. */
+/** Kind `member`: the entry in LXD's member list, plus the probe result. */
 export const MemberFact = z.object({
   server_name: text,
   url: text,
@@ -21,7 +21,7 @@ export const MemberFact = z.object({
   config: z.record(z.string(), z.string()),
   groups: texts,
   statusSince: StoredSince,
-  /** Otherwise an operator did. */
+  /** Absent if an operator started the evacuation. */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
   maintenance: z.exactOptional(
     z.object({
@@ -43,17 +43,17 @@ export const MemberFact = z.object({
     failure: z.nullable(StoredFailure),
     since: StoredSince,
     observed: Dated,
-    /** Where it answers, if not at the member's `url`. */
+    /** The URL at which the member responded, if it differs from the member's `url`. */
     url: z.exactOptional(text),
-    /** It was slow against its own usual time. */
+    /** Set if the member was slow compared with its usual latency. */
     slow: z.exactOptional(z.object({ usualMs: number, sinceMs: number })),
   }),
 });
 export type MemberFact = z.infer<typeof MemberFact>;
 
 /**
- * Kind `host`: what its state and its hardware tell that stays. `bootAtMs`: when the host was booted. Amounts that move
- * slowly are as of when they had last moved by a fiftieth of the whole.
+ * Kind `host`: the stable values from the member's state and hardware. Slowly changing amounts are updated
+ * only when they change by 2% of their total.
  */
 export const HostFact = z.object({
   state: SteadyPart,
@@ -74,7 +74,7 @@ export const HostFact = z.object({
 });
 export type HostFact = z.infer<typeof HostFact>;
 
-/** Kind `pools`. `totalBytes` null: it tells nothing of that pool. */
+/** Kind `pools`. `totalBytes` is null if the member reports no usage for the pool. */
 export const PoolsFact = z.object({
   part: SteadyPart,
   value: z.nullable(
@@ -91,7 +91,7 @@ export const PoolsFact = z.object({
 });
 export type PoolsFact = z.infer<typeof PoolsFact>;
 
-/** Kind `counts`: its instances by status and by kind. */
+/** Kind `counts`: the number of instances by status and type. */
 export const CountsFact = z.object({
   running: number,
   stopped: number,
@@ -103,7 +103,7 @@ export const CountsFact = z.object({
 });
 export type CountsFact = z.infer<typeof CountsFact>;
 
-/** Kind `server`: what it says of itself. */
+/** Kind `server`: the server information that the member reports. */
 export const ServerFact = z.object({
   part: SteadyPart,
   value: z.nullable(

@@ -1,4 +1,4 @@
-/** Rows of `occurrences`: what the cluster told of, and what operators had it do. */
+/** Rows of `occurrences`: lifecycle events, operations, warnings and operator actions. */
 import * as z from 'zod/mini';
 import { StoredEvent } from './event.ts';
 import { WarningFact } from './warning.ts';

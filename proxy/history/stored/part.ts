@@ -1,10 +1,13 @@
 /**
- * What rows of several kinds have in common. The schemas in this folder say how rows are stored, whatever the answers of
- * the API look like by now: a field that was added after the first release has a default, which older rows are read with.
+ * Schemas shared by several kinds of rows. This folder defines the stored format independently of the API. A
+ * field added after the first release needs a default, so that older rows still parse.
  */
 import * as z from 'zod/mini';
 
-/** When something was observed last; `fresh`: at any moment that is asked for, lately enough to stand. Null: never. */
+/**
+ * The time of the last observation, or null if there was none. `fresh` means that the value was up to date
+ * for as long as the fact is valid.
+ */
 export const Dated = z.union([z.literal('fresh'), z.nullable(z.number())]);
 export type Dated = z.infer<typeof Dated>;
 
@@ -33,7 +36,7 @@ export const StoredFailure = z.object({
   message: z.string(),
 });
 
-/** How the reading of something stood. */
+/** The fetch status of one part of a snapshot. */
 export const SteadyPart = z.object({
   status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
   failure: z.nullable(StoredFailure),

@@ -1,10 +1,10 @@
-/** Reads what is stored, and keeps account of what can't be read. */
+/** Parses stored rows and collects those that fail. */
 import * as z from 'zod/mini';
 
-/** A row that this version of Rollcall can't read. `name`: by what it is found among those of its kind. */
+/** A row that this version cannot parse. `name` identifies it within its kind. */
 export type Unreadable = { kind: string; name: string; problem: string };
 
-/** Undefined: it can't be read, and stands in `unreadable`. */
+/** If the row fails to parse, appends it to `unreadable` and returns undefined. */
 export function readRow<T>(
   schema: z.ZodMiniType<T>,
   { kind, name, value }: { kind: string; name: string; value: unknown },
@@ -13,7 +13,7 @@ export function readRow<T>(
   const read = z.safeParse(schema, value);
   if (read.success) return read.data;
   const [issue] = read.error.issues;
-  const problem = `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'wrong'}`;
+  const problem = `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid'}`;
   unreadable.push({ kind, name, problem });
   return undefined;
 }

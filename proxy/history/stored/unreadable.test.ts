@@ -13,7 +13,9 @@ import { valueOf } from '../testing/store-suite.ts';
 import { recordCluster, type ClusterRecording } from '../../cluster/recording.ts';
 import type { HistoryStore } from '../store.ts';
 
-/** As rows would be of a version that stores something else: of node-3 and its row in the timeline, an event, and a change. */
+/**
+ * Simulates rows from an incompatible version: the member and lane facts of node-3, one event and one change.
+ */
 const FOREIGN = `
   UPDATE facts SET value = json_remove(value, '$.url', '$.ours') WHERE value IS NOT NULL
     AND entity IN (SELECT id FROM entities WHERE name IN ('node-3', 'member:node-3') AND kind IN ('member', 'lane'));

@@ -1,4 +1,4 @@
-/** Facts of kind `warning`, by UUID; the beginnings and ends of warnings hold the same. */
+/** Facts of kind `warning`, named by UUID. Warning start and end events use the same schema. */
 import * as z from 'zod/mini';
 
 export const WarningFact = z.object({

@@ -1,8 +1,8 @@
-/** Small batches for tests of stores. */
+/** Fixtures for store tests. */
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Batch, Fact, Json, KeptToken, NewOccurrence, Sample } from '../store.ts';
 
-/** The beginning of a day, UTC. */
+/** Midnight UTC. */
 export const DAY_0 = Date.UTC(2026, 0, 1);
 export const SECOND = 1000;
 export const MINUTE = 60 * SECOND;
@@ -21,7 +21,7 @@ export const batch = (seq: number, atMs: number, more: Partial<Batch> = {}): Bat
   ...more,
 });
 
-/** A link for a wall that nobody has used. */
+/** An unused display link. */
 export const DISPLAY: KeptToken = {
   id: 'hall',
   name: 'Hall',

@@ -1,4 +1,4 @@
-/** A process that takes the lock of the directory in its first argument, says what came of it, and stays until it is killed. */
+/** Tries to lock the directory in its first argument, prints the result and runs until it is killed. */
 import { takeLock } from '../lock.ts';
 
 const taken = takeLock(process.argv[2] ?? '', process.pid);

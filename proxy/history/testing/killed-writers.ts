@@ -1,4 +1,4 @@
-/** A process that writes a history and is killed while it does. */
+/** Kills a process while it writes history. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -12,11 +12,14 @@ import { DAY, DAY_0 } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';
 import { valueOf } from './store-suite.ts';
 
-/** Numbers that are written at the end, when nobody is killed any more. */
+/** The number of batches written after the last kill. */
 const LAST = 20;
 const WRITER = fileURLToPath(new URL('writer-process.ts', import.meta.url));
 
-/** Starts a writer, and kills it some moments after it has acknowledged so many more; gives the last that it did. */
+/**
+ * Starts a writer and kills it shortly after `killAfter` more acknowledgments. Returns the last acknowledged
+ * number.
+ */
 async function writeAndKill(place: Place, acknowledged: number, killAfter: number): Promise<number> {
   const child = spawn(process.execPath, [WRITER, JSON.stringify(place), String(acknowledged + 1), '100000'], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -26,15 +29,14 @@ async function writeAndKill(place: Place, acknowledged: number, killAfter: numbe
   for await (const line of createInterface({ input: child.stdout })) {
     last = Number(line);
     if (last - acknowledged !== killAfter) continue;
-    // Anywhere within what comes next; what it still says until then counts.
+    // Kill at a random point in the following writes. Acknowledgments received until then still count.
     void sleep(Math.random() * 6).then(() => child.kill('SIGKILL'));
   }
   await ended;
   return last;
 }
 
-/** Kills one writer of the history after another, each after it has acknowledged so many; everything that was acknowledged
- *  has to be there, once. */
+/** Kills a series of writers, then checks that every acknowledged batch is stored exactly once. */
 export async function expectNothingLost(place: Place, kills: readonly number[]): Promise<void> {
   let acknowledged = 0;
   for (const killAfter of kills) acknowledged = await writeAndKill(place, acknowledged, killAfter);

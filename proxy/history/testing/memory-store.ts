@@ -1,4 +1,4 @@
-/** A store in plain arrays: what a store has to do, in the simplest way, for tests that are about something else. */
+/** A minimal in-memory store, for tests of code that uses a store. */
 import { type Result, err, ok } from '../../result.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
@@ -15,11 +15,11 @@ import type {
 } from '../store.ts';
 
 export type MemoryStore = HistoryStore & {
-  /** All writing fails with this from now on; null: it goes well again. */
+  /** Makes all writes fail with this failure. Null restores normal operation. */
   fail(failure: StoreFailure | null): void;
-  /** As when its file was taken away: nothing is left. */
+  /** Discards all data, as if the file had been deleted. */
   forget(): void;
-  /** The facts of a cluster in the order of writing. */
+  /** Returns a cluster's facts in write order. */
   facts(cluster: string): readonly Fact[];
 };
 
@@ -53,10 +53,10 @@ export function openMemory(): MemoryStore {
     if (failure !== null) return err(failure);
     const kept = of(batch.cluster);
     if (batch.seq > 1 && !kept.written.has(batch.run))
-      return err({ kind: 'forgotten', message: 'nothing is left' });
+      return err({ kind: 'forgotten', message: 'the store was cleared' });
     if (batch.seq <= (kept.written.get(batch.run) ?? 0)) return ok(undefined);
     kept.written.set(batch.run, batch.seq);
-    // As a disk would keep them, so that a test sees what does not survive it.
+    // Clone the values, so that tests notice data that would not survive storage.
     kept.facts.push(...structuredClone(batch.facts));
     kept.changes.push(...structuredClone(batch.changes));
     for (const occurrence of batch.occurrences) {
@@ -68,7 +68,7 @@ export function openMemory(): MemoryStore {
     kept.last = { firstMs: batch.beginsMs ?? earliestMs, atMs: batch.atMs };
     return ok(undefined);
   };
-  /** Those of these kinds that hold at a moment, null ones too. */
+  /** Returns the facts that are valid at `atMs`, including null facts. */
   const holding = (cluster: string, kinds: readonly string[], atMs: number): Fact[] => {
     const found = new Map<string, Fact>();
     for (const fact of of(cluster).facts) {
@@ -81,7 +81,7 @@ export function openMemory(): MemoryStore {
   const stored = async <T>(value: T): Promise<Result<T, StoreFailure>> =>
     failure === null ? ok(value) : err(failure);
   const missing = async <T>(): Promise<Result<T, StoreFailure>> =>
-    err({ kind: 'not-found', message: 'kept in no memory' });
+    err({ kind: 'not-found', message: 'not supported by the memory store' });
 
   return {
     forget() {

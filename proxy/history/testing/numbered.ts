@@ -1,4 +1,4 @@
-/** Batches that can be told apart, for tests that look for each of them. */
+/** Numbered batches, for tests that check that each one was stored. */
 import type { Batch, HistoryStore, Stored } from '../store.ts';
 import { DAY_0, MINUTE, batch, change, fact, lifecycle, sample } from './batches.ts';
 
@@ -13,7 +13,9 @@ const numberedBatch = (number: number): Batch =>
     samples: [sample(timeOf(number))],
   });
 
-/** As soon as nobody else records: a server may notice only in a moment that the one before was killed. */
+/**
+ * Retries on `elsewhere`, because the server may take a moment to notice that the previous writer was killed.
+ */
 export async function writeNumber(store: HistoryStore, number: number): Stored<void> {
   const written = await store.write(numberedBatch(number));
   return written.ok || written.error.kind !== 'elsewhere' ? written : writeNumber(store, number);

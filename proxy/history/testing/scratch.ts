@@ -1,4 +1,4 @@
-/** A directory for one test. */
+/** A temporary directory for one test. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

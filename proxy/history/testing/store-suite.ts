@@ -1,4 +1,4 @@
-/** What every store has to do, whatever it is made of. */
+/** Contract tests that every store implementation must pass. */
 import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Result } from '../../result.ts';
@@ -28,7 +28,7 @@ export function valueOf<T>(result: Result<T, StoreFailure>): T {
   return result.value;
 }
 
-/** All the upkeep there is to do at a moment. */
+/** Runs upkeep until no work remains. */
 export async function keepUp(
   store: HistoryStore,
   nowMs: number,
@@ -169,7 +169,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.occurrences(everything)).items).toHaveLength(1);
       const range = { cluster: 'prod', fromMs: DAY_0, toMs: DAY_0 + MINUTE, stepMs: MINUTE };
       expect(valueOf(await store.samples(range))).toEqual([sample(DAY_0)]);
-      // Another run counts for itself.
+      // Each run has its own sequence numbers.
       await write(1, DAY_0 + 1, { run: 'second', changes: [change(2, DAY_0 + 1)] });
       expect(valueOf(await store.lastChangeId())).toBe(2);
     });
@@ -191,7 +191,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       await write(1, DAY_0 + 30, {
         facts: [fact('a', DAY_0 + 10, { x: 1 }), fact('b', DAY_0, 'b'), fact('a', DAY_0, 'lane', 'lane')],
       });
-      // Out of order, twice at one time, and gone.
+      // Covers an out-of-order fact, two facts with the same time, and a deletion.
       await write(2, DAY_0 + 40, { facts: [fact('a', DAY_0 + 5, 5), fact('b', DAY_0 + 20, null)] });
       await write(3, DAY_0 + 50, { facts: [fact('a', DAY_0 + 10, 'old'), fact('a', DAY_0 + 10, 'new')] });
       const at = async (atMs: number) => valueOf(await store.at('prod', ['member'], DAY_0 + atMs));
@@ -210,7 +210,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
         fact('b', DAY_0, 'b'),
         fact('b', DAY_0 + 20, null),
       ]);
-      // What was gone comes back.
+      // A deleted entity reappears.
       await write(4, DAY_0 + 60, { facts: [fact('b', DAY_0 + 60, 'again')] });
       expect(await at(60)).toEqual([fact('a', DAY_0 + 10, 'new'), fact('b', DAY_0 + 60, 'again')]);
       expect(await at(59)).toEqual([fact('a', DAY_0 + 10, 'new')]);
@@ -352,13 +352,13 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.at('prod', ['member'], DAY_0))).toEqual([]);
       expect(valueOf(await store.last('prod'))).toMatchObject({ firstMs: DAY_0 + 11 * DAY });
       expect(valueOf(await store.size()).rows).toMatchObject({ entities: 1, facts: 2 });
-      // The number of the last change is remembered, however old it is.
+      // The last change ID survives expiry.
       await keepUp(store, DAY_0 + 100 * DAY, retention);
       expect(valueOf(await store.lastChangeId())).toBe(3);
     });
 
     test('what is too large gives up the oldest samples first, then occurrences, then changes', async () => {
-      // Nothing that a database could make smaller.
+      // Random data, so that the database cannot compress it.
       const note = randomBytes(2000).toString('hex');
       for (let day = 1; day <= 20; day += 1) {
         const atMs = DAY_0 + day * DAY;
@@ -376,7 +376,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await left(2 ** 30)).toEqual({ samples: 20, occurrences: 400, changes: 20 });
       const { bytes } = valueOf(await store.size());
       expect(await left(bytes / 2)).toMatchObject({ samples: 0, changes: 20 });
-      // The last of each is kept, so that numbers go on from there.
+      // The last row of each list is kept, so that IDs continue from it.
       expect(await left(1)).toEqual({ samples: 0, occurrences: 1, changes: 1 });
     });
 

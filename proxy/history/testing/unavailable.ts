@@ -1,4 +1,4 @@
-/** A store that could not be opened: every method says why. */
+/** A store whose methods all return the given failure. */
 import { err } from '../../result.ts';
 import type { HistoryStore, StoreFailure, Stored } from '../store.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Writes batches of consecutive numbers into the history of `argv[2]`, as JSON, as fast as it can, from `argv[3]` to `argv[4]`, and says each number once
- * it is acknowledged. For tests that kill it.
+ * Writes batches numbered `argv[3]` to `argv[4]` to the store at `argv[2]` (JSON), and prints each number
+ * once it is acknowledged. Tests kill this process.
  */
 import { writeSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
@@ -10,10 +10,10 @@ import { HOUR } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';
 
 const [place = '', from = '', to = ''] = process.argv.slice(2);
-/** Short ones, so that there are roll-ups and deletions to be killed at. */
+/** Short retention, so that kills also interrupt rollups and deletions. */
 const RETENTION = { ...DEFAULT_RETENTION, rawMs: 4 * HOUR, minuteMs: 48 * HOUR };
 
-// Node would do it at the end, which a killed process does not reach.
+// Node flushes on exit, which a killed process never reaches.
 flushCompileCache();
 
 const opened = await openStore(JSON.parse(place));

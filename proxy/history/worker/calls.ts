@@ -1,9 +1,9 @@
-/** What the proxy's thread asks of the one that has the store. */
+/** Messages from the main thread to the store's worker thread. */
 import type { HistoryStore } from '../store.ts';
 
 export type Method = Exclude<keyof HistoryStore, 'close'>;
 export type Args = { [M in Method]: Parameters<HistoryStore[M]> };
 
-/** Answered by `Reply` with the same `id`. `close`: the last one. */
+/** The reply has the same `id`. `close` is the last call. */
 export type Call = { [M in Method]: { id: number; method: M; args: Args[M] } }[Method] | Close;
 type Close = { id: number; method: 'close' };

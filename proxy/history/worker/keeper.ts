@@ -1,11 +1,11 @@
-/** Keeps a store open: opens the file again when it could not be opened, or when what went wrong may be over by then. */
+/** Keeps a SQLite store open, and reopens the file after failures that may be temporary. */
 import { statSync } from 'node:fs';
 import { type Result, err } from '../../result.ts';
 import { openSqlite } from '../sqlite.ts';
 import { MEMORY } from '../sql/connect.ts';
 import type { HistoryStore, StoreFailure, StoreFailureKind } from '../store.ts';
 
-/** What only another connection gets over, such as a disk that could only be read when this one was made. */
+/** Failures that require a new connection, for example if the disk was read-only when the file was opened. */
 const OVER_WITH_ANOTHER: readonly StoreFailureKind[] = ['read-only', 'cannot-open', 'corrupt', 'failed'];
 
 export type Keeper = {
@@ -20,17 +20,17 @@ export function createKeeper(path: string): Keeper {
   let store: HistoryStore | undefined;
   let identity: string | undefined;
   let suspect = false;
-  /** One after the other: who comes while the file is being opened waits for that. */
+  /** Concurrent calls share one attempt to open the file. */
   let opening: Promise<Result<HistoryStore, StoreFailure>> | undefined;
 
   const open = async (): Promise<Result<HistoryStore, StoreFailure>> => {
-    // Two files that share a name would share what SQLite keeps beside it.
+    // The file was replaced. Close the old one first, or both would share the same `-wal` and `-shm` files.
     if (store !== undefined && identityOf(path) !== identity) {
       await store.close();
       store = undefined;
     }
     const opened = await openSqlite(path);
-    // What could be read can still be read, even if nothing can be written.
+    // Keep the old connection if reopening fails, because it may still serve reads.
     if (!opened.ok) return store === undefined ? opened : { ok: true, value: store };
     const before = store;
     store = opened.value;
@@ -50,7 +50,7 @@ export function createKeeper(path: string): Keeper {
 
   return {
     async use(method, work) {
-      // A file that was taken away under us is written to, and seen by nobody.
+      // Writes to a deleted or replaced file succeed but are lost, so check for that periodically.
       if (method === 'upkeep' && store !== undefined && identityOf(path) !== identity) suspect = true;
       const opened = await current();
       if (!opened.ok) return err(opened.error);
@@ -65,7 +65,7 @@ export function createKeeper(path: string): Keeper {
   };
 }
 
-/** Which file it is, whatever its name; undefined: there is none. */
+/** Identifies a file by device and inode. Returns undefined if it does not exist. */
 function identityOf(path: string): string | undefined {
   if (path === MEMORY) return MEMORY;
   const stat = statSync(path, { throwIfNoEntry: false });

@@ -1,4 +1,7 @@
-/** The thread that has the store: nothing that a disk does can hold up the board. Started by `../worker.ts`. */
+/**
+ * The worker thread that owns the store, so that disk I/O never blocks the dashboard. Started by
+ * `../worker.ts`.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Result } from '../../result.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
@@ -10,7 +13,7 @@ import { type Keeper, createKeeper } from './keeper.ts';
 const place: Place = workerData;
 const keeper = typeof place === 'string' ? createKeeper(place) : keeperOf(openPostgres(place));
 
-/** One that stays open by itself. */
+/** Wraps a store that reconnects by itself. */
 function keeperOf(store: HistoryStore): Keeper {
   return { use: (_method, work) => work(store), close: store.close };
 }
