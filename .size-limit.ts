@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 
 type Manifest = Record<string, { file: string; css?: string[]; imports?: string[] }>;
 
-/** What vite built out of what: read, not guessed from file names, so that a new chunk can't escape the limit. */
+/** The file list comes from Vite's manifest, so that a new chunk cannot escape the limit. */
 const manifest: Manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
 
-/** The files that have to be there before a page shows: the start, the page's own, and all that they import. */
+/** Returns the built files of the given sources and of their static imports. */
 function filesOf(sources: string[], seen = new Set<string>()): string[] {
   for (const source of sources) {
     const built = manifest[source];

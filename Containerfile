@@ -1,4 +1,4 @@
-# Rollcall in a container, from the package beside this file: see docs/install.md.
+# Builds an image from the package tarball in this directory. See docs/install.md.
 ARG NODE=node:24-slim
 FROM ${NODE}
 COPY rollcall-*.tgz /tmp/
@@ -7,7 +7,7 @@ RUN npm install --global --no-audit --no-fund /tmp/rollcall-*.tgz \
  && rm /tmp/rollcall-*.tgz \
  && install --directory --owner=10001 --group=10001 /data
 USER 10001:10001
-# Settings, keys and history: all that it writes.
+# Rollcall writes only here: configuration, keys and history.
 WORKDIR /data
 VOLUME /data
 ENV HOME=/data ROLLCALL_DATA=/data ROLLCALL_LISTEN=127.0.0.1:8484

@@ -1,7 +1,7 @@
 import type { KnipConfig } from 'knip';
 
-/** Of web's packages, those that vite.config.ts uses, which stands beside it. */
-const BUILDING = ['@tailwindcss/vite', '@vitejs/plugin-react'];
+/** Declared in web/package.json, but imported by the top-level vite.config.ts. */
+const VITE_PLUGINS = ['@tailwindcss/vite', '@vitejs/plugin-react'];
 
 export default {
   workspaces: {
@@ -16,15 +16,19 @@ export default {
         'bench/*.ts',
         'bench/actors/*-process.ts',
         'bin/{follow-parent,node-runtime}.mjs',
-        'vite.{proxy,render}.config.ts',
+        'proxy/vite.config.ts',
       ],
       project: ['{proxy,e2e,bench,bin}/**/*.{ts,tsx,mjs}', '*.{mjs,ts}'],
-      ignoreDependencies: BUILDING,
+      ignoreDependencies: VITE_PLUGINS,
     },
-    web: { entry: ['main.tsx', 'render.tsx'], project: ['**/*.{ts,tsx,css}'], ignoreDependencies: BUILDING },
+    web: {
+      entry: ['main.tsx', 'render.tsx', 'vite.render.config.ts'],
+      project: ['**/*.{ts,tsx,css}', '!fallback/**'],
+      ignoreDependencies: ['@tailwindcss/vite'],
+    },
   },
   ignoreExportsUsedInFile: { interface: true, type: true },
-  // Programs of the system.
+  // Installed by the operating system, not by npm.
   ignoreBinaries: [
     'unshare',
     'taskset',

@@ -1,31 +1,31 @@
 import { existsSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
 
-/** The same browser; the first draws no windows, and is faster. */
+/** The headless shell is faster, so it is preferred. */
 const DEBIAN_CHROMIUM = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'];
 
-/** The browser to test in: the one asked for, else Debian's, else the one that Playwright installed. */
+/** If undefined, Playwright uses its own browser. */
 const executablePath = process.env['ROLLCALL_CHROMIUM'] ?? DEBIAN_CHROMIUM.find(existsSync);
 
-/** Chromium refuses to sandbox itself when it runs as root, as it does in most containers. */
-const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
+/** Chromium's sandbox does not work as root, which is the default user in most containers. */
+const rootFlags = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
 
-/** Nothing in a test may depend on what the browser does on the network of its own accord. */
-const quiet = [
+/** Disables background network traffic, which could affect tests. */
+const offlineFlags = [
   '--disable-quic',
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
 ];
 
-/** What `npm test` leaves out: files by their name, single tests by their tag. */
+/** File names and tags that `npm test` skips. */
 const SLOW = /\.slow\.e2e\.ts|@slow/;
-/** It takes minutes, and has a worker of its own: begun last, it would keep all others waiting. */
+/** This test takes minutes. It has its own project so that it starts first. */
 const LONGEST = /wall-months\.slow\.e2e\.ts/;
 
 export default defineConfig({
   globalSetup: './e2e/fixtures/build.ts',
-  // What renders pages is built: to transform it once more takes each worker twenty seconds.
+  // Transforming the built server renderer again would take each worker 20 s.
   build: { external: ['**/dist/**'] },
   testDir: 'e2e/specs',
   testMatch: '**/*.e2e.ts',
@@ -39,17 +39,17 @@ export default defineConfig({
   forbidOnly: process.env['CI'] !== undefined,
   retries: 0,
   workers: 3,
-  // They end what hangs, and never decide what is right: a busy machine takes as long as it takes.
+  // The timeouts only catch hangs. They are long so that tests pass on a busy machine.
   timeout: 600_000,
   expect: { timeout: 60_000 },
   use: {
-    // A trace takes as long as a short test: for one that fails, add --trace on.
+    // Tracing takes as long as a short test. Add --trace on to debug a failure.
     screenshot: 'only-on-failure',
-    // Without a graphics card the processor draws whatever moves, sixty times a second; tests of motion ask for it.
+    // Animations use a lot of CPU without a GPU. Tests that need them override this option.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: {
       timeout: 600_000,
-      args: [...quiet, '--disable-gpu', '--no-first-run', ...asRoot],
+      args: [...offlineFlags, '--disable-gpu', '--no-first-run', ...rootFlags],
       ...(executablePath === undefined ? {} : { executablePath }),
     },
   },

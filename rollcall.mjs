@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The `rollcall` command. Plain JavaScript that runs on Node 18: a checkout gets a newer Node when that is needed.
+// The `rollcall` command. It must run on Node 18, so that a checkout can download a newer Node.
 import { existsSync } from 'node:fs';
 import './bin/follow-npm.mjs';
 import { FLAGS, VARIABLES } from './bin/memory.mjs';
@@ -8,16 +8,16 @@ import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   const { launch, packageFile } = await import('./bin/launch.mjs');
   const args = process.argv.slice(2);
-  // Only what serves the pages needs them; `rollcall start --help` serves nothing.
+  // Only a running server needs the build.
   const serves = args[0] === 'start' && !args.includes('--help') && !args.includes('-h');
-  // A token and a password may be typed or piped.
-  const reads = args[0] === 'enroll' || args[0] === 'passwd';
+  // These commands read a token or password from stdin.
+  const readsStdin = args[0] === 'enroll' || args[0] === 'passwd';
   process.exitCode = await launch({
     dependencies: 'production',
     builds: serves,
     programs: [[...FLAGS, packageFile(serves ? 'compiled/main.js' : 'proxy/main.ts'), ...args]],
-    more: VARIABLES,
-    input: reads,
+    defaultEnv: VARIABLES,
+    input: readsStdin,
     cwd: process.cwd(),
   });
 } else if (isNewEnough()) {
@@ -25,11 +25,11 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   const { argv, env, execArgv, execPath, execve } = process;
   if (argv[2] === 'start' && execve !== undefined && !FLAGS.every((flag) => execArgv.includes(flag)))
     execve(execPath, [execPath, ...FLAGS, ...execArgv, ...argv.slice(1)], { ...VARIABLES, ...env });
-  // Without a listener this signal opens the inspector, and with it the key.
+  // Without a listener, SIGUSR1 opens the inspector, which would expose the private key.
   process.on('SIGUSR1', () => {});
   await import('./compiled/main.js');
 } else {
-  // Its directory may belong to somebody else: nothing is fetched into it.
+  // The package directory may belong to another user, so Node is not downloaded into it.
   process.stderr.write(
     `rollcall: Node ${process.versions.node} is too old: Rollcall needs ${OLDEST_NODE} or later; install one from https://nodejs.org\n`,
   );

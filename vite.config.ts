@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
@@ -15,10 +16,9 @@ export default defineConfig({
   plugins: [
     react(),
     tailwindcss(),
-    plainImports(),
-    unusedComponents(),
+    inlineFallback(),
     startAfterFirstFrame(),
-    renderFirst(),
+    renderInDevelopment(),
     compressAssets(),
   ],
   resolve: {
@@ -27,54 +27,40 @@ export default defineConfig({
       '~domain': `${import.meta.dirname}/proxy/domain`,
     },
   },
-  // The page is told below which path it is, and its files find each other wherever that is.
+  // Assets refer to each other by relative URLs, so one build works under any base path.
   experimental: {
     renderBuiltUrl: (_file, { hostType }) => (hostType === 'html' ? undefined : { relative: true }),
   },
-  // What the build may put into dist/ comes from an import, never from a folder that is copied whole.
+  // Only imported files may end up in dist/.
   publicDir: false,
   build: {
     outDir: 'dist',
     assetsDir: 'assets',
-    // Tells the size check which files the first page loads.
+    // .size-limit.ts reads the manifest to find the files of the first page.
     manifest: true,
-    // What a later page imports is in the first script already; the code that would preload it costs more than it saves.
+    // Lazy chunks mostly import chunks that are already loaded.
     modulePreload: false,
-    // The content security policy allows neither inline scripts nor data: URLs.
+    // The content security policy does not allow data: URLs.
     assetsInlineLimit: 0,
-    // From these on browsers know light-dark() (widely available by web.dev's Baseline since November 2026). What stands in
-    // for it elsewhere is decided once for the whole page, and a preview has colours of its own.
+    // The first versions with light-dark(). Its polyfill selects one theme for the whole page, but the wall preview has its own.
     cssTarget: ['chrome123', 'edge123', 'firefox120', 'safari17.5'],
-    // Few requests count more than few bytes on the first load: one style sheet, and the overview together with
-    // the libraries. Other pages are scripts of their own, loaded when they are opened.
     cssCodeSplit: false,
     rolldownOptions: {
       output: {
-        // What the start needs is one file, however many later pages share pieces of it.
+        // Automatic splitting would create many tiny chunks, and HTTP/1.1 limits a browser to six connections.
+        // Each group also takes the dependencies of its modules, unless an earlier group has them.
         codeSplitting: {
           groups: [
+            { name: 'start', tags: ['$initial'] },
+            { debugName: 'common', name: (id, graph) => (isCommon(id, graph) ? 'common' : null) },
+            { debugName: 'chart', name: (id, graph) => (usesPackage(id, 'uplot', graph) ? 'chart' : null) },
+            { name: 'wall', test: /\/web\/pages\/wall\/(?!help\/)/ },
             {
-              debugName: 'start',
-              name: (id, context) =>
-                !LATER.test(id) && isOfStart(id, (each) => context.getModuleInfo(each)) ? 'start' : null,
+              name: 'dialogs',
+              test: /\/web\/(?:components|ui|pages\/(?:overview|settings|enroll|login|help|wall))\//,
             },
-            // What pages ask for as soon as there is something to show, the keyboard's part too.
-            {
-              name: 'board',
-              test: /\/(?:ActivityFeed|ActivityNotes|NowPanels|OperationList|WarningList|ServicesPanel|QuorumHelp|Certificates|SortMenu|ColumnsMenu|WhatToDo|WentDown|RowsInSight|HomePage|Keyboard|ask-for-frames|hint)\.tsx?$|\/components\/actions\/(?!Action(?:Dialog|Fields))/,
-            },
-            { name: 'chart', test: /uplot|ui\/Chart/ },
-            {
-              name: 'basics',
-              test: /\/(?:proxy|web\/(?:lib|url|api|ui(?!\/Modal)))\/|MomentField|MomentWorth|CommandLine|Validity|FactList|(?:Grant|Ring|Answer)Note|utation/,
-            },
-            {
-              name: 'more',
-              test: /@base-ui|(?:Dialog|ActionFields|Menu|Help|Banner|RecordingNote|NotFoundPage)\.tsx$|palette|\/pages\/(?:settings|enroll|login|help|wall\/help)\//,
-            },
-            { name: 'wall', test: /\/pages\/wall\/(?!help)/ },
-            { name: 'member', test: /\/pages\/(?:member|instances|overview)\// },
-            { name: 'review', test: /\/pages\/(?:timeline|compare)\/|FleetTimelinePage/ },
+            { name: 'member', test: /\/web\/pages\/(?:member|instances)\// },
+            { name: 'timeline', test: /\/web\/pages\// },
           ],
         },
       },
@@ -83,78 +69,51 @@ export default defineConfig({
   server: {
     host: '127.0.0.1',
     strictPort: true,
-    // LXD's events are a websocket.
+    // The LXD events endpoint is a WebSocket.
     proxy: Object.fromEntries(proxyPaths.map((path) => [path, { target: proxyAddress, ws: true }])),
   },
 });
 
-/** What a library offers beside what the start needs of it. */
-const LATER = /(?:useMutation|mutationObserver)\.js$/;
+type ModuleGraph = { getModuleInfo(id: string): { importedIds: readonly string[] } | null };
 
-type ModuleInfo = { isEntry: boolean; importers: readonly string[] } | null;
-
-/** Whether a module is there from the start: reached from the entry by imports that do not wait. */
-function isOfStart(id: string, infoOf: (id: string) => ModuleInfo, seen = new Set<string>()): boolean {
-  if (seen.has(id)) return false;
-  seen.add(id);
-  const info = infoOf(id);
-  if (info === null) return false;
-  return info.isEntry || info.importers.some((importer) => isOfStart(importer, infoOf, seen));
+/** Whether a module belongs to an npm package or imports it statically, directly or indirectly. */
+function usesPackage(id: string, name: string, graph: ModuleGraph): boolean {
+  const modules = new Set([id]);
+  for (const module of modules) {
+    if (module.includes(`/node_modules/${name}/`)) return true;
+    for (const imported of graph.getModuleInfo(module)?.importedIds ?? []) modules.add(imported);
+  }
+  return false;
 }
 
-/** Calls that make a component or a context, which do nothing where nobody uses it; their library does not say so. */
-const MAKERS = /(?<== )(?=React\$1\.(?:forwardRef|createContext|memo)\()/g;
+const COMMON_FOLDERS = /\/web\/(?:api|components|lib|ui|url|pages\/overview)\/|\/web\/pages\/[^/]+$/;
+const LARGE_PACKAGES = ['@base-ui', 'uplot'];
 
-/** For developers' tools alone, and in the way of leaving out what they name. */
-const NAMES = /^\w+\.displayName = "\w+";$/gm;
+/** Every page loads the common chunk right after it starts, so that chunk must not pull in a large library. */
+const isCommon = (id: string, graph: ModuleGraph): boolean =>
+  COMMON_FOLDERS.test(id) && !LARGE_PACKAGES.some((name) => usesPackage(id, name, graph));
 
 /**
- * What the app never asks of the router: to be measured, and to fetch pages ahead, which takes its framework; and of the cache:
- * lists without end.
+ * Inlines web/fallback/ into index.html, because it must work even if no asset loads. The proxy adds the hashes of inline scripts and styles
+ * to the content security policy when it starts.
  */
-const NEVER_ASKED =
-  /\binit\.instrumentations\b|(?<== )consumeInstrumentationClientResultMetaReceiver\(router\)|\bshouldPrefetch\b(?= &&)|\binfiniteQueryBehavior\(this\.options\.pages\)/g;
-
-/** What the router tells developers, who have it from the build that they work with. */
-const WARNINGS = /(?<=^\s*|\) )warn(?:ing|Once|ingOnce)\(.*\);$/gm;
-
-/** Lets parts of libraries go that the app has no use for, such as the router's forms, links that fetch ahead and instruments. */
-function unusedComponents(): Plugin {
+function inlineFallback(): Plugin {
+  const read = (path: string): string => readFileSync(`${import.meta.dirname}/${path}`, 'utf8');
   return {
-    name: 'rollcall:unused-components',
-    apply: 'build',
-    transform: {
-      filter: { id: /node_modules\/(?:react-router|@tanstack\/query-core)\// },
-      handler: (code) => ({
-        code: code
-          .replaceAll(MAKERS, '/* @__PURE__ */ ')
-          .replaceAll(NAMES, '')
-          .replaceAll(WARNINGS, ';')
-          .replaceAll(NEVER_ASKED, 'undefined'),
-        map: null,
-      }),
-    },
-  };
-}
-
-/** With one style sheet and nothing preloaded there is nothing that an import has to wait for. */
-function plainImports(): Plugin {
-  return {
-    name: 'rollcall:plain-imports',
-    apply: 'build',
-    enforce: 'pre',
-    load: {
+    name: 'rollcall:inline-fallback',
+    transformIndexHtml: {
       order: 'pre',
-      filter: { id: /vite\/preload-helper/ },
-      handler: () => 'export const __vitePreload = (load) => load();',
+      handler: (html) =>
+        html.replace(
+          '<!-- web/fallback -->',
+          () =>
+            `<style>${read('web/fallback/fallback.css')}</style><script>${read('web/fallback/fallback.js')}</script>`,
+        ),
     },
   };
 }
 
-/**
- * Has the page start once the browser has shown what the proxy has rendered: fetching, compiling and running its scripts takes longer
- * than that. They stand at the end, where that has been read.
- */
+/** Moves the scripts to the end of the body and delays them, so that they do not block the first paint of the server-rendered HTML. */
 function startAfterFirstFrame(): Plugin {
   return {
     name: 'rollcall:start-after-first-frame',
@@ -167,29 +126,32 @@ function startAfterFirstFrame(): Plugin {
           /<script type="module" crossorigin src="([^"]+)"><\/script>/.exec(html) ?? [];
         const files = [entry, ...(chunk?.imports ?? []).map((file) => `/${file}`)];
         const scripts = files.map((file) => `<link rel="preload" as="script" crossorigin href="${file}">`);
-        // With its letters there from the start, the page is laid out once.
+        // Preloading the font avoids a second layout.
         const font = Object.keys(bundle).find((file) => file.endsWith('.woff2'));
         return html
           .replace(tag, `<link rel="preload" as="font" type="font/woff2" crossorigin href="/${font}">`)
-          .replace('</body>', `${scripts.join('')}<script type="module">${starter(entry)}</script></body>`);
+          .replace(
+            '</body>',
+            `${scripts.join('')}<script type="module">${startScript(entry)}</script></body>`,
+          );
       },
     },
   };
 }
 
 /**
- * By now all of the page has been read; the first frame may have had a part of it. A page in the background paints nothing. What can't be
- * started is `stuck`: index.html sees to that, and knows who need not try.
+ * Imports the entry after the next frame, or after 1 s in a background tab, which paints no frames. The class `stuck` means that the app cannot
+ * start: see web/fallback/fallback.js.
  */
-const starter = (entry: string): string =>
+const startScript = (entry: string): string =>
   `const page=document.documentElement,start=()=>/stuck/.test(page.className)||import("${entry}").catch(()=>{page.className="stuck"});` +
   'if(document.getElementById("root").firstChild){requestAnimationFrame(()=>setTimeout(start));setTimeout(start,1000)}else start()';
 
-/** While developing, too, the first answer of a cluster's pages holds what they show, from what the proxy knows of it. */
-function renderFirst(): Plugin {
-  const ask = async (path: string): Promise<unknown> => (await fetch(proxyAddress + path)).json();
+/** Renders cluster pages on the development server, with data from the proxy's API. */
+function renderInDevelopment(): Plugin {
+  const getJson = async (path: string): Promise<unknown> => (await fetch(proxyAddress + path)).json();
   return {
-    name: 'rollcall:render-first',
+    name: 'rollcall:render-in-development',
     apply: 'serve',
     transformIndexHtml: {
       order: 'post',
@@ -198,12 +160,12 @@ function renderFirst(): Plugin {
         if (server === undefined || key === undefined) return html;
         try {
           const at = new URL(url, proxyAddress).searchParams.get('at');
-          const answer = ClusterAnswer.parse(await ask(`/api/clusters/${key}${at ? `?at=${at}` : ''}`));
-          const { verdict: _own, moment, ...view } = answer;
+          const response = ClusterAnswer.parse(await getJson(`/api/clusters/${key}${at ? `?at=${at}` : ''}`));
+          const { verdict: _verdict, moment, ...view } = response;
           const cluster = moment === null ? view : { ...view, moment };
           const page: FirstPage = {
             url,
-            clusters: ClustersAnswer.parse(await ask('/api/clusters')),
+            clusters: ClustersAnswer.parse(await getJson('/api/clusters')),
             cluster,
             viewer: null,
             appearance: '',
@@ -213,7 +175,7 @@ function renderFirst(): Plugin {
           const rendered = await text(firstAnswer(html, rendering, { nonce: '', words: () => '' }));
           return rendered.replace('</head>', '<link rel="stylesheet" href="/web/styles.css"></head>');
         } catch (error) {
-          server.config.logger.warn(`The first answer of ${url} could not be rendered: ${String(error)}`);
+          server.config.logger.warn(`Server rendering of ${url} failed: ${String(error)}`);
           return html;
         }
       },
@@ -222,12 +184,12 @@ function renderFirst(): Plugin {
 }
 
 const COMPRESSIBLE = /\.(?:js|css)$/;
-/** Below this it is one packet anyway. */
-const SMALLEST_BYTES = 1400;
-/** What Brotli has to save beyond gzip: less than this nobody notices, and each file more is there in every installation. */
-const WORTH_A_FILE_BYTES = 10_000;
+/** A smaller file fits in one packet without compression. */
+const MIN_COMPRESS_BYTES = 1400;
+/** A Brotli copy enlarges the package, so it must save at least this much over gzip. */
+const MIN_BROTLI_SAVING_BYTES = 10_000;
 
-/** Puts a .gz beside every text file of the build, and a .br where that is clearly smaller, so that the proxy compresses nothing while serving. */
+/** Precompresses scripts and styles, so that the proxy does not compress them for each request. */
 function compressAssets(): Plugin {
   const toGzip = promisify(gzip);
   const toBrotli = promisify(brotliCompress);
@@ -240,7 +202,7 @@ function compressAssets(): Plugin {
       async handler(_options, bundle) {
         for (const [fileName, file] of Object.entries(bundle)) {
           const source = Buffer.from(file.type === 'chunk' ? file.code : file.source);
-          if (!COMPRESSIBLE.test(fileName) || source.length < SMALLEST_BYTES) continue;
+          if (!COMPRESSIBLE.test(fileName) || source.length < MIN_COMPRESS_BYTES) continue;
           const params = {
             [constants.BROTLI_PARAM_QUALITY]: 11,
             [constants.BROTLI_PARAM_SIZE_HINT]: source.length,
@@ -250,7 +212,7 @@ function compressAssets(): Plugin {
             toBrotli(source, { params }),
           ]);
           this.emitFile({ type: 'asset', fileName: `${fileName}.gz`, source: gzipped });
-          if (gzipped.length - brotlied.length < WORTH_A_FILE_BYTES) continue;
+          if (gzipped.length - brotlied.length < MIN_BROTLI_SAVING_BYTES) continue;
           this.emitFile({ type: 'asset', fileName: `${fileName}.br`, source: brotlied });
         }
       },

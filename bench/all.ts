@@ -1,17 +1,17 @@
-/** Runs the benchmarks of one cluster, one after the other, and prints what is to be reached, and what is, as one table for docs/performance.md. */
+/** Runs the single-cluster benchmarks in sequence and prints one table of results and budgets. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { machineLine } from './harness/machine.ts';
-import { type Report, formatGoals } from './harness/report.ts';
+import { type Report, formatBudgets } from './harness/report.ts';
 import { inScope } from './harness/scope.ts';
 
 const BENCHMARKS = ['first-rows', 'scroll', 'proxy'];
-/** One that hangs must not keep back what the others found. */
+/** Stops a hung benchmark, so that the other results are still printed. */
 const LONGEST_MS = 5 * 60_000;
 
-/** What it said; null: it failed, and said why. */
+/** Returns null if the benchmark failed. It prints its own error. */
 async function run(name: string, json: string): Promise<Report | null> {
   const program = join(import.meta.dirname, `${name}.ts`);
   const child = spawn(process.execPath, [program, '--json', json], {
@@ -40,11 +40,11 @@ function tell(): void {
   const when = new Date(first.atMs).toISOString().slice(0, 10);
   process.stdout.write(
     `${when}, ${minutes.toFixed(0)} minutes. ${machineLine(first.machine)}.\n\n` +
-      `${formatGoals(reports.flatMap(({ goals }) => goals))}\n`,
+      `${formatBudgets(reports.flatMap(({ budgets }) => budgets))}\n`,
   );
 }
 
-// Also when it is ended before: what was measured until then is worth something.
+// Prints partial results if the run is interrupted.
 process.once('exit', tell);
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
 

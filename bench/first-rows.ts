@@ -1,4 +1,4 @@
-/** How long a visitor waits for the members: from the start of the navigation to the first painted row. */
+/** Measures the time from navigation start to the first painted member row. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,7 +11,7 @@ import { startSimulated } from './actors/upstream.ts';
 import { type Wire, recordWire } from './actors/wire.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure, withRange } from './harness/format.ts';
-import type { Findings, Goal } from './harness/report.ts';
+import type { Findings, BudgetCheck } from './harness/report.ts';
 import { warmInTurns } from './harness/rounds.ts';
 import { inScope } from './harness/scope.ts';
 import { median, ratios, spreadOf } from './harness/statistics.ts';
@@ -19,21 +19,19 @@ import { servePlainPage } from './page/plain-page.ts';
 
 const FEW = 3;
 const MANY = 1000;
-/** Pages that are opened as a first one, by what they are called, below the cluster's key. */
 const PAGES = {
   overview: (key: string) => `/clusters/${key}`,
   'member page': (key: string) => `/clusters/${key}/members/node-1`,
   wall: (key: string) => `/wall/${key}`,
 } as const;
-/** So many times a plain page they may take, and the overview of many members so many times that of few. */
+/** Maximum ratios: each page to the plain page, and the large cluster's overview to the small cluster's. */
 const MOST = { plain: 3.5, few: 1.5 } as const;
-/** Script and style of the first page, kB by gzip. */
 const MOST_CODE_KB = 160;
-/** What a page still asks for after it has shown the members belongs to its first load, too. */
+/** Requests made this soon after the first row count as part of the first load. */
 const AFTER_ROWS_MS = 1500;
 
 const KINDS = ['cold', 'warm'] as const;
-/** A first visit and a second one, ms. */
+/** Load times of the first and second visit, in milliseconds. */
 type Visit = Record<(typeof KINDS)[number], number>;
 type Found = { name: string; visits: Visit[]; plain: Visit[] };
 
@@ -46,7 +44,7 @@ async function visit(browser: Browser, url: string): Promise<Visit> {
   return { cold: cold.ms, warm: warm.ms };
 }
 
-/** In a visit of its own, for it takes time to look. */
+/** Uses a separate visit, because recording slows the page down. */
 async function wireOf(browser: Browser, url: string): Promise<Wire> {
   const visitor = await newVisitor(browser);
   const page = await visitor.newPage();
@@ -57,11 +55,11 @@ async function wireOf(browser: Browser, url: string): Promise<Wire> {
   return wireSoFar();
 }
 
-/** Of what has to be there before the page works, by gzip; as `npm run check` counts it. */
+/** The gzipped size of the first page's scripts and styles, as reported by size-limit. */
 async function firstCodeBytes(): Promise<number> {
   const root = join(import.meta.dirname, '..');
   const program = join(root, 'node_modules/.bin/size-limit');
-  // It fails above the limit, and says how much it is all the same.
+  // Above the limit, size-limit exits with an error but still prints the size.
   const { stdout } = await promisify(execFile)(program, ['--json'], { cwd: root }).catch(
     (error: { stdout: string }) => error,
   );
@@ -75,36 +73,41 @@ const timesPlain = ({ visits, plain }: Found, kind: keyof Visit): number[] =>
     plain.map((each) => each[kind]),
   );
 
-function goalsOf(few: readonly Found[], many: Found, codeKb: number, wires: readonly Wire[]): Goal[] {
+function checkBudgets(
+  few: readonly Found[],
+  many: Found,
+  codeKb: number,
+  wires: readonly Wire[],
+): BudgetCheck[] {
   const [overview] = few;
   const [atRoot = 0, atCluster = 0] = wires.map(({ requests }) => requests);
-  const times = (what: string, is: number, most: number, than: string): Goal => ({
-    what: `${what}: rows on the screen`,
-    goal: `at most ${most} x ${than}`,
-    is: `${figure(is)} x`,
-    met: is <= most,
+  const times = (metric: string, measured: number, max: number, than: string): BudgetCheck => ({
+    metric: `${metric}: time to first row`,
+    budget: `at most ${max} x ${than}`,
+    measured: `${figure(measured)} x`,
+    met: measured <= max,
   });
   return [
     ...few.flatMap((found) =>
       KINDS.map((kind) =>
-        times(`${found.name}, ${kind}`, median(timesPlain(found, kind)), MOST.plain, 'a trivial page'),
+        times(`${found.name}, ${kind}`, median(timesPlain(found, kind)), MOST.plain, 'a plain page'),
       ),
     ),
     ...KINDS.map((kind) => {
       const usual = overview === undefined ? Number.NaN : median(timesPlain(overview, kind));
-      const is = median(timesPlain(many, kind)) / usual;
-      return times(`overview of ${figure(MANY)} members, ${kind}`, is, MOST.few, `that of ${FEW}`);
+      const measured = median(timesPlain(many, kind)) / usual;
+      return times(`overview of ${figure(MANY)} members, ${kind}`, measured, MOST.few, `that of ${FEW}`);
     }),
     {
-      what: 'script and style of the first page, by gzip',
-      goal: `at most ${MOST_CODE_KB} kB`,
-      is: `${codeKb.toFixed(1)} kB`,
+      metric: 'scripts and styles of the first page, gzipped',
+      budget: `at most ${MOST_CODE_KB} kB`,
+      measured: `${codeKb.toFixed(1)} kB`,
       met: codeKb <= MOST_CODE_KB,
     },
     {
-      what: 'requests of `/`',
-      goal: `no more than the ${atCluster} of the cluster's own page`,
-      is: String(atRoot),
+      metric: 'requests to load `/`',
+      budget: `at most ${atCluster}, as for the cluster page`,
+      measured: String(atRoot),
       met: atRoot <= atCluster,
     },
   ];
@@ -113,7 +116,7 @@ function goalsOf(few: readonly Found[], many: Found, codeKb: number, wires: read
 await runBenchmark({
   name: 'first-rows',
   summary:
-    'From the start of the navigation to the first painted row of members, in headless Chromium, beside a plain page.',
+    'Time from navigation start to the first painted member row in headless Chromium, compared with a plain page.',
   option: ['rounds', 12],
   async measure(rounds, scope, progress): Promise<Findings> {
     const plainUrl = await servePlainPage(scope, FEW);
@@ -147,7 +150,7 @@ await runBenchmark({
 
     const rows: Found[] = [...few.found, { ...many, name: `overview, ${figure(MANY)} members` }];
     return {
-      goals: goalsOf(few.found, many, few.codeKb, few.wires),
+      budgets: checkBudgets(few.found, many, few.codeKb, few.wires),
       tables: [
         {
           title: 'Navigation to rows visible',
@@ -170,8 +173,8 @@ await runBenchmark({
         ]),
       ),
       notes: [
-        `${rounds} rounds in turns after one that does not count. Cold: the first visit of a new profile. Warm: its second. One ` +
-          'browser process serves all of them, so that its own start is in none of the figures.',
+        `${rounds} interleaved rounds after one warm-up round. Cold is the first visit with a new profile, and warm is the second. One ` +
+          'browser serves all visits, so its startup time is excluded.',
         `The plain page has ${FEW} rows, and no script or style.`,
       ],
     };

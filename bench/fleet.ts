@@ -1,4 +1,4 @@
-/** What a hundred clusters cost Rollcall. */
+/** Measures Rollcall's CPU and memory usage with 100 clusters. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClustersAnswer } from '../proxy/wire/api.ts';
@@ -13,17 +13,22 @@ import { spreadOf } from './harness/statistics.ts';
 
 const CLUSTERS = 100;
 const MEMBERS = 10;
-/** Samples are written and instances read once a minute: a shorter window has all of that or none. */
+/**
+ * Metrics are written and instances are polled once a minute, so a shorter window would be unrepresentative.
+ */
 const WINDOW_MS = 60_000;
-/** With no viewer. Their mean counts: certificates are looked at every five minutes, and a median would leave that out. */
+/**
+ * The result is the mean of these windows. A median would miss the certificate check, which runs every five
+ * minutes.
+ */
 const WINDOWS = 5;
-/** What is asked seldom is asked and recorded for the first time, and V8 compiles: that is no cost of running. */
+/** Excludes startup work, such as the first slow polls and JIT compilation. */
 const SETTLE_MS = 120_000;
 const SETTLED_DEADLINE_MS = 120_000;
 
-/** `startMs`: until all clusters were OK, or that was given up. */
+/** `startMs` is the time until all clusters were OK, or until the deadline. */
 type Rollcall = Actor & { url: string; startMs: number };
-/** `cpu`: percent of a core. */
+/** `cpu` is a percentage of one core. */
 type Sample = { cpu: number; residentMiB: number; clustersOk: number; failures: number };
 
 async function startFleet(scope: Scope): Promise<Rollcall> {
@@ -33,7 +38,7 @@ async function startFleet(scope: Scope): Promise<Rollcall> {
       command: process.execPath,
       args: [join(import.meta.dirname, 'actors/fleet-process.ts'), dir, String(CLUSTERS), String(MEMBERS)],
       cores: 'load',
-      ready: /The fleet is there/,
+      ready: /The fleet is ready/,
     }),
   );
   const actor = scope.own(
@@ -43,11 +48,11 @@ async function startFleet(scope: Scope): Promise<Rollcall> {
       cwd: dir,
       env: { ...PROGRAM.env, ROLLCALL_LISTEN: '127.0.0.1:0', ROLLCALL_LOG_LEVEL: 'warn' },
       cores: 'server',
-      ready: /\bis at (http:\/\/127\.0\.0\.1:\d+)\s/,
+      ready: /\bRollcall .* (http:\/\/127\.0\.0\.1:\d+)\s/,
     }),
   );
   const [url, fromMs] = [actor.greeting[1] ?? '', Date.now()];
-  // On a machine that can't keep up some never are: the figure says how many.
+  // On an overloaded machine some clusters never become OK. The report shows how many did.
   while ((await countOk(url)) < CLUSTERS && Date.now() - fromMs < SETTLED_DEADLINE_MS) await sleep(500);
   const startMs = Date.now() - fromMs;
   await sleep(SETTLE_MS);
@@ -74,15 +79,15 @@ const FIGURES: { name: string; unit: string; of(sample: Sample): number }[] = [
   { name: 'CPU of Rollcall, % of a core', unit: '%', of: ({ cpu }) => cpu },
   { name: 'memory of Rollcall, MiB', unit: 'MiB', of: ({ residentMiB }) => residentMiB },
   { name: 'clusters that are OK', unit: 'count', of: ({ clustersOk }) => clustersOk },
-  { name: 'viewers cut off', unit: 'count', of: ({ failures }) => failures },
+  { name: 'viewers disconnected', unit: 'count', of: ({ failures }) => failures },
 ];
 
-/** With nobody looking, % of a core. */
+/** Percentage of one core, with no viewers. */
 const MOST_CPU = 30;
 
 await runBenchmark({
   name: 'fleet',
-  summary: `Memory and processor time of Rollcall for ${CLUSTERS} clusters of ${MEMBERS} members each, with and without viewers.`,
+  summary: `Memory and CPU usage of Rollcall for ${CLUSTERS} clusters of ${MEMBERS} members each, with and without viewers.`,
   option: ['viewers', 50],
   async measure(viewers, scope, progress): Promise<Findings> {
     progress('starting the fleet');
@@ -99,11 +104,11 @@ await runBenchmark({
     const mean = alone.reduce((sum, { cpu }) => sum + cpu, 0) / WINDOWS;
     const ok = Math.min(...alone.map(({ clustersOk }) => clustersOk));
     return {
-      goals: [
+      budgets: [
         {
-          what: `processor time with no viewer, ${CLUSTERS} clusters of ${MEMBERS} members`,
-          goal: `at most ${MOST_CPU} % of a core`,
-          is: `${figure(mean)} % of a core; single minutes ${figure(min)} to ${figure(max)}${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
+          metric: `CPU with no viewers, ${CLUSTERS} clusters of ${MEMBERS} members`,
+          budget: `at most ${MOST_CPU} % of a core`,
+          measured: `${figure(mean)} % of a core; single minutes ${figure(min)} to ${figure(max)}${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
           met: mean <= MOST_CPU && ok === CLUSTERS,
         },
       ],
@@ -124,8 +129,8 @@ await runBenchmark({
         })),
       ),
       notes: [
-        `From the start until all clusters were OK, or that was given up: ${figure(rollcall.startMs / 1000)} s.`,
-        `Windows of ${WINDOW_MS / 1000} s. Each viewer holds a stream with the list of all clusters and one of them.`,
+        `Time until all clusters were OK or the deadline passed: ${figure(rollcall.startMs / 1000)} s.`,
+        `Windows of ${WINDOW_MS / 1000} s. Each viewer streams the cluster list and one cluster.`,
       ],
     };
   },

@@ -1,4 +1,4 @@
-/** Whether a month goes by without Rollcall taking more memory. Nothing is asked: a made-up month passes as fast as it can be taken in and recorded. */
+/** Checks for memory leaks by replaying a simulated month with fake timers. No requests are sent. */
 import { mock } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -24,37 +24,40 @@ import type { Scope } from './harness/scope.ts';
 const KEY = 'month';
 const MEMBERS = 10;
 const SECOND_MS = 1000;
-/** A tenth of the usual pace: what grows does so with what happens, and that is the same. */
+/** Ten times the usual interval. Memory growth depends on the number of events, which stays the same. */
 const BEAT_MS = 20 * SECOND_MS;
-/** Until then the charts of the last day fill. */
+/** Memory grows until then, while the 24-hour charts fill. */
 const FULL_AFTER_DAYS = 2;
-/** What a heap that is the same may differ by, MiB. */
+/** Allowed growth, which covers measurement noise. */
 const MOST = 1;
 
 setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
 
-/** What is held when all garbage is gone, MiB. The history has a thread and a heap of its own. */
+/**
+ * Returns the main thread's heap and buffer size after garbage collection, in MiB. The history worker has a
+ * separate heap.
+ */
 function held(): number {
-  // The second takes what waited for a finalizer.
+  // The second pass collects objects that were waiting for a finalizer.
   for (let time = 0; time < 2; time += 1) collectGarbage();
   const { heapUsed, external } = process.memoryUsage();
   return (heapUsed + external) / 2 ** 20;
 }
 
-/** What is held at the end of each day. */
+/** Returns the retained memory at the end of each day. */
 async function liveThrough(
   days: number,
   scope: Scope,
   onDay: (day: number, held: number) => void,
 ): Promise<number[]> {
-  // A disk would take longer than all the rest.
+  // Disk writes would dominate the run time.
   const kept = scope.own(openInThread(':memory:'));
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'], now: NOW_MS });
   scope.own({ close: async () => mock.timers.reset() });
   const now = Date.now;
 
-  /** The thread has a time of its own: that of the month stands still for it. */
+  /** The worker runs in real time, so the fake clock pauses until its calls finish. */
   const underWay = new Set<Promise<unknown>>();
   const waited =
     <Args extends unknown[], Answer>(ask: (...args: Args) => Promise<Answer>) =>
@@ -122,7 +125,7 @@ async function liveThrough(
 
 await runBenchmark({
   name: 'month',
-  summary: `What Rollcall holds of a cluster of ${MEMBERS} members, with its history, its alerts and a reader of its stream, at the end of each day of a made-up month.`,
+  summary: `Retained memory at the end of each day of a simulated month, for ${MEMBERS} members with history, alerts and one stream client.`,
   option: ['days', 30],
   async measure(days, scope, progress): Promise<Findings> {
     const found = await liveThrough(days, scope, (day, atItsEnd) =>
@@ -131,17 +134,17 @@ await runBenchmark({
     const full = found[Math.min(FULL_AFTER_DAYS, days) - 1] ?? Number.NaN;
     const grown = (found.at(-1) ?? Number.NaN) - full;
     return {
-      goals: [
+      budgets: [
         {
-          what: `what is held after ${days} days more than after ${FULL_AFTER_DAYS}`,
-          goal: `at most ${MOST} MiB`,
-          is: grown <= 0 ? 'nothing' : `${figure(grown)} MiB`,
+          metric: `memory growth from day ${FULL_AFTER_DAYS} to day ${days}`,
+          budget: `at most ${MOST} MiB`,
+          measured: grown <= 0 ? 'none' : `${figure(grown)} MiB`,
           met: grown <= MOST,
         },
       ],
       tables: [
         {
-          title: 'What is held when all garbage is gone, MiB',
+          title: 'Retained memory after garbage collection, MiB',
           columns: ['day', 'heap and buffers'],
           rows: found.map((each, index) => [`${index + 1}`, figure(each)]),
         },

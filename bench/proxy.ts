@@ -1,4 +1,4 @@
-/** What Rollcall itself takes of a machine: memory and processor time, with nobody looking and with fifty viewers. */
+/** Measures Rollcall's memory and CPU usage, with no viewers and with 50. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { InstancesAnswer } from '../proxy/wire/detail.ts';
 import { type Rollcall, startRollcall } from './actors/rollcall.ts';
@@ -6,38 +6,38 @@ import { startSimulated } from './actors/upstream.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
-import type { Findings, Goal } from './harness/report.ts';
+import type { Findings, BudgetCheck } from './harness/report.ts';
 
-/** `most`: memory in MiB, and processor time with nobody looking in % of a core. */
+/** Budgets are in MiB for memory, and in percent of one core for CPU with no viewers. */
 const SCENES = [
-  { name: '3 members', members: 3, most: { memory: 120, cpu: 1 } },
-  { name: '200 members', members: 200, most: { memory: 200, cpu: 5 } },
-  { name: '1,000 members', members: 1000, most: { memory: 450, cpu: 15 } },
+  { name: '3 members', members: 3, max: { memory: 120, cpu: 1 } },
+  { name: '200 members', members: 200, max: { memory: 200, cpu: 5 } },
+  { name: '1,000 members', members: 1000, max: { memory: 450, cpu: 15 } },
   { name: '200 members, 12,000 instances', members: 200, instances: 12_000 },
 ] as const;
 type SceneName = (typeof SCENES)[number]['name'];
 
 const VIEWERS = 50;
-/** The first minute is dearer: connections are made, and the long lists are read. */
+/** Excludes the first minute, when connections are opened and the long lists are first read. */
 const SETTLE_MS = 60_000;
 const WITH_VIEWERS_MS = 45_000;
 
 type Taken = {
-  /** The most of all readings, one a second, MiB. */
+  /** Peak resident memory in MiB, sampled once a second. */
   memory: number;
-  /** % of a core. */
+  /** Percentage of one core. */
   cpu: number;
 };
 
 async function watch({ cpuSeconds, residentBytes }: Rollcall, forMs: number): Promise<Taken> {
   const [cpuBefore, fromMs] = [cpuSeconds(), performance.now()];
-  let most = 0;
+  let max = 0;
   while (performance.now() - fromMs < forMs) {
     await sleep(1000);
-    most = Math.max(most, residentBytes());
+    max = Math.max(max, residentBytes());
   }
   const seconds = (performance.now() - fromMs) / 1000;
-  return { memory: most / 2 ** 20, cpu: ((cpuSeconds() - cpuBefore) / seconds) * 100 };
+  return { memory: max / 2 ** 20, cpu: ((cpuSeconds() - cpuBefore) / seconds) * 100 };
 }
 
 type Found = { alone: Taken; watched: Taken; bytesPerS: number };
@@ -49,7 +49,7 @@ async function requireInstances({ url, key }: Rollcall, count: number): Promise<
 }
 
 async function measure(rollcall: Rollcall, aloneMs: number, instances?: number): Promise<Found> {
-  // What renders pages is loaded with the first one, and stays.
+  // Request a page first, so that the measurement includes the server rendering bundle.
   await (await fetch(`${rollcall.url}/clusters/${rollcall.key}`)).text();
   await sleep(SETTLE_MS);
   const alone = await watch(rollcall, aloneMs);
@@ -58,60 +58,61 @@ async function measure(rollcall: Rollcall, aloneMs: number, instances?: number):
   const watched = await watch(rollcall, WITH_VIEWERS_MS);
   const after = await viewers.totals();
   await viewers.close();
-  if (after.failures > 0) throw new Error(`${after.failures} streams were cut off`);
+  if (after.failures > 0) throw new Error(`${after.failures} streams were disconnected`);
   const bytes = (after.streamBytes - before.streamBytes) / VIEWERS;
   if (instances !== undefined) await requireInstances(rollcall, instances);
   return { alone, watched, bytesPerS: (bytes * 1000) / WITH_VIEWERS_MS };
 }
 
-const goal = (what: string, is: number, most: number, unit: string): Goal => ({
-  what,
-  goal: `at most ${most} ${unit}`,
-  is: `${figure(is)} ${unit}`,
-  met: is <= most,
+const check = (metric: string, measured: number, max: number, unit: string): BudgetCheck => ({
+  metric,
+  budget: `at most ${max} ${unit}`,
+  measured: `${figure(measured)} ${unit}`,
+  met: measured <= max,
 });
 
-/** Of the scenes that could be measured. */
-function goalsOf(found: ReadonlyMap<SceneName, Found>): Goal[] {
+function checkBudgets(found: ReadonlyMap<SceneName, Found>): BudgetCheck[] {
   const sized = SCENES.flatMap((scene) => {
     const one = found.get(scene.name);
-    return 'most' in scene && one !== undefined ? [{ ...scene, ...one }] : [];
+    return 'max' in scene && one !== undefined ? [{ ...scene, ...one }] : [];
   });
   const [usual, full] = [found.get('200 members'), found.get('200 members, 12,000 instances')];
   const large = found.get('1,000 members');
   return [
-    ...sized.map(({ name, alone, most }) =>
-      goal(`memory of Rollcall, ${name}`, alone.memory, most.memory, 'MiB'),
+    ...sized.map(({ name, alone, max }) =>
+      check(`memory of Rollcall, ${name}`, alone.memory, max.memory, 'MiB'),
     ),
     ...(usual && full
       ? [
-          goal(
-            'what 12,000 instances add to that, 200 members',
+          check(
+            'extra memory for 12,000 instances, 200 members',
             full.alone.memory - usual.alone.memory,
             100,
             'MiB',
           ),
         ]
       : []),
-    ...sized.map(({ name, alone, most }) =>
-      goal(`processor time with no viewer, ${name}`, alone.cpu, most.cpu, '% of a core'),
+    ...sized.map(({ name, alone, max }) =>
+      check(`CPU with no viewers, ${name}`, alone.cpu, max.cpu, '% of a core'),
     ),
     ...sized.map(({ name, alone, watched }) =>
-      goal(`what ${VIEWERS} viewers add to that, ${name}`, watched.cpu - alone.cpu, 5, '% of a core'),
+      check(`extra CPU for ${VIEWERS} viewers, ${name}`, watched.cpu - alone.cpu, 5, '% of a core'),
     ),
-    ...(large ? [goal('stream to each reader, 1,000 members', large.bytesPerS / 1000, 15, 'kB/s')] : []),
+    ...(large
+      ? [check('stream bandwidth per viewer, 1,000 members', large.bytesPerS / 1000, 15, 'kB/s')]
+      : []),
   ];
 }
 
 await runBenchmark({
   name: 'proxy',
-  summary: `Memory and processor time of Rollcall for clusters of several sizes, alone and with ${VIEWERS} viewers.`,
+  summary: `Memory and CPU usage of Rollcall for several cluster sizes, with no viewers and with ${VIEWERS} viewers.`,
   option: ['minutes', 1],
   async measure(minutes, scope, progress): Promise<Findings> {
     const underWay: Promise<[SceneName, Found] | null>[] = [];
     for (const { name, members, ...more } of SCENES) {
       const leftOut = (error: unknown): null => {
-        progress(`${name} is left out: ${String(error)}`);
+        progress(`${name} was skipped: ${String(error)}`);
         return null;
       };
       progress(`starting with ${name}`);
@@ -126,18 +127,11 @@ await runBenchmark({
     const found = new Map((await Promise.all(underWay)).filter((each) => each !== null));
     if (found.size === 0) throw new Error('nothing was measured');
     return {
-      goals: goalsOf(found),
+      budgets: checkBudgets(found),
       tables: [
         {
-          title: 'What Rollcall takes',
-          columns: [
-            '',
-            'memory, MiB',
-            'with viewers',
-            'processor, % of a core',
-            'with viewers',
-            'stream, kB/s',
-          ],
+          title: 'Resource usage',
+          columns: ['', 'memory, MiB', 'with viewers', 'CPU, % of a core', 'with viewers', 'stream, kB/s'],
           rows: [...found].map(([name, { alone, watched, bytesPerS }]) => [
             name,
             ...[alone.memory, watched.memory, alone.cpu, watched.cpu, bytesPerS / 1000].map(figure),
@@ -146,8 +140,8 @@ await runBenchmark({
       ],
       series: [],
       notes: [
-        `Simulated clusters, all at once, each with a Rollcall of its own, a minute after its start. Memory: resident, the most of ` +
-          `one reading a second. Viewers: ${VIEWERS} streams, compressed.`,
+        `Each simulated cluster has its own proxy. All run concurrently and are measured after one minute. Memory is the peak resident size, ` +
+          `sampled once a second. The viewers are ${VIEWERS} compressed streams.`,
       ],
     };
   },

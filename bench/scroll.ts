@@ -1,4 +1,4 @@
-/** Whether the table of 1,000 members keeps up with the screen while it is scrolled and its data change. */
+/** Measures frame times while a live table of 1,000 members is scrolled. */
 import type { Browser, Page } from 'playwright';
 import { newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
 import { startRollcall } from './actors/rollcall.ts';
@@ -16,7 +16,7 @@ const SCROLL = { forMs: 10_000, pxPerSecond: 4000 };
 
 type Sample = ScrollFindings & { heapBefore: number; heapAfter: number };
 
-/** Bytes that are in use after everything unused has been taken away. */
+/** Returns the heap size in bytes after garbage collection. */
 async function usedHeap(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send('HeapProfiler.collectGarbage');
@@ -25,10 +25,10 @@ async function usedHeap(page: Page): Promise<number> {
   return usedSize;
 }
 
-/** The rows in sight have taken the place of those of the first answer. */
+/** Matches once the virtualized rows have replaced the server-rendered rows. */
 const STARTED = 'tbody[style]';
 
-/** `after`: what has to be on the page before it is scrolled. */
+/** Waits for the `after` selector before scrolling. */
 async function scroll(browser: Browser, url: string, after = 'tbody'): Promise<Sample> {
   const visitor = await newVisitor(browser);
   const { page } = await openUntilRows(visitor, url);
@@ -71,8 +71,8 @@ await runBenchmark({
     const browser = await startBrowser(scope);
     const url = `${rollcall.url}/clusters/${rollcall.key}`;
     const ours = [
-      { name: 'once the page has started', measure: () => scroll(browser, url, STARTED) },
-      { name: 'from the first rows on', measure: () => scroll(browser, url) },
+      { name: 'after hydration', measure: () => scroll(browser, url, STARTED) },
+      { name: 'from first paint', measure: () => scroll(browser, url) },
     ];
     const samples = await inTurns(
       [...ours, { name: 'plain page', measure: () => scroll(browser, plainUrl) }],
@@ -80,12 +80,12 @@ await runBenchmark({
       progress,
     );
     return {
-      goals: ours.map(({ name }) => {
+      budgets: ours.map(({ name }) => {
         const tasks = (samples.get(name) ?? []).flatMap(({ longTasks }) => longTasks);
         return {
-          what: `longest task while ${figure(MEMBERS)} members are scrolled, ${name}`,
-          goal: 'at most 50 ms',
-          is: tasks.length === 0 ? 'below 50 ms' : `${figure(Math.max(...tasks))} ms`,
+          metric: `longest task while ${figure(MEMBERS)} members are scrolled, ${name}`,
+          budget: 'at most 50 ms',
+          measured: tasks.length === 0 ? 'below 50 ms' : `${figure(Math.max(...tasks))} ms`,
           met: tasks.length === 0,
         };
       }),
@@ -100,7 +100,7 @@ await runBenchmark({
             'frames dropped',
             'tasks over 50 ms',
             'longest task, ms',
-            'changes of the document',
+            'DOM mutations',
             'heap, MiB',
             'heap growth, MiB',
           ],
@@ -117,9 +117,9 @@ await runBenchmark({
         },
       ]),
       notes: [
-        `${SCROLL.pxPerSecond} px/s down and up again; counts are per round of ${SCROLL.forMs / 1000} s. Chromium draws in software here, on the cores ` +
-          'that the cluster and Rollcall use, too. The plain page, which changes nothing, shows what that alone takes.',
-        'Heap: after a forced collection, before and after the scrolling.',
+        `${SCROLL.pxPerSecond} px/s down and up again; counts are per round of ${SCROLL.forMs / 1000} s. Chromium uses software rendering and shares its cores ` +
+          'with the simulator and Rollcall. The static plain page is the baseline.',
+        'The heap is measured after a forced garbage collection, before and after scrolling.',
       ],
     };
   },

@@ -7,13 +7,13 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 const FOLLOW_PARENT = pathToFileURL(fileURLToPath(new URL('follow-parent.mjs', import.meta.url))).href;
 
 /**
- * Starts a program on that Node, with this one's output. It has a process group of its own, so that Ctrl-C
- * reaches it once, through us, and not a second time from the terminal; and it ends when we end, however we do. SIGUSR1
- * would have it open its inspector to whoever is on this machine, and with it all that is in its memory.
+ * Starts a Node process that shares the launcher's output and exits with it. The process has its own process
+ * group, so it receives Ctrl-C only once, from the launcher. SIGUSR1 is disabled because it would open the
+ * inspector and expose the process's memory to local users.
  *
  * @param {string} node path of the executable
  * @param {string[]} args
- * @param {{ cwd: string, env: NodeJS.ProcessEnv, input?: boolean }} place `input`: whether it reads ours
+ * @param {{ cwd: string, env: NodeJS.ProcessEnv, input?: boolean }} options `input` passes stdin through
  */
 export function startNode(node, args, { cwd, env, input = false }) {
   return spawn(node, ['--disable-sigusr1', '--import', FOLLOW_PARENT, ...args], {
@@ -25,50 +25,50 @@ export function startNode(node, args, { cwd, env, input = false }) {
 }
 
 /**
- * Forwards signals to the programs until all have ended.
+ * Forwards signals to the child processes until all have exited.
  *
  * @param {import('node:child_process').ChildProcess[]} children
- * @returns {Promise<number>} the exit code of the one that ended first; the others are asked to end then
- * @throws {LaunchError} when one could not even begin
+ * @returns {Promise<number>} the exit code of the first child to exit; the others then receive SIGTERM
+ * @throws {LaunchError} if a child fails to start
  */
 export async function superviseAll(children) {
   const forward = (signal) => {
     for (const child of children) child.kill(signal);
   };
   for (const signal of SIGNALS) process.on(signal, forward);
-  const endings = children.map(ending);
+  const exits = children.map(waitForExit);
   try {
-    return await Promise.race(endings);
+    return await Promise.race(exits);
   } finally {
     forward('SIGTERM');
-    await Promise.allSettled(endings);
+    await Promise.allSettled(exits);
     for (const signal of SIGNALS) process.removeListener(signal, forward);
   }
 }
 
-/** What ends a program without a word of its own. */
-const SILENT_ENDS = {
-  SIGKILL: 'the system does that when memory runs out',
-  SIGILL: 'this Node needs a newer processor',
-  SIGSEGV: 'Node itself is broken',
-  SIGBUS: 'the disk or the memory may be full or broken',
+/** Likely causes of the signals that kill a process without an error message. */
+const SIGNAL_CAUSES = {
+  SIGKILL: 'the system may have run out of memory',
+  SIGILL: 'this Node build needs a newer CPU',
+  SIGSEGV: 'Node crashed',
+  SIGBUS: 'the disk or the memory may be full or faulty',
 };
 
-function ending(child) {
+function waitForExit(child) {
   return new Promise((resolve, reject) => {
     child.on('error', ({ code, message }) => {
-      // Also said of a signal that could not be sent.
+      // The error event also fires when sending a signal fails.
       if (child.pid !== undefined) return;
       reject(
         new LaunchError(
-          `${child.spawnfile} can't be started (${code ?? message})`,
-          'see whether it is there and may be run, and whether the machine has memory left',
+          `${child.spawnfile} cannot be started (${code ?? message})`,
+          'check that it exists and is executable, and that the machine has free memory',
         ),
       );
     });
     child.on('exit', (code, signal) => {
-      const why = SILENT_ENDS[signal];
-      if (why !== undefined) process.stderr.write(`rollcall: ended by ${signal}: ${why}\n`);
+      const cause = SIGNAL_CAUSES[signal];
+      if (cause !== undefined) process.stderr.write(`rollcall: killed by ${signal}: ${cause}\n`);
       resolve(code ?? 128 + constants.signals[signal]);
     });
   });

@@ -1,39 +1,40 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { step } from './progress.mjs';
-import { npm } from './quietly.mjs';
+import { npm } from './run-quietly.mjs';
 
 /**
- * Installs the dependencies unless they are there already.
+ * Installs the dependencies if any are missing or outdated.
  *
- * @param {string} root the package's directory
- * @param {'production' | 'full'} extent `full` has what tests and checks need too, and so all of `production`
+ * @param {string} root the package directory
+ * @param {'production' | 'full'} scope `full` includes the development dependencies
  * @param {NodeJS.ProcessEnv} env
  */
-export async function ensureDependencies(root, extent, env) {
-  if (isInstalled(root, extent)) return;
-  const title = extent === 'full' ? 'installing all dependencies' : 'installing dependencies';
-  // Without scripts: no package has any, and our own would build what only a package needs.
-  const args = ['ci', '--ignore-scripts', extent === 'full' ? '--include=dev' : '--omit=dev'];
-  // npm makes optional packages of other platforms no matter, but NODE_ENV=production would leave out half.
+export async function ensureDependencies(root, scope, env) {
+  if (isInstalled(root, scope)) return;
+  const title = scope === 'full' ? 'installing all dependencies' : 'installing dependencies';
+  // No dependency needs an install script, and Rollcall's own prepare script would run a needless build.
+  // --include=dev overrides NODE_ENV=production.
+  const args = ['ci', '--ignore-scripts', scope === 'full' ? '--include=dev' : '--omit=dev'];
   await step(title, () => npm('install the dependencies', args, { cwd: root, env }));
 }
 
 /**
- * Whether npm's own record of what it installed has everything of the lockfile in the right version. npm writes that
- * record last, so an interrupted installation has none, and one made by hand counts too.
+ * Compares the lockfile with npm's record of the installed packages. npm writes that record last, so an
+ * interrupted install is detected and a manual install is accepted.
  */
-function isInstalled(root, extent) {
-  const wanted = packagesOf(join(root, 'package-lock.json'));
-  const present = packagesOf(join(root, 'node_modules', '.package-lock.json'));
-  if (wanted === undefined || present === undefined) return false;
-  return Object.entries(wanted).every(([path, entry]) => {
-    const isDue = path !== '' && !entry.optional && !entry.devOptional && (extent === 'full' || !entry.dev);
-    return !isDue || present[path]?.version === entry.version;
+function isInstalled(root, scope) {
+  const locked = readPackages(join(root, 'package-lock.json'));
+  const installed = readPackages(join(root, 'node_modules', '.package-lock.json'));
+  if (locked === undefined || installed === undefined) return false;
+  return Object.entries(locked).every(([path, entry]) => {
+    const isRequired =
+      path !== '' && !entry.optional && !entry.devOptional && (scope === 'full' || !entry.dev);
+    return !isRequired || installed[path]?.version === entry.version;
   });
 }
 
-function packagesOf(path) {
+function readPackages(path) {
   try {
     return JSON.parse(readFileSync(path, 'utf8')).packages;
   } catch {

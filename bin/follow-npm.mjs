@@ -1,11 +1,13 @@
-// Has Rollcall end with the npm that started it, as by `npx rollcall start`. Npm passes a signal on to its shell alone, which ends
-// by itself, and passes on nothing when it is killed.
+// Stops Rollcall when the npm process that started it exits, as with `npx rollcall start`. npm forwards
+// signals only to its shell, and forwards none if it is killed.
 import { readFileSync } from 'node:fs';
 
-const LOOK_EVERY_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
 
-/** The name of a process and who started it, as Linux tells; null: it is gone, or this is another system. */
-function processAt(pid) {
+/**
+ * Reads a process's name and parent PID. Returns null if the process has exited or the system is not Linux.
+ */
+function readProcess(pid) {
   try {
     const [, name, parent] = /\((.*)\) \S (\d+)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'));
     return { name, parent: Number(parent) };
@@ -14,10 +16,10 @@ function processAt(pid) {
   }
 }
 
-const isNpm = (pid) => processAt(pid)?.name.startsWith('npm') === true;
+const isNpm = (pid) => readProcess(pid)?.name.startsWith('npm') === true;
 
-/** The npm above us, with at most its shell in between; undefined: we were started in another way. */
-const findNpm = () => [process.ppid, processAt(process.ppid)?.parent ?? 0].find(isNpm);
+/** Returns the PID of the parent or grandparent process if it is npm. */
+const findNpm = () => [process.ppid, readProcess(process.ppid)?.parent ?? 0].find(isNpm);
 
 const npm = findNpm();
 if (npm !== undefined) {
@@ -25,6 +27,6 @@ if (npm !== undefined) {
     if (findNpm() === npm) return;
     clearInterval(timer);
     process.kill(process.pid, 'SIGTERM');
-  }, LOOK_EVERY_MS);
+  }, CHECK_INTERVAL_MS);
   timer.unref();
 }

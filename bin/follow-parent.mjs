@@ -1,3 +1,4 @@
-// Loaded into what the launcher starts: when the launcher is gone, be it killed, its end of the channel closes.
+// Preloaded into the launcher's child processes. The IPC channel closes when the launcher exits, even after
+// SIGKILL.
 process.channel?.unref();
 process.once('disconnect', () => process.kill(process.pid, 'SIGTERM'));

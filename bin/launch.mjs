@@ -9,18 +9,18 @@ import { report } from './progress.mjs';
 const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /**
- * Gets everything ready that a program of ours needs, and runs it.
+ * Installs Node and the dependencies if necessary, builds, and runs the programs.
  *
  * @param {object} plan
  * @param {'production' | 'full'} plan.dependencies
- * @param {boolean} plan.builds whether what is built for serving is needed: the pages, and the proxy itself
- * @param {string[][]} plan.programs arguments for Node, each program a list; all run at once; may be empty
- * @param {Record<string, string>} [plan.more] variables of the environment that they get beside ours, unless these are set
- * @param {boolean} [plan.input] whether they read what is typed or piped to us
- * @param {string} [plan.cwd] where they run; the package's directory unless said
+ * @param {boolean} plan.builds whether to build the web app and the proxy first
+ * @param {string[][]} plan.programs the Node arguments of each program; the programs run concurrently
+ * @param {Record<string, string>} [plan.defaultEnv] environment variables to add unless they are already set
+ * @param {boolean} [plan.input] whether the programs read stdin
+ * @param {string} [plan.cwd] defaults to the package directory
  * @returns {Promise<number>} the exit code
  */
-export async function launch({ dependencies, builds, programs, more = {}, input = false, cwd = ROOT }) {
+export async function launch({ dependencies, builds, programs, defaultEnv = {}, input = false, cwd = ROOT }) {
   try {
     const node = await ensureNode(ROOT);
     const env = environmentFor(node);
@@ -28,7 +28,7 @@ export async function launch({ dependencies, builds, programs, more = {}, input 
     if (builds) await ensureBuilds(ROOT, { node, env });
     if (programs.length === 0) return 0;
     return await superviseAll(
-      programs.map((args) => startNode(node, args, { cwd, env: { ...more, ...env }, input })),
+      programs.map((args) => startNode(node, args, { cwd, env: { ...defaultEnv, ...env }, input })),
     );
   } catch (error) {
     return report(error);
@@ -36,9 +36,9 @@ export async function launch({ dependencies, builds, programs, more = {}, input 
 }
 
 /**
- * A file of the package, wherever the user stands.
+ * Returns the absolute path of a file in the package.
  *
- * @param {string} path relative to the package's directory
+ * @param {string} path relative to the package directory
  */
 export function packageFile(path) {
   return `${ROOT}/${path}`;

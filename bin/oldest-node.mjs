@@ -2,10 +2,8 @@ import { readFileSync } from 'node:fs';
 
 const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
 
-/** The oldest Node that Rollcall runs on, as package.json has it. */
 export const OLDEST_NODE = engines.node.match(/\d+\.\d+/)[0];
 
-/** Whether Rollcall runs on this one. */
 export function isNewEnough() {
   const [major, minor] = process.versions.node.split('.').map(Number);
   const [oldestMajor, oldestMinor] = OLDEST_NODE.split('.').map(Number);

@@ -1,19 +1,18 @@
-/** An error that the user can act on: one line, and no stack. */
+/** An error that the user can fix. It is printed as one line, without a stack trace. */
 export class LaunchError extends Error {
   /**
-   * @param {string} what what could not be done, and why
-   * @param {string} remedy what to do about it
-   * @param {string} [details] the output of the program that failed, for causes that are not known here
+   * @param {string} problem the failed task and its cause
+   * @param {string} remedy the suggested fix
+   * @param {string} [details] the failed program's output, if the cause is not recognized
    */
-  constructor(what, remedy, details = '') {
-    super(`${what}; ${remedy}`);
+  constructor(problem, remedy, details = '') {
+    super(`${problem}; ${remedy}`);
     this.details = details;
   }
 }
 
 /**
- * Does one step, telling on stderr what is done and how long it took. Nobody has to wonder whether it hangs, and
- * stdout stays free for the program itself.
+ * Runs a step and prints its title and duration to stderr, leaving stdout to the program.
  *
  * @template T
  * @param {string} title

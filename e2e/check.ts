@@ -1,4 +1,4 @@
-/** `npm run check`: what can be said about the code without running it. Started by launch.mjs. */
+/** `npm run check`: what can be said about the code without running it. Started by bin/npm-scripts.mjs. */
 import { spawn } from 'node:child_process';
 import { dependencyBin, formatElapsed, heading, ROOT, SKIPPED, untilInterrupted } from './run/program.ts';
 import { formatTotals } from './run/totals.ts';
@@ -15,7 +15,7 @@ const STEPS: readonly (readonly Step[])[] = [
   [['known advisories', process.execPath, [`${ROOT}/e2e/advisories.ts`]]],
   [['bill of materials', process.execPath, [`${ROOT}/e2e/sbom.ts`, `${ROOT}/.cache/sbom`]]],
   [
-    ['build', process.execPath, [`${ROOT}/launch.mjs`, 'build']],
+    ['build', process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build']],
     ['size of the first page', dependencyBin('size-limit'), []],
   ],
 ];

@@ -1,4 +1,4 @@
-/** `npm test` and `npm run test:full`. Started by launch.mjs. */
+/** `npm test` and `npm run test:full`. Started by bin/npm-scripts.mjs. */
 import { type Need, preparePackages, skipEnvironment } from './packages.ts';
 import { changedTests } from './run/changed.ts';
 import { DAILY, FULL, type Phase, PHASES, type Selection } from './run/phases.ts';
@@ -86,6 +86,6 @@ async function runPart(
 
 /** A build that fails is one failure; tests of the pages go on and say more. */
 async function buildWeb(signal: AbortSignal): Promise<Totals> {
-  const exitCode = await run(process.execPath, [`${ROOT}/launch.mjs`, 'build'], { signal });
+  const exitCode = await run(process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build'], { signal });
   return exitCode === 0 ? NONE : ONE_FAILED;
 }

@@ -1,4 +1,4 @@
-/** `npm run sbom [DIRECTORY]`: writes bills of materials, of what ships and of everything. Started by launch.mjs. */
+/** `npm run sbom [DIRECTORY]`: writes bills of materials, of what ships and of everything. Started by bin/npm-scripts.mjs. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** What the page begins with in the browser and in the proxy alike, so that the one takes over what the other has rendered. */
+/** The root component and setup code shared by server rendering and the browser. */
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { type ComponentProps, useEffect } from 'react';
 import { flushSync } from 'react-dom';
@@ -13,16 +13,17 @@ import { type Appearance, OtherDisplay } from './url/display.tsx';
 type AppProps = {
   queryClient: QueryClient;
   sources: Sources;
-  /** As the proxy has rendered it. */
+  /** The appearance used for server rendering. */
   display: Appearance;
   router: ComponentProps<typeof RouterProvider>['router'];
-  /** It is there, and can be used. */
+  /** Called when the app is interactive. */
   onReady?(): void;
 };
 
 export function App({ queryClient, sources, display, router, onReady }: AppProps) {
   useEffect(() => {
-    // From now on it is that of this machine; all that shows a time is rendered again after this.
+    // After hydration, use the browser's time zone. Components that show a time render again after this
+    // effect.
     setLocalZone(undefined);
     onReady?.();
   }, [onReady]);
@@ -41,31 +42,39 @@ export const createCache = (): QueryClient =>
   new QueryClient({
     defaultOptions: {
       queries: {
-        // The stream brings what is new, and says when it cannot.
+        // The stream delivers updates and reports its own failures.
         refetchOnMount: false,
         refetchOnWindowFocus: false,
         refetchOnReconnect: false,
         retry: false,
         networkMode: 'always',
-        // Deltas keep what has not changed as it is; comparing a thousand members again would cost a frame.
+        // Deltas already preserve unchanged objects. A deep comparison of 1,000 members would drop a frame.
         structuralSharing: false,
       },
     },
   });
 
-/** Puts into the cache what the page was rendered from. */
-export function fillCache(queryClient: QueryClient, { url, clusters, cluster }: FirstPage): void {
+/** Seeds the query cache with the data used for server rendering. */
+export function fillCache(
+  queryClient: QueryClient,
+  { url, clusters, cluster }: FirstPage,
+  options: { gcTime?: number } = {},
+): void {
   queryClient.setQueryData(clustersQuery().queryKey, clusters);
   if (cluster === null) return;
   const at = parseAt(new URLSearchParams(url.split('?')[1]));
-  // Like this it is forgotten like any other once nobody looks at it.
+  // Unlike setQueryData, this applies the query's options, so the entry is garbage-collected as usual.
   void queryClient.ensureQueryData({
     ...clusterQuery(cluster.snapshot.cluster.key, at),
+    ...options,
     initialData: cluster,
   });
 }
 
-/** Loads the scripts of the page at a path, and has the router know that its data are there already. */
+/**
+ * Loads the lazy routes that match a path, and returns hydration data that makes the router skip their
+ * loaders.
+ */
 export async function loadPage(routes: RouteObject[], path: string): Promise<HydrationState> {
   const loaderData: Record<string, null> = {};
   for (const [index, { route }] of (matchRoutes(routes, path) ?? []).entries()) {

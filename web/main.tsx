@@ -1,4 +1,7 @@
-/** Starts the app: the cache, the clock, the stream and the router, and nothing else; from what the proxy has rendered, where it has. */
+/**
+ * Browser entry. Creates the query cache, clock, stream and router, and hydrates the server-rendered HTML if
+ * there is any.
+ */
 import './old-browser.ts';
 import { type ReactNode, startTransition } from 'react';
 import { type Root, createRoot, hydrateRoot } from 'react-dom/client';
@@ -25,24 +28,25 @@ import { ROOT, goBelowRoot, onHost, pagePath } from './url/root.ts';
 import './styles.css';
 
 goBelowRoot();
-// Before anything is asked for. What the proxy has rendered is not for whoever a link makes of this tab.
-const first = takeDisplayToken() ? null : readFirstPage();
+// Must run before the first request. A display link changes the tab's identity, so the server-rendered data
+// does not apply.
+const firstPage = takeDisplayToken() ? null : readFirstPage();
 takeAskedDisplay();
 tellProxy();
 
 const queryClient = createCache();
 const clock = createProxyClock(readBrowserClocks);
 const updates = createUpdates(reloadWhenAnswered, clock.nowMs);
-const tellOfStream = shareStreams(new BroadcastChannel('rollcall-streams'), String(Math.random()), () =>
+const announceStream = shareStreams(new BroadcastChannel('rollcall-streams'), String(Math.random()), () =>
   live.giveWay(),
 );
 const live = createLive({
   queryClient,
   clock,
-  viewer: first?.viewer ?? null,
-  open(url, way) {
-    if (way === 'asked') return openPolledStream(url);
-    tellOfStream();
+  viewer: firstPage?.viewer ?? null,
+  open(url, transport) {
+    if (transport === 'asked') return openPolledStream(url);
+    announceStream();
     return new EventSource(url);
   },
   random: Math.random,
@@ -56,19 +60,19 @@ live.subscribe(() => {
 });
 watchBrowser(live, clock);
 
-const PATIENCE_MS = 5000;
+const HYDRATION_TIMEOUT_MS = 5000;
 
 const root = document.getElementById('root');
-if (root === null) throw new Error('index.html has no #root.');
-void begin(root, first);
+if (root === null) throw new Error('index.html has no #root element.');
+void startApp(root, firstPage);
 
-async function begin(container: HTMLElement, page: FirstPage | null): Promise<void> {
+async function startApp(container: HTMLElement, page: FirstPage | null): Promise<void> {
   const routes = appRoutes(queryClient, live.told);
   let hydrationData: HydrationState | null = null;
   if (page !== null) {
     live.told(page.clusters.nowMs);
     history.replaceState(history.state, '', onHost(page.url));
-    // Where a script can't be had now, the router tries again, and says so.
+    // If a chunk fails to load, the router retries and shows the error.
     hydrationData = await loadPage(routes, pagePath()).catch(() => null);
     fillCache(queryClient, page);
     setLocalZone(document.documentElement.dataset['zone']);
@@ -88,24 +92,25 @@ async function begin(container: HTMLElement, page: FirstPage | null): Promise<vo
     />
   );
   if (hydrationData === null) return createRoot(container).render(app());
-  let isDrawnAnew = false;
+  let isClientRendered = false;
   let hydrated: Root | undefined;
-  // Piece by piece, so that whoever scrolls meanwhile need not wait for all of it.
+  // A transition makes hydration interruptible, so it does not block scrolling.
   startTransition(() => {
     hydrated = hydrateRoot(container, app(), {
-      // React takes that for a mistake, and would say so in the console.
-      onRecoverableError: (error) => isDrawnAnew || reportError(error),
+      // React reports the deliberate switch to client rendering as an error.
+      onRecoverableError: (error) => isClientRendered || reportError(error),
     });
   });
-  // It waits for all that the proxy has rendered. Without what is not there by now the rest is drawn in its place, and is live at least.
+  // Hydration waits for every lazy chunk of the page. If one is slow, switch to client rendering so that the
+  // rest of the page goes live.
   setTimeout(() => {
     if (isReady) return;
-    isDrawnAnew = true;
+    isClientRendered = true;
     hydrated?.render(app());
-  }, PATIENCE_MS);
+  }, HYDRATION_TIMEOUT_MS);
 }
 
-/** Null: the proxy has rendered nothing. */
+/** Returns null if the page was not server-rendered. */
 function readFirstPage(): FirstPage | null {
   const data = document.getElementById('first-page');
   const styles = document.getElementById('first-styles');

@@ -1,7 +1,7 @@
-/** Imported before all else. Which browsers are new enough is found out by index.html, which has the words for the others, too. */
+/** Must be imported first. The check for unsupported browsers is in web/fallback/fallback.js. */
 
-// It has started, though what there is to show may still be a while on its way.
+// The app has started, although its data may still be loading.
 document.getElementById('not-started')?.remove();
 
-// Safari 17 and Chrome until 125 have only the parts that it is made of.
+// Polyfill for Safari 17 and Chrome 125 or earlier.
 URL.parse ??= (url, base) => (URL.canParse(url, base) ? new URL(url, base) : null);

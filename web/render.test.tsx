@@ -5,7 +5,7 @@ import type { FirstPage } from '~wire/first-page.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { attributesOf, renderPage } from './render.tsx';
 
-const firstPage = (url: string, members?: Member[], differs: Partial<FirstPage> = {}): FirstPage => {
+const firstPage = (url: string, members?: Member[], overrides: Partial<FirstPage> = {}): FirstPage => {
   const snapshot = snapshotOf(members === undefined ? {} : { members });
   const listed = { view: () => ({ snapshot, changes: [] }), labels: () => undefined };
   return {
@@ -14,7 +14,7 @@ const firstPage = (url: string, members?: Member[], differs: Partial<FirstPage> 
     cluster: { seq: 0, snapshot, changes: [], events: [], flapping: [] },
     viewer: null,
     appearance: '',
-    ...differs,
+    ...overrides,
   };
 };
 const textOf = (html: string): string => html.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');
@@ -26,8 +26,8 @@ describe('a page without a browser', () => {
     expect(text).toContain('as of 03:12:07 UTC');
     expect(html.match(/role="rowheader"/g)).toHaveLength(2);
     expect(text).toContain('Offline');
-    // What is loaded later in a browser is there as well.
-    expect(text).toContain('Watching since');
+    // Lazy components are rendered too.
+    expect(text).toContain('Monitoring since');
   });
 
   it('of a thousand members has the worst sixty, and says so', async () => {
@@ -35,7 +35,7 @@ describe('a page without a browser', () => {
     const { html } = await renderPage(firstPage('/clusters/prod', members), '');
     expect(html.match(/role="rowheader"/g)).toHaveLength(60);
     expect(html.indexOf('node-900')).toBeLessThan(html.indexOf('node-10<'));
-    expect(textOf(html)).toContain('These are 60 of 1000 members.');
+    expect(textOf(html)).toContain('Showing 60 of 1000 members.');
   });
 
   it('keeps names text, and has no styles that a browser would refuse', async () => {

@@ -1,5 +1,6 @@
-/** What the proxy runs of the page: its first rendering as HTML, which a browser without any script can show, too. */
-import { renderToString } from 'react-dom/server';
+/** Server rendering entry. The proxy calls it to produce HTML that is readable without JavaScript. */
+import type { ReactNode } from 'react';
+import { prerender } from 'react-dom/static';
 import { createMemoryRouter } from 'react-router';
 import type { FirstPage, RenderedPage } from '~wire/first-page.ts';
 import { App, createCache, fillCache, loadPage } from './app.tsx';
@@ -15,7 +16,8 @@ import { parseWallSettings } from './url/wall-settings.ts';
 
 export async function renderPage(page: FirstPage, root: string): Promise<RenderedPage> {
   const queryClient = createCache();
-  fillCache(queryClient, page);
+  // Server rendering does not subscribe to queries, so they could expire during a slow render.
+  fillCache(queryClient, page, { gcTime: Infinity });
   const [path = '/'] = page.url.split('?');
   const routes = appRoutes(queryClient, () => {});
   const hydrationData = await loadPage(routes, path);
@@ -24,33 +26,27 @@ export async function renderPage(page: FirstPage, root: string): Promise<Rendere
     initialEntries: [root + page.url],
     hydrationData,
   });
-  const { display, here } = wantedBy(page);
-  const app = <App queryClient={queryClient} sources={sourcesOf(page)} display={display} router={router} />;
+  const { display, localZone } = preferencesOf(page);
+  const app = (
+    <App queryClient={queryClient} sources={staticSources(page)} display={display} router={router} />
+  );
   try {
-    const html = await renderWhole(() => {
-      setLocalZone(here);
-      try {
-        return renderToString(app);
-      } finally {
-        setLocalZone(undefined);
-      }
-    });
-    return takeStyles(html);
+    return takeStyles(await renderInZone(app, localZone));
   } finally {
     router.dispose();
     queryClient.clear();
   }
 }
 
-/** Nothing of it is live: it is the page at one moment. */
-function sourcesOf({ clusters: { nowMs }, viewer }: FirstPage): Sources {
+/** Creates data sources with a stopped clock and no stream. */
+function staticSources({ clusters: { nowMs }, viewer }: FirstPage): Sources {
   const clock = createProxyClock(() => ({ monotonicMs: 0, wallMs: nowMs }));
   const live = createLive({
     queryClient: createCache(),
     clock,
     viewer,
     open() {
-      throw new Error('a page that is being rendered has no stream');
+      throw new Error('cannot open a stream during server rendering');
     },
     random: Math.random,
     suspectLogOut() {},
@@ -59,45 +55,57 @@ function sourcesOf({ clusters: { nowMs }, viewer }: FirstPage): Sources {
   return { live, clock, updates: createUpdates(() => {}, clock.nowMs), renderedAtMs: nowMs };
 }
 
-/** React leaves this where a part is to be rendered by the browser alone. */
-const LEFT_OUT = '<!--$!-->';
-/** React's own error where a part is still being loaded: it has no code but the one in its text. */
-const LOADING = /error #426;|^A component suspended/;
-/** They are in the same file: what takes longer never comes. And a part has no more parts within parts than this. */
-const MOST = { tries: 100, deep: 5 } as const;
+/** Rendering is asynchronous and the local time zone is module state, so pages render one at a time. */
+let renderQueue: Promise<unknown> = Promise.resolve();
 
-/** Parts of a page are loaded when they are first rendered, and are there from the next try on. */
-async function renderWhole(render: () => string): Promise<string> {
-  for (let tries = 1; ; tries += 1) {
-    try {
-      const html = render();
-      if (!html.includes(LEFT_OUT)) return html;
-      if (tries === MOST.deep) throw new Error('a part of the page can only be rendered by a browser');
-    } catch (error) {
-      if (tries === MOST.tries || !(error instanceof Error && LOADING.test(error.message))) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, tries));
-  }
+function renderInZone(app: ReactNode, localZone: Zone): Promise<string> {
+  const html = renderQueue.then(() => {
+    setLocalZone(localZone);
+    return renderToHtml(app).finally(() => setLocalZone(undefined));
+  });
+  renderQueue = html.catch(() => {});
+  return html;
 }
 
-/** How the viewer wants it shown, and the zone that they are in. */
-function wantedBy({ appearance }: FirstPage): { display: Appearance; here: Zone } {
-  const kept = new URLSearchParams(appearance);
+/** Prevents a component that never resolves from blocking the queue. */
+const TIMEOUT_MS = 30_000;
+
+/** Waits for all lazy components. Rejects if any component fails, even inside a Suspense boundary. */
+async function renderToHtml(app: ReactNode): Promise<string> {
+  const errors: unknown[] = [];
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(), TIMEOUT_MS);
+  const { prelude } = await prerender(app, {
+    signal: controller.signal,
+    // React would move a large Suspense boundary into place with an inline script, which the content security policy blocks.
+    progressiveChunkSize: Infinity,
+    onError: (error) => void errors.push(error),
+  }).finally(() => clearTimeout(timer));
+  if (errors.length > 0) throw errors[0];
+  const decoder = new TextDecoder();
+  let html = '';
+  for await (const bytes of prelude) html += decoder.decode(bytes, { stream: true });
+  return html;
+}
+
+/** Reads the viewer's display preferences and time zone from the appearance cookie. */
+function preferencesOf({ appearance }: FirstPage): { display: Appearance; localZone: Zone } {
+  const cookie = new URLSearchParams(appearance);
   return {
-    display: parseDisplay(kept),
-    here: toZone(kept.get('here') ?? '') ?? new Intl.DateTimeFormat().resolvedOptions().timeZone,
+    display: parseDisplay(cookie),
+    localZone: toZone(cookie.get('here') ?? '') ?? new Intl.DateTimeFormat().resolvedOptions().timeZone,
   };
 }
 
-/** Its colours, and the zone that is called `local` on it. */
+/** Returns the attributes of the root element: theme, contrast and the time zone that `local` refers to. */
 export function attributesOf(page: FirstPage): Record<string, string> {
-  const { display, here } = wantedBy(page);
+  const { display, localZone } = preferencesOf(page);
   const [path = '', query] = page.url.split('?');
   const wall = path.startsWith('/wall') ? parseWallSettings(new URLSearchParams(query)).settings : null;
   const { theme, zone } = wall ?? display;
   return {
     ...(theme !== 'system' && { 'data-theme': theme }),
     ...(wall !== null && { 'data-contrast': wall.contrast }),
-    ...(zone === 'local' && { 'data-zone': here }),
+    ...(zone === 'local' && { 'data-zone': localZone }),
   };
 }

@@ -1,4 +1,4 @@
-/** The map of the app. The overview comes with the first load; the other pages when they are opened. */
+/** The route table. The overview is in the entry chunk, and all other pages are loaded lazily. */
 import type { QueryClient } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import {
@@ -16,22 +16,24 @@ import { OverviewPage } from './pages/overview/OverviewPage.tsx';
 import { parseAt } from './url/at.tsx';
 import { suffixOf } from './url/paths.ts';
 
-/** A page, and what reads what it shows. */
-type Found = [Page: ComponentType, load?: (queryClient: QueryClient) => LoaderFunction];
+type LazyPage = [Page: ComponentType, load?: (queryClient: QueryClient) => LoaderFunction];
 
-/** `told`: takes the proxy's time from a list that it has just given; until the stream begins, a page would judge by its own clock. */
-export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => void): RouteObject[] {
-  async function listed() {
-    const known = queryClient.getQueryData(clustersQuery().queryKey);
-    if (known !== undefined) return known;
+/**
+ * `syncClock` receives the proxy's time from the cluster list. Without it, pages would use the browser's
+ * clock until the stream connects.
+ */
+export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number) => void): RouteObject[] {
+  async function ensureClusterList() {
+    const cached = queryClient.getQueryData(clustersQuery().queryKey);
+    if (cached !== undefined) return cached;
     const list = await queryClient.ensureQueryData(clustersQuery());
-    told(list.nowMs);
+    syncClock(list.nowMs);
     return list;
   }
 
-  /** With one cluster, the list is that cluster. */
+  /** Redirects to the cluster if there is only one. */
   async function loadHome({ request }: LoaderFunctionArgs) {
-    const { clusters } = await listed();
+    const { clusters } = await ensureClusterList();
     const params = new URL(request.url).searchParams;
     const at = parseAt(params);
     const [only] = clusters;
@@ -48,12 +50,14 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
     return null;
   }
 
-  /** Before anything is asked for: a wall that was opened by a display's link is let in by it. */
+  /**
+   * Must run before any API request, because a wall opened from a display link authenticates with that link.
+   */
   async function enterWall() {
     await (await import('./api/enter-display.ts')).enterDisplay();
   }
 
-  /** The wall is always of the present. */
+  /** The wall always shows live data, so it ignores `at`. */
   async function loadWall({ params }: LoaderFunctionArgs) {
     await enterWall();
     await Promise.all([queryClient.ensureQueryData(clusterQuery(params['cluster'] ?? '')), loadClusters()]);
@@ -65,22 +69,21 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
     return loadClusters();
   }
 
-  /** And the time: a cluster alone does not say by which clock it is to be judged. */
+  /** Also synchronizes the clock, because only the cluster list contains the proxy's time. */
   async function loadClusters() {
-    await listed();
+    await ensureClusterList();
     return null;
   }
 
-  /** One that is fetched when it is opened. */
-  const page = (path: string, find: () => Promise<Found>): RouteObject => ({
+  const page = (path: string, importPage: () => Promise<LazyPage>): RouteObject => ({
     path,
     async lazy() {
-      const [Component, load] = await find();
+      const [Component, load] = await importPage();
       return load === undefined ? { Component } : { Component, loader: load(queryClient) };
     },
   });
 
-  const nowhere = page('*', async () => [(await import('./pages/NotFoundPage.tsx')).NotFoundPage]);
+  const notFound = page('*', async () => [(await import('./pages/NotFoundPage.tsx')).NotFoundPage]);
 
   const memberTabs = [
     page('', async () => {
@@ -109,7 +112,6 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
   return [
     {
       element: <RootFrame />,
-      // Shown for the moment until the first data are there.
       hydrateFallbackElement: <></>,
       children: [
         {
@@ -123,7 +125,7 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
             {
               path: 'clusters/:cluster',
               loader: loadCluster,
-              shouldRevalidate: unlessOnlyTheViewChanged,
+              shouldRevalidate: shouldReloadCluster,
               element: <ClusterFrame />,
               children: [
                 {
@@ -151,13 +153,13 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
                       const { ComparePage, loadCompare } = await import('./pages/compare/ComparePage.tsx');
                       return [ComparePage, loadCompare];
                     }),
-                    nowhere,
+                    notFound,
                   ],
                 },
               ],
             },
             {
-              // What their menu leads to is of a cluster.
+              // The navigation menu on these pages links to a cluster.
               loader: loadClusters,
               shouldRevalidate: () => false,
               children: [
@@ -178,7 +180,7 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
                 page('enrol', async () => [(await import('./pages/enroll/EnrolPage.tsx')).EnrolPage]),
               ],
             },
-            nowhere,
+            notFound,
           ],
         },
       ],
@@ -194,7 +196,7 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
       lazy: async () => ({ Component: (await import('./pages/wall/WallFrame.tsx')).WallFrame }),
       children: [
         {
-          // From the file of the frame: where that could be had, what is shown instead of a board can be, too.
+          // Comes from the same file as the frame, so it is available whenever the frame has loaded.
           lazy: async () => ({
             ErrorBoundary: (await import('./pages/wall/WallFrame.tsx')).WallFailed,
           }),
@@ -218,11 +220,11 @@ export function appRoutes(queryClient: QueryClient, told: (proxyMs: number) => v
   ];
 }
 
-/** Another order, filter or display of what is there needs nothing new, but another moment does. */
-function unlessOnlyTheViewChanged(change: ShouldRevalidateFunctionArgs): boolean {
+/** Sorting, filtering and display options need no new data, but a different time does. */
+function shouldReloadCluster(change: ShouldRevalidateFunctionArgs): boolean {
   const { currentUrl, nextUrl, defaultShouldRevalidate } = change;
-  const sameMoment = parseAt(currentUrl.searchParams) === parseAt(nextUrl.searchParams);
-  const onlyTheView =
-    sameMoment && currentUrl.pathname === nextUrl.pathname && currentUrl.search !== nextUrl.search;
-  return !onlyTheView && defaultShouldRevalidate;
+  const sameTime = parseAt(currentUrl.searchParams) === parseAt(nextUrl.searchParams);
+  const onlyViewChanged =
+    sameTime && currentUrl.pathname === nextUrl.pathname && currentUrl.search !== nextUrl.search;
+  return !onlyViewChanged && defaultShouldRevalidate;
 }

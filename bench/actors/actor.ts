@@ -1,4 +1,4 @@
-/** A process that takes part in a benchmark: kept on cores of its own, and its use of the machine known. */
+/** Starts benchmark processes, pins them to a core and reads their CPU and memory usage. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
@@ -10,17 +10,19 @@ export type ActorOptions = {
   cwd?: string;
   env?: Readonly<Record<string, string>>;
   cores: Cores;
-  /** In what it prints when it is ready. */
+  /** Matches the output that shows the process is ready. */
   ready: RegExp;
 };
 
-/** Servers on the first core and the load on the second, where there are two and `taskset` keeps them there. */
+/**
+ * Servers run on the first core and load generators on the second, if `taskset` and two cores are available.
+ */
 export type Cores = 'server' | 'load';
 
 export type Actor = {
-  /** What `ready` found. */
+  /** The match of the `ready` pattern. */
   readonly greeting: RegExpExecArray;
-  /** User and system time since the start, s, of the process and its children. */
+  /** User and system time of the process and its children. */
   cpuSeconds(): number;
   residentBytes(): number;
   close(): Promise<void>;
@@ -31,14 +33,14 @@ const END_DEADLINE_MS = 10_000;
 
 const canPin = availableParallelism() > 1 && hasTaskset();
 
-/** The command, wrapped so that it stays on its cores. `taskset` turns into it: its process id is the program's own. */
+/** Wraps a command in `taskset`, which execs it, so the PID is the program's own. */
 export function pinned(cores: Cores, command: string, args: readonly string[]): [string, string[]] {
   return canPin
     ? ['taskset', ['-c', cores === 'server' ? '0' : '1', command, ...args]]
     : [command, [...args]];
 }
 
-/** Starts it and waits until it is ready; throws with its output when it ends before that. */
+/** Starts a process and waits until it is ready. Throws with its output if it exits first. */
 export async function startActor(options: ActorOptions): Promise<Actor> {
   const { cores, cwd, env = {}, ready } = options;
   const [command, args] = pinned(cores, options.command, options.args);
@@ -79,7 +81,7 @@ async function greetingOf(
         output += chunk;
         const match = ready.exec(output);
         if (match === null) return;
-        // What it says from now on is read and forgotten, so that it never has to wait for us.
+        // Discard further output, so that the process never blocks on a full pipe.
         for (const each of streams) each?.removeAllListeners('data').resume();
         resolve(match);
       });
@@ -93,7 +95,7 @@ async function greetingOf(
     return await Promise.race([found, failed]);
   } finally {
     clearTimeout(late);
-    // It will end some day, after the race.
+    // Avoids an unhandled rejection when the process exits later.
     failed.catch(() => {});
   }
 }

@@ -1,4 +1,3 @@
-/** The browser that pages are measured in: headless Chromium, doing nothing of its own accord. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, type BrowserContext, type Page, chromium } from 'playwright';
@@ -13,41 +12,44 @@ const QUIET = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  // The size of the heap is told exactly, and not in steps that hide what grows.
+  // Chromium otherwise rounds the heap size, which hides small growth.
   '--enable-precise-memory-info',
 ];
 const FIRST_ROW_DEADLINE_MS = 30_000;
 const BUILT_PAGE = join(import.meta.dirname, '../../dist/index.html');
 
-/** Throws, with what to do, when there is no page to be measured. */
 function requireBuiltPage(): void {
   if (!existsSync(BUILT_PAGE)) throw new Error('the page is not built: npm run build');
 }
 
 export async function startBrowser(scope: Scope): Promise<Browser> {
   requireBuiltPage();
-  // Chromium refuses to sandbox itself when it runs as root.
+  // Chromium's sandbox does not work as root.
   const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   return scope.own(await chromium.launch({ executablePath: CHROMIUM, args: [...QUIET, ...asRoot] }));
 }
 
-/** A visitor who has never been here: nothing cached, nothing stored. */
+/** Creates a browser context with an empty cache and storage. */
 export async function newVisitor(browser: Browser): Promise<BrowserContext> {
   const visitor = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   await visitor.addInitScript(reportFirstRow, FIRST_ROW);
   return visitor;
 }
 
-/** What `reportFirstRow` writes to the console; a page with the strictest policy lets that through. */
+/**
+ * Prefix of the console message from `reportFirstRow`. The content security policy does not restrict the
+ * console.
+ */
 const FIRST_ROW = 'bench: first row painted, ms';
 
 /**
- * Whoever opens a page comes from another one, be it that of a new tab, and the browser starts a process for what they open. In an empty
- * tab it has one ready, for pages that are not kept apart from others.
+ * Navigating from another page makes Chromium start a new process, as it does for real users. An empty tab
+ * has a spare process, but only for pages without cross-origin opener isolation, which would skew the
+ * comparison.
  */
 const OWN_PAGE = 'chrome://version/';
 
-/** Opens the address in a new tab; `ms` from the start of the navigation to the first painted row of members. */
+/** Opens the URL in a new tab and measures the time from navigation start to the first painted member row. */
 export async function openUntilRows(
   visitor: BrowserContext,
   url: string,
@@ -57,7 +59,7 @@ export async function openUntilRows(
   return { page, ms: await goUntilRows(page, url) };
 }
 
-/** The same in a tab that is there already. */
+/** Like `openUntilRows`, in an existing tab. */
 export async function goUntilRows(page: Page, url: string): Promise<number> {
   const painted = page.waitForEvent('console', {
     predicate: (message) => message.text().startsWith(FIRST_ROW),

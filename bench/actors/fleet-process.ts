@@ -1,4 +1,4 @@
-/** Many simulated clusters in a process of their own, with the settings by which Rollcall reaches all of them. */
+/** Runs many simulated clusters in one process and writes a Rollcall configuration for them. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startClusters, writeSettings } from '../../e2e/fixtures/clusters.ts';
@@ -17,4 +17,4 @@ await writeSettings(dir, own, {
   beatMs: 2000,
   certificate: 'viewer',
 });
-console.log('The fleet is there.');
+console.log('The fleet is ready.');

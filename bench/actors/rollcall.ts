@@ -1,4 +1,4 @@
-/** Rollcall as it is run, a process of its own that watches one cluster. */
+/** Runs the compiled proxy in its own process, with one cluster. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FLAGS, VARIABLES } from '../../bin/memory.mjs';
@@ -8,13 +8,12 @@ import { type Actor, startActor } from './actor.ts';
 import type { Upstream } from './upstream.ts';
 
 export type Rollcall = Actor & {
-  /** `http://127.0.0.1:PORT` */
   url: string;
-  /** Of the one cluster that it watches. */
+  /** The cluster's key. */
   key: string;
 };
 
-/** As rollcall.mjs starts it. */
+/** The same arguments and environment that rollcall.mjs uses. */
 export const PROGRAM = {
   args: [...FLAGS, join(import.meta.dirname, '../../compiled/main.js'), 'start'],
   env: VARIABLES,
@@ -22,10 +21,10 @@ export const PROGRAM = {
 const KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
 
-/** One probe that came too late must not end a benchmark. */
+/** Below 1, so that a single late probe does not fail a benchmark. */
 const MOST_ANSWER = 0.99;
 
-/** Starts it; resolves when it has called the roll and nearly every member has answered its probe. */
+/** Resolves when the member list is loaded and nearly all members have responded to a probe. */
 export async function startRollcall(scope: Scope, upstream: Upstream): Promise<Rollcall> {
   const dir = await scope.directory();
   const actor = scope.own(
@@ -45,20 +44,19 @@ export async function startRollcall(scope: Scope, upstream: Upstream): Promise<R
         LXD_SERVER_CERT: upstream.serverCert,
       },
       cores: 'server',
-      ready: /\bis at (http:\/\/127\.0\.0\.1:\d+)\s/,
+      ready: /\bRollcall .* (http:\/\/127\.0\.0\.1:\d+)\s/,
     }),
   );
   const url = actor.greeting[1] ?? '';
   const deadlineAtMs = Date.now() + SETTLED_DEADLINE_MS;
   while (!(await isSettled(url))) {
     if (Date.now() > deadlineAtMs)
-      throw new Error('Rollcall does not settle: some members still do not answer it');
+      throw new Error('timed out waiting for the members to respond to Rollcall');
     await sleep(200);
   }
   return { ...actor, url, key: KEY };
 }
 
-/** Whether the roll has been called and nearly all have answered: the first beats, which are all connecting, are over. */
 async function isSettled(url: string): Promise<boolean> {
   const answer = await fetch(`${url}/api/clusters/${KEY}`);
   const { snapshot } = ClusterAnswer.parse(await answer.json());

@@ -1,11 +1,10 @@
-/** The clusters that are asked: simulated ones of any size. */
 import { join } from 'node:path';
 import type { Scope } from '../harness/scope.ts';
 import { startActor } from './actor.ts';
 
 export type Upstream = {
   endpoints: readonly string[];
-  /** Paths of PEM files: the client certificate that may only read, its key, and the certificate of the cluster. */
+  /** Paths of the PEM files. The client certificate is read-only. */
   clientCert: string;
   clientKey: string;
   serverCert: string;
@@ -14,7 +13,9 @@ export type Upstream = {
 const SIM = join(import.meta.dirname, '../../proxy/sim/main.ts');
 const MEMBER = /^https:\/\/127\.0\.0\.1:\d+$/gm;
 
-/** `instances`: on all members together. Unless told, the certificate is one that may see none. */
+/**
+ * `instances` is the cluster-wide total. If it is omitted, the client certificate has no access to instances.
+ */
 export async function startSimulated(scope: Scope, members: number, instances?: number): Promise<Upstream> {
   const dir = await scope.directory();
   const sim = scope.own(

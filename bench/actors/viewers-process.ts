@@ -1,5 +1,7 @@
-/** Many viewers in a process of their own, each with a stream that stays open. Says `ready` to its parent when all of them have their
- *  first view, and its totals whenever it is asked. */
+/**
+ * Holds one open stream per viewer. Sends `ready` to the parent when every viewer has its first view, and
+ * replies to each message with the totals.
+ */
 import { createGunzip } from 'node:zlib';
 import { type IncomingMessage, get } from 'node:http';
 import { ViewersTask, type ViewersTotals } from './viewers-protocol.ts';
@@ -16,11 +18,11 @@ const open = (): Promise<IncomingMessage> =>
     }).on('error', reject);
   });
 
-/** Resolves with the first whole view; the stream goes on. */
+/** Resolves on the first full view and leaves the stream open. */
 async function follow(): Promise<void> {
   const response = await open();
   response.on('data', (part: Buffer) => (totals.streamBytes += part.length));
-  // Anything but our own end is a failure: a stream has none.
+  // The server should never close a stream.
   response.on('close', () => (totals.failures += 1));
   await new Promise<void>((resolve) => {
     let tail = '';

@@ -1,4 +1,4 @@
-/** Viewers of the page, as far as the proxy is concerned: see `viewers-process.ts`. */
+/** Starts and controls viewers-process.ts, which simulates browsers. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ export type Viewers = {
   close(): Promise<void>;
 };
 
-/** Resolves when all of them see the cluster; throws when they can't. */
+/** Resolves when every viewer has received the cluster view. */
 export async function startViewers(task: ViewersTask): Promise<Viewers> {
   const program = join(import.meta.dirname, 'viewers-process.ts');
   const [command, args] = pinned('load', process.execPath, [program, JSON.stringify(task)]);
@@ -20,7 +20,7 @@ export async function startViewers(task: ViewersTask): Promise<Viewers> {
     Promise.race([
       once(child, 'message').then(([message]) => message),
       ended.then(() => {
-        throw new Error('the viewers are gone');
+        throw new Error('the viewers process exited');
       }),
     ]);
   await said();

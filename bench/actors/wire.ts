@@ -1,14 +1,14 @@
-/** What a page loads, as the browser's own developer tools see it. */
+/** Records a page's network traffic through the Chrome DevTools Protocol. */
 import type { Page } from 'playwright';
 
-/** Bytes as they came over the wire: compressed, with the heads of the answers. */
+/** Transferred bytes, compressed and including response headers. */
 export type Wire = {
   requests: number;
   script: number;
   style: number;
   font: number;
   document: number;
-  /** Answers to fetch, streams, images. */
+  /** API responses, streams and images. */
   data: number;
 };
 
@@ -21,18 +21,18 @@ const KINDS: Readonly<Record<string, Kind>> = {
   Document: 'document',
 };
 
-/** Begins to record; the answer gives what has come until it is called. */
+/** Starts recording. The returned function reports the totals so far. */
 export async function recordWire(page: Page): Promise<() => Wire> {
   const loads = new Map<string, { kind: Kind; bytes: number }>();
   const session = await page.context().newCDPSession(page);
   session.on('Network.requestWillBeSent', ({ requestId, type }) => {
     loads.set(requestId, { kind: KINDS[type ?? ''] ?? 'data', bytes: 0 });
   });
-  // Where the address changes, the browser takes the icon out of its cache once more.
+  // Ignore cache hits: the browser reloads the icon from its cache when the URL changes.
   session.on('Network.responseReceived', ({ requestId, response }) => {
     if (response.fromDiskCache === true) loads.delete(requestId);
   });
-  // A stream has no end, so that what comes is counted as it comes; of all others the end tells the whole.
+  // Streams never finish, so count their chunks. For other requests, loadingFinished supplies the total.
   session.on('Network.dataReceived', ({ requestId, encodedDataLength }) => {
     const load = loads.get(requestId);
     if (load !== undefined) load.bytes += encodedDataLength;

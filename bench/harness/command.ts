@@ -1,4 +1,3 @@
-/** The command line that all benchmarks share. */
 import { writeFile } from 'node:fs/promises';
 import { type ParseArgsOptionsConfig, parseArgs } from 'node:util';
 import { describeMachine } from './machine.ts';
@@ -7,9 +6,8 @@ import { type Scope, inScope } from './scope.ts';
 
 export type Benchmark = {
   name: string;
-  /** What it measures, in a sentence or two. */
   summary: string;
-  /** The one number that it takes, such as `rounds`, and what that is unless told. */
+  /** The benchmark's one numeric option, such as `rounds`. */
   option: readonly [name: string, usual: number];
   measure(number: number, scope: Scope, progress: (text: string) => void): Promise<Findings>;
 };
@@ -19,7 +17,9 @@ const OPTIONS = {
   help: { type: 'boolean' },
 } as const satisfies ParseArgsOptionsConfig;
 
-/** Runs the benchmark as a program: progress on standard error, the report in Markdown on standard output. */
+/**
+ * Parses the command line and runs the benchmark. Prints progress to stderr and a Markdown report to stdout.
+ */
 export async function runBenchmark({ name, summary, option, measure }: Benchmark): Promise<void> {
   const [own, usual] = option;
   const { values } = parseArgs({ options: { [own]: { type: 'string' }, ...OPTIONS } });
@@ -28,7 +28,7 @@ export async function runBenchmark({ name, summary, option, measure }: Benchmark
     return;
   }
   const given: Readonly<Record<string, string | boolean | undefined>> = values;
-  // Processes that were started end with this one, but only an ordinary end lets them know.
+  // Child processes are killed in exit handlers, which do not run if a signal terminates this process.
   process.setMaxListeners(0);
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
   const number = wholeNumber(own, String(given[own] ?? usual));
@@ -42,6 +42,7 @@ export async function runBenchmark({ name, summary, option, measure }: Benchmark
 }
 
 function wholeNumber(option: string, text: string): number {
-  if (!/^[1-9]\d{0,3}$/.test(text)) throw new RangeError(`--${option} ${text}: not a whole number from 1 on`);
+  if (!/^[1-9]\d{0,3}$/.test(text))
+    throw new RangeError(`--${option} ${text}: expected an integer from 1 to 9999`);
   return Number(text);
 }

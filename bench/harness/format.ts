@@ -1,13 +1,18 @@
-/** How figures are written: no more digits than the measurement bears. */
 import type { Spread } from './statistics.ts';
 
-/** Three significant digits, thousands apart by commas: `0.0312`, `3.14`, `41,300`; `–` for what is no number. */
+/**
+ * Formats a number with three significant digits, such as `0.0312` or `41,300`. Returns a dash if it is not
+ * finite.
+ */
 export function figure(value: number): string {
   if (!Number.isFinite(value)) return '–';
   return new Intl.NumberFormat('en', { maximumSignificantDigits: 3 }).format(value);
 }
 
-/** The median, and the range beside it: `41,300 (39,000 to 43,100)`; the figure alone where there is no range to see. */
+/**
+ * Formats a median and range, such as `41,300 (39,000 to 43,100)`. Omits the range if both ends round to the
+ * same value.
+ */
 export function withRange({ median, min, max }: Spread): string {
   const [low, high] = [figure(min), figure(max)];
   return low === high ? figure(median) : `${figure(median)} (${low} to ${high})`;
@@ -16,7 +21,7 @@ export function withRange({ median, min, max }: Spread): string {
 export const percent = (share: number): string =>
   Number.isFinite(share) ? `${Math.round(share * 100)} %` : '–';
 
-/** A table in Markdown, its columns aligned for those who read it as it is. */
+/** Pads the columns, so that the table is also readable as plain text. */
 export function markdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   const lines = [columns, ...rows].map((cells) => cells.map((cell) => cell.replaceAll('|', '\\|')));
   const widths = columns.map((_, column) =>

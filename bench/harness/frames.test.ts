@@ -10,7 +10,7 @@ it('does not take a wavering clock for a dropped frame', () => {
 });
 
 it('counts the frames that were due in between', () => {
-  // Three frames took the time of six.
+  // Three frames were shown in the time of six.
   expect(frameFigures([16.7, 50, 33.3]).dropped).toBeCloseTo(0.5);
 });
 

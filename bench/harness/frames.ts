@@ -1,10 +1,9 @@
-/** What the times between frames say. */
 import { quantile } from './statistics.ts';
 
-/** At 60 Hz, which is what headless Chromium ticks at. */
+/** Headless Chromium runs at 60 Hz. */
 const FRAME_MS = 1000 / 60;
 
-/** `dropped`: the share of the frames due that were not shown. Times in ms. */
+/** Frame times in milliseconds. `dropped` is the share of expected frames that were not shown. */
 export type FrameFigures = { p50: number; p95: number; max: number; dropped: number };
 
 export function frameFigures(frames: readonly number[]): FrameFigures {

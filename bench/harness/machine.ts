@@ -1,4 +1,4 @@
-/** What the figures were measured on. A part that can't be found out is null. */
+/** Describes the machine for a report. Values that cannot be determined are null. */
 import { execFile } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, release, totalmem } from 'node:os';
 import { promisify } from 'node:util';
@@ -13,9 +13,9 @@ export type Machine = {
   kernel: string;
   node: string;
   chromium: string | null;
-  /** Of this repository; with a `+` when files differ from it. */
+  /** Ends in `+` if there are uncommitted changes. */
   commit: string | null;
-  /** How many wanted to run in the minute before the start: well below `cores` on an idle machine. */
+  /** The one-minute load average before the benchmark. */
   load: number;
 };
 
@@ -39,7 +39,7 @@ export async function describeMachine(): Promise<Machine> {
 
 const version = (text: string | null): string | null => /\d+(?:\.\d+)+/.exec(text ?? '')?.[0] ?? null;
 
-/** What a program prints, to either output; null when it can't be run. */
+/** Returns stdout and stderr combined, or null if the command fails. */
 async function said(command: string, args: readonly string[]): Promise<string | null> {
   try {
     const { stdout, stderr } = await run(command, args, { cwd: import.meta.dirname });
@@ -49,7 +49,6 @@ async function said(command: string, args: readonly string[]): Promise<string | 
   }
 }
 
-/** One line, for the head of a report. */
 export function machineLine(machine: Machine): string {
   const { cpu, cores, memoryGiB, kernel, node, chromium, commit, load } = machine;
   return [

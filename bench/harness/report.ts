@@ -1,37 +1,41 @@
-/** What a benchmark gives back: figures with their goals, tables for people, and every sample for machines. */
 import { markdownTable } from './format.ts';
 import { type Machine, machineLine } from './machine.ts';
 
 export type Table = { title: string; columns: string[]; rows: string[][] };
 
-/** `samples` in the order of the rounds. */
+/** Samples are in round order. */
 export type Series = { name: string; unit: string; samples: number[] };
 
-/** A figure, and what it should be, both in words. */
-export type Goal = { what: string; goal: string; is: string; met: boolean };
+/** A formatted measurement and its budget. */
+export type BudgetCheck = { metric: string; budget: string; measured: string; met: boolean };
 
 export type Findings = {
-  goals: Goal[];
+  budgets: BudgetCheck[];
   tables: Table[];
-  /** What a reader must know to judge the figures; a sentence each. */
+  /** Measurement conditions, printed below the tables. */
   notes: string[];
   series: Series[];
 };
 
 export type Report = Findings & { benchmark: string; machine: Machine; atMs: number; tookMs: number };
 
-export const formatGoals = (goals: readonly Goal[]): string =>
+export const formatBudgets = (budgets: readonly BudgetCheck[]): string =>
   markdownTable(
-    ['', 'goal', 'is', ''],
-    goals.map(({ what, goal, is, met }) => [what, goal, is, met ? 'met' : '**missed**']),
+    ['', 'budget', 'measured', ''],
+    budgets.map(({ metric, budget, measured, met }) => [
+      metric,
+      budget,
+      measured,
+      met ? 'ok' : '**exceeded**',
+    ]),
   );
 
-export function formatReport({ benchmark, machine, atMs, tookMs, goals, tables, notes }: Report): string {
+export function formatReport({ benchmark, machine, atMs, tookMs, budgets, tables, notes }: Report): string {
   const when = new Date(atMs).toISOString().slice(0, 16).replace('T', ' ');
   const parts = [
     `### ${benchmark}`,
     `${when} UTC, ${Math.round(tookMs / 1000)} s. ${machineLine(machine)}.`,
-    formatGoals(goals),
+    formatBudgets(budgets),
     ...tables.map(({ title, columns, rows }) => `**${title}**\n\n${markdownTable(columns, rows)}`),
     ...(notes.length === 0 ? [] : [notes.map((note) => `- ${note}`).join('\n')]),
   ];

@@ -1,8 +1,8 @@
-/** Side by side, in turns: A B C A B C ... A machine changes from one minute to the next, and less between neighbours. */
+/** Interleaves measurements (A B C A B C), so that changes in machine speed affect all contenders equally. */
 
 export type Contender<Name extends string, Sample> = { name: Name; measure(): Promise<Sample> };
 
-/** Measures each contender `rounds` times; samples by name, in order of the rounds. */
+/** Returns each contender's samples in round order. */
 export async function inTurns<Name extends string, Sample>(
   contenders: readonly Contender<Name, Sample>[],
   rounds: number,
@@ -18,7 +18,7 @@ export async function inTurns<Name extends string, Sample>(
   return samples;
 }
 
-/** The same after a round that does not count: for what is slow at first, as code that is still being compiled. */
+/** Runs one discarded warm-up round first, to exclude JIT compilation. */
 export async function warmInTurns<Name extends string, Sample>(
   contenders: readonly Contender<Name, Sample>[],
   rounds: number,

@@ -1,4 +1,3 @@
-/** What a benchmark has started, so that nothing of it is left behind. */
 import { rmSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -7,13 +6,13 @@ import { join } from 'node:path';
 export type Closable = { close(): Promise<unknown> };
 
 export type Scope = {
-  /** Takes care of the end of `resource`. */
+  /** Closes the resource when the scope ends. */
   own<T extends Closable>(resource: T): T;
-  /** A directory that goes with the scope. */
+  /** Creates a temporary directory that is deleted when the scope ends. */
   directory(): Promise<string>;
 };
 
-/** Runs `work` and then closes what it owns, the latest first, also when it fails. */
+/** Runs `work`, then closes its resources in reverse order, even if it throws. */
 export async function inScope<T>(work: (scope: Scope) => Promise<T>): Promise<T> {
   const owned: Closable[] = [];
   const own = <R extends Closable>(resource: R): R => {
@@ -25,7 +24,7 @@ export async function inScope<T>(work: (scope: Scope) => Promise<T>): Promise<T>
       own,
       async directory() {
         const path = await mkdtemp(join(tmpdir(), 'rollcall-bench-'));
-        // A signal ends this process without another turn of its loop.
+        // Must be synchronous, because the event loop does not run after process.exit().
         const abandoned = () => rmSync(path, { recursive: true, force: true });
         process.once('exit', abandoned);
         own({

@@ -10,7 +10,7 @@ describe('quantile', () => {
     { samples: [10, 20], q: 0.95, is: 19.5 },
     { samples: [1, 2, 3, 4, 5], q: 0, is: 1 },
     { samples: [1, 2, 3, 4, 5], q: 1, is: 5 },
-    // As text, 10 would come before 9.
+    // A string sort would put 10 before 9.
     { samples: [10, 9, 100], q: 0.5, is: 10 },
   ])('$q of $samples is $is', ({ samples, q, is }) => {
     expect(quantile(samples, q)).toBe(is);

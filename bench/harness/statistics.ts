@@ -1,8 +1,6 @@
-/** What is said of a series of measurements: the middle, and how far they lie apart. */
-
 export type Spread = { median: number; min: number; max: number; count: number };
 
-/** The value below which the share `q` (0 to 1) of `samples` lies, linear between neighbours; NaN when there are none. */
+/** Returns the quantile `q` (0 to 1) with linear interpolation, or NaN if there are no samples. */
 export function quantile(samples: readonly number[], q: number): number {
   const sorted = samples.toSorted((a, b) => a - b);
   const place = (sorted.length - 1) * q;
@@ -22,8 +20,10 @@ export function spreadOf(samples: readonly number[]): Spread {
   };
 }
 
-/** The ratios of two series that were measured in turns, round by round: what slows the machine down for a while slows
- *  both, so that these lie closer together than the figures themselves. Throws when a round is missing in one of them. */
+/**
+ * Divides two interleaved series round by round, which cancels out temporary slowdowns of the machine. Throws
+ * if their lengths differ.
+ */
 export function ratios(of: readonly number[], to: readonly number[]): number[] {
   if (of.length !== to.length) throw new RangeError(`${of.length} rounds of one, ${to.length} of the other`);
   return of.map((value, round) => value / (to[round] ?? Number.NaN));

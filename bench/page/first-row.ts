@@ -1,7 +1,6 @@
 /**
- * Runs in the page, before anything of it: writes `label` and the time since the start of the navigation, ms, to the
- * console, once what a page is opened for has been painted: the first row of members, on a wall the first of them, and of one
- * member its name. Must not refer to anything outside of itself.
+ * Logs `label` and the milliseconds since navigation start when the first member row, wall tile or member
+ * heading is painted. Runs in the browser before the page's scripts, so it must be self-contained.
  */
 export function reportFirstRow(label: string): void {
   const { pathname } = location;
@@ -14,7 +13,8 @@ export function reportFirstRow(label: string): void {
     console.debug(`${label} ${list.getEntries()[0]?.startTime}`);
     observer.disconnect();
   }).observe({ type: 'element' });
-  // Before each frame is painted. Element Timing tells of the block that a text is in, whichever of these that is.
+  // Runs before each frame. Element Timing reports the block that contains the text, so mark every
+  // descendant.
   const look = (): void => {
     const first = document.querySelector(wanted)?.closest('tr, li, h1');
     if (first === null || first === undefined || first.textContent === '') requestAnimationFrame(look);

@@ -2,8 +2,10 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { Scope } from '../harness/scope.ts';
 
-/** Serves a page that shows as many members and does nothing else: no script, no style sheet, no request but its own. What it
- *  takes is what the browser itself takes, on this machine and at this moment. Gives its address. */
+/**
+ * Serves a static member table without scripts or styles, as a baseline for the browser's own load time.
+ * Returns its URL.
+ */
 export async function servePlainPage(scope: Scope, members: number): Promise<string> {
   const page = plainPage(members);
   const server = createServer((_request, response) =>
@@ -19,7 +21,7 @@ export async function servePlainPage(scope: Scope, members: number): Promise<str
     },
   });
   const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('no port to be had');
+  if (address === null || typeof address === 'string') throw new Error('the server has no TCP port');
   return `http://127.0.0.1:${address.port}/`;
 }
 

@@ -1,18 +1,17 @@
-/** What was seen while scrolling. Times in ms. */
+/** Times are in milliseconds. */
 export type ScrollFindings = {
-  /** From one frame to the next. */
+  /** Intervals between frames. */
   frames: number[];
-  /** Tasks of 50 ms and more, which is when the page answers nobody. */
+  /** Durations of tasks of 50 ms or more, which block input. */
   longTasks: number[];
-  /** How far it went, px: nothing was scrolled if this is 0. */
   travelledPx: number;
-  /** Changes of the document that were not its own doing: rows that came into sight, and live updates. */
+  /** DOM mutations, caused by rows scrolling into view and by live updates. */
   mutations: number;
 };
 
 /**
- * Runs in the page: scrolls the table of members down and up again for `forMs`, at `pxPerSecond`, and records every
- * frame. Must not refer to anything outside of itself.
+ * Scrolls the member table down and up and records each frame. Runs in the browser, so it must be
+ * self-contained.
  */
 export async function scrollMembers({
   forMs,
@@ -54,7 +53,7 @@ export async function scrollMembers({
     else if (target.scrollTop <= 0) direction = 1;
     beforeMs = nowMs;
   }
-  // Long tasks are told a little after they have ended.
+  // Long tasks are reported shortly after they end.
   await new Promise((resolve) => setTimeout(resolve, 200));
   tasks.disconnect();
   changes.disconnect();

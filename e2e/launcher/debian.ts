@@ -1,4 +1,7 @@
-/** A clean Debian with npm in a directory, on the network of this machine. Takes root, debootstrap and systemd-nspawn. */
+/**
+ * Creates a clean Debian root directory with npm, using the host's network. Requires root, debootstrap and
+ * systemd-nspawn.
+ */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, rename, rm, writeFile } from 'node:fs/promises';
@@ -9,13 +12,12 @@ import { DOWNLOADS } from '../downloads.ts';
 const execute = promisify(execFile);
 const MUCH = { maxBuffer: 64 * 1024 * 1024 };
 
-/** Kept between runs. */
 const KEPT = join(DOWNLOADS, 'debian-12');
 
-/** The authorities that this machine trusts, for who asks a registry from in there. */
+/** The host's CA certificates, which npm needs inside the container. */
 export const AUTHORITIES = '/etc/ssl/certs/of-the-machine.crt';
 
-/** Installs it to `path`, which there must not be yet. */
+/** `path` must not exist yet. */
 export async function installDebian(path: string): Promise<void> {
   if (!existsSync(KEPT)) {
     const work = `${KEPT}.unfinished`;
@@ -34,7 +36,7 @@ export async function installDebian(path: string): Promise<void> {
   await copyFile('/etc/ssl/certs/ca-certificates.crt', join(path, AUTHORITIES));
 }
 
-/** Runs a command in there as root, in its home directory; what it says, or throws. */
+/** Runs a shell command as root in /root. Returns its stdout, or throws if it fails. */
 export async function runInDebian(path: string, command: string): Promise<string> {
   const place = [`--directory=${path}`, '--chdir=/root', '--register=no', '--keep-unit', '--quiet', '--pipe'];
   const env = [`--setenv=NPM_CONFIG_CAFILE=${AUTHORITIES}`, '--setenv=DEBIAN_FRONTEND=noninteractive'];

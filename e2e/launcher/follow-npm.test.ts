@@ -6,10 +6,12 @@ import { expect, it } from 'vitest';
 
 const FOLLOW_NPM = pathToFileURL(join(import.meta.dirname, '../../bin/follow-npm.mjs')).href;
 
-/** Says that it is there, and stays. */
 const PROGRAM = `import(${JSON.stringify(FOLLOW_NPM)}).then(() => console.log('up')); setInterval(() => {}, 1e6);`;
 
-/** What npm does: it has a shell run the program, which stays beside it on some systems, and passes signals on to that shell. */
+/**
+ * Imitates npm: it runs the program in a shell, which stays alive on some systems, and forwards signals only
+ * to that shell.
+ */
 const NPM = `
   process.title = 'npm exec rollcall start';
   const shell = require('node:child_process').spawn('sh', ['-c', '"$NODE" -e "$PROGRAM"; true'], { stdio: 'inherit' });
@@ -26,7 +28,7 @@ it.skipIf(process.platform !== 'linux').each(['SIGTERM', 'SIGKILL'] as const)(
     const [said] = await once(npm.stdout, 'data');
     expect(String(said)).toBe('up\n');
     npm.kill(signal);
-    // Its output ends when nobody is left who could write to it.
+    // The close event fires only after every process that inherited stdout has exited.
     await once(npm, 'close');
   },
 );

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 const execute = promisify(execFile);
 const ROOT = join(import.meta.dirname, '../..');
 
-/** A directory with what a fresh clone has: the tracked files as they are now, and nothing installed or built. */
+/** Copies the tracked files, including uncommitted changes, to a temporary directory. */
 export async function freshClone(): Promise<{ path: string; remove(): Promise<void> }> {
   const path = await mkdtemp(join(tmpdir(), 'rollcall-clone-'));
   const { stdout } = await execute('git', ['ls-files', '-z'], { cwd: ROOT });
@@ -20,7 +20,7 @@ export async function freshClone(): Promise<{ path: string; remove(): Promise<vo
   return { path, remove: () => rm(path, { recursive: true, force: true }) };
 }
 
-/** Makes the package as somebody does who has just cloned it; its file. */
+/** Runs `npm pack` in a fresh clone and returns the path of the tarball. */
 export async function packRollcall(directory: string): Promise<string> {
   const clone = await freshClone();
   const args = ['pack', '--silent', '--pack-destination', directory];
@@ -29,7 +29,7 @@ export async function packRollcall(directory: string): Promise<string> {
   return join(directory, stdout.trim().split('\n').at(-1) ?? '');
 }
 
-/** Makes a repository with the files of this checkout, as one commit; the address by which npm installs from it. */
+/** Commits this checkout's files to a new repository and returns its git URL for npm. */
 export async function commitClone(directory: string): Promise<string> {
   const clone = await freshClone();
   const git = (...args: string[]) => execute('git', args, { cwd: clone.path });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 const CHILD = join(import.meta.dirname, '../../bin/child.mjs');
-/** Says which signals Node has a handler for, in a program as the launcher starts them. */
+/** Prints the process status, which includes the signals that have handlers. */
 const PROGRAM = 'process.stdout.write(require("fs").readFileSync("/proc/self/status", "utf8"))';
 const SIGUSR1 = 1n << 9n;
 
@@ -24,7 +24,7 @@ it.skipIf(process.platform !== 'linux')(
     run.stdout.on('data', (chunk) => (status += String(chunk)));
     await once(run, 'close');
     expect(caught(status) & SIGUSR1).toBe(0n);
-    // Any other Node has: this one, too.
+    // Control: a normal Node process, such as this one, does handle SIGUSR1.
     expect(caught(readFileSync('/proc/self/status', 'utf8')) & SIGUSR1).toBe(SIGUSR1);
   },
 );

@@ -1,4 +1,4 @@
-/** A Debian in a directory, made an instance of a real cluster by the cluster's own client. */
+/** Launches a Debian root file system as an instance on a real cluster, using lxc. */
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -7,30 +7,30 @@ import { run } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 
 export type Instance = {
-  /** Runs a command in it as root; what it says, or throws. */
+  /** Runs a shell command as root. Returns its output, or throws if it fails. */
   run(command: string): Promise<string>;
-  /** Has what it serves at 127.0.0.1:8484 at another address of the member that it is on. */
+  /** Forwards an address on the host member to 127.0.0.1:8484 in the instance. */
   publishAt(address: string): Promise<void>;
 };
 
-/** Resolves when it has booted. `rootfs`: an archive of the Debian. */
+/** Resolves when the instance has booted. `rootfs` is the path of a tar archive. */
 export async function launchInstance(cluster: TestCluster, name: string, rootfs: string): Promise<Instance> {
   const { dir } = cluster.files;
-  // As on the first member itself.
+  // Connect to the first member's Unix socket.
   const env = { ...process.env, LXD_DIR: join(dir, 'm1'), LXD_CONF: `${rootfs}.client` };
   const lxc = (...args: string[]) => run(['lxc', ...args], env);
   const addDevice = (device: string, ...settings: string[]) =>
     lxc('config', 'device', 'add', name, device, 'proxy', ...settings);
   const inside = (command: string) => lxc('exec', name, '--', 'sh', '-c', command);
 
-  // Root in an instance is nobody out here, and has to get at its files.
+  // The instance's root user is unprivileged on the host, but must reach its files.
   await chmod(dir, 0o711);
   const metadata = join(dir, 'metadata.yaml');
   await writeFile(metadata, '{ "architecture": "x86_64", "creation_date": 1 }');
   await run(['tar', '-C', dir, '-cf', `${metadata}.tar`, 'metadata.yaml'], process.env);
   await lxc('image', 'import', `${metadata}.tar`, rootfs, '--alias', name);
   await lxc('launch', name, name);
-  // The members have addresses of this machine's loopback, and an instance has a loopback of its own.
+  // The members listen on the host's loopback interface, which the instance cannot reach directly.
   for (const [index, endpoint] of cluster.endpoints.entries()) {
     const { host } = new URL(endpoint);
     await addDevice(`member-${index}`, 'bind=instance', `listen=tcp:${host}`, `connect=tcp:${host}`);

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 const RUNTIME = join(import.meta.dirname, '../../bin/node-runtime.mjs');
 const { failureOf }: { failureOf(executable: string): string | null } = await import(RUNTIME);
 
-/** A program in the place of the Node that was fetched. */
+/** Writes a script that replaces the downloaded Node executable. */
 function fetched(text: string): string {
   const dir = mkdtempSync(join(tmpdir(), 'rollcall-node-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));

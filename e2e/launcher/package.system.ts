@@ -1,4 +1,4 @@
-// Rollcall from its package, in every way that docs/install.md has, by somebody who has no checkout: up to a real LXD cluster.
+// Installs the package by each method in docs/install.md and connects it to a real LXD cluster.
 import { execFile } from 'node:child_process';
 import { copyFile, mkdir, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -39,12 +39,12 @@ test('the package is small, with the manual that commands point at, and without 
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
   expect(names.length).toBeLessThanOrEqual(60);
-  expect(names).toEqual(expect.arrayContaining(['package/docs/install.md', 'package/docs/doctor.md']));
+  expect(names).toEqual(expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']));
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
   expect((await stat(file)).size).toBeLessThan(2_000_000);
 });
 
-/** Has npm put Rollcall into a directory of its own; how it is called then. */
+/** Installs the package in a new directory and returns the command that runs it. */
 async function install(source: string): Promise<string[]> {
   const place = await mkdtemp(join(home, 'place-'));
   await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', place, source], { cwd: place });
@@ -55,7 +55,7 @@ describe.skipIf('missing' in lxd)('by npm', () => {
   test.each<[string, () => Promise<string[]>]>([
     ['from a file', async () => installed],
     ['from a git address', async () => install(await commitClone(join(home, 'rollcall.git')))],
-    // npx ends the shell that it starts, and with this exec that is Rollcall.
+    // npx signals only its shell, so exec replaces that shell with Rollcall.
     [
       'by npx alone',
       async () => ['sh', '-c', `exec npx --yes --package ${file} --call "exec rollcall $*"`, ''],
@@ -101,7 +101,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
     await run('tar', ['--create', '--file', rootfs, '--directory', debian, '.']);
     const instance = await launchInstance(cluster, 'rollcall', rootfs);
     try {
-      expect(await instance.run(startService)).toContain('Rollcall runs as a service now');
+      expect(await instance.run(startService)).toContain('Rollcall is now running as a service');
       const page = `127.0.0.1:${await freePort()}`;
       await instance.publishAt(page);
       const address = `http://${page}`;
@@ -114,7 +114,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
       const exposure = await instance.run('systemd-analyze security rollcall | tail -1');
       expect(Number(/: ([\d.]+)/.exec(exposure)?.[1])).toBeLessThan(2.5);
 
-      // As after an update.
+      // Installing again simulates an upgrade.
       await instance.run(startService);
       await expect.poll(() => answers(address), { timeout: HANGS_MS }).toBe(true);
       await expectCluster(address);
@@ -122,7 +122,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
       await instance.run('rollcall service remove');
       expect(await instance.run('systemctl is-active rollcall || true')).toBe('inactive\n');
       expect(await instance.run('ls /etc/rollcall /var/lib/rollcall')).toMatch(/prod\.key[^]*rollcall\.db/);
-      await expect(instance.run('rollcall service remove')).rejects.toThrow('there is no service to remove');
+      await expect(instance.run('rollcall service remove')).rejects.toThrow('the service is not installed');
     } finally {
       await cluster.deleteInstance({ name: 'rollcall' });
     }

@@ -5,7 +5,6 @@ import type { TestCluster } from '../clusters/cluster.ts';
 
 export type Place = { cwd: string; env: NodeJS.ProcessEnv };
 
-/** A program that runs, with what it has said so far. */
 export type Program = {
   pid: number;
   output(): { stdout: string; stderr: string };
@@ -27,10 +26,9 @@ export function start(program: string, args: readonly string[], { cwd, env }: Pl
   };
 }
 
-/** Ends what hangs. */
 export const HANGS_MS = 240_000;
 
-/** Waits until the program tells an address and answers there. */
+/** Waits until the program prints its URL and responds there. Returns the URL. */
 export async function serving(program: Program): Promise<string> {
   const addressOf = (): string => /http:\/\/127\.0\.0\.1:\d+/.exec(program.output().stdout)?.[0] ?? '';
   await expect.poll(() => answers(addressOf()), { timeout: HANGS_MS, interval: 20 }).toBe(true);
@@ -47,7 +45,10 @@ export async function answers(address: string): Promise<boolean> {
   }
 }
 
-/** What every way to install Rollcall ends with: the demo, then a real cluster. `enroll` runs `rollcall enroll` with its last arguments. */
+/**
+ * Checks that an installation serves the demo, and a real cluster after enrollment. `enroll` runs `rollcall
+ * enroll` with the given arguments.
+ */
 export async function expectDemoThenCluster(
   address: string,
   cluster: TestCluster,
@@ -58,7 +59,6 @@ export async function expectDemoThenCluster(
   await expectCluster(address);
 }
 
-/** The real one. */
 export async function expectCluster(address: string): Promise<void> {
   const members = async (): Promise<number> => {
     const answer = await fetch(`${address}/api/clusters/prod`);

@@ -5,8 +5,8 @@ import { expect, it } from 'vitest';
 
 const BIN = join(import.meta.dirname, '../../bin');
 
-/** What the launcher says of a program, and how it ends. */
-async function supervised(node: string, program: string): Promise<{ code: unknown; said: string }> {
+/** Runs a program under the launcher, and returns the launcher's exit code and stderr. */
+async function supervised(node: string, program: string): Promise<{ code: unknown; stderr: string }> {
   const launcher = `
     const { startNode, superviseAll } = await import(${JSON.stringify(join(BIN, 'child.mjs'))});
     const { report } = await import(${JSON.stringify(join(BIN, 'progress.mjs'))});
@@ -15,22 +15,23 @@ async function supervised(node: string, program: string): Promise<{ code: unknow
   const run = spawn(process.execPath, ['--input-type=module', '-e', launcher], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  let said = '';
-  run.stderr.on('data', (chunk) => (said += String(chunk)));
+  let stderr = '';
+  run.stderr.on('data', (chunk) => (stderr += String(chunk)));
   const [code] = await once(run, 'close');
-  return { code, said };
+  return { code, stderr };
 }
 
-it('a program that cannot even begin is said to be the reason', async () => {
+it('reports a program that fails to start', async () => {
   expect(await supervised('/nowhere/node', '')).toEqual({
     code: 1,
-    said: "rollcall: /nowhere/node can't be started (ENOENT); see whether it is there and may be run, and whether the machine has memory left\n",
+    stderr:
+      'rollcall: /nowhere/node cannot be started (ENOENT); check that it exists and is executable, and that the machine has free memory\n',
   });
 });
 
-it.skipIf(process.platform === 'win32')('a program that the system ended says nothing itself', async () => {
+it.skipIf(process.platform === 'win32')('reports the signal that killed a program', async () => {
   expect(await supervised(process.execPath, 'process.kill(process.pid, "SIGKILL")')).toEqual({
     code: 137,
-    said: 'rollcall: ended by SIGKILL: the system does that when memory runs out\n',
+    stderr: 'rollcall: killed by SIGKILL: the system may have run out of memory\n',
   });
 });

@@ -168,6 +168,6 @@ test(
     await expect(board.verdict).toContainText('node-3');
     await page.route('**/healthz', (route) => route.abort());
     await page.clock.fastForward(ASKED_EVERY_MS);
-    await expect(page.getByText('Rollcall does not answer')).toBeVisible();
+    await expect(page.getByText('Rollcall is not responding')).toBeVisible();
   },
 );

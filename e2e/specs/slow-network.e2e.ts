@@ -80,8 +80,8 @@ for (const [button, tag] of [
     `the first press on "${button}" acts, however late its code comes`,
     { tag: [...tag] },
     async ({ board, page }) => {
-      const loadKeyboard = await holdBack(page, 'board');
-      const loadDialogs = await holdBack(page, 'more');
+      const loadKeyboard = await holdBack(page, 'common');
+      const loadDialogs = await holdBack(page, 'dialogs');
       await board.open('/clusters/prod');
       await board.header.getByRole('button', { name: button }).click();
       await loadKeyboard();
@@ -97,7 +97,7 @@ test(
   'what is long on its way does not keep the rest from being live',
   { tag: '@slow' },
   async ({ board, page }) => {
-    const loadParts = await holdBack(page, 'board');
+    const loadParts = await holdBack(page, 'common');
     await board.open('/clusters/prod');
     await expect(page.getByText(/^live · /).first()).toBeVisible();
     await expect(board.names).toHaveCount(3);
@@ -110,8 +110,8 @@ test(
   'what is typed right after Ctrl+K is searched for, and is no shortcut',
   { tag: '@slow' },
   async ({ board, page }) => {
-    const loadKeyboard = await holdBack(page, 'board');
-    const loadDialogs = await holdBack(page, 'more');
+    const loadKeyboard = await holdBack(page, 'common');
+    const loadDialogs = await holdBack(page, 'dialogs');
     await board.open('/clusters/prod');
     await page.evaluate(
       `addEventListener('keydown', (event) => { if (event.ctrlKey) window.left = !event.defaultPrevented; })`,
@@ -146,7 +146,7 @@ test(
   'a press in the menu is answered while the page is on its way',
   { tag: '@slow' },
   async ({ board, page }) => {
-    const loadTimeline = await holdBack(page, 'review');
+    const loadTimeline = await holdBack(page, 'timeline');
     await board.open();
     await board.started();
     await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
@@ -168,7 +168,7 @@ test.describe('more members than are drawn at once', () => {
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await expect.poll(async () => (await rollcall.cluster('prod')).snapshot.members).toHaveLength(61);
-      const loadRest = await holdBack(page, 'board');
+      const loadRest = await holdBack(page, 'common');
       await board.open('/clusters/prod?sort=name');
       const linkOf = (member: string) => board.row(member).getByRole('link');
       await expect(board.rows).toHaveCount(60);

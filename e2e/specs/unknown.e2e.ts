@@ -127,7 +127,7 @@ test(
   'a proxy that hangs before the scripts of a page are there: it is said that nobody answers',
   { tag: '@slow' },
   async ({ page, rollcall }) => {
-    const told = page.getByText('Rollcall does not answer: what is shown here is old.');
+    const told = page.getByText('Rollcall is not responding. This page is out of date.');
     let bring = (): void => {};
     const awaited = new Promise<void>((resolve) => (bring = resolve));
     await page.route('**/assets/*.js', async (route) => {

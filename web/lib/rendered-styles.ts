@@ -1,12 +1,15 @@
 /**
- * Styles of single elements, in the HTML that the proxy renders: the content security policy allows none. They come as a sheet,
- * whose hash it names, and the page gives them back to their elements before React takes those over.
+ * The content security policy blocks style attributes in HTML. The server moves them into a style sheet with
+ * a nonce, and the browser restores them before hydration.
  */
 
-/** Whatever could end a rule, or the sheet, is in none of ours. */
+/** Characters that could end a rule or the style element. Rollcall's own styles contain none of them. */
 const UNSAFE = /[&<>{}@\\]/;
 
-/** Each element bears the number of its rule. Texts have no quotation marks in HTML, so that only attributes are found. */
+/**
+ * Replaces each style attribute with the index of a CSS rule. React escapes quotes in text, so the pattern
+ * matches only attributes.
+ */
 export function takeStyles(html: string): { html: string; css: string } {
   const numbers = new Map<string, number>();
   const bare = html.replaceAll(/ style="([^"]*)"/g, (_attribute, style: string) => {
@@ -20,7 +23,7 @@ export function takeStyles(html: string): { html: string; css: string } {
   return { html: bare, css: rules.join('') };
 }
 
-/** `sheet`: the element that holds them, which goes. */
+/** Copies the rules back to their elements and removes the style sheet. */
 export function giveStylesBack(sheet: HTMLStyleElement): void {
   const rules = [...(sheet.sheet?.cssRules ?? [])];
   for (const element of document.querySelectorAll<HTMLElement>('[data-style]')) {

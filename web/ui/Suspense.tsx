@@ -1,21 +1,21 @@
 import { Suspense as ReactSuspense, type SuspenseProps, useState, useSyncExternalStore } from 'react';
 
-const never = (): (() => void) => () => {};
+const noopSubscribe = (): (() => void) => () => {};
 
-/** Whether this is the first rendering of a page, as the proxy has made it, too: by what only the browser knows it would differ. */
+/** True during server rendering and hydration, when the output must not depend on browser-only values. */
 export const useHydrating = (): boolean =>
   useSyncExternalStore(
-    never,
+    noopSubscribe,
     () => false,
     () => true,
   );
 
 /**
- * React's, but for what the proxy has rendered already: there React waits with the whole page until its parts are loaded, where a
- * boundary would show the fallback in their place as soon as anything changes.
+ * Like React's Suspense, but adds no boundary around server-rendered content. Hydration then waits for the
+ * lazy children. A boundary would replace them with its fallback on the first update.
  */
 export function Suspense(props: SuspenseProps) {
   const hydrating = useHydrating();
-  const [rendered] = useState(hydrating);
-  return rendered ? props.children : <ReactSuspense {...props} />;
+  const [isServerRendered] = useState(hydrating);
+  return isServerRendered ? props.children : <ReactSuspense {...props} />;
 }

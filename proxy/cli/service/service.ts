@@ -1,4 +1,4 @@
-/** `rollcall service install` and `service remove`: Rollcall as a service of systemd, with a user of its own. */
+/** `rollcall service install` and `service remove`. The systemd service runs as a dedicated user. */
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
@@ -14,10 +14,9 @@ export const isOfService = (command: CommandName): command is ServiceCommand =>
 const SETTINGS = `${SETTINGS_DIR}/rollcall.yaml`;
 const UNIT = '/etc/systemd/system/rollcall.service';
 
-/** `node`, `program`: what to start, as it was started just now. `uid`: of who asks; undefined on Windows. */
+/** The paths of the running Node and Rollcall, and the caller's user ID (undefined on Windows). */
 export type Installed = { node: string; program: string; uid: number | undefined };
 
-/** What is wrong, and what to do about it. */
 class Refusal extends Error {}
 
 export async function runService(command: ServiceCommand, installed: Installed): Promise<Output> {
@@ -25,7 +24,7 @@ export async function runService(command: ServiceCommand, installed: Installed):
     const why = whyNot(command, installed, existsSync('/run/systemd/system'));
     if (why !== null) throw new Refusal(why);
     if (existsSync(UNIT) && !readFileSync(UNIT, 'utf8').startsWith(MARK))
-      throw new Refusal(`${UNIT} is not from this command; move it away first`);
+      throw new Refusal(`${UNIT} was not created by this command; move or delete it first`);
     return done(command === 'service install' ? await install(installed) : await remove());
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
@@ -33,25 +32,25 @@ export async function runService(command: ServiceCommand, installed: Installed):
   }
 }
 
-/** Why it can't be done here; null: it can. */
+/** Returns the reason why the command cannot run here, or null if it can. */
 export function whyNot(
   command: ServiceCommand,
   { node, program, uid }: Installed,
   hasSystemd: boolean,
 ): string | null {
   if (!hasSystemd)
-    return 'there is no systemd here, which would run the service; see docs/install.md for other ways';
-  if (uid !== 0) return `only root may do that: sudo rollcall ${command}`;
+    return 'systemd is not running on this machine; see docs/install.md for other ways to run Rollcall';
+  if (uid !== 0) return `this command requires root; run sudo rollcall ${command}`;
   const hidden = [node, program].find((path) => /^\/(?:home|root|run\/user)\//.test(path));
   if (command === 'service remove' || hidden === undefined) return null;
-  return `${hidden} is in a home directory, which a service does not see; install it for everybody, see docs/install.md`;
+  return `${hidden} is in a home directory, which the service cannot access; install it system-wide (see docs/install.md)`;
 }
 
 async function install({ node, program }: Installed): Promise<string> {
   await run('systemd-sysusers', '--inline', `u ${USER} - "Rollcall" ${DATA_DIR}`);
   await run('install', '--directory', `--owner=${USER}`, `--group=${USER}`, '--mode=0750', SETTINGS_DIR);
   writeFirstSettings();
-  // What root has written and enrolled there is the service's, too.
+  // The service must also own any configuration and keys that root created earlier.
   await run('chown', '--recursive', '--no-dereference', `${USER}:${USER}`, SETTINGS_DIR);
   const start = { node: realpathSync(node), program };
   await run('runuser', '--user', USER, '--', start.node, program, '--version');
@@ -60,17 +59,18 @@ async function install({ node, program }: Installed): Promise<string> {
   await run('systemctl', 'enable', '--quiet', 'rollcall');
   await run('systemctl', 'restart', 'rollcall');
   return [
-    'Rollcall runs as a service now, and starts with this machine.',
-    `Settings: ${SETTINGS}, data: ${DATA_DIR}.`,
-    'Its address and all that it says: journalctl --unit rollcall',
+    'Rollcall is now running as a service and will start at boot.',
+    `Configuration: ${SETTINGS}, data: ${DATA_DIR}.`,
+    'To see its URL and logs, run: journalctl --unit rollcall',
     '',
   ].join('\n');
 }
 
-/** So that every command that reads them knows where the data are. */
+/** Records the data directory in the configuration, so that every command finds it. */
 function writeFirstSettings(): void {
   try {
-    // What is there stays, and a link that the service's user has put there leads root nowhere.
+    // The wx flag preserves an existing file, and stops root from following a symlink created by the service
+    // user.
     writeFileSync(SETTINGS, `data: ${DATA_DIR}\n`, { mode: 0o640, flag: 'wx' });
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
@@ -78,11 +78,11 @@ function writeFirstSettings(): void {
 }
 
 async function remove(): Promise<string> {
-  if (!existsSync(UNIT)) throw new Refusal('there is no service to remove');
+  if (!existsSync(UNIT)) throw new Refusal('the service is not installed');
   await run('systemctl', 'disable', '--quiet', '--now', 'rollcall');
   rmSync(UNIT);
   await run('systemctl', 'daemon-reload');
-  return `The service is gone. The settings in ${SETTINGS_DIR} and the data in ${DATA_DIR} are still there.\n`;
+  return `Removed the service. The configuration in ${SETTINGS_DIR} and the data in ${DATA_DIR} were not deleted.\n`;
 }
 
 async function run(program: string, ...args: readonly string[]): Promise<void> {

@@ -1,9 +1,8 @@
-/** How the clusters stand, as HTML that needs no script: for as long as the page is on its way, and for browsers that never show it. */
+/** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
 import { LEVEL_RANK } from '../../domain/assess.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
 
-/** More would only make the way longer. */
 const MOST = 10;
 
 const WORDS: Readonly<Record<Level, string>> = {
@@ -13,7 +12,6 @@ const WORDS: Readonly<Record<Level, string>> = {
   unknown: 'Unknown',
 };
 
-/** The worst first. */
 export function firstWords(clusters: readonly ClusterSummary[], nowMs: number): string {
   const worstFirst = clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
   const items = worstFirst

@@ -1,29 +1,31 @@
-/** The page with what it shows first, in parts: a browser begins with each while the next is being made. */
+/**
+ * Streams a server-rendered page in chunks, so that the browser can load assets while the body is rendered.
+ */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { constants, createGzip } from 'node:zlib';
 import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';
 
 export type FirstRendering = {
-  /** What it is made from, for the browser to go on from. */
+  /** The data that the browser needs for hydration. */
   page: FirstPage;
-  /** Of the root element, as names and values. */
+  /** Attributes of the html element. */
   attributes: Readonly<Record<string, string>>;
-  /** Renders it; null: that can't be done. */
+  /** Resolves to null if rendering fails. */
   render(): Promise<RenderedPage | null>;
 };
 
-/** Where index.html has room for the first words, which are not needed beside this. */
+/** Placeholder in index.html for the status summary. A server-rendered page leaves it empty. */
 export const FIRST_WORDS = '<!-- first words -->';
-/** And for what the page was made from, before the scripts that go on from it. */
+/** Placeholder for the hydration data, which must precede the scripts. */
 const FIRST_PAGE = '<!-- first page -->';
 
-/** Where no script runs, boards of the present are asked for as often. */
+/** Reloads live pages in browsers without JavaScript. */
 const AGAIN = '<noscript><meta http-equiv="refresh" content="10"></noscript>';
 
 type Besides = {
-  /** By which the content security policy knows the styles of single elements. */
+  /** Content security policy nonce for the extracted inline styles. */
   nonce: string;
-  /** What is said first where it can't be rendered. */
+  /** Returns the status summary to show if rendering fails. */
   words(): string;
 };
 
@@ -36,7 +38,7 @@ export async function* firstAnswer(
   const named = Object.entries(attributes).map(([name, value]) => `${name}="${value}" `);
   const again = page.cluster?.moment === undefined ? AGAIN : '';
   yield head.replace('<html ', `<html ${named.join('')}`) + again;
-  // Nothing leaves while a page is being rendered.
+  // Rendering blocks the event loop, so let the head be sent first.
   await nextTurn();
   const rendered = await render();
   if (rendered === null) return yield body.replace(FIRST_WORDS, words);
@@ -56,7 +58,9 @@ function splitBefore(tag: string, text: string): [string, string] {
   return [text.slice(0, at), text.slice(at)];
 }
 
-/** Compresses texts as one, of which each part can be read before the next is there. */
+/**
+ * Compresses chunks as one gzip stream, flushing after each so that the browser can decode it immediately.
+ */
 export async function* gzipped(texts: AsyncIterable<string>): AsyncGenerator<Buffer> {
   const gzip = createGzip({ flush: constants.Z_SYNC_FLUSH });
   const made: Buffer[] = [];
@@ -69,7 +73,9 @@ export async function* gzipped(texts: AsyncIterable<string>): AsyncGenerator<Buf
   yield Buffer.concat(made);
 }
 
-/** What many read, each from its beginning, while it is being made. */
+/**
+ * Buffers an iterator so that several consumers can each read it from the start while it is still producing.
+ */
 export function replayed<Part>(parts: AsyncIterator<Part>): () => AsyncGenerator<Part> {
   const known: Promise<IteratorResult<Part>>[] = [];
   return async function* () {

@@ -14,7 +14,7 @@ import { type TestHistory, makeHistory } from '../../testing/past.ts';
 const PAGE =
   '<!doctype html><html lang="en"><head><title>Rollcall</title><script>start()</script></head>' +
   '<body><div id="root"></div><main><!-- first words --></main><!-- first page --></body></html>';
-/** Stands in the place of what vite builds: it counts, and names what it was given. */
+/** A fake render bundle that counts its calls and echoes its input. */
 const RENDER = `let times = 0;
 export async function renderPage({ url, clusters, cluster }, root) {
   times += 1;
@@ -72,7 +72,7 @@ describe('the first answer of a page', () => {
     ['/clusters/lab?sort=name', '/clusters/lab?sort=name|prod,lab|lab|'],
     ['/clusters/prod/members/node-1', '/clusters/prod/members/node-1|prod,lab|prod|'],
     ['/wall/lab', '/wall/lab|prod,lab|lab|'],
-    // The first of those that are as well as the others.
+    // All clusters are equally healthy, so the first one is shown.
     ['/wall', '/wall|prod,lab|lab|'],
     [
       '/clusters/prod?at=2026-11-23T03:00:00Z',

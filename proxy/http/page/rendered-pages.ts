@@ -1,4 +1,6 @@
-/** Has the page's own code render what a viewer is to see first: the board as it is now, which needs no script to be read. */
+/**
+ * Renders pages on the server with the web app's own code, so that they are readable before any script loads.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,52 +12,53 @@ import type { FirstRendering } from './html-stream.ts';
 import { momentAsked } from '../request/at.ts';
 import { type Viewer, clustersSeen, shown } from '../../auth/viewer.ts';
 
-/** Null: there is nothing to be rendered for this viewer at this address, or it can't be done. */
-type Renderer<Answer> = (request: FastifyRequest) => Promise<Answer | null>;
+/** Resolves to null if the URL is not server-rendered for this viewer, or if rendering fails. */
+type Renderer<Result> = (request: FastifyRequest) => Promise<Result | null>;
 
-/** Pages of a cluster, of all clusters, and walls. */
-const RENDERED = /^\/(?:clusters\/([^/]+)(?:\/members\/[^/]+)?|wall(?:\/([^/]+))?)?$/;
-/** Where the page keeps how a viewer wants it shown. */
-const APPEARANCE = /(?:^|; ?)rollcall-appearance=([^;]*)/;
+/** Matches the cluster list, cluster overviews, member pages and walls. */
+const RENDERED_PATHS = /^\/(?:clusters\/([^/]+)(?:\/members\/[^/]+)?|wall(?:\/([^/]+))?)?$/;
+const APPEARANCE_COOKIE = /(?:^|; ?)rollcall-appearance=([^;]*)/;
 
-/** Whoever asks for the same within this time, ms, is given the same, unless something has changed. */
-const SAME_FOR_MS = 1000;
-/** The share of all time that may go into rendering, and how much of it at once, ms: whoever asks for more has to do without. */
-const MOST = { share: 0.25, atOnceMs: 2000 } as const;
-/** Whoever waits is not kept for longer, ms. */
-const WITHIN_MS = 3000;
+/** Identical requests share a response for this long, unless a cluster changes. */
+const CACHE_TTL_MS = 1000;
+/**
+ * Rendering may use this share of the time, in bursts of up to `burstMs`. Further requests get the page
+ * without server rendering.
+ */
+const RENDER_BUDGET = { share: 0.25, burstMs: 2000 } as const;
+const TIMEOUT_MS = 3000;
 
-type Kept<Answer> = { views: readonly unknown[]; answer: Promise<Answer | null> };
+type CacheEntry<Result> = { views: readonly unknown[]; response: Promise<Result | null> };
 
-type RendererDeps<Answer> = {
+type RendererDeps<Result> = {
   staticDir: string;
   root: string;
   clusters: Clusters;
   now(): number;
-  /** What is sent of it, to everybody who asks for the same. */
-  toAnswer(rendering: FirstRendering, request: FastifyRequest): Answer;
+  /** Builds the response, which identical requests share. */
+  toResponse(rendering: FirstRendering, request: FastifyRequest): Result;
 };
 
-export function createRenderer<Answer>(deps: RendererDeps<Answer>): Renderer<Answer> {
-  const { staticDir, root, clusters, now, toAnswer } = deps;
+export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Result> {
+  const { staticDir, root, clusters, now, toResponse } = deps;
   const file = join(staticDir, 'render.js');
   if (!existsSync(file)) return async () => null;
-  const kept = new Map<string, Kept<Answer>>();
-  const allowance = createAllowance();
-  /** What renders is large, and is loaded when the first page is asked for. */
-  let loaded: Promise<PageRenderer> | undefined;
+  const cache = new Map<string, CacheEntry<Result>>();
+  const budget = createRenderBudget();
+  /** The render bundle is large, so it is loaded on first use. */
+  let bundle: Promise<PageRenderer> | undefined;
 
-  const begin = async (request: FastifyRequest, viewer: Viewer): Promise<Answer | null> => {
+  const createResponse = async (request: FastifyRequest, viewer: Viewer): Promise<Result | null> => {
     const page = await firstPageOf(request, viewer, clusters, now());
-    if (page === null || !allowance.isLeft()) return null;
-    loaded ??= import(pathToFileURL(file).href);
-    const { attributesOf, renderPage } = await loaded;
+    if (page === null || !budget.hasTimeLeft()) return null;
+    bundle ??= import(pathToFileURL(file).href);
+    const { attributesOf, renderPage } = await bundle;
     const render = (): ReturnType<FirstRendering['render']> =>
-      orNothing(
+      nullOnFailure(
         request,
-        allowance.spend(() => renderPage(page, root)),
+        budget.spend(() => renderPage(page, root)),
       );
-    return toAnswer({ page, attributes: attributesOf(page), render }, request);
+    return toResponse({ page, attributes: attributesOf(page), render }, request);
   };
 
   return async (request) => {
@@ -63,62 +66,70 @@ export function createRenderer<Answer>(deps: RendererDeps<Answer>): Renderer<Ans
     if (viewer === null || request.method !== 'GET') return null;
     const views = clustersSeen(clusters, viewer.clusters).map((cluster) => cluster.view());
     const key = JSON.stringify([url, appearanceOf(request), shown(viewer), viewer.clusters]);
-    const before = kept.get(key);
-    if (before !== undefined && isSame(before.views, views)) return before.answer;
-    const answer = orNothing(request, begin(request, viewer));
-    const made = { views, answer };
-    kept.set(key, made);
+    const cached = cache.get(key);
+    if (cached !== undefined && isSame(cached.views, views)) return cached.response;
+    const response = nullOnFailure(request, createResponse(request, viewer));
+    const entry = { views, response };
+    cache.set(key, entry);
     setTimeout(() => {
-      if (kept.get(key) === made) kept.delete(key);
-    }, SAME_FOR_MS).unref();
-    return answer;
+      if (cache.get(key) === entry) cache.delete(key);
+    }, CACHE_TTL_MS).unref();
+    return response;
   };
 }
 
 const appearanceOf = ({ headers }: FastifyRequest): string =>
-  APPEARANCE.exec(headers.cookie ?? '')?.[1] ?? '';
+  APPEARANCE_COOKIE.exec(headers.cookie ?? '')?.[1] ?? '';
 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((view, index) => view === b[index]);
 
-/** Null: it fails, or takes too long. */
-const orNothing = <T>({ log }: FastifyRequest, work: Promise<T | null>): Promise<T | null> =>
-  Promise.race([work, new Promise<null>((resolve) => setTimeout(resolve, WITHIN_MS, null).unref())]).catch(
+/** Resolves to null on an error or timeout. */
+const nullOnFailure = <T>({ log }: FastifyRequest, work: Promise<T | null>): Promise<T | null> =>
+  Promise.race([work, new Promise<null>((resolve) => setTimeout(resolve, TIMEOUT_MS, null).unref())]).catch(
     (error: unknown) => {
-      log.error({ err: error }, 'a page could not be rendered: it comes without what it shows');
+      log.error({ err: error }, 'server rendering failed; the browser will render the page');
       return null;
     },
   );
 
-type Allowance = {
-  /** Whether more may be done now. */
-  isLeft(): boolean;
+type RenderBudget = {
+  hasTimeLeft(): boolean;
   spend<T>(work: () => Promise<T>): Promise<T>;
 };
 
-/** Keeps whoever asks for many different pages from taking the others' time. */
-function createAllowance(): Allowance {
-  let leftMs: number = MOST.atOnceMs;
-  let countedAtMs = performance.now();
+/**
+ * A token bucket of rendering time. It stops a client that requests many different pages from starving the
+ * others.
+ */
+function createRenderBudget(): RenderBudget {
+  let leftMs: number = RENDER_BUDGET.burstMs;
+  let refilledAtMs = performance.now();
+  let chargedUntilMs = 0;
   return {
-    isLeft() {
+    hasTimeLeft() {
       const nowMs = performance.now();
-      leftMs = Math.min(MOST.atOnceMs, leftMs + (nowMs - countedAtMs) * MOST.share);
-      countedAtMs = nowMs;
+      leftMs = Math.min(RENDER_BUDGET.burstMs, leftMs + (nowMs - refilledAtMs) * RENDER_BUDGET.share);
+      refilledAtMs = nowMs;
       return leftMs > 0;
     },
     async spend(work) {
-      const beganAtMs = performance.now();
+      // Concurrent renders wait for each other, so overlapping time is charged only once.
+      const startedAtMs = performance.now();
       try {
         return await work();
       } finally {
-        leftMs -= performance.now() - beganAtMs;
+        const nowMs = performance.now();
+        leftMs -= nowMs - Math.max(startedAtMs, chargedUntilMs);
+        chargedUntilMs = nowMs;
       }
     },
   };
 }
 
-/** Null: there is nothing to be seen, or the browser alone can tell what is wrong with the address. */
+/**
+ * Returns null if the viewer has no matching cluster or the URL is invalid. The browser then shows the error.
+ */
 async function firstPageOf(
   request: FastifyRequest,
   viewer: Viewer,
@@ -126,31 +137,33 @@ async function firstPageOf(
   nowMs: number,
 ): Promise<FirstPage | null> {
   const [path = '', query = ''] = request.url.split('?', 2);
-  const [matched, ofPage, ofWall] = RENDERED.exec(path) ?? [];
+  const [matched, pageKey, wallKey] = RENDERED_PATHS.exec(path) ?? [];
   const isWall = path.startsWith('/wall');
   const params = new URLSearchParams(query);
-  // Older addresses have the appearance, which the page takes out of them.
+  // Legacy URLs contain appearance parameters, which the browser removes.
   if (matched === undefined || (!isWall && (params.has('zone') || params.has('theme')))) return null;
-  const seen = clustersSeen(clusters, viewer.clusters);
-  const list = { nowMs, clusters: summariesOf(seen, nowMs) };
+  const visible = clustersSeen(clusters, viewer.clusters);
+  const list = { nowMs, clusters: summariesOf(visible, nowMs) };
   const page = {
     clusters: list,
     viewer: viewer.by === 'open' ? null : shown(viewer),
     appearance: appearanceOf(request),
   };
-  const asked = momentAsked(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
-  if (!asked.ok || (asked.value !== null && viewer.by === 'display')) return null;
-  const named = ofPage ?? ofWall;
+  const requestedTime = momentAsked(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
+  if (!requestedTime.ok || (requestedTime.value !== null && viewer.by === 'display')) return null;
+  const keyInPath = pageKey ?? wallKey;
   const [worst, ...others] = list.clusters.toSorted(worstFirst);
-  // Several clusters as they are now are the list that there is already; with one, the list is that cluster.
-  if (named === undefined && !isWall && others.length > 0)
-    return asked.value === null ? { ...page, url: request.url, cluster: null } : null;
-  const key = named === undefined ? worst?.key : decodeURIComponent(named);
-  const cluster = seen.find((each) => each.key === key);
+  // The home page lists the clusters if there are several, and otherwise shows the only cluster.
+  if (keyInPath === undefined && !isWall && others.length > 0)
+    return requestedTime.value === null ? { ...page, url: request.url, cluster: null } : null;
+  const key = keyInPath === undefined ? worst?.key : decodeURIComponent(keyInPath);
+  const cluster = visible.find((each) => each.key === key);
   if (cluster === undefined) return null;
   const url =
     path === '/' ? `/clusters/${encodeURIComponent(cluster.key)}${query && `?${query}`}` : request.url;
-  if (asked.value === null) return { ...page, url, cluster: cluster.view() };
-  const then = await cluster.past.view(asked.value);
-  return then.ok ? { ...page, url, cluster: { ...then.value.view, moment: then.value.moment } } : null;
+  if (requestedTime.value === null) return { ...page, url, cluster: cluster.view() };
+  const historical = await cluster.past.view(requestedTime.value);
+  return historical.ok
+    ? { ...page, url, cluster: { ...historical.value.view, moment: historical.value.moment } }
+    : null;
 }

@@ -1,4 +1,6 @@
-/** The single-page app: hashed assets for ever, the page itself asked for anew each time. */
+/**
+ * Serves the web app. Hashed assets are cached indefinitely, and the HTML is revalidated on every request.
+ */
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +16,7 @@ import { FIRST_WORDS, firstAnswer, gzipped, replayed } from '../page/html-stream
 import { createRenderer } from '../page/rendered-pages.ts';
 import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 
-/** Paths of pages that exist for some cluster; any other gets the app, too, which says so, with 404. */
+/** Valid page paths. Other paths get the app with status 404, and it shows its not-found page. */
 const PAGES = [
   /^\/$/,
   /^\/clusters\/[^/]+(?:\/(?:instances|timeline|compare))?$/,
@@ -27,12 +29,15 @@ const PAGES = [
   /^\/clusters\/[^/]+\/members\/[^/]+(?:\/(?:hardware|instances|storage|events|raw))?$/,
 ];
 
-/** A 404 can't say that nothing was modified, or that it is a part: the page would be empty. */
+/** Disables conditional and range requests, which would leave a 404 response without its body. */
 const WHOLE: SendOptions = { etag: false, lastModified: false, acceptRanges: false };
 
 const pageIn = (staticDir: string): string => join(staticDir, 'index.html');
 
-/** Names the build in `staticDir` by its page, which names every other file by its content; null: nothing is built. */
+/**
+ * Returns a build ID, or null if there is no build. Hashing index.html is enough, because it refers to the
+ * assets by content hash.
+ */
 export function buildOf(staticDir: string | null): string | null {
   if (staticDir === null || !existsSync(pageIn(staticDir))) return null;
   return createHash('sha256')
@@ -41,7 +46,7 @@ export function buildOf(staticDir: string | null): string | null {
     .slice(0, 16);
 }
 
-/** `root`: the path of their host below which browsers find us. */
+/** `root` is the base path of the public URL. */
 export type StaticDeps = { staticDir: string | null; root: string; clusters: Clusters; now(): number };
 
 export async function registerStatic(
@@ -50,7 +55,7 @@ export async function registerStatic(
 ): Promise<void> {
   const built = staticDir !== null && existsSync(pageIn(staticDir));
   if (built) {
-    // The plugin takes no configuration for the one route that it makes.
+    // @fastify/static has no option to configure its route.
     app.addHook('onRoute', (route) => {
       if (route.url === '/*') route.config = { ...route.config, access: 'public' };
     });
@@ -58,7 +63,7 @@ export async function registerStatic(
       root: staticDir,
       index: false,
       preCompressed: true,
-      // Every file that the build names by its content's hash lies under /assets.
+      // All files with a content hash in their name are in /assets.
       setHeaders: (reply, path) => {
         const hashed = path.includes(`${staticDir}/assets/`);
         reply.header('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
@@ -73,13 +78,13 @@ export async function registerStatic(
       root,
       clusters,
       now,
-      toAnswer(rendering, request) {
+      toResponse(rendering, request) {
         const nonce = randomBytes(16).toString('base64');
         const text = replayed(firstAnswer(html, rendering, { nonce, words: () => wordsFor(request) ?? '' }));
         const headers = {
           'content-type': 'text/html; charset=utf-8',
           'content-security-policy': withNonce(policy, nonce),
-          // It is for this viewer, and of this moment.
+          // The response is specific to the viewer and the current time.
           'cache-control': 'no-store',
         };
         return { text, compressed: replayed(gzipped(text())), headers };
@@ -104,7 +109,7 @@ export async function registerStatic(
         return reply.sendFile('index.html', { cacheControl: false, ...options });
       return reply.type('text/html; charset=utf-8').send(html.replace(FIRST_WORDS, () => words ?? ''));
     };
-    /** Null: whoever asks may see nothing, or asks for what was. */
+    /** Returns null for an unauthenticated client or a request for history. */
     const wordsFor = ({ viewer, url }: FastifyRequest): string | null => {
       if (viewer === null || /[?&]at=/.test(url)) return null;
       const seen = summariesOf(clustersSeen(clusters, viewer.clusters), now());
@@ -123,7 +128,7 @@ export async function registerStatic(
   app.setNotFoundHandler(notFound);
 }
 
-/** The page with its files, and what it asks for, below a path. The build has them at the beginning of the host. */
+/** Adds the base path to the asset URLs, and sets data-root so that the app can add it to its requests. */
 const htmlBelow = (root: string, html: string): string =>
   root === ''
     ? html
@@ -139,6 +144,6 @@ const pathOf = (url: string): string => url.split('?', 1)[0] ?? '';
 function notFound(request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const error = isLxdPath(request.raw.url ?? '')
     ? apiError('not-found', 'not found')
-    : apiError('not-found', 'There is nothing at this address.', 'See /api/openapi.json.');
+    : apiError('not-found', 'There is no endpoint at this URL.', 'See /api/openapi.json.');
   return refuse(request, reply, 404, error);
 }

@@ -1,13 +1,13 @@
-// The npm commands for developing, see package.json: like rollcall.mjs, but with everything that developing needs.
-import './bin/follow-npm.mjs';
-import { launch, packageFile } from './bin/launch.mjs';
+// Runs the npm scripts in package.json. Unlike rollcall.mjs, it also installs the development dependencies.
+import './follow-npm.mjs';
+import { launch, packageFile } from './launch.mjs';
 
 const [command, ...args] = process.argv.slice(2);
 
 const proxy = ['--watch', '--watch-preserve-output', packageFile('proxy/main.ts'), 'start', ...args];
 const vite = [packageFile('node_modules/vite/bin/vite.js')];
 
-/** What each command needs; test and check build themselves, so that a failing build is one of their failures. */
+/** `test` and `check` run the build themselves, so that they can report a build error as one of their failures. */
 const COMMANDS = {
   test: { builds: false, programs: [[packageFile('e2e/run.ts'), ...args]] },
   'test:full': { builds: false, programs: [[packageFile('e2e/run.ts'), '--full', ...args]] },
@@ -22,6 +22,6 @@ const COMMANDS = {
 if (Object.hasOwn(COMMANDS, command)) {
   process.exitCode = await launch({ dependencies: 'full', ...COMMANDS[command] });
 } else {
-  process.stderr.write(`Usage: node launch.mjs ${Object.keys(COMMANDS).join(' | ')}\n`);
+  process.stderr.write(`Usage: node bin/npm-scripts.mjs ${Object.keys(COMMANDS).join(' | ')}\n`);
   process.exitCode = 2;
 }

@@ -1,0 +1,73 @@
+import { basename, resolve } from 'node:path';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
+
+const MAIN = 'proxy/main.ts';
+const HISTORY_WORKER = 'proxy/history/worker/thread.ts';
+const DOCTOR_WORKER = 'proxy/features/doctor/history-thread.ts';
+const LAZY_MODULES = 'proxy/app/lazy-modules.ts';
+
+/** Compiles the proxy. Node does not run TypeScript from node_modules, and elsewhere needs 40 MB more memory for it. */
+export default defineConfig({
+  publicDir: false,
+  plugins: [workerUrls()],
+  // Bundling drops the unused parts of these packages, which saves several megabytes of memory.
+  ssr: { noExternal: ['zod', 'kysely', 'fastify-type-provider-zod'] },
+  build: {
+    ssr: true,
+    outDir: 'compiled',
+    target: 'node22',
+    rolldownOptions: {
+      input: {
+        main: MAIN,
+        // A worker's output path must match the relative URL that starts it.
+        [`worker/${basename(HISTORY_WORKER, '.ts')}`]: HISTORY_WORKER,
+        [basename(DOCTOR_WORKER, '.ts')]: DOCTOR_WORKER,
+      },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: '[name].js',
+        // Names are not mangled, so that stack traces stay readable.
+        minify: { compress: true, mangle: false, codegen: { removeWhitespace: true } },
+        codeSplitting: {
+          includeDependenciesRecursively: false,
+          groups: [{ debugName: 'proxy', name: chunkName }],
+        },
+      },
+    },
+  },
+});
+
+type ModuleGraph = { getModuleInfo(id: string): { isEntry: boolean; importers: readonly string[] } | null };
+
+/** Groups modules into a few chunks, so that the server and the history worker load only the code that they need. */
+function chunkName(id: string, graph: ModuleGraph): string | null {
+  // Entries use top-level await, so a lazy chunk that imported an entry would deadlock.
+  if (graph.getModuleInfo(id)?.isEntry === true) return null;
+  const importers = staticImporters(id, graph);
+  const isUsedBy = (path: string): boolean => importers.has(normalizePath(resolve(path)));
+  if (isUsedBy(MAIN)) return isUsedBy(HISTORY_WORKER) ? 'shared' : 'server';
+  if (isUsedBy(HISTORY_WORKER)) return 'history';
+  return isUsedBy(LAZY_MODULES) ? 'lazy' : 'commands';
+}
+
+/** Returns a module and all modules that import it statically, directly or indirectly. */
+function staticImporters(id: string, graph: ModuleGraph): Set<string> {
+  const modules = new Set([id]);
+  for (const module of modules)
+    for (const importer of graph.getModuleInfo(module)?.importers ?? []) modules.add(importer);
+  return modules;
+}
+
+const WORKER_EXTENSION = /(?<=new URL\('\.\/[\w/-]+)\.ts(?=', import\.meta\.url\))/g;
+
+/** Changes `.ts` to `.js` in the URLs of worker threads. */
+function workerUrls(): Plugin {
+  return {
+    name: 'rollcall:worker-urls',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /\/proxy\// },
+      handler: (code) => ({ code: code.replaceAll(WORKER_EXTENSION, '.js'), map: null }),
+    },
+  };
+}
