@@ -28,5 +28,8 @@ test('says which channels there are', async () => {
     exitCode: 2,
     stderr: expect.stringContaining('slack, email'),
   });
-  expect(await run('')).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('names nobody') });
+  expect(await run('')).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('no alert channels are configured'),
+  });
 });

@@ -4,13 +4,15 @@ import { send } from '../features/alerts/send.ts';
 import type { Given } from './command-line.ts';
 import { EXIT, type Output, done, refused } from './output.ts';
 
-/** `rollcall alerts test`: sends by itself, whether Rollcall runs or not. */
+/** Runs `rollcall alerts test`. It sends directly, so the server does not need to be running. */
 export async function testAlerts({ alerts }: Config, { operand }: Given): Promise<Output> {
   const asked = alerts.channels.filter(({ name }) => operand === null || name === operand);
   if (asked.length === 0) {
     const names = alerts.channels.map(({ name }) => name).join(', ');
     return refused(
-      names === '' ? 'alerts names nobody in the settings' : `there is no such channel; there are ${names}`,
+      names === ''
+        ? 'no alert channels are configured; add one under alerts.channels'
+        : `unknown channel; available channels: ${names}`,
     );
   }
   const { channels } = await testChannels(asked, send, Date.now());

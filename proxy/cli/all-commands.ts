@@ -1,4 +1,7 @@
-/** What the server does without: loaded by a command, or when somebody adds a cluster in the browser. */
+/**
+ * Modules that the server does not need at startup. Loaded for a CLI command, or when a user adds a cluster
+ * in the browser.
+ */
 export { enroll } from '../features/enroll/enroll.ts';
 export { systemPlace } from '../features/enroll/system-place.ts';
 export { systemLookup } from '../features/doctor/name.ts';

@@ -21,9 +21,9 @@ access:
   );
   expect([exitCode, stderr]).toEqual([0, '']);
   expect(stdout).toContain(
-    'access     ana (operator); by https://sso.example.org as rollcall, ' +
+    'access     ana (operator); OIDC https://sso.example.org as rollcall, ' +
       'redirect URI https://board.example.org/api/login/oidc/callback; ' +
-      'by reverse proxy 127.0.0.1, 10.1.0.0/16 in x-forwarded-user; for 12h without use, at most 30d\n',
+      'reverse proxy 127.0.0.1, 10.1.0.0/16 with header x-forwarded-user; sessions expire after 12h idle, at most 30d\n',
   );
   expect(stdout).not.toMatch(/scrypt|the secret of the file/);
 });

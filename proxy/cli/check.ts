@@ -9,13 +9,12 @@ import { type PostgresPlace, nameOfPlace } from '../history/place.ts';
 import { legible } from '../escape-control-characters.ts';
 import { EXIT, type Output, done } from './output.ts';
 
-/** `rollcall check`: what `start` would do with these settings, or what is wrong with them. */
+/** Runs `rollcall check`, which prints the effective configuration or its errors. */
 export function check(result: ConfigResult, nowMs: number): Output {
   if (!result.ok) return settingsRefused(result);
   return done(describeConfig(result.config, nowMs), formatWarnings(result.warnings));
 }
 
-/** How every command ends that can't use its settings. */
 export function settingsRefused({
   problems,
   warnings,
@@ -27,14 +26,13 @@ export function settingsRefused({
   return { exitCode: EXIT.wrongSettings, stdout: '', stderr: formatWarnings(warnings) + lines.join('') };
 }
 
-/** Warnings for stderr, a line each; empty when there are none. */
 export function formatWarnings(warnings: readonly Problem[]): string {
   return warnings.map((warning) => `rollcall: warning: ${legible(formatProblem(warning))}\n`).join('');
 }
 
 function describeConfig(config: Config, nowMs: number): string {
   const lines = [
-    `settings   ${config.source}`,
+    `config     ${config.source}`,
     `listen     ${config.tls === null ? 'http' : 'https'}://${formatListen(config.listen)}${config.publicUrl === null ? '' : `, public URL ${config.publicUrl}`}`,
     ...(config.tls === null ? [] : describeTls(config.tls, nowMs)),
     `access     ${describeAccess(config)}`,
@@ -42,14 +40,16 @@ function describeConfig(config: Config, nowMs: number): string {
     ...(config.store === null ? [] : [`store      ${describeStore(config.store)}`]),
     `intervals  member list ${formatDuration(config.rollCallIntervalMs)}, probe ${formatDuration(config.probeIntervalMs)}`,
     `history    ${describeRetention(config)}`,
-    ...(config.clusters.length === 0 ? ['clusters   none: start shows a simulated one (DEMO)'] : []),
+    ...(config.clusters.length === 0
+      ? ['clusters   none: rollcall start shows a simulated cluster (DEMO)']
+      : []),
     ...config.clusters.flatMap(describeCluster),
   ];
   return `${lines.map(legible).join('\n')}\n`;
 }
 
 const describeStore = (store: PostgresPlace): string =>
-  `${nameOfPlace(store)}, ${store.tls === null ? 'not encrypted' : 'by TLS'}`;
+  `${nameOfPlace(store)}, ${store.tls === null ? 'not encrypted' : 'using TLS'}`;
 
 function describeTls({ written, pair }: TlsConfig, nowMs: number): string[] {
   const { certificate, names, notAfterMs } = pair;
@@ -62,22 +62,22 @@ function describeTls({ written, pair }: TlsConfig, nowMs: number): string[] {
 }
 
 function describeAccess({ access }: Config): string {
-  if (access === null) return 'no log-in';
+  if (access === null) return 'no login';
   const { accounts, oidc, header } = access;
   const ways = [
     ...(accounts.length === 0 ? [] : [accounts.map(({ name, role }) => `${name} (${role})`).join(', ')]),
-    ...(oidc === null ? [] : [`by ${oidc.issuer} as ${oidc.clientId}, redirect URI ${oidc.redirectUri}`]),
-    ...(header === null ? [] : [`by reverse proxy ${header.from.join(', ')} in ${header.name}`]),
+    ...(oidc === null ? [] : [`OIDC ${oidc.issuer} as ${oidc.clientId}, redirect URI ${oidc.redirectUri}`]),
+    ...(header === null ? [] : [`reverse proxy ${header.from.join(', ')} with header ${header.name}`]),
   ];
   const { idleMs, longestMs } = access.sessions;
-  return `${ways.join('; ')}; for ${formatDuration(idleMs)} without use, at most ${formatDuration(longestMs)}`;
+  return `${ways.join('; ')}; sessions expire after ${formatDuration(idleMs)} idle, at most ${formatDuration(longestMs)}`;
 }
 
 function describeRetention({ history: { retention }, clusters }: Config): string {
-  if (clusters.length === 0) return 'in memory only, as for every simulated cluster';
+  if (clusters.length === 0) return 'in memory only (simulated cluster)';
   const { changesMs, rawMs, minuteMs, quarterMs, maxBytes } = retention;
   return (
-    `changes ${formatDuration(changesMs)}; numbers every 10 s ${formatDuration(rawMs)}, ` +
+    `changes ${formatDuration(changesMs)}; metrics every 10 s ${formatDuration(rawMs)}, ` +
     `every minute ${formatDuration(minuteMs)}, every 15 min ${formatDuration(quarterMs)}; at most ${formatSize(maxBytes)}`
   );
 }

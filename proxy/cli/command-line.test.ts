@@ -25,28 +25,28 @@ test.each([
 });
 
 test.each([
-  [['strat'], 'there is no command strat; did you mean start?'],
+  [['strat'], 'unknown command strat; did you mean start?'],
   [
     ['evacuate'],
-    'there is no command evacuate; use start, check, doctor, enroll, passwd or history, or see rollcall --help',
+    'unknown command evacuate; use start, check, doctor, enroll, passwd or history, or see rollcall --help',
   ],
-  [['service'], 'there is no command service; use service install or service remove, or see rollcall --help'],
-  [['histroy', 'export'], 'there is no command histroy; did you mean history?'],
-  [['history', 'exprt'], 'there is no command history exprt; did you mean history export?'],
+  [['service'], 'unknown command service; use service install or service remove, or see rollcall --help'],
+  [['histroy', 'export'], 'unknown command histroy; did you mean history?'],
+  [['history', 'exprt'], 'unknown command history exprt; did you mean history export?'],
   [
     ['help', 'history', 'evacuate'],
-    'there is no command history evacuate; use history export, history import, history backup, history move or history check, or see rollcall --help',
+    'unknown command history evacuate; use history export, history import, history backup, history move or history check, or see rollcall --help',
   ],
   [['history', 'import'], 'rollcall history import needs a FILE; see rollcall help history import'],
   [['enroll'], 'rollcall enroll needs a TOKEN; see rollcall help enroll'],
   [['history', 'backup', 'a', 'b'], 'unexpected argument b; see rollcall help history backup'],
-  [['history', 'check', '--fix'], 'there is no option --fix; see rollcall help history check'],
-  [['help', 'chekc'], 'there is no command chekc; did you mean check?'],
-  [['start', '--confg', 'a.yaml'], 'there is no option --confg; did you mean --config?'],
-  [['start', '-x'], 'there is no option -x; see rollcall help start'],
+  [['history', 'check', '--fix'], 'unknown option --fix; see rollcall help history check'],
+  [['help', 'chekc'], 'unknown command chekc; did you mean check?'],
+  [['start', '--confg', 'a.yaml'], 'unknown option --confg; did you mean --config?'],
+  [['start', '-x'], 'unknown option -x; see rollcall help start'],
   [['start', '--config'], '--config needs a FILE; see rollcall help start'],
   [['start', '--config='], '--config needs a FILE; see rollcall help start'],
-  [['start', '--insecure-listen=no'], '--insecure-listen takes no value; see rollcall help start'],
+  [['start', '--insecure-listen=no'], '--insecure-listen does not take a value; see rollcall help start'],
   [['check', 'rollcall.yaml'], 'unexpected argument rollcall.yaml; see rollcall help check'],
 ])('%j is refused in one line with a hint', (args, line) => {
   expect(parseCommandLine(args, '1.2.3')).toEqual({

@@ -13,20 +13,18 @@ import {
 import { commandHelp, generalHelp } from './help.ts';
 import { EXIT, type Output, done, refused } from './output.ts';
 
-/** What stands after a command. */
 export type Given = {
   values: Partial<Record<ValueName, string>>;
   switches: ReadonlySet<SwitchName>;
-  /** What came after the options: a file or a token. */
+  /** The positional argument, such as a file or a token. */
   operand: string | null;
 };
 
-/** A command to run with what it was given, or what to print instead. */
+/** Either a command to run, or output to print instead (help, version or a usage error). */
 export type CommandLine =
   | { kind: 'run'; command: CommandName; given: Given }
   | { kind: 'print'; output: Output };
 
-/** Understands the arguments after `rollcall`. */
 export function parseCommandLine(args: readonly string[], version: string): CommandLine {
   const [first, ...rest] = args;
   if (first === undefined) return print({ exitCode: EXIT.wrongSettings, stdout: '', stderr: generalHelp() });
@@ -37,8 +35,10 @@ export function parseCommandLine(args: readonly string[], version: string): Comm
   return command === undefined ? refuseCommand(args) : parseOptions(command, args.slice(words));
 }
 
-/** The command that the arguments begin with, and how many of them name it. A second word belongs to the name wherever
- *  the first begins the names of several commands. */
+/**
+ * Finds the command at the start of the arguments. `words` is the length of its name: 2 for a subcommand such
+ * as `token list`.
+ */
 function findCommand(args: readonly string[]): { command?: (typeof COMMANDS)[number]; words: number } {
   const words = nameIn(args).split(' ').length;
   const command = COMMANDS.find(({ name }) => name === nameIn(args));
@@ -69,7 +69,7 @@ function parseOptions(command: (typeof COMMANDS)[number], args: string[]): Comma
     const known = info.options.find((name) => name === token.name);
     if (known === undefined) return refuseOption(token.rawName, info);
     if (!hasValue(known)) {
-      if (token.value !== undefined) return refuse(`${token.rawName} takes no value`, info);
+      if (token.value !== undefined) return refuse(`${token.rawName} does not take a value`, info);
       switches.add(known);
     } else if (token.value === undefined || token.value === '') {
       return refuse(`${token.rawName} needs a ${VALUES[known].placeholder}`, info);
@@ -96,7 +96,7 @@ function refuseCommand(args: readonly string[]): CommandLine {
   const alike = names.filter((name) => name.startsWith(`${args[0]} `));
   const near = alike.length > 0 ? alike : names.filter((name) => !name.includes(' '));
   const hint = meant === undefined ? `use ${oneOf(near)}, or see rollcall --help` : `did you mean ${meant}?`;
-  return fail(`there is no command ${shown(written)}; ${hint}`);
+  return fail(`unknown command ${shown(written)}; ${hint}`);
 }
 
 function oneOf(names: readonly string[]): string {
@@ -105,8 +105,8 @@ function oneOf(names: readonly string[]): string {
 
 function refuseOption(rawName: string, command: CommandInfo): CommandLine {
   const meant = suggest(rawName.replace(/^-+/, ''), command.options);
-  if (meant === undefined) return refuse(`there is no option ${shown(rawName)}`, command);
-  return fail(`there is no option ${shown(rawName)}; did you mean --${meant}?`);
+  if (meant === undefined) return refuse(`unknown option ${shown(rawName)}`, command);
+  return fail(`unknown option ${shown(rawName)}; did you mean --${meant}?`);
 }
 
 function refuse(what: string, { name }: CommandInfo): CommandLine {
@@ -127,7 +127,7 @@ function print(output: Output): CommandLine {
 
 const LONGEST_SHOWN = 60;
 
-/** Enough to recognise it by. What could be a key is in the shell's history already, and need not get into a log. */
+/** Shortens an argument for an error message. Possible key material is hidden, to keep it out of logs. */
 function shown(argument: string): string {
   if (isLikeKeyMaterial(argument)) return '(not shown)';
   return argument.length > LONGEST_SHOWN ? `${argument.slice(0, LONGEST_SHOWN)}...` : argument;

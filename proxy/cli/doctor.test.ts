@@ -19,19 +19,19 @@ test('the table: what is in order of a subject in one row, and remedies below wh
       here.ok('tcp', 'connects'),
       here.ok('tls', 'TLS'),
       there.ok('tcp', 'connects'),
-      there.problem('tls', 'TCP yes, TLS no', 'look at it'),
+      there.problem('tls', 'TLS failed', 'look at it'),
       here.note('extensions', 'without warnings', null),
     ]),
-  ).toBe(`finding  check       subject                            what was found
+  ).toBe(`finding  check       subject                            details
 ok       tcp tls     prod https://10.0.0.1:8443         connects; TLS
 ok       tcp         prod node-2 https://10.0.0.2:8443  connects
-problem  tls         prod node-2 https://10.0.0.2:8443  TCP yes, TLS no
+problem  tls         prod node-2 https://10.0.0.2:8443  TLS failed
          → look at it
 note     extensions  prod https://10.0.0.1:8443         without warnings
 
 1 problem, 1 note (in 1.2 s)
 `);
-  expect(asText([here.ok('tcp', 'connects')])).toContain('\nAll is well (in 1.2 s)\n');
+  expect(asText([here.ok('tcp', 'connects')])).toContain('\nNo problems found (in 1.2 s)\n');
 });
 
 test('what a server says can neither break the table nor talk to the terminal', () => {
@@ -73,12 +73,12 @@ test('a problem ends with 2, and as JSON has the documented shape', async () => 
 test('a warning ends with 1, in a table', async () => {
   const { exitCode, stdout } = await run(({ control }) => control.setClock('node-2', 60), false);
   expect(exitCode).toBe(1);
-  expect(stdout).toMatch(/^finding +check +subject +what was found\n/);
+  expect(stdout).toMatch(/^finding +check +subject +details\n/);
   expect(stdout).toMatch(/^warning +clock +prod https/m);
 });
 
-test('docs/doctor.md has every check and every part of the JSON', async () => {
-  const document = await readFile(join(import.meta.dirname, '../../docs/doctor.md'), 'utf8');
+test('docs/troubleshooting.md has every check and every part of the JSON', async () => {
+  const document = await readFile(join(import.meta.dirname, '../../docs/troubleshooting.md'), 'utf8');
   for (const check of CHECKS) expect(document).toContain(`| \`${check}\` |`);
   for (const key of Object.keys(here.ok('tcp', ''))) expect(document).toContain(`\`${key}\``);
   for (const key of ['atMs', 'tookMs', 'worst', 'findings']) expect(document).toContain(`\`${key}\``);

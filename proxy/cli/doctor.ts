@@ -6,21 +6,19 @@ import type { Given } from './command-line.ts';
 import { toColumns } from './history/columns.ts';
 import type { Output } from './output.ts';
 
-/** As the exit codes of other commands: 2 is for what starting again will not cure. */
+/** As in other commands, 2 means an error that retrying will not fix. */
 const EXIT_FOR: Record<Level, number> = { ok: 0, note: 0, warning: 1, problem: 2 };
 
 export type Report = {
-  /** When it began, ms UTC. */
+  /** Start time, in Unix milliseconds. */
   atMs: number;
   tookMs: number;
-  /** The gravest of the findings. */
   worst: Level;
   findings: Finding[];
 };
 
 export type DoctorCommand = Omit<Patient, 'settingsFile'> & { given: Given; cwd: string };
 
-/** `rollcall doctor`. */
 export async function doctorCommand({ given, cwd, ...patient }: DoctorCommand): Promise<Output> {
   const atMs = patient.now();
   const settingsFile = resolve(cwd, given.values.config ?? DEFAULT_FILE);
@@ -33,7 +31,7 @@ export async function doctorCommand({ given, cwd, ...patient }: DoctorCommand): 
   };
 }
 
-/** A table; what is in order of one subject is one row of it. The remedy stands below what it is for. */
+/** Formats the findings as a table, with each suggested fix below its row. */
 export function reportAsText({ findings, tookMs }: Report): string {
   const rows = merged(findings);
   const cells = rows.map(({ finding, checks, subject, what }) => [
@@ -56,11 +54,11 @@ export function reportAsText({ findings, tookMs }: Report): string {
   ].join('\n');
 }
 
-const HEAD = ['finding', 'check', 'subject', 'what was found'] as const;
+const HEAD = ['finding', 'check', 'subject', 'details'] as const;
 
 type Row = Pick<Finding, 'finding' | 'subject' | 'what' | 'remedy'> & { checks: string };
 
-/** What is in order of a subject is told together, where the first of it stands. */
+/** Merges the passed checks of each subject into one row, at the position of the first. */
 function merged(findings: readonly Finding[]): Row[] {
   const rows: Row[] = [];
   const good = new Map<string, Row>();
@@ -84,10 +82,10 @@ function summary(findings: readonly Finding[]): string {
     if (level === 'ok' || count === 0) return [];
     return [count === 1 ? `1 ${level}` : `${count} ${level}s`];
   });
-  return counts.length === 0 ? 'All is well' : counts.join(', ');
+  return counts.length === 0 ? 'No problems found' : counts.join(', ');
 }
 
-/** A server may say anything, and a terminal obeys some of it. */
+/** Strips control characters: server responses are untrusted and may contain terminal escape sequences. */
 const printable = (text: string): string =>
   text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, LONGEST);
 const LONGEST = 700;

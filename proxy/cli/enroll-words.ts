@@ -1,4 +1,4 @@
-/** What `rollcall enroll` says when it has done what it was asked for. */
+/** Success messages of `rollcall enroll`. */
 import { toDay } from '../config/certificates.ts';
 import type { Accepted } from '../features/enroll/accept.ts';
 import type { ActionsEnrolled } from '../features/enroll/enroll-actions.ts';
@@ -24,7 +24,7 @@ export function enrolledWords(enrolled: Enrolled, near: Near): CommandText {
       `Added ${name}: ${PRODUCTS[product]} ${version}, ${endpoints.length === 1 ? 'one server' : `${endpoints.length} members`}.`,
       `certificate  ${grantWords(grant)}`,
       `can read     ${listOf(rights.reads, 'allowed')}`,
-      ...(refused === 'nothing' ? [] : [`can't read   ${refused}`]),
+      ...(refused === 'nothing' ? [] : [`cannot read  ${refused}`]),
       `can change   ${listOf(rights.writes, 'allowed')}`,
       `written      ${Object.values(files).map(near).join(', ')}`,
       ...(advice.better === null ? [] : ['', advice.better]),
@@ -42,15 +42,15 @@ export function actionsEnrolledWords(
   const changes = listOf(rights.writes, 'allowed');
   return {
     stdout: lines(
-      `Operators can act in ${name}, once they are logged in.`,
+      `Logged-in operators can now run actions on ${name}.`,
       `can change   ${changes}`,
       `written      ${Object.values(files).map(near).join(', ')}`,
       '',
-      'If Rollcall is running, this holds within seconds.',
+      'If Rollcall is running, this takes effect within seconds.',
     ),
     stderr: mayMaintain
       ? ''
-      : `rollcall: warning: this certificate may not change cluster members: ${name} will refuse to evacuate and restore them\n`,
+      : `rollcall: warning: this certificate cannot modify cluster members: ${name} will reject evacuate and restore actions\n`,
   };
 }
 
@@ -65,7 +65,7 @@ export function renewedWords(renewed: Renewed, near: Near): CommandText {
       ...(by === 'token' && oldFingerprint !== null
         ? [
             '',
-            'The cluster may still trust the old certificate. To remove it, on a member:',
+            'The cluster may still trust the old certificate. To remove it, run this on a member:',
             `  lxc config trust remove ${oldFingerprint.slice(0, 12)}     (Incus: incus config trust remove)`,
           ]
         : []),
@@ -76,8 +76,8 @@ export function renewedWords(renewed: Renewed, near: Near): CommandText {
   };
 }
 
-/** It looks at its files every few seconds. */
-const RUNNING = 'If Rollcall is running, it uses the new certificate within seconds, and its log says so.';
+/** A running server checks its files for changes every few seconds. */
+const RUNNING = 'If Rollcall is running, it uses the new certificate within seconds and logs the change.';
 
 export function acceptedWords(accepted: Accepted, near: Near): CommandText {
   const { name, fingerprint, oldFingerprint, presenting, silent, file } = accepted;
@@ -85,9 +85,9 @@ export function acceptedWords(accepted: Accepted, near: Near): CommandText {
     stdout: lines(
       `${name}: new cluster certificate accepted.`,
       `sha256       ${fingerprint}`,
-      `before       ${oldFingerprint}`,
+      `previous     ${oldFingerprint}`,
       `presented    by ${presenting.join(', ')}`,
-      ...(silent.length === 0 ? [] : [`no answer    from ${silent.join(', ')}`]),
+      ...(silent.length === 0 ? [] : [`no response  from ${silent.join(', ')}`]),
       `written      ${near(file)}`,
       '',
       RUNNING,

@@ -31,11 +31,11 @@ export type EnrollCommand = {
   pause(ms: number): Promise<void>;
 };
 
-/** `rollcall enroll TOKEN`, `rollcall enroll --renew NAME [TOKEN]`, `rollcall enroll --accept FINGERPRINT --name NAME`, `rollcall enroll --actions TOKEN --name NAME`. */
+/** Runs `rollcall enroll`, including its `--renew`, `--accept` and `--actions` modes. */
 export async function enrollCommand({ given, env, cwd, stdin, ...world }: EnrollCommand): Promise<Output> {
   const inEnvironment = environment.clusterVariablesIn(env);
   if (inEnvironment.length > 0) {
-    const what = `${inEnvironment.join(', ')} name a cluster in the environment, and clusters come from there or from a file`;
+    const what = `${inEnvironment.join(', ')} define a cluster in the environment, which cannot be combined with clusters in a file`;
     return refused(`${what}; unset them`);
   }
   const { name, renew: renewed, accept: accepted, config } = given.values;
@@ -55,17 +55,17 @@ export async function enrollCommand({ given, env, cwd, stdin, ...world }: Enroll
   };
   if (accepted !== undefined) {
     if (renewed !== undefined || token !== null || name === undefined)
-      return refused('--accept goes with --name NAME and nothing else');
+      return refused('--accept requires --name NAME and cannot be combined with --renew or a token');
     const outcome = await accept({ ...world, configPath, dataDir, name, fingerprint: accepted });
     return outputOf(outcome, (value) => acceptedWords(value, near));
   }
   if (renewed !== undefined) {
-    if (name !== undefined) return refused('--renew names the cluster itself; leave out --name');
+    if (name !== undefined) return refused('--renew already names the cluster; remove --name');
     const outcome = await renew({ ...world, configPath, dataDir, name: renewed, token });
     return outputOf(outcome, (value) => renewedWords(value, near));
   }
   if (given.switches.has('actions')) {
-    if (name === undefined) return refused('--actions needs --name NAME, the cluster');
+    if (name === undefined) return refused('--actions requires --name NAME to select the cluster');
     const outcome = await enrollActions({ ...world, configPath, dataDir, name, token: token ?? '' });
     return outputOf(outcome, (value) => actionsEnrolledWords(value, near));
   }

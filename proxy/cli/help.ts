@@ -1,7 +1,6 @@
 import { COMMANDS, type CommandInfo, hasValue, type OptionName, SWITCHES, VALUES } from './commands.ts';
 import { toColumns } from './history/columns.ts';
 
-/** `rollcall --help`. */
 export function generalHelp(): string {
   return [
     'Rollcall: a live dashboard for LXD and Incus clusters.',
@@ -13,28 +12,27 @@ export function generalHelp(): string {
     '',
     'Options:',
     ...inColumns([
-      ['--help', 'this text; rollcall help COMMAND for one command'],
-      ['--version', 'the version'],
+      ['--help', 'show this help; use rollcall help COMMAND for a single command'],
+      ['--version', 'print the version'],
     ]),
     '',
-    'Settings come from rollcall.yaml in the working directory or from the environment:',
+    'Configuration is read from rollcall.yaml in the working directory or from the environment:',
     ...inColumns([
       ['LXD_ENDPOINTS', 'https://HOST:PORT of the members, separated by commas'],
-      ['LXD_CLIENT_CERT, LXD_CLIENT_KEY', 'files of the client certificate and its key'],
-      ['LXD_SERVER_CERT', "file of the cluster's certificate, or"],
+      ['LXD_CLIENT_CERT, LXD_CLIENT_KEY', 'paths of the client certificate and its key'],
+      ['LXD_SERVER_CERT', 'path of the cluster certificate, or'],
       ['LXD_SERVER_FINGERPRINT', 'its SHA-256 fingerprint'],
-      ['LXD_CLUSTER_NAME', 'what to call the cluster (default lxd)'],
-      ['ROLLCALL_LISTEN', 'host:port to serve at (default 127.0.0.1:8484)'],
-      ['ROLLCALL_HOSTS', 'host names that browsers may use for it, separated by commas'],
-      ['ROLLCALL_DATA', 'directory for all data (default data/)'],
-      ['DATABASE_URL', 'postgres://USER@HOST/DATABASE, for the history in PostgreSQL'],
+      ['LXD_CLUSTER_NAME', 'cluster name (default lxd)'],
+      ['ROLLCALL_LISTEN', 'host:port to listen on (default 127.0.0.1:8484)'],
+      ['ROLLCALL_HOSTS', 'host names that browsers may use to reach Rollcall, separated by commas'],
+      ['ROLLCALL_DATA', 'data directory (default data/)'],
+      ['DATABASE_URL', 'postgres://USER@HOST/DATABASE, to store the history in PostgreSQL'],
       ['ROLLCALL_LOG_LEVEL', 'trace, debug, info, warn, error, fatal or silent (default info)'],
     ]),
     '',
   ].join('\n');
 }
 
-/** `rollcall help COMMAND`. */
 export function commandHelp({ name, details, options, operand }: CommandInfo): string {
   const after = operand === undefined ? '' : operand.required ? ` ${operand.name}` : ` [${operand.name}]`;
   const more = COMMANDS.filter((other) => other.name.startsWith(`${name} `));
@@ -45,7 +43,7 @@ export function commandHelp({ name, details, options, operand }: CommandInfo): s
     '',
     ...(more.length === 0 ? [] : ['Commands:', ...inColumns(more.map(nameAndSummary)), '']),
     'Options:',
-    ...inColumns([...options.map(describeOption), ['--help', 'this text']]),
+    ...inColumns([...options.map(describeOption), ['--help', 'show this help']]),
     '',
   ].join('\n');
 }

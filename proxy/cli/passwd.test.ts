@@ -4,10 +4,10 @@ import { createVerifier, parsePasswordHash } from '../auth/password-hash.ts';
 import { passwdCommand } from './passwd.ts';
 import type { Output } from './output.ts';
 
-/** Which password is hashed is what most of these ask, and not how. */
+/** A fake hash that reveals its input, because most tests only check which password was hashed. */
 const hash = async (password: string): Promise<string> => `hash of ${JSON.stringify(password)}`;
 
-/** A terminal that somebody types at, and what was shown on it; `raw`: whether it shows nothing of what is typed. */
+/** A fake terminal that records its output and raw mode (which disables echo). */
 function terminal() {
   const stdin = Object.assign(new PassThrough(), {
     isTTY: true,
@@ -50,7 +50,7 @@ describe('at a terminal', () => {
   it('asks twice, and shows nothing of what is typed', async () => {
     const output = await typed('correct horse\r', 'correct horse\r');
     await expectHashOf(output, 'correct horse');
-    expect(output.shown).toBe('Password: \nOnce more: \n');
+    expect(output.shown).toBe('Password: \nRepeat password: \n');
     expect(output.raw).toEqual([true, false, true, false]);
   });
 
@@ -64,8 +64,8 @@ describe('at a terminal', () => {
 
   it.each([
     [['correct horse\r', 'correct house\r'], 'rollcall: the passwords do not match; try again\n'],
-    [['correct\u0003'], 'rollcall: no password was given\n'],
-    [['correct horse\r', '\u0004'], 'rollcall: no password was given\n'],
+    [['correct\u0003'], 'rollcall: no password was entered\n'],
+    [['correct horse\r', '\u0004'], 'rollcall: no password was entered\n'],
     [['123456789\r', '123456789\r'], 'rollcall: the password has 9 characters; choose one of at least 10\n'],
   ])('%j ends without a hash', async (keys, stderr) => {
     const output = await typed(...keys);

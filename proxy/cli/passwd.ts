@@ -8,8 +8,10 @@ import { type Terminal, askSecretly, isTerminal } from './secret-prompt.ts';
 
 const SHORTEST = 10;
 
-/** `rollcall passwd`: only the hash goes to standard output, so that it can be put into a file. `hash`: for tests, because
- *  a real one takes some tenths of a second. */
+/**
+ * Runs `rollcall passwd`. Only the hash goes to stdout, so it can be redirected to a file. Tests override
+ * `hash` because real hashing takes several hundred milliseconds.
+ */
 export async function passwdCommand({
   stdin,
   prompt,
@@ -25,24 +27,24 @@ export async function passwdCommand({
   return why === null ? done(`${await hash(given.value)}\n`) : refused(why, EXIT.failed);
 }
 
-/** Null: it will do. */
+/** Returns an error message, or null if the password is acceptable. */
 function whyNot(password: string): string | null {
   const length = Array.from(password).length;
   if (length < SHORTEST) return `the password has ${length} characters; choose one of at least ${SHORTEST}`;
   if (password.length > MAX_PASSWORD)
     return `the password has ${length} characters; choose one of at most ${MAX_PASSWORD}`;
   return /\p{Cc}/u.test(password)
-    ? 'the password has a line break or another control character in it; give it on one line'
+    ? 'the password contains a line break or another control character; enter it on one line'
     : null;
 }
 
-/** `echo` and files end with a line break that is not meant. */
+/** Removes the trailing newline that `echo` and text files add. */
 const oneLine = (given: string): string => given.replace(/\r?\n$/, '');
 
 async function askTwice(terminal: Terminal, prompt: Writable): Promise<Result<string, string>> {
   const first = await askSecretly(terminal, prompt, 'Password: ');
-  if (first === null) return err('no password was given');
-  const second = await askSecretly(terminal, prompt, 'Once more: ');
-  if (second === null) return err('no password was given');
+  if (first === null) return err('no password was entered');
+  const second = await askSecretly(terminal, prompt, 'Repeat password: ');
+  if (second === null) return err('no password was entered');
   return first === second ? ok(first) : err('the passwords do not match; try again');
 }

@@ -1,4 +1,3 @@
-/** Asks at a terminal for what nobody may read over a shoulder. */
 import type { Readable, Writable } from 'node:stream';
 
 export type Terminal = Readable & { setRawMode(raw: boolean): unknown };
@@ -10,10 +9,10 @@ const ENTER = /^[\r\n]$/;
 const RUBOUT = /^[\u007f\b]$/;
 /** Ctrl-U. */
 const LINE_RUBOUT = '\u0015';
-/** Ctrl-C and Ctrl-D, of which the terminal does not make a signal and an end while it is read raw. */
+/** Ctrl-C and Ctrl-D. In raw mode the terminal passes them through instead of generating SIGINT and EOF. */
 const GIVE_UP: readonly string[] = ['\u0003', '\u0004'];
 
-/** The line that is typed, of which nothing is shown; null: it was given up. */
+/** Reads a line without echoing it. Resolves to null if the user cancels. */
 export function askSecretly(terminal: Terminal, prompt: Writable, question: string): Promise<string | null> {
   prompt.write(question);
   terminal.setEncoding('utf8');

@@ -1,4 +1,4 @@
-/** What commands say of names, files and servers that somebody else called: lines of ours, and a terminal obeys nothing in them. */
+/** Untrusted names in command output must not inject lines or terminal escape sequences. */
 import { expect, it } from 'vitest';
 import type { Config } from '../config/config.ts';
 

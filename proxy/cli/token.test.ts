@@ -36,7 +36,10 @@ test('makes a token, lists it and revokes it, and the audit log has both', async
   const made = await run('create', 'prometheus', '--clusters', 'prod', '--expires', '90d');
   expect(made).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/^rollcall_[\w-]{43}\n$/) });
   expect((await run('list')).stdout).toMatch(/^prometheus +viewer +prod +never +2027-03-20 00:00:00 UTC$/m);
-  expect(await run('revoke', 'prometheus')).toMatchObject({ exitCode: 0, stdout: 'prometheus is revoked\n' });
+  expect(await run('revoke', 'prometheus')).toMatchObject({
+    exitCode: 0,
+    stdout: 'prometheus was revoked\n',
+  });
   expect((await run('list')).stdout).not.toContain('prometheus');
   const store = valueOf(await openSqlite(historyFile(dir)));
   const { items } = valueOf(await store.audit({ fromMs: 0, toMs: nowMs + 1, limit: 10 }));
@@ -48,10 +51,10 @@ test('makes a token, lists it and revokes it, and the audit log has both', async
 });
 
 test.each([
-  [['create', 'x', '--role', 'admin'], '--role is viewer or operator'],
+  [['create', 'x', '--role', 'admin'], '--role must be viewer or operator'],
   [['create', 'x', '--clusters', 'nope'], 'There is no cluster "nope". Configured: prod.'],
   [['create', 'x', '--expires', 'soon'], '--expires: "soon" is not a duration'],
-  [['revoke', 'x'], 'there is no token of this name'],
+  [['revoke', 'x'], 'there is no token with this name'],
 ])('%j is refused in one line', async (args, line) => {
   await makeHistory();
   expect(await run(...args)).toMatchObject({

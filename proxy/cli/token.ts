@@ -1,4 +1,7 @@
-/** `rollcall token ...`: the tokens of programs, whether Rollcall runs or not; one that does learns of it within seconds. */
+/**
+ * The `rollcall token` commands manage API tokens directly in the store. A running server picks up changes
+ * within seconds.
+ */
 import { existsSync } from 'node:fs';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
@@ -42,7 +45,7 @@ export async function token(command: TokenCommand, surroundings: Surroundings): 
 async function create({ config, given, now, tokens, store }: Work): Promise<Output> {
   const { role: written = 'viewer', clusters = '', expires } = given.values;
   const role = Role.safeParse(written);
-  if (!role.success) return refused(`--role is ${Role.options.join(' or ')}`);
+  if (!role.success) return refused(`--role must be ${Role.options.join(' or ')}`);
   const lasts =
     expires === undefined ? null : parseDuration(expires, TOKEN_LASTS.shortestMs, TOKEN_LASTS.longestMs);
   if (lasts?.ok === false) return refused(`--expires: ${lasts.what}; ${lasts.remedy}`);
@@ -54,13 +57,17 @@ async function create({ config, given, now, tokens, store }: Work): Promise<Outp
   const made = await tokens.make({ ...draft.value, role: role.data, expiresAtMs }, null);
   if (!made.ok) {
     const { kind } = made.error;
-    if (kind === 'name-taken') return refused('there is a token of this name already; revoke that one first');
+    if (kind === 'name-taken') return refused('a token with this name already exists; revoke it first');
     return refused(kind === 'not-kept' ? made.error.message : 'there are too many tokens; revoke one first');
   }
   const { issued, secret } = made.value;
   await note(store, 'token-made', issued, now());
-  const open = config.access === null ? 'There is no log-in yet, so programs need no token. ' : '';
-  return done(`${secret}\n`, `${open}It is shown this once; send it as "Authorization: Bearer TOKEN".\n`);
+  const open =
+    config.access === null ? 'Login is not configured, so API clients do not need a token yet. ' : '';
+  return done(
+    `${secret}\n`,
+    `${open}The token is shown only once; send it as "Authorization: Bearer TOKEN".\n`,
+  );
 }
 
 async function list({ tokens, now }: Work): Promise<Output> {
@@ -76,14 +83,14 @@ async function list({ tokens, now }: Work): Promise<Output> {
 
 async function revoke({ given, tokens, store, now }: Work): Promise<Output> {
   const found = holding(tokens).find(({ name }) => name === given.operand);
-  if (found === undefined) return refused('there is no token of this name; see rollcall token list');
+  if (found === undefined) return refused('there is no token with this name; see rollcall token list');
   const revoked = await tokens.revoke(found);
   if (!revoked.ok) return failed('the token could not be revoked', revoked.error);
   await note(store, 'token-revoked', found, now());
-  return done(`${found.name} is revoked\n`);
+  return done(`${found.name} was revoked\n`);
 }
 
-/** Those of programs that were not revoked, the newest first. */
+/** API tokens that are not revoked, newest first. */
 const holding = (tokens: Tokens): Issued[] =>
   (tokens.list() ?? []).filter(({ role, revokedAtMs }) => role !== null && revokedAtMs === null);
 

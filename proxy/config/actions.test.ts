@@ -23,17 +23,19 @@ it('has none unless the settings name it', () => {
 it('lets nobody act without log-in from elsewhere', () => {
   const yaml = `listen: 0.0.0.0:8484\n${withActions(`${OWN}\n      withoutLogIn: true`)}`;
   expect(problemsOf(parse(yaml, {}, { insecureListen: true }))).toEqual([
-    expect.stringMatching(/actions\.withoutLogIn: would let everyone act who can reach Rollcall; listen on/),
+    expect.stringMatching(
+      /actions\.withoutLogIn: would let anyone who can reach Rollcall run actions; listen on/,
+    ),
   ]);
 });
 
 it.each([
   [
     '      clientCert: client.crt\n      clientKey: client.key',
-    /^rollcall\.yaml:8: clusters\[0\]\.actions\.clientCert: is the certificate that Rollcall reads with; give actions a certificate of their own/,
+    /^rollcall\.yaml:8: clusters\[0\]\.actions\.clientCert: is the same as the cluster client certificate; create a separate certificate for actions/,
   ],
   ['      clientCert: own.crt', /clusters\[0\]\.actions\.clientKey: is missing/],
-  ['      clientCert: own.crt\n      clientKey: client.key', /actions\.clientKey: does not belong to/],
+  ['      clientCert: own.crt\n      clientKey: client.key', /actions\.clientKey: does not match/],
   [`${OWN}\n      withoutLogIn: maybe`, /actions\.withoutLogIn: "maybe" is neither true nor false/],
 ])('refuses %j in one clear line', (lines, problem) => {
   expect(problemsOf(parse(withActions(lines)))).toEqual([expect.stringMatching(problem)]);

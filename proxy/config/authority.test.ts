@@ -19,15 +19,15 @@ it('is a file and the name that it may vouch for', () => {
 it.each([
   [
     { serverCa: 'serverCa: cluster.crt' },
-    'clusters[0].serverCa: is given without clusters[0].serverName; an authority is trusted only for one name: give both, or neither',
+    'clusters[0].serverCa: is set without clusters[0].serverName; a CA is trusted for one host name only, so set both or neither',
   ],
   [
     { serverCa: 'serverCa: notes.txt', serverName: 'serverName: a.example' },
-    'clusters[0].serverCa: is not a PEM certificate; give the file that starts with -----BEGIN CERTIFICATE-----',
+    'clusters[0].serverCa: is not a PEM certificate; use the file that starts with -----BEGIN CERTIFICATE-----',
   ],
   [
     { serverCa: 'serverCa: cluster.crt', serverName: 'serverName: https://a.example' },
-    `clusters[0].serverName: "https://a.example" is not a host name; give the name that the cluster's certificate is for, such as lxd.example.org`,
+    `clusters[0].serverName: "https://a.example" is not a host name; use the host name in the cluster certificate, such as lxd.example.org`,
   ],
 ])('refuses %o in one clear line', (lines, problem) => {
   expect(problemsOf(parse(fileWith(lines)))).toEqual([expect.stringContaining(problem)]);

@@ -1,8 +1,10 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import type { Findings, Spot } from './problems.ts';
 
-/** Reads a PEM certificate; `null` when it can't be used, and then the findings say why. An expired one can be used:
- *  the page has to say it, as the servers may go on for a while. */
+/**
+ * Parses a PEM certificate, or reports a problem and returns null. Expiry is only a warning: the servers may
+ * keep working for a while, and the UI must be able to show it.
+ */
 export function parseCertificate(
   pem: string,
   spot: Spot,
@@ -14,45 +16,49 @@ export function parseCertificate(
   const [fromMs, untilMs] = [certificate.validFromDate.getTime(), certificate.validToDate.getTime()];
   if (untilMs <= nowMs) findings.warning(spot, `expired on ${toDay(untilMs)}`, 'renew the certificate');
   else if (fromMs > nowMs)
-    findings.warning(spot, `is valid only from ${toDay(fromMs)} on`, "check this machine's clock");
+    findings.warning(spot, `is not valid until ${toDay(fromMs)}`, "check this machine's clock");
   return certificate;
 }
 
-/** Reads a PEM certificate, whenever it is valid; `null` when it is none, and then the findings say why. */
+/** Parses a PEM certificate without checking its validity period, or reports a problem and returns null. */
 export function parsePemCertificate(pem: string, spot: Spot, findings: Findings): X509Certificate | null {
-  // The library takes DER too, which TLS later does not.
+  // X509Certificate also accepts DER, but the TLS layer does not.
   const isPem = pem.includes('-----BEGIN CERTIFICATE-----');
   const certificate = isPem ? attempt(() => new X509Certificate(pem)) : null;
   if (certificate !== null) return certificate;
   const what = pem.includes('PRIVATE KEY-----')
-    ? 'holds a private key, not a certificate'
+    ? 'contains a private key, not a certificate'
     : 'is not a PEM certificate';
-  findings.problem(spot, what, 'give the file that starts with -----BEGIN CERTIFICATE-----');
+  findings.problem(spot, what, 'use the file that starts with -----BEGIN CERTIFICATE-----');
   return null;
 }
 
-/** The SHA-256 of a certificate, as 64 lower-case hexadecimal digits. */
+/** Returns the SHA-256 fingerprint as 64 lowercase hex digits. */
 export function toFingerprint(certificate: X509Certificate): string {
   return certificate.fingerprint256.replaceAll(':', '').toLowerCase();
 }
 
-/** Reads a PEM private key that has no passphrase; `null` when it can't be used, and then the findings say why. */
+/** Parses an unencrypted PEM private key, or reports a problem and returns null. */
 export function parsePrivateKey(pem: string, spot: Spot, findings: Findings): KeyObject | null {
   if (/-----BEGIN ENCRYPTED |^Proc-Type: .*ENCRYPTED/m.test(pem)) {
-    findings.problem(spot, 'is a key with a passphrase', 'decrypt it: openssl pkey -in OLD.key -out NEW.key');
+    findings.problem(
+      spot,
+      'is encrypted with a passphrase',
+      'decrypt it: openssl pkey -in OLD.key -out NEW.key',
+    );
     return null;
   }
   const key = attempt(() => createPrivateKey(pem));
   if (key === null) {
     const what = pem.includes('BEGIN CERTIFICATE-----')
-      ? 'holds a certificate, not a key'
+      ? 'contains a certificate, not a key'
       : 'is not a PEM private key';
-    findings.problem(spot, what, 'give the file that starts with -----BEGIN PRIVATE KEY-----');
+    findings.problem(spot, what, 'use the file that starts with -----BEGIN PRIVATE KEY-----');
   }
   return key;
 }
 
-/** The day of a moment, UTC: `2026-11-23`. */
+/** Formats a timestamp as a UTC date, such as `2026-11-23`. */
 export function toDay(atMs: number): string {
   return new Date(atMs).toISOString().slice(0, 10);
 }

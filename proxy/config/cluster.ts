@@ -26,7 +26,7 @@ export type WrittenCluster = Section<NonNullable<Settings['clusters']>[number]>;
 
 type Around = { files: Files; nowMs: number };
 
-/** Examines everything about one cluster; `null` when it can't be used, and then the findings say why. */
+/** Validates one cluster. Reports the problems and returns null if it is invalid. */
 export function readCluster(written: WrittenCluster, around: Around): ClusterConfig | null {
   const { problems } = written.findings;
   const before = problems.length;
@@ -64,7 +64,7 @@ function filesOf(written: WrittenCluster): ClusterFiles {
   return { clientCert: pathOf('clientCert'), clientKey: pathOf('clientKey'), serverCert };
 }
 
-/** Where each member is asked, by name; undefined: the settings don't say. */
+/** Returns the endpoint overrides by member name, or undefined if none are configured. */
 function readMembers(written: WrittenCluster): Record<string, string> | undefined {
   const members = written.section('members');
   if (members === undefined) return undefined;
@@ -76,13 +76,12 @@ function readMembers(written: WrittenCluster): Record<string, string> | undefine
     if (other === undefined) names.set(endpoint, name);
     else {
       const what = `${quote(endpoint)} is already the address of ${quote(other)}`;
-      members.problem(what, 'give each member an address of its own', name);
+      members.problem(what, 'give each member a unique address', name);
     }
   }
   return Object.fromEntries([...names].map(([endpoint, name]) => [name, endpoint]));
 }
 
-/** By name; undefined: the cluster has none. */
 function readLabels(written: WrittenCluster): Record<string, string> | undefined {
   const labels = written.section('labels');
   if (labels === undefined) return undefined;
@@ -96,10 +95,9 @@ function readLabels(written: WrittenCluster): Record<string, string> | undefined
   );
 }
 
-/** Who else may read the key of a client certificate: nobody. */
+/** No group or other permission bits are allowed on a client key. */
 const OWNER_ALONE = 0;
 
-/** Settings that name both files. */
 type PairSettings = { clientCert: string; clientKey: string };
 
 function readClientPair<Shape extends PairSettings>(
@@ -116,13 +114,16 @@ function readClientPair<Shape extends PairSettings>(
   if (certificate === null || key === null) return null;
   const { pem: clientCertPem, parsed } = certificate;
   if (!parsed.checkPrivateKey(key)) {
-    const remedy = 'give the key that was made together with clientCert';
-    written.problem('does not belong to the client certificate', remedy, 'clientKey');
+    const remedy = 'use the key that was generated with clientCert';
+    written.problem('does not match the client certificate', remedy, 'clientKey');
   }
   return { clientCertPem, clientKeyPem, clientCertNotAfterMs: parsed.validToDate.getTime() };
 }
 
-/** Whom Rollcall acts as. What reads day and night must not be able to change anything, so the two are never the same. */
+/**
+ * Reads the actions certificate. It must differ from the polling certificate, which is in constant use and
+ * should be read-only.
+ */
 function readActions(
   written: WrittenCluster,
   reading: ClientPair | null,
@@ -133,8 +134,8 @@ function readActions(
   const withoutLogIn = actions?.read('withoutLogIn', parseYesOrNo) ?? false;
   if (actions === undefined || pair === null) return undefined;
   if (reading !== null && isSameCertificate(pair, reading)) {
-    const remedy = 'give actions a certificate of their own: rollcall enroll --actions TOKEN --name NAME';
-    actions.problem('is the certificate that Rollcall reads with', remedy, 'clientCert');
+    const remedy = 'create a separate certificate for actions: rollcall enroll --actions TOKEN --name NAME';
+    actions.problem('is the same as the cluster client certificate', remedy, 'clientCert');
   }
   return { ...pair, withoutLogIn };
 }
@@ -149,10 +150,10 @@ function readServerPin(
   const [certKey, fingerprintKey] = [written.spot('serverCert').key, written.spot('serverFingerprint').key];
   const [hasCert, hasFingerprint] = [written.has('serverCert'), written.has('serverFingerprint')];
   if (hasCert && hasFingerprint) {
-    written.problem(`is given together with ${certKey}`, 'keep one of the two', 'serverFingerprint');
+    written.problem(`is set together with ${certKey}`, 'keep one of the two', 'serverFingerprint');
   } else if (!hasCert && !hasFingerprint) {
-    const remedy = "give the cluster's certificate (cluster.crt) or its SHA-256 fingerprint";
-    written.problem(`neither ${certKey} nor ${fingerprintKey} is given`, remedy);
+    const remedy = 'specify the cluster certificate (cluster.crt) or its SHA-256 fingerprint';
+    written.problem(`neither ${certKey} nor ${fingerprintKey} is set`, remedy);
   }
   if (hasCert) {
     const parsed = readCertificate(written, 'serverCert', around)?.parsed;
@@ -163,14 +164,14 @@ function readServerPin(
   return serverFingerprint === undefined ? null : { serverFingerprint, serverCertNotAfterMs: null };
 }
 
-/** The authority that may vouch for another certificate than the pinned one, as after a renewal by ACME. */
+/** Reads the CA that may sign a replacement for the pinned certificate, for example after an ACME renewal. */
 function readAuthority(written: WrittenCluster, around: Around): ClusterConfig['authority'] {
   const given = (['serverCa', 'serverName'] as const).filter((key) => written.has(key));
   if (given[0] === undefined) return undefined;
   if (given.length === 1) {
     const missing = given[0] === 'serverCa' ? 'serverName' : 'serverCa';
-    const remedy = 'an authority is trusted only for one name: give both, or neither';
-    written.problem(`is given without ${written.spot(missing).key}`, remedy, given[0]);
+    const remedy = 'a CA is trusted for one host name only, so set both or neither';
+    written.problem(`is set without ${written.spot(missing).key}`, remedy, given[0]);
     return undefined;
   }
   const name = written.read('serverName', parseServerName);
@@ -180,11 +181,14 @@ function readAuthority(written: WrittenCluster, around: Around): ClusterConfig['
 
 const parseServerName = (text: string): Parsed<string> => {
   const name: Parsed<string> = isIP(text) === 0 ? parseHostName(text) : { ok: true, value: text };
-  const remedy = "give the name that the cluster's certificate is for, such as lxd.example.org";
+  const remedy = 'use the host name in the cluster certificate, such as lxd.example.org';
   return name.ok ? name : wrong(name.what, remedy);
 };
 
-/** The certificate in the file that a setting names; `null` when there is none, and then the findings say why. */
+/**
+ * Reads the certificate file that `key` points to. Returns null if it is unset or invalid, and reports the
+ * latter.
+ */
 function readCertificate<Shape>(
   written: Section<Shape>,
   key: keyof Shape & ('clientCert' | 'serverCert' | 'serverCa'),

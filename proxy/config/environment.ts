@@ -4,7 +4,10 @@ import type { Place } from './section.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Which variable holds which setting, of those that a file can have, too. It can describe one cluster. Maps are for the file alone. */
+/**
+ * Maps configuration paths to environment variables. The environment can define one cluster. Map values can
+ * be set only in the file.
+ */
 const VARIABLES: ReadonlyMap<string, string> = new Map([
   ['clusters.0.name', 'LXD_CLUSTER_NAME'],
   ['clusters.0.endpoints', 'LXD_ENDPOINTS'],
@@ -25,19 +28,20 @@ const VARIABLES: ReadonlyMap<string, string> = new Map([
 const LISTS: readonly string[] = ['LXD_ENDPOINTS', 'ROLLCALL_HOSTS'];
 const KNOWN = [...VARIABLES.values(), 'ROLLCALL_OIDC_CLIENT_SECRET', 'ROLLCALL_LOG_LEVEL'];
 
-/** A variable as a place that problems point at. */
 export const variable = (name: string): Spot => ({ where: 'environment', key: name });
 
-/** Whether any setting is given in the environment. */
 export const isUsed = (env: Environment): boolean => KNOWN.some((name) => read(env, name) !== undefined);
 
-/** The variable's text as it is; `undefined` when it is unset or blank (`LXD_CLIENT_CERT= npm start` is no setting). */
+/**
+ * Returns the trimmed value, or undefined if the variable is unset or blank (as in `LXD_CLIENT_CERT= npm
+ * start`).
+ */
 export function readExactly(env: Environment, name: string): string | undefined {
   const text = env[name]?.trim();
   return text === '' ? undefined : text;
 }
 
-/** The same without the quotes around it, which a shell takes off and `docker run --env-file` does not. */
+/** Like `readExactly`, but strips surrounding quotes, which `docker run --env-file` leaves in place. */
 export function read(env: Environment, name: string): string | undefined {
   const text = readExactly(env, name)
     ?.replace(/^(["'])(.*)\1$/, '$2')
@@ -45,42 +49,42 @@ export function read(env: Environment, name: string): string | undefined {
   return text === '' ? undefined : text;
 }
 
-/** The settings in the environment, by the same paths as in a file. */
+/** Exposes the environment under the same paths as the configuration file. */
 export const placeOf = (env: Environment, directory: string): Place => ({
   from: 'environment',
   directory,
   value(path) {
     const name = VARIABLES.get(path.join('.')) ?? '';
     if (name === 'LXD_CLUSTER_NAME') return read(env, name) ?? 'lxd';
-    // With commas or blanks between them; an empty place is nothing.
+    // Items are separated by commas or whitespace. Empty items are ignored.
     return LISTS.includes(name) ? (read(env, name)?.match(/[^\s,]+/g) ?? undefined) : read(env, name);
   },
-  // Of a list it is the same for all entries; a cluster as a whole is named by what it lacks.
+  // A list item maps to the list's variable. An error about the whole cluster means a missing pin, so it maps
+  // to LXD_SERVER_CERT.
   spot: (path) =>
     variable(
       VARIABLES.get(path.join('.')) ?? VARIABLES.get(path.slice(0, -1).join('.')) ?? 'LXD_SERVER_CERT',
     ),
 });
 
-/** The variables in use that describe a cluster, as written to the operator. */
+/** Names of the cluster variables that are set. */
 export const clusterVariablesIn = (env: Environment): string[] =>
   KNOWN.filter((name) => name.startsWith('LXD_') && read(env, name) !== undefined);
 
-/** Reports what the environment's cluster lacks. */
 export function reportMissing(env: Environment, findings: Findings): void {
   const others = clusterVariablesIn(env).join(', ');
   for (const name of ['LXD_ENDPOINTS', 'LXD_CLIENT_CERT', 'LXD_CLIENT_KEY']) {
     if (read(env, name) !== undefined) continue;
-    findings.problem(variable(name), `is not set although ${others} is`, 'set it, or unset the others');
+    findings.problem(variable(name), `is required with ${others}`, 'set it, or unset the others');
   }
 }
 
-/** Reports variables that look like one of ours misspelt: without that, a typing error would start the demo. */
+/** Reports likely misspellings of known variables. Otherwise a typo would silently start the demo. */
 export function reportMisspelt(env: Environment, findings: Findings): void {
   for (const name of Object.keys(env)) {
     if (!/^(LXD|ROLLCALL)_/.test(name) || KNOWN.includes(name) || read(env, name) === undefined) continue;
     const meant = suggest(name, KNOWN);
     if (meant === undefined || read(env, meant) !== undefined) continue;
-    findings.problem(variable(name), `there is no such setting as ${quote(name)}`, `did you mean ${meant}?`);
+    findings.problem(variable(name), `unknown variable ${quote(name)}`, `did you mean ${meant}?`);
   }
 }

@@ -7,7 +7,6 @@ import { suggest } from '../domain/suggest.ts';
 const text = z.string().trim().min(1);
 const texts = z.array(text).min(1);
 
-/** Whom Rollcall acts as. */
 const ActionsSettings = z.strictObject({ clientCert: text, clientKey: text, withoutLogIn: text.optional() });
 
 const ClusterSettings = z.strictObject({
@@ -106,17 +105,16 @@ const Settings = z.strictObject({
   history: HistorySettings.optional(),
 });
 
-/** What a file may hold. */
 export type Settings = z.infer<typeof Settings>;
 
-/** Reports every unknown, missing and misshapen setting. */
+/** Reports unknown keys, missing keys and values of the wrong type. */
 export function reportShape(file: SettingsFile, findings: Findings): void {
   if (file.data === null) {
-    findings.problem(file.spot([]), 'the file is empty', 'name the clusters in it, or remove the file');
+    findings.problem(file.spot([]), 'the file is empty', 'add clusters to it, or remove the file');
     return;
   }
   const issues = Settings.safeParse(file.data).error?.issues ?? [];
-  // Of a value of the wrong kind zod may also say that it is too short.
+  // Report only the first issue per path: zod may also call a value of the wrong type too short.
   const firstOf = new Map(issues.toReversed().map((issue) => [JSON.stringify(issue.path), issue]));
   for (const issue of issues) {
     if (firstOf.get(JSON.stringify(issue.path)) === issue) reportIssue(issue, file, findings);
@@ -129,7 +127,7 @@ function reportIssue(issue: z.core.$ZodIssue, file: SettingsFile, findings: Find
       const known = keysAt(issue.path);
       const meant = suggest(key, known);
       const remedy = meant === undefined ? `use ${known.join(', ')}` : `did you mean ${meant}?`;
-      findings.problem(file.spot([...issue.path, key]), 'there is no such setting', remedy);
+      findings.problem(file.spot([...issue.path, key]), 'unknown option', remedy);
     }
     return;
   }
@@ -143,10 +141,10 @@ function reportIssue(issue: z.core.$ZodIssue, file: SettingsFile, findings: Find
   const value = file.value(issue.path);
   const due = issue.code === 'invalid_type' ? (DUE.get(issue.expected) ?? A_MAP) : A_MAP;
   if (value === undefined) findings.problem(spot, 'is missing', `add ${due}`);
-  else findings.problem(spot, `is ${describe(value)}`, `write ${due}`);
+  else findings.problem(spot, `is ${describe(value)}`, `use ${due}`);
 }
 
-const NO_CLUSTER = 'name a cluster, or remove the line for the demo';
+const NO_CLUSTER = 'add a cluster, or remove the line to run the demo';
 const NO_ENDPOINT = 'list at least one member, such as https://10.0.0.1:8443';
 const EMPTY_LISTS = new Map([
   ['clusters', NO_CLUSTER],
@@ -159,7 +157,7 @@ const EMPTY_LISTS = new Map([
     (key) => [key, 'list a name, or remove the line'] as const,
   ),
   ['scopes', 'list openid, or remove the line'],
-  ['trustedProxies', 'list an address or a net, such as 127.0.0.1, or remove the line'],
+  ['trustedProxies', 'list an IP address or CIDR range, such as 127.0.0.1, or remove the line'],
 ]);
 
 const A_MAP = 'a map (lines of "key: value")';
@@ -173,7 +171,7 @@ function describe(value: unknown): string {
   return Array.isArray(value) ? 'a list' : 'a map';
 }
 
-/** What may stand in the map at a path. */
+/** Returns the keys that are allowed in the map at `path`. */
 function keysAt(path: SettingPath): string[] {
   const schema = path.reduce<z.core.$ZodType | undefined>((at, step) => {
     const within = at instanceof z.ZodOptional ? at.unwrap() : at;

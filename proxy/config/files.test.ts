@@ -1,4 +1,4 @@
-// Settings, certificates and keys as people save them: what is read is what clean files would give.
+// Files with unusual encodings and formatting must parse the same as clean files.
 import { rmSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -55,7 +55,7 @@ it('warns of letters of an old Windows code page, by which nothing else goes wro
     warnings: [
       {
         where: `rollcall.yaml:${line}`,
-        what: 'has a letter that is not UTF-8, shown as \ufffd',
+        what: 'contains a character that is not valid UTF-8, shown as \ufffd',
         remedy: 'save the file as UTF-8',
       },
     ],
@@ -89,6 +89,6 @@ it.each(['rollcall.yml', 'rollcall.yaml.txt'])('says that %s is not read', async
   expect(result).toMatchObject({
     ok: true,
     config: { clusters: [] },
-    warnings: [{ where: name, what: expect.stringContaining('looked for in rollcall.yaml') }],
+    warnings: [{ where: name, what: expect.stringContaining('read from rollcall.yaml') }],
   });
 });

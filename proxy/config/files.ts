@@ -2,38 +2,39 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type Findings, quote, type Spot } from './problems.ts';
 
-/** The file system as far as the configuration needs it, so that tests need none. */
+/** The file system operations that configuration parsing needs. Tests use an in-memory version. */
 export type Files = {
-  /** The file's text. @throws an error with a `code` such as ENOENT. */
+  /** @throws An error with a `code`, such as ENOENT. */
   read(path: string): string;
-  /** Permission bits; `null` where the system has none. @throws like `read`. */
+  /** Returns the permission bits, or null on Windows. Throws like `read`. */
   mode(path: string): number | null;
 };
 
-/** The machine's own file system. */
 export const systemFiles: Files = {
   read: (path) => decodeText(readFileSync(path)),
   mode: (path) => (process.platform === 'win32' ? null : statSync(path).mode),
 };
 
 /**
- * Text files as editors and shells save them: PowerShell's `>` writes UTF-16, Windows marks UTF-8 with a byte-order mark, and
- * some editors still end lines as old Macs did.
+ * Decodes UTF-8 with or without a BOM and UTF-16 (written by PowerShell's `>`), and converts classic Mac line
+ * endings.
  */
 export function decodeText(bytes: Uint8Array): string {
-  // The decoder takes the mark away.
+  // TextDecoder strips the BOM.
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 }
 
-/** Without a mark UTF-16 shows by the empty half of its first character: settings and certificates begin with a plain one. */
+/**
+ * Without a BOM, a zero byte in the first character indicates UTF-16, because configuration and PEM files
+ * start with ASCII.
+ */
 function encodingOf([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
   return 'utf-8';
 }
 
-/** A file's text, or why it can't be read, in words. */
 export function readText(
   files: Files,
   path: string,
@@ -43,17 +44,17 @@ export function readText(
     return { ok: true, text: files.read(path) };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';
-    const what = `can't read ${quote(shown)}: ${reasonOf(code, shown)}`;
+    const what = `cannot read ${quote(shown)}: ${reasonOf(code, shown)}`;
     return { ok: false, what, missing: code === 'ENOENT' };
   }
 }
 
-/** What a shell puts in the place of these, it does not where the path stands in a file, or between quotes. */
+/** Shell expansions, which are not applied to a path that is quoted or written in a file. */
 const FOR_A_SHELL = /^~|\$\{?\w|%\w+%/;
 
 const reasonOf = (code: string, path: string): string =>
   code === 'ENOENT' && FOR_A_SHELL.test(path)
-    ? `no such file, for ${FOR_A_SHELL.exec(path)?.[0] === '~' ? '~' : 'a variable'} is not replaced here: write the whole path`
+    ? `no such file, because ${FOR_A_SHELL.exec(path)?.[0] === '~' ? '~' : 'a variable'} is not expanded here: use the full path`
     : (REASONS[code] ?? code);
 
 const REASONS: Record<string, string> = {
@@ -66,32 +67,34 @@ const REASONS: Record<string, string> = {
   ERR_INVALID_ARG_VALUE: 'not a path',
 };
 
-/** A path as it was written, and where. */
 export type WrittenPath = {
   path: string;
-  /** A relative path starts here. */
+  /** Base directory for a relative path. */
   directory: string;
   spot: Spot;
 };
 
-/** The text of the file; `null` when there is none, and then the findings say why. */
+/** Returns the file's content, or reports a problem and returns null. */
 export function readPemFile(
   { path, directory, spot }: WrittenPath,
   files: Files,
   findings: Findings,
 ): string | null {
   const file = readText(files, resolve(directory, path), path);
-  // Cut out of a settings file or a page, its lines may be indented.
+  // PEM text that was copied from a YAML file or a web page may be indented.
   if (file.ok) return file.text.replaceAll(/^[^\S\r\n]+/gm, '');
-  const what = path.includes('-----') ? 'holds a PEM text' : file.what;
-  findings.problem(spot, what, `give the path of a PEM file, relative to ${directory}`);
+  const what = path.includes('-----') ? 'contains PEM text instead of a path' : file.what;
+  findings.problem(spot, what, `use the path of a PEM file, relative to ${directory}`);
   return null;
 }
 
-/** A group may read a secret, as that of the process. */
+/** A secret may be group-readable, so that the process can read it through its group. */
 const OWNER_AND_GROUP = 0o040;
 
-/** The text of a file that holds a secret; `null` when there is none, and then the findings say why. `thing`: what is in it. */
+/**
+ * Returns the content of a secret file, or reports a problem and returns null. `thing` names the content in
+ * the message.
+ */
 export function readSecretFile(
   written: WrittenPath,
   thing: 'password' | 'secret',
@@ -107,12 +110,12 @@ export function readSecretFile(
   findings.problem(
     spot,
     file.what,
-    `give the path of a file with the ${thing} in it, relative to ${directory}`,
+    `use the path of a file that contains the ${thing}, relative to ${directory}`,
   );
   return null;
 }
 
-/** Null also where the file was taken away since it was read: whoever reads it next finds that it is missing. */
+/** Also returns null if the file was deleted after it was read. The next read reports that. */
 function modeOf(files: Files, path: string): number | null {
   try {
     return files.mode(path);
@@ -121,7 +124,7 @@ function modeOf(files: Files, path: string): number | null {
   }
 }
 
-/** Warns when more than `allowed` (permission bits) can get at the file of a key, or of another secret. */
+/** Warns if a key or secret file has group or other permission bits beyond `allowed`. */
 export function warnOfOpenKey(
   { path, directory, spot }: WrittenPath,
   allowed: number,

@@ -11,14 +11,14 @@ const LONGEST_MS = 3650 * DAY_MS;
 const LEAST_BYTES = 64 * 10 ** 6;
 const MOST_BYTES = 16 * 2 ** 40;
 
-/** From fine to coarse: what a finer one has let go, the next must still have. */
+/** Ordered from finest to coarsest. Each tier must be retained at least as long as the previous one. */
 const TIERS = [
   { key: 'raw', field: 'rawMs' },
   { key: 'minutes', field: 'minuteMs' },
   { key: 'quarters', field: 'quarterMs' },
 ] as const;
 
-/** How long the past is kept; what is not written, or wrong, is as by default. */
+/** Missing or invalid values fall back to the defaults. */
 export function readRetention(history: Section<NonNullable<Settings['history']>>): Retention {
   const keep = history.section('keep');
   const read = (key: 'changes' | (typeof TIERS)[number]['key']) =>
@@ -35,12 +35,12 @@ export function readRetention(history: Section<NonNullable<Settings['history']>>
   for (const [index, tier] of TIERS.entries()) {
     const finer = TIERS[index - 1];
     if (finer === undefined || retention[finer.field] <= retention[tier.field]) continue;
-    // The line at fault is the one that was written.
+    // Report the error on the key that the user set.
     const isWritten = keep?.has(tier.key) === true;
     const [at, other] = isWritten ? [tier, finer] : [finer, tier];
     const relation = isWritten ? 'shorter' : 'longer';
     const what = `${quote(formatDuration(retention[at.field]))} is ${relation} than ${other.key}, which is ${formatDuration(retention[other.field])}`;
-    keep?.problem(what, 'choose so that raw <= minutes <= quarters', at.key);
+    keep?.problem(what, 'choose values so that raw <= minutes <= quarters', at.key);
   }
   return retention;
 }

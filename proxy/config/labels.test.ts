@@ -15,11 +15,14 @@ it('does without', () => {
 });
 
 it.each([
-  ['vienna', /^rollcall\.yaml:7: clusters\[0\]\.labels: is the single value "vienna"; write a map/],
-  ['{ site: [a, b] }', /clusters\[0\]\.labels\.site: is a list; write a single value/],
+  ['vienna', /^rollcall\.yaml:7: clusters\[0\]\.labels: is the single value "vienna"; use a map/],
+  ['{ site: [a, b] }', /clusters\[0\]\.labels\.site: is a list; use a single value/],
   ['{ site: }', /clusters\[0\]\.labels\.site: is empty/],
-  ['{ site: "--" }', /labels\.site: "--" can't be a label; use 1 to 63 characters/],
-  ['{ "the site": vienna }', /labels\."the site": "the site" can't be a label's name; use 1 to 63 letters/],
+  ['{ site: "--" }', /labels\.site: "--" is not valid as a label; use 1 to 63 characters/],
+  [
+    '{ "the site": vienna }',
+    /labels\."the site": "the site" is not valid as a label name; use 1 to 63 letters/,
+  ],
 ])('refuses %s in one clear line', (text, problem) => {
   expect(problemsOf(parse(withLabels(text)))).toEqual([expect.stringMatching(problem)]);
 });

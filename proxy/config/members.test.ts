@@ -15,13 +15,13 @@ it('says where members are asked, by name', () => {
 it.each([
   [
     '      node-1: 10.0.0.1',
-    /^rollcall\.yaml:8: clusters\[0\]\.members\."node-1": "10\.0\.0\.1" is not a https URL/,
+    /^rollcall\.yaml:8: clusters\[0\]\.members\."node-1": "10\.0\.0\.1" is not an https URL/,
   ],
-  ['      node-1: [a, b]', /clusters\[0\]\.members\."node-1": is a list; write a single value/],
-  ['      - https://10.0.0.1', /clusters\[0\]\.members: is a list; write a map/],
+  ['      node-1: [a, b]', /clusters\[0\]\.members\."node-1": is a list; use a single value/],
+  ['      - https://10.0.0.1', /clusters\[0\]\.members: is a list; use a map/],
   [
     '      node-1: https://10.0.0.1\n      node-2: https://10.0.0.1:8443',
-    /members\."node-2": "https:\/\/10\.0\.0\.1:8443" is already the address of "node-1"; give each member an address of its own/,
+    /members\."node-2": "https:\/\/10\.0\.0\.1:8443" is already the address of "node-1"; give each member a unique address/,
   ],
 ])('refuses %j in one clear line', (lines, problem) => {
   expect(problemsOf(parse(withMembers(lines)))).toEqual([expect.stringMatching(problem)]);

@@ -159,14 +159,14 @@ describe('good settings', () => {
       config: { hosts: ['wall.example.org', 'board', 'localhost'] },
     });
     expect(problemsOf(parse(null, { ROLLCALL_HOSTS: 'https://board:80,*' }))).toEqual([
-      expect.stringMatching(/^environment: ROLLCALL_HOSTS: "https:\/\/board:80" is not a host name; give /),
-      expect.stringMatching(/^environment: ROLLCALL_HOSTS: "\*" is not a host name; give /),
+      expect.stringMatching(/^environment: ROLLCALL_HOSTS: "https:\/\/board:80" is not a host name; use /),
+      expect.stringMatching(/^environment: ROLLCALL_HOSTS: "\*" is not a host name; use /),
     ]);
     expect(problemsOf(parse(`hosts: []\n${fileWith()}`))).toEqual([
       'rollcall.yaml:1: hosts: is an empty list; list a name, such as rollcall.example.org, or remove the line',
     ]);
     expect(problemsOf(parse(`hosts: board\n${fileWith()}`))).toEqual([
-      'rollcall.yaml:1: hosts: is the single value "board"; write a list (lines that start with "- ")',
+      'rollcall.yaml:1: hosts: is the single value "board"; use a list (lines that start with "- ")',
     ]);
   });
 
@@ -289,12 +289,12 @@ describe('warnings', () => {
     [
       'a server certificate from the future',
       parse(null, { ...GOOD_ENVIRONMENT, LXD_SERVER_CERT: 'early.crt' }),
-      "environment: LXD_SERVER_CERT: is valid only from 2036-01-01 on; check this machine's clock",
+      "environment: LXD_SERVER_CERT: is not valid until 2036-01-01; check this machine's clock",
     ],
     [
       'an address open to others, insisted upon',
       parse(null, { ROLLCALL_LISTEN: '0.0.0.0:80' }, { insecureListen: true }),
-      'environment: ROLLCALL_LISTEN: INSECURE: "0.0.0.0:80" is open to other machines, without log-in; everyone who can reach this address sees everything',
+      'environment: ROLLCALL_LISTEN: INSECURE: "0.0.0.0:80" is open to other machines, without login; anyone who can reach this address can see all data',
     ],
   ])('%s', (_title, result, line) => {
     expect(result.ok).toBe(true);

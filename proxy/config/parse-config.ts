@@ -28,7 +28,6 @@ import {
 
 export type ConfigSources = {
   env: environment.Environment;
-  /** Of the command line: `--config FILE`, `--insecure-listen`. */
   flags: { config?: string | undefined; insecureListen?: boolean | undefined };
   cwd: string;
   files: Files;
@@ -41,23 +40,27 @@ export type ConfigResult =
       ok: false;
       problems: Problem[];
       warnings: Problem[];
-      /** What could be made of them, with defaults and without the clusters at fault: to be examined, never to be run on. */
+      /**
+       * The partial configuration, with defaults for invalid values and without invalid clusters. Use it only
+       * for diagnostics.
+       */
       remains: Config;
     };
 
-/** In the working directory. */
+/** Relative to the working directory. */
 export const DEFAULT_FILE = 'rollcall.yaml';
 const DEFAULT_LISTEN: ListenAddress = { host: LOOPBACK, port: 8484 };
 const DEFAULT_INTERVAL_MS = 2_000;
 const SHORTEST_INTERVAL_MS = 500;
 const LONGEST_INTERVAL_MS = 300_000;
 
-/** The settings in a file that was found. */
 type Source = { settings: Section<Settings>; shown: string; path: string };
 
-/** Turns the environment, the settings file and the command line into the configuration, or into every problem with
- *  them. The environment wins over the file for `listen`, `hosts`, `tls`, `data` and `store`; clusters come from one of the two, never both:
- *  a merged list would hide which one is in effect. */
+/**
+ * Builds the configuration from the environment, the file and the command line, or returns all problems. The
+ * environment overrides the file for `listen`, `hosts`, `tls`, `data` and `store`. Clusters must come from
+ * only one of the two, because a merged list would hide which definition applies.
+ */
 export function parseConfig(sources: ConfigSources): ConfigResult {
   const { env, cwd, files, flags } = sources;
   const findings = new Findings();
@@ -67,7 +70,7 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
   const isUnread = source === null && findings.problems.length > before;
   const inEnvironment = environment.placeOf(env, cwd);
   const own = new Section<Settings>(inEnvironment, findings);
-  // Without a file, what is looked for in it is not there.
+  // Without a file, use the environment section, in which file-only keys are unset.
   const file = source?.settings ?? own;
   const winning = (key: 'listen' | 'hosts' | 'data') => (own.has(key) ? own : file);
 
@@ -79,7 +82,7 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
   const publicUrl = file.read('publicUrl', parsePublicUrl) ?? null;
   const keys = clusters.map(({ key }) => key);
   const access = readAccess(file, sources, publicUrl, keys);
-  // A file that can't be read may well name a provider, and what is wrong with a provider was said.
+  // Skip the warning if an unreadable file might configure OIDC, or if an OIDC error was already reported.
   const mayHaveProvider = isUnread || file.section('access')?.has('oidc') === true;
   if (!mayHaveProvider) warnOfUnusedSecret(env, findings);
   const tls = readTls(new Section(inEnvironment, findings, ['tls']), file.section('tls'), sources);
@@ -103,7 +106,8 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
   const history = file.section('history');
   const config: Config = {
     listen,
-    // Nobody else can have a browser accept the certificate for its names, so these need not be given again.
+    // The names in the certificate are allowed implicitly, because no other site can present a valid
+    // certificate for them.
     hosts: [...new Set([...hosts, ...(tls?.pair.names ?? []), ...nameOf(listen.host)])],
     tls,
     publicUrl,
@@ -140,7 +144,7 @@ function readSource({ flags, cwd, files }: ConfigSources, findings: Findings): S
     }
     const spot =
       flags.config === undefined ? { where: shown, key: '' } : { where: 'command line', key: '--config' };
-    findings.problem(spot, text.what, 'give the path of a readable settings file');
+    findings.problem(spot, text.what, 'use the path of a readable configuration file');
     return null;
   }
   const file = parseSettingsFile(text.text, { name: shown, directory: dirname(path) }, findings);
@@ -149,13 +153,13 @@ function readSource({ flags, cwd, files }: ConfigSources, findings: Findings): S
   return { settings: new Section(file, findings), shown, path };
 }
 
-/** Names that editors and habits give the file; without a word of it there would be the demo. */
+/** Common misnamings of the file. Without a warning, the demo would start with no explanation. */
 const OTHER_NAMES = ['rollcall.yml', 'rollcall.yaml.txt'];
 
 function warnOfOtherName(cwd: string, files: Files, findings: Findings): void {
   const found = OTHER_NAMES.find((name) => readText(files, resolve(cwd, name), name).ok);
   if (found === undefined) return;
-  const what = `is not read: the settings are looked for in ${DEFAULT_FILE}`;
+  const what = `is ignored: the configuration is read from ${DEFAULT_FILE}`;
   findings.warning({ where: found, key: '' }, what, `rename it, or start Rollcall with --config ${found}`);
 }
 
@@ -170,7 +174,7 @@ function readClusters(
     environment.reportMissing(env, findings);
     if (source !== null && written.length > 0) {
       const remedy = `unset ${variables}, or remove clusters from ${source.shown}`;
-      source.settings.problem('clusters are given here and in the environment', remedy, 'clusters');
+      source.settings.problem('clusters are defined both here and in the environment', remedy, 'clusters');
     }
     written.unshift(new Section(environment.placeOf(env, cwd), findings, ['clusters', 0]));
   }
@@ -187,9 +191,9 @@ function reportSameNames(clusters: readonly WrittenCluster[]): void {
     const id = cluster.text('id') ?? idFromName(name);
     const other = byId.get(id);
     if (names.has(name))
-      cluster.problem(`${quote(name)} is the name of an earlier cluster too`, 'rename one of them', 'name');
+      cluster.problem(`${quote(name)} is already the name of another cluster`, 'rename one of them', 'name');
     else if (other !== undefined) {
-      const what = `${quote(id)} stands for ${quote(name)} in addresses, and for ${quote(other)} already`;
+      const what = `${quote(id)} is the id of both ${quote(name)} and ${quote(other)}`;
       cluster.problem(what, 'give one of them another id', 'id');
     }
     names.add(name);
@@ -197,19 +201,21 @@ function reportSameNames(clusters: readonly WrittenCluster[]): void {
   }
 }
 
-/** `isAlone`: only this machine can reach Rollcall. */
+/** Rejects `withoutLogIn` unless Rollcall is reachable only from this machine. */
 function refuseOpenActions(source: Source | null, isAlone: boolean): void {
   if (isAlone) return;
   for (const cluster of source?.settings.sections('clusters') ?? []) {
     const actions = cluster.section('actions');
     if (actions?.text('withoutLogIn') !== 'true') continue;
     const remedy = `listen on ${LOOPBACK} without publicUrl, or set access and remove this line`;
-    actions.problem('would let everyone act who can reach Rollcall', remedy, 'withoutLogIn');
+    actions.problem('would let anyone who can reach Rollcall run actions', remedy, 'withoutLogIn');
   }
 }
 
-/** `access`: whether the settings have people log in. `encrypted`: whether browsers speak https, to us or to what is in front.
- *  `insecure`: the operator insists. */
+/**
+ * `access` is true if login is configured, `encrypted` if browsers use HTTPS (directly or through a reverse
+ * proxy), and `insecure` if --insecure-listen was passed.
+ */
 type Front = { access: boolean; encrypted: boolean; insecure: boolean };
 
 function readListen(settings: Section<Settings>, { access, encrypted, insecure }: Front): ListenAddress {
@@ -219,14 +225,13 @@ function readListen(settings: Section<Settings>, { access, encrypted, insecure }
   const warn = (what: string, remedy: string) =>
     settings.findings.warning(settings.spot('listen'), what, remedy);
   if (access) {
-    const remedy =
-      'give it a certificate with tls, or put a reverse proxy that speaks https in front and name it in publicUrl';
-    warn(`${open}, and speaks http: passwords go over the network for all to read`, remedy);
+    const remedy = 'set tls, or use an HTTPS reverse proxy and set publicUrl';
+    warn(`${open} over HTTP, so passwords are sent unencrypted`, remedy);
   } else if (insecure) {
-    warn(`INSECURE: ${open}, without log-in`, 'everyone who can reach this address sees everything');
+    warn(`INSECURE: ${open}, without login`, 'anyone who can reach this address can see all data');
   } else {
-    const remedy = `listen on ${LOOPBACK}, set access, or insist with --insecure-listen`;
-    settings.problem(`${open}, without log-in`, remedy, 'listen');
+    const remedy = `listen on ${LOOPBACK}, set access, or override with --insecure-listen`;
+    settings.problem(`${open}, without login`, remedy, 'listen');
   }
   return listen;
 }

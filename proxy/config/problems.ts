@@ -1,35 +1,36 @@
-/** One wrong (or doubtful) setting. Texts never hold key material: values pass `quote` first. */
+/**
+ * A configuration error or warning. Pass values through `quote`, so that messages never contain key material.
+ */
 export type Problem = {
-  /** `rollcall.yaml:7`, or `environment`, or `command line`. */
+  /** For example `rollcall.yaml:7`, `environment` or `command line`. */
   where: string;
-  /** The setting: `clusters[0].clientKey`, `LXD_CLIENT_KEY`; empty when it is the file as a whole. */
+  /**
+   * For example `clusters[0].clientKey` or `LXD_CLIENT_KEY`. Empty if the problem concerns the whole file.
+   */
   key: string;
-  /** What is wrong, with the value. */
+  /** Describes the problem, including the invalid value. */
   what: string;
-  /** What to do about it, as an imperative. */
+  /** The suggested fix, as an imperative. */
   remedy: string;
 };
 
-/** A place in the settings, for problems to point at. */
 export type Spot = Pick<Problem, 'where' | 'key'>;
 
-/** Collects what was found wrong, so that everything is reported at once. */
+/** Collects errors and warnings, so that they can all be reported at once. */
 export class Findings {
   readonly problems: Problem[] = [];
   readonly warnings: Problem[] = [];
 
-  /** The setting can't be used: the program will not start. */
+  /** Records an error that prevents startup. */
   problem(spot: Spot, what: string, remedy: string): void {
     this.problems.push({ ...spot, what, remedy });
   }
 
-  /** The setting works but the operator should know. */
   warning(spot: Spot, what: string, remedy: string): void {
     this.warnings.push({ ...spot, what, remedy });
   }
 }
 
-/** The problem as its one line: `rollcall.yaml:7: clusters[0].clientKey: what: remedy`. */
 export function formatProblem({ where, key, what, remedy }: Problem): string {
   return `${key === '' ? where : `${where}: ${key}`}: ${what}; ${remedy}`;
 }
@@ -37,11 +38,10 @@ export function formatProblem({ where, key, what, remedy }: Problem): string {
 const LONGEST_QUOTED = 120;
 const LIKE_KEY_MATERIAL = /-----|^[A-Za-z0-9+/=_-]{48,}$|[^\x20-\x7e\u00a0-\uffff]/;
 
-/** Whether a text could be a key, or a piece of one, that was put in the wrong place. */
+/** Whether the text could be all or part of a misplaced key. */
 export const isLikeKeyMaterial = (text: string): boolean => LIKE_KEY_MATERIAL.test(text);
 
-/** A value for use in a problem's text, in quotes. Key material pasted where a path or a name is due, and passwords
- *  in URLs, are not repeated. */
+/** Quotes a value for an error message. Hides pasted key material and passwords in URLs. */
 export function quote(value: string): string {
   if (value.length > LONGEST_QUOTED || isLikeKeyMaterial(value)) return '(value not shown)';
   return `"${value.replace(/\/\/[^/]*@/, '//***@')}"`;

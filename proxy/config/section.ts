@@ -2,24 +2,26 @@ import type { WrittenPath } from './files.ts';
 import type { Findings, Spot } from './problems.ts';
 import type { Parsed } from './values.ts';
 
-/** The way to a setting: `['clusters', 0, 'name']`. */
+/** For example `['clusters', 0, 'name']`. */
 export type SettingPath = readonly PropertyKey[];
 
-/** Where settings are written: the file, or the environment. */
+/** The configuration file or the environment. */
 export type Place = {
   from: 'file' | 'environment';
-  /** Relative paths start here. */
+  /** Base directory for relative paths. */
   directory: string;
-  /** A map, a list or a text; undefined: it is not written. */
+  /** Returns a map, list or string, or undefined if the option is not set. */
   value(path: SettingPath): unknown;
-  /** Where a setting stands; of a missing one, where its parent stands. */
+  /** Returns the location of an option, or of its parent if the option is missing. */
   spot(path: SettingPath): Spot;
 };
 
 type Key<Shape> = keyof Shape & string;
 
-/** One map of the settings, whose values are read and whose faults are told by it. What has another shape than `Shape` is as if
- *  it were not written: that was told when the file was read. */
+/**
+ * Reads the values of one configuration map and reports their errors. Values that do not match `Shape` are
+ * treated as unset, because schema validation has already reported them.
+ */
 export class Section<Shape> {
   readonly place: Place;
   readonly findings: Findings;
@@ -31,7 +33,7 @@ export class Section<Shape> {
     this.#path = path;
   }
 
-  /** Whether the setting is written at all, be it in the wrong shape. */
+  /** Whether the option is set, even to a value of the wrong type. */
   has(key: Key<Shape>): boolean {
     return this.#value(key) !== undefined;
   }
@@ -44,7 +46,6 @@ export class Section<Shape> {
     return isMap(this.#value(key)) ? new Section(this.place, this.findings, [...this.#path, key]) : undefined;
   }
 
-  /** The maps in a list. */
   sections<K extends Key<Shape>>(key: K): Section<Item<Shape[K]>>[] {
     const list: unknown = this.#value(key);
     return (Array.isArray(list) ? list : []).flatMap((item, index) =>
@@ -56,23 +57,22 @@ export class Section<Shape> {
     return textOf(this.#value(key));
   }
 
-  /** The value of a text; undefined when there is none, or a wrong one, which is told. */
+  /** Parses a string option. Returns undefined if it is unset or invalid, and reports the latter. */
   read<T>(key: Key<Shape>, parse: (text: string) => Parsed<T>): T | undefined {
     const text = this.text(key);
     return text === undefined ? undefined : this.#parse(text, parse, key);
   }
 
-  /** The values of a list of texts without those that are wrong, which are told. */
+  /** Parses a list of strings. Invalid items are reported and skipped. */
   list<T>(key: Key<Shape>, parse: (text: string) => Parsed<T>): T[] {
     const list: unknown = this.#value(key);
     return (Array.isArray(list) ? list : []).flatMap((item, index) => {
-      // Who knows lists from elsewhere ends each line with a comma.
+      // Tolerate a trailing comma, a common habit from other list formats.
       const text = textOf(item)?.replace(/,$/, '');
       return text === undefined ? [] : (this.#parse(text, parse, key, index) ?? []);
     });
   }
 
-  /** The path of a file, to be read. */
   path(key: Key<Shape>): WrittenPath | undefined {
     const path = this.text(key);
     return path === undefined ? undefined : { path, directory: this.place.directory, spot: this.spot(key) };
@@ -82,7 +82,7 @@ export class Section<Shape> {
     return this.place.spot([...this.#path, ...path]);
   }
 
-  /** `path`: leads to what is wrong; without it, the map as a whole is. */
+  /** Reports an error at `path`, or on the whole map if `path` is empty. */
   problem(what: string, remedy: string, ...path: SettingPath): void {
     this.findings.problem(this.spot(...path), what, remedy);
   }

@@ -3,16 +3,18 @@ import { findLookAlike } from './look-alikes.ts';
 import { type Findings, quote } from './problems.ts';
 import type { Place, SettingPath } from './section.ts';
 
-/** A settings file that is well-formed YAML. */
+/** A configuration file that is well-formed YAML. */
 export type SettingsFile = Place & {
-  /** Plain maps, lists and strings: no scalar is anything but text (YAML's failsafe schema). */
+  /** Plain maps, lists and strings. In YAML's failsafe schema, every scalar is a string. */
   data: unknown;
 };
 
-/** What a decoder puts in the place of bytes that are no letter, such as the umlauts of an old Windows code page. */
+/**
+ * The replacement character, which decoders insert for invalid bytes, such as umlauts in a Windows code page.
+ */
 const UNREADABLE = '\ufffd';
 
-/** Reads YAML; `null` when it can't be used, and then the findings say why. `name`: as problems call it. */
+/** Parses YAML, or reports the problems and returns null. `name` is the file name to use in messages. */
 export function parseSettingsFile(
   text: string,
   { name, directory }: { name: string; directory: string },
@@ -20,24 +22,24 @@ export function parseSettingsFile(
 ): SettingsFile | null {
   const odd = findLookAlike(text);
   if (odd !== null) {
-    const what = `has a ${odd.name} in the place of a ${odd.plain}, as copied from a web page`;
+    const what = `has a ${odd.name} instead of a ${odd.plain}, probably copied from a web page`;
     findings.problem({ where: `${name}:${odd.line}`, key: '' }, what, `type a plain ${odd.plain}`);
     return null;
   }
   const fence = /^\s*```/.exec(text);
   if (fence !== null) {
     const line = fence[0].split('\n').length;
-    const what = 'begins with ``` as text does that was copied with its Markdown';
+    const what = 'begins with ``` (a Markdown code fence)';
     findings.problem({ where: `${name}:${line}`, key: '' }, what, 'remove this line, and the one at the end');
     return null;
   }
   const unread = text.split('\n').findIndex((line) => line.includes(UNREADABLE));
   if (unread >= 0) {
-    const what = `has a letter that is not UTF-8, shown as ${UNREADABLE}`;
+    const what = `contains a character that is not valid UTF-8, shown as ${UNREADABLE}`;
     findings.warning({ where: `${name}:${unread + 1}`, key: '' }, what, 'save the file as UTF-8');
   }
   const lines = new LineCounter();
-  // failsafe: a name such as `on` or `1e5` stays what the operator wrote.
+  // The failsafe schema keeps values such as `on` or `1e5` as strings.
   const document = parseDocument(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
   for (const error of independent(document.errors)) {
     const { line, col } = lines.linePos(error.pos[0]);
@@ -50,8 +52,8 @@ export function parseSettingsFile(
   if (data === undefined) {
     findings.problem(
       { where: name, key: '' },
-      'its YAML aliases expand to too much',
-      'write the settings out',
+      'its YAML aliases expand to too much data',
+      'replace the aliases with their values',
     );
     return null;
   }
@@ -65,7 +67,10 @@ export function parseSettingsFile(
   };
 }
 
-/** Whatever follows the first place that can't be read is read wrongly; keys that are there twice stand for themselves. */
+/**
+ * Keeps only the first syntax error, because later ones are usually caused by it. Duplicate key errors are
+ * independent.
+ */
 function independent(errors: Document.Parsed['errors']): Document.Parsed['errors'] {
   const first = errors.find(({ code }) => code !== 'DUPLICATE_KEY');
   return first === undefined ? errors : [first];
@@ -115,7 +120,7 @@ function plainKey(step: PropertyKey): string {
   return /^\w{1,40}$/.test(String(step)) ? String(step) : quote(String(step));
 }
 
-/** The parser's own messages can repeat the text at fault, which may be a key: these say the same without it. */
+/** Replaces the parser's messages, which can quote the source text and so leak a key. */
 const YAML_TROUBLE: Record<ErrorCode, string> = {
   ALIAS_PROPS: 'an alias (*) with properties of its own',
   BAD_ALIAS: 'an alias (*) that names no anchor',
@@ -128,7 +133,7 @@ const YAML_TROUBLE: Record<ErrorCode, string> = {
   BLOCK_AS_IMPLICIT_KEY: 'a nested map on the line of its key (is a value with ": " unquoted?)',
   BLOCK_IN_FLOW: 'an indented block between brackets',
   DUPLICATE_KEY: 'the same key twice',
-  IMPOSSIBLE: 'text that makes no sense as YAML',
+  IMPOSSIBLE: 'text that cannot be parsed',
   KEY_OVER_1024_CHARS: 'a key that is far too long',
   MISSING_CHAR: 'a missing character (a space after ":" or "-", a closing quote or bracket, a comma)',
   MULTILINE_IMPLICIT_KEY: 'a key without ":" or one that spans lines',
@@ -138,6 +143,6 @@ const YAML_TROUBLE: Record<ErrorCode, string> = {
   NON_STRING_KEY: 'a key that is not text',
   RESOURCE_EXHAUSTION: 'nesting that is far too deep',
   TAB_AS_INDENT: 'a tab as indentation; use spaces',
-  TAG_RESOLVE_FAILED: 'a tag (!) that is not known here',
-  UNEXPECTED_TOKEN: 'something that does not belong here',
+  TAG_RESOLVE_FAILED: 'an unknown tag (!)',
+  UNEXPECTED_TOKEN: 'an unexpected token',
 };

@@ -61,24 +61,21 @@ test('the password is in a file, and the environment wins', () => {
 });
 
 const REMEDY =
-  'write postgres://USER@HOST/DATABASE, with the password in a file; in a URL its special characters have to be encoded';
+  'use postgres://USER@HOST/DATABASE and put the password in a file, or percent-encode it in the URL';
 test.each([
   [
     'postgres://localhost/history',
-    `"postgres://localhost/history" is not the URL of a database of PostgreSQL; ${REMEDY}`,
+    `"postgres://localhost/history" is not a PostgreSQL database URL; ${REMEDY}`,
   ],
-  ['postgres://me:hunter2@db', `"postgres://***@db" is not the URL of a database of PostgreSQL; ${REMEDY}`],
-  [
-    'postgres://me:hunter2/x#?@db/x',
-    `"postgres://***@db/x" is not the URL of a database of PostgreSQL; ${REMEDY}`,
-  ],
+  ['postgres://me:hunter2@db', `"postgres://***@db" is not a PostgreSQL database URL; ${REMEDY}`],
+  ['postgres://me:hunter2/x#?@db/x', `"postgres://***@db/x" is not a PostgreSQL database URL; ${REMEDY}`],
   [
     'postgres://me:hunter2@db/x?sslmode=prefer',
-    '"prefer" is no sslmode that Rollcall has; use disable, require, verify-ca, or verify-full',
+    '"prefer" is not a supported sslmode; use disable, require, verify-ca, or verify-full',
   ],
   [
     'postgres://me:hunter2@db/x?sslrootcert=missing.crt',
-    'can\'t read "missing.crt": no such file; give the path of a PEM file, relative to /etc/rollcall',
+    'cannot read "missing.crt": no such file; use the path of a PEM file, relative to /etc/rollcall',
   ],
 ])('%s is refused in one line without its password', (url, problem) => {
   expect(problemsOf(parse(null, { DATABASE_URL: url }))).toEqual([`environment: DATABASE_URL: ${problem}`]);
@@ -87,7 +84,7 @@ test.each([
 test('what has no effect in a URL is a warning', () => {
   const parsed = parse(null, { DATABASE_URL: `${URL_HERE}?channel_binding=require` });
   expect(warningsOf(parsed)).toEqual([
-    'environment: DATABASE_URL: "channel_binding" in the URL has no effect; remove it; there are host, sslmode, sslrootcert, sslcert, sslkey',
+    'environment: DATABASE_URL: "channel_binding" in the URL has no effect; remove it; supported parameters: host, sslmode, sslrootcert, sslcert, sslkey',
   ]);
 });
 
@@ -98,6 +95,6 @@ test.each([
   const parsed = parse(null, { DATABASE_URL: url });
   expect(parsed).toMatchObject({ ok: true, config: { store: null } });
   expect(warningsOf(parsed)).toEqual([
-    `environment: DATABASE_URL: ${shown} is not for PostgreSQL, and has no effect; unset it for Rollcall, or give it the URL of a database of PostgreSQL`,
+    `environment: DATABASE_URL: ${shown} is not a PostgreSQL URL and is ignored; unset it for Rollcall, or set it to a PostgreSQL database URL`,
   ]);
 });

@@ -1,4 +1,4 @@
-/** The database of PostgreSQL that has the history, in the place of a file. */
+/** Parses the `store` option, which puts the history in PostgreSQL instead of a file. */
 import type { PostgresPlace, PostgresTls } from '../history/place.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
 import type { Settings } from './file-schema.ts';
@@ -9,14 +9,17 @@ import { isLoopback, oneOf } from './values.ts';
 
 type Written = Section<NonNullable<Settings['store']>>;
 
-/** As PostgreSQL calls them. Its `prefer` and `allow` are missing: whoever is in between could have TLS left out. */
+/** PostgreSQL's sslmode values, except `prefer` and `allow`, which let an attacker downgrade to plaintext. */
 const TLS_MODES = ['disable', 'require', 'verify-ca', 'verify-full'] as const;
 const PARAMETERS = ['host', 'sslmode', 'sslrootcert', 'sslcert', 'sslkey'];
 const PORT = 5432;
 const REMEDY =
-  'write postgres://USER@HOST/DATABASE, with the password in a file; in a URL its special characters have to be encoded';
+  'use postgres://USER@HOST/DATABASE and put the password in a file, or percent-encode it in the URL';
 
-/** What `store` says, of which that in the environment wins; null when it says nothing, or nothing that can be used, and then the findings say why. */
+/**
+ * Reads `store`, with the environment taking precedence. Returns null if it is unset or invalid, and reports
+ * the latter.
+ */
 export function readStore(
   fromEnvironment: Written,
   fromFile: Written | undefined,
@@ -27,17 +30,20 @@ export function readStore(
   const url = winning('postgres')?.path('postgres');
   if (url === undefined) return null;
   const { findings } = fromEnvironment;
-  // Other programs read this variable, too, and may have been here first.
+  // DATABASE_URL may have been set for another program.
   if (fromEnvironment.has('postgres') && !/^postgre/i.test(url.path)) {
-    const remedy = 'unset it for Rollcall, or give it the URL of a database of PostgreSQL';
-    findings.warning(url.spot, `${shown(url.path)} is not for PostgreSQL, and has no effect`, remedy);
+    const remedy = 'unset it for Rollcall, or set it to a PostgreSQL database URL';
+    findings.warning(url.spot, `${shown(url.path)} is not a PostgreSQL URL and is ignored`, remedy);
     return null;
   }
   const place = readPostgresUrl(url, files, findings);
   return place && withPassword(place, winning('passwordFile')?.path('passwordFile'), files, findings);
 }
 
-/** With the password that is in a file, if one is named; null when that can't be read, and then the findings say why. */
+/**
+ * Adds the password from a file, if one is configured. Reports a problem and returns null if the file is
+ * unreadable.
+ */
 export function withPassword(
   place: PostgresPlace,
   written: WrittenPath | undefined,
@@ -49,7 +55,7 @@ export function withPassword(
   return password === null ? null : { ...place, password: password.replace(/\r?\n$/, '') };
 }
 
-/** The URL stands where a path could. What is told of it has no password. */
+/** Parses the URL in the `path` field. Error messages never include the password. */
 export function readPostgresUrl(
   { path: text, directory, spot }: WrittenPath,
   files: Files,
@@ -58,7 +64,7 @@ export function readPostgresUrl(
   const url = /^postgres(?:ql)?:\/\//i.test(text) ? URL.parse(text) : null;
   const [user, password, database] = [url?.username, url?.password, url?.pathname.slice(1)].map(decoded);
   if (url === null || !user || !database) {
-    findings.problem(spot, `${shown(text)} is not the URL of a database of PostgreSQL`, REMEDY);
+    findings.problem(spot, `${shown(text)} is not a PostgreSQL database URL`, REMEDY);
     return null;
   }
   const parameters = url.searchParams;
@@ -67,7 +73,7 @@ export function readPostgresUrl(
       findings.warning(
         spot,
         `${quote(name)} in the URL has no effect`,
-        `remove it; there are ${PARAMETERS.join(', ')}`,
+        `remove it; supported parameters: ${PARAMETERS.join(', ')}`,
       );
   const host = parameters.get('host') ?? decoded(url.hostname).replace(/^\[(.*)\]$/, '$1');
   const pem = (name: string): string | null => {
@@ -82,7 +88,7 @@ export function readPostgresUrl(
   const isHere = host.startsWith('/') || isLoopback(host);
   const mode = oneOf(
     TLS_MODES,
-    'no sslmode that Rollcall has',
+    'not a supported sslmode',
   )(parameters.get('sslmode') ?? (isHere && !caPem ? 'disable' : 'verify-full'));
   if (!mode.ok) findings.problem(spot, mode.what, mode.remedy);
   if (!mode.ok || findings.problems.length > before) return null;
@@ -110,7 +116,7 @@ const CHECKS: Record<Exclude<(typeof TLS_MODES)[number], 'disable'>, PostgresTls
   'verify-full': 'name',
 };
 
-/** What cannot be decoded is as it was written. */
+/** Returns the text unchanged if it cannot be decoded. */
 function decoded(text = ''): string {
   try {
     return decodeURIComponent(text);
@@ -119,7 +125,7 @@ function decoded(text = ''): string {
   }
 }
 
-/** Of what should be a URL nothing that could be a password: that may have any character in it, and stand in the wrong place. */
+/** Hides every part that could be a password, which may contain any character or be in the wrong position. */
 const shown = (text: string): string =>
   text === '' || /^\w+:\/\//.test(text)
     ? quote(text.replace(/\/\/.*@/s, '//***@').replace(/\?.*/s, ''))

@@ -2,7 +2,7 @@ import { describe, expect, it, test } from 'vitest';
 import { expiresSoon } from './tls.ts';
 import { fileWith, own, parse, problemsOf, SECRETS, warningsOf } from './testing/settings.ts';
 
-/** A settings file in which `tls` stands on lines 1 to 3. */
+/** Returns a configuration with `tls` on lines 1 to 3. */
 const tls = (cert: string, key: string, more = ''): string =>
   `tls:\n  cert: ${cert}\n  key: ${key}\n${more}${fileWith()}`;
 
@@ -40,7 +40,7 @@ describe('the certificate that is presented', () => {
   });
 });
 
-const CERT_REMEDY = 'give the file that starts with -----BEGIN CERTIFICATE-----';
+const CERT_REMEDY = 'use the file that starts with -----BEGIN CERTIFICATE-----';
 
 test.each([
   [
@@ -51,27 +51,27 @@ test.each([
   [
     'a setting that does not exist',
     `tls: { cert: own.crt, key: own.key, chian: own.crt }\n`,
-    'rollcall.yaml:1: tls.chian: there is no such setting; use cert, key',
+    'rollcall.yaml:1: tls.chian: unknown option; use cert, key',
   ],
   [
     'a value that is no map',
     `tls: own.crt\n`,
-    'rollcall.yaml:1: tls: is the single value "own.crt"; write a map (lines of "key: value")',
+    'rollcall.yaml:1: tls: is the single value "own.crt"; use a map (lines of "key: value")',
   ],
   [
     'a file that is not there',
     tls('nope.crt', 'own.key'),
-    `rollcall.yaml:2: tls.cert: can't read "nope.crt": no such file; give the path of a PEM file, relative to /etc/rollcall`,
+    `rollcall.yaml:2: tls.cert: cannot read "nope.crt": no such file; use the path of a PEM file, relative to /etc/rollcall`,
   ],
   [
     'a file that may not be read',
     tls('locked.crt', 'own.key'),
-    `rollcall.yaml:2: tls.cert: can't read "locked.crt": permission denied; give the path of a PEM file, relative to /etc/rollcall`,
+    `rollcall.yaml:2: tls.cert: cannot read "locked.crt": permission denied; use the path of a PEM file, relative to /etc/rollcall`,
   ],
   [
     'a key in place of the certificate',
     tls('own.key', 'own.key'),
-    `rollcall.yaml:2: tls.cert: holds a private key, not a certificate; ${CERT_REMEDY}`,
+    `rollcall.yaml:2: tls.cert: contains a private key, not a certificate; ${CERT_REMEDY}`,
   ],
   [
     'what is no certificate',
@@ -81,17 +81,17 @@ test.each([
   [
     'a key with a passphrase',
     tls('own.crt', 'encrypted.key'),
-    'rollcall.yaml:3: tls.key: is a key with a passphrase; decrypt it: openssl pkey -in OLD.key -out NEW.key',
+    'rollcall.yaml:3: tls.key: is encrypted with a passphrase; decrypt it: openssl pkey -in OLD.key -out NEW.key',
   ],
   [
     'the key of another certificate',
     tls('own.crt', 'other.key'),
-    'rollcall.yaml:3: tls.key: does not belong to the certificate; give the key that was made with it, and a file that has the certificate of this server first',
+    'rollcall.yaml:3: tls.key: does not match the certificate; use the matching key, and put the server certificate first in the certificate file',
   ],
   [
     "the issuer's certificate before its own",
     tls('own-chain-first.crt', 'own.key'),
-    'rollcall.yaml:3: tls.key: does not belong to the certificate; give the key that was made with it, and a file that has the certificate of this server first',
+    'rollcall.yaml:3: tls.key: does not match the certificate; use the matching key, and put the server certificate first in the certificate file',
   ],
   [
     'an end that has passed',
@@ -101,12 +101,12 @@ test.each([
   [
     'a beginning that is to come',
     tls('early.crt', 'early.key'),
-    "rollcall.yaml:2: tls.cert: is valid only from 2036-01-01 on; check this machine's clock",
+    "rollcall.yaml:2: tls.cert: is not valid until 2036-01-01; check this machine's clock",
   ],
   [
     'a chain that is damaged',
     tls('own-damaged-chain.crt', 'own.key'),
-    'rollcall.yaml:2: tls.cert: is refused by TLS: its key or signature is too weak, or what follows it in the file is damaged; give a certificate as certbot or a company CA issues it, and its chain',
+    'rollcall.yaml:2: tls.cert: cannot be used for TLS: its key or signature is too weak, or its chain is corrupt; use a certificate and chain issued by certbot or a company CA',
   ],
 ])('%s is one clear error', (_title, yaml, line) => {
   const text = yaml.includes('clusters:') ? yaml : yaml + fileWith();
@@ -117,13 +117,13 @@ test.each([
 
 test('one of the two variables alone is an error', () => {
   expect(problemsOf(parse(null, { ROLLCALL_TLS_CERT: 'own.crt' }))).toEqual([
-    'environment: ROLLCALL_TLS_KEY: is not set although ROLLCALL_TLS_CERT is; set it, or unset the other',
+    'environment: ROLLCALL_TLS_KEY: is required with ROLLCALL_TLS_CERT; set it, or unset the other',
   ]);
   expect(problemsOf(parse(null, { ROLLCALL_TLS_KEY: 'own.key' }))).toEqual([
-    'environment: ROLLCALL_TLS_CERT: is not set although ROLLCALL_TLS_KEY is; set it, or unset the other',
+    'environment: ROLLCALL_TLS_CERT: is required with ROLLCALL_TLS_KEY; set it, or unset the other',
   ]);
   expect(problemsOf(parse(null, { ROLLCALL_TLS_CRT: 'own.crt' }))).toEqual([
-    'environment: ROLLCALL_TLS_CRT: there is no such setting as "ROLLCALL_TLS_CRT"; did you mean ROLLCALL_TLS_CERT?',
+    'environment: ROLLCALL_TLS_CRT: unknown variable "ROLLCALL_TLS_CRT"; did you mean ROLLCALL_TLS_CERT?',
   ]);
 });
 
@@ -141,17 +141,17 @@ test.each([
   [
     'a host that it is not for',
     tls('own.crt', 'own.key', 'hosts: [board]\n'),
-    'rollcall.yaml:2: tls.cert: is not for "board", which is among hosts, and browsers will warn of it; have it issued for this name, too, or remove the name',
+    'rollcall.yaml:2: tls.cert: does not cover "board", which is listed in hosts, so browsers will show a warning; reissue the certificate with this name, or remove the name',
   ],
   [
     'an e-mail address for a name',
     tls('for-mail.crt', 'for-mail.key'),
-    'rollcall.yaml:2: tls.cert: names no host or address (subjectAltName), and no browser accepts that; have one issued for the name by which browsers reach Rollcall',
+    'rollcall.yaml:2: tls.cert: has no host name or IP address (subjectAltName), so browsers reject it; get a certificate for the host name that browsers use',
   ],
   [
     'no names at all',
     tls('nameless.crt', 'nameless.key'),
-    'rollcall.yaml:2: tls.cert: names no host or address (subjectAltName), and no browser accepts that; have one issued for the name by which browsers reach Rollcall',
+    'rollcall.yaml:2: tls.cert: has no host name or IP address (subjectAltName), so browsers reject it; get a certificate for the host name that browsers use',
   ],
 ])('%s is a warning', (_title, yaml, line) => {
   const result = parse(yaml);
@@ -176,16 +176,13 @@ test.each([
 });
 
 describe('a certificate that curl takes and browsers refuse', () => {
-  const remedy = 'have one issued for a server with a key of the kind P-256 (prime256v1) or RSA';
+  const remedy = 'get a server certificate with a P-256 (prime256v1) or RSA key';
   it.each([
-    ['p521', 'has a key on the curve secp521r1, which browsers refuse (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)'],
-    ['ed25519', 'has a key of the kind ed25519, which browsers refuse (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)'],
-    ['for-clients', 'is not for servers (extendedKeyUsage), and browsers refuse it'],
-    ['for-signing', 'is for signing others alone (keyUsage), and browsers refuse it'],
-    [
-      'demanding',
-      'demands what browsers do not know (critical extension 1.3.6.1.4.1.99999.1), and they refuse it',
-    ],
+    ['p521', 'has a key on the curve secp521r1, which browsers reject (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)'],
+    ['ed25519', 'has a key of type ed25519, which browsers reject (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)'],
+    ['for-clients', 'is not a server certificate (extendedKeyUsage), so browsers reject it'],
+    ['for-signing', 'does not allow digital signatures (keyUsage), so browsers reject it'],
+    ['demanding', 'has an unknown critical extension (1.3.6.1.4.1.99999.1), so browsers reject it'],
   ])('is warned of: %s', (name, what) => {
     const result = parse(tls(`${name}.crt`, `${name}.key`));
     expect(result.ok).toBe(true);
@@ -194,7 +191,7 @@ describe('a certificate that curl takes and browsers refuse', () => {
 
   it('is warned of where only some refuse it: those of Apple, for its many years', () => {
     expect(warningsOf(parse(tls('for-years.crt', 'for-years.key')))).toEqual([
-      'rollcall.yaml:2: tls.cert: is valid for 3652 days, and browsers on macOS and iOS refuse more than 825; have one issued for a year',
+      'rollcall.yaml:2: tls.cert: is valid for 3652 days, and browsers on macOS and iOS reject more than 825; get a certificate that is valid for one year',
     ]);
   });
 

@@ -1,4 +1,4 @@
-/** The certificate that Rollcall itself presents to browsers, and its key. */
+/** Reads the certificate and key that Rollcall presents to browsers. */
 import type { X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { createSecureContext } from 'node:tls';
@@ -13,15 +13,17 @@ import type { Section } from './section.ts';
 import { DAY_MS } from '../domain/time.ts';
 
 const VARIABLES = { cert: 'ROLLCALL_TLS_CERT', key: 'ROLLCALL_TLS_KEY' } as const;
-/** A group that may read keys, as Debian's ssl-cert, is common for those of servers. */
+/** Server keys are often group-readable, as with Debian's ssl-cert group. */
 const OWNER_AND_GROUP = 0o040;
-/** How long before its end a certificate should have been renewed: certbot does it 30 days before. */
+/** Renewal is overdue by this point: certbot renews 30 days before expiry. */
 const EXPIRES_SOON_MS = 14 * DAY_MS;
 
 type Written = Section<NonNullable<Settings['tls']>>;
 
-/** What `tls` says, of which that in the environment wins; `null` when it says nothing, or nothing that can be used, and then the
- *  findings say why. */
+/**
+ * Reads `tls`, with the environment taking precedence. Returns null if it is unset or invalid, and reports
+ * the latter.
+ */
 export function readTls(
   fromEnvironment: Written,
   fromFile: Written | undefined,
@@ -30,13 +32,13 @@ export function readTls(
   const { findings } = fromEnvironment;
   const [missing, ...others] = (['cert', 'key'] as const).filter((key) => !fromEnvironment.has(key));
   if (missing !== undefined && others.length === 0) {
-    const what = `is not set although ${VARIABLES[missing === 'cert' ? 'key' : 'cert']} is`;
+    const what = `is required with ${VARIABLES[missing === 'cert' ? 'key' : 'cert']}`;
     fromEnvironment.problem(what, 'set it, or unset the other', missing);
     return null;
   }
   const section = missing === undefined ? fromEnvironment : fromFile;
   const [cert, key] = [section?.path('cert'), section?.path('key')];
-  // What is missing was said when the file was read.
+  // Schema validation has already reported missing keys.
   if (section === undefined || cert === undefined || key === undefined) return null;
   const spot = (field: 'cert' | 'key') => section.spot(field);
   const written = { cert: cert.path, key: key.path, directory: cert.directory, spot };
@@ -47,7 +49,7 @@ export function readTls(
   return pair && { written, pair };
 }
 
-/** What the two files hold now; `null` when one can't be read, and then the findings say why. */
+/** Reads both files, or reports a problem and returns null. */
 export function readTexts(
   { cert, key, directory, spot }: WrittenTls,
   files: Files,
@@ -58,7 +60,10 @@ export function readTexts(
   return certPem === null || keyPem === null ? null : { certPem, keyPem };
 }
 
-/** Whether TLS can be spoken with these now; `null` when it can't, and then the findings say why. */
+/**
+ * Checks that the certificate and key are currently usable for TLS. Otherwise reports a problem and returns
+ * null.
+ */
 export function examinePair(
   { certPem, keyPem }: Pick<TlsPair, 'certPem' | 'keyPem'>,
   spot: WrittenTls['spot'],
@@ -69,36 +74,30 @@ export function examinePair(
   const key = parsePrivateKey(keyPem, spot('key'), findings);
   if (certificate === null || key === null) return null;
   if (!certificate.checkPrivateKey(key)) {
-    const remedy =
-      'give the key that was made with it, and a file that has the certificate of this server first';
-    findings.problem(spot('key'), 'does not belong to the certificate', remedy);
+    const remedy = 'use the matching key, and put the server certificate first in the certificate file';
+    findings.problem(spot('key'), 'does not match the certificate', remedy);
     return null;
   }
   if (!isValidAt(certificate, nowMs, spot('cert'), findings)) return null;
   if (!isFitForTls(certPem, keyPem)) {
-    const what =
-      'is refused by TLS: its key or signature is too weak, or what follows it in the file is damaged';
-    findings.problem(
-      spot('cert'),
-      what,
-      'give a certificate as certbot or a company CA issues it, and its chain',
-    );
+    const what = 'cannot be used for TLS: its key or signature is too weak, or its chain is corrupt';
+    findings.problem(spot('cert'), what, 'use a certificate and chain issued by certbot or a company CA');
     return null;
   }
   const lack = browsersLack(certificate);
   if (lack !== null) {
-    const remedy = 'have one issued for a server with a key of the kind P-256 (prime256v1) or RSA';
+    const remedy = 'get a server certificate with a P-256 (prime256v1) or RSA key';
     findings.warning(spot('cert'), lack, remedy);
   }
   const days = Math.ceil((certificate.validToDate.getTime() - certificate.validFromDate.getTime()) / DAY_MS);
   if (days > LONGEST_DAYS) {
-    const what = `is valid for ${days} days, and browsers on macOS and iOS refuse more than ${LONGEST_DAYS}`;
-    findings.warning(spot('cert'), what, 'have one issued for a year');
+    const what = `is valid for ${days} days, and browsers on macOS and iOS reject more than ${LONGEST_DAYS}`;
+    findings.warning(spot('cert'), what, 'get a certificate that is valid for one year');
   }
   const names = namesIn(certificate);
   if (names === null) {
-    const what = 'names no host or address (subjectAltName), and no browser accepts that';
-    findings.warning(spot('cert'), what, 'have one issued for the name by which browsers reach Rollcall');
+    const what = 'has no host name or IP address (subjectAltName), so browsers reject it';
+    findings.warning(spot('cert'), what, 'get a certificate for the host name that browsers use');
   }
   return { certPem, keyPem, certificate, notAfterMs: certificate.validToDate.getTime(), names: names ?? [] };
 }
@@ -110,7 +109,7 @@ function isValidAt(certificate: X509Certificate, nowMs: number, spot: Spot, find
     return false;
   }
   if (fromMs > nowMs) {
-    findings.problem(spot, `is valid only from ${toDay(fromMs)} on`, "check this machine's clock");
+    findings.problem(spot, `is not valid until ${toDay(fromMs)}`, "check this machine's clock");
     return false;
   }
   const left = expiresSoon(untilMs, nowMs);
@@ -118,7 +117,7 @@ function isValidAt(certificate: X509Certificate, nowMs: number, spot: Spot, find
   return true;
 }
 
-/** That a certificate ends within 14 days, or has ended, in words; `null` while it has longer. */
+/** Returns a message if the certificate has expired or expires within 14 days, otherwise null. */
 export function expiresSoon(notAfterMs: number, nowMs: number): string | null {
   const leftMs = notAfterMs - nowMs;
   if (leftMs <= 0) return `expired on ${toDay(notAfterMs)}`;
@@ -136,32 +135,34 @@ function isFitForTls(certPem: string, keyPem: string): boolean {
   }
 }
 
-/** Whoever issued it. Source: support.apple.com/103769, "Requirements for trusted certificates". */
+/** Applies to every issuer. Source: support.apple.com/103769, "Requirements for trusted certificates". */
 const LONGEST_DAYS = 825;
 
-/** Browsers of all makers have these; Chromium has no other. */
+/** All browsers support these curves, and Chromium supports no others. */
 const CURVES: readonly (string | undefined)[] = ['prime256v1', 'secp384r1'];
-/** Extended key usages by which a certificate may stand for a server: serverAuth, and any. */
+/** Extended key usages that allow server authentication: serverAuth and anyExtendedKeyUsage. */
 const FOR_SERVERS: readonly string[] = ['1.3.6.1.5.5.7.3.1', '2.5.29.37.0'];
 
-/** Extensions that browsers understand, by the end of their number below `2.5.29`: those of RFC 5280. */
+/** OIDs of the RFC 5280 extensions that browsers support. */
 const UNDERSTOOD: ReadonlySet<string> = new Set(
   [15, 17, 19, 30, 32, 33, 36, 37, 54].map((number) => `2.5.29.${number}`),
 );
 
-/** Why browsers refuse a certificate that TLS itself and curl accept, and let nobody go on; `null`: they do not. */
+/**
+ * Returns the reason why browsers would reject a certificate that Node and curl accept, or null. Users cannot
+ * bypass these errors.
+ */
 function browsersLack({ publicKey, keyUsage, raw }: X509Certificate): string | null {
   const { asymmetricKeyType: kind = 'unknown', asymmetricKeyDetails: details } = publicKey;
   if (kind === 'ec' ? !CURVES.includes(details?.namedCurve) : kind !== 'rsa') {
-    const name =
-      kind === 'ec' ? `on the curve ${details?.namedCurve ?? 'of its own'}` : `of the kind ${kind}`;
-    return `has a key ${name}, which browsers refuse (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)`;
+    const name = kind === 'ec' ? `on the curve ${details?.namedCurve ?? '(custom)'}` : `of type ${kind}`;
+    return `has a key ${name}, which browsers reject (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)`;
   }
-  // The types have it as always there; without the extension it is not.
+  // `keyUsage` is undefined without the extension, despite its type.
   const usages: readonly string[] = keyUsage ?? [];
   if (usages.length > 0 && !usages.some((usage) => FOR_SERVERS.includes(usage)))
-    return 'is not for servers (extendedKeyUsage), and browsers refuse it';
-  // Large, and of use only here: it is loaded where there is such a certificate.
+    return 'is not a server certificate (extendedKeyUsage), so browsers reject it';
+  // Loaded lazily because the library is large and is needed only when TLS is configured.
   const load = createRequire(import.meta.url);
   load('reflect-metadata');
   const x509: typeof X509 = load('@peculiar/x509');
@@ -169,20 +170,20 @@ function browsersLack({ publicKey, keyUsage, raw }: X509Certificate): string | n
   const certificate = new x509.X509Certificate(raw);
   const uses = certificate.getExtension(KeyUsagesExtension)?.usages ?? KeyUsageFlags.digitalSignature;
   if ((uses & KeyUsageFlags.digitalSignature) === 0)
-    return 'is for signing others alone (keyUsage), and browsers refuse it';
+    return 'does not allow digital signatures (keyUsage), so browsers reject it';
   const unknown = certificate.extensions.find(({ critical, type }) => critical && !UNDERSTOOD.has(type));
   return unknown === undefined
     ? null
-    : `demands what browsers do not know (critical extension ${unknown.type}), and they refuse it`;
+    : `has an unknown critical extension (${unknown.type}), so browsers reject it`;
 }
 
-/** The host names of a certificate, in lower case and without wildcards; `null` when it names nothing at all. */
+/** Returns the lowercase host names without wildcards, or null if the certificate has no DNS or IP names. */
 function namesIn({ subjectAltName }: X509Certificate): string[] | null {
   if (subjectAltName === undefined || !/(?:^|, )(?:DNS|IP Address):/.test(subjectAltName)) return null;
   return subjectAltName.split(', ').flatMap((entry) => nameOf(/^DNS:(.+)$/.exec(entry)?.[1] ?? ''));
 }
 
-/** Warns of names by which browsers may ask, and for which this certificate is not. */
+/** Warns about configured hosts that the certificate does not cover. */
 export function warnOfForeignHosts(
   { pair: { certificate }, written }: TlsConfig,
   hosts: readonly string[],
@@ -190,7 +191,11 @@ export function warnOfForeignHosts(
 ): void {
   for (const host of hosts) {
     if (certificate.checkHost(host, { subject: 'never' }) !== undefined) continue;
-    const what = `is not for ${quote(host)}, which is among hosts, and browsers will warn of it`;
-    findings.warning(written.spot('cert'), what, 'have it issued for this name, too, or remove the name');
+    const what = `does not cover ${quote(host)}, which is listed in hosts, so browsers will show a warning`;
+    findings.warning(
+      written.spot('cert'),
+      what,
+      'reissue the certificate with this name, or remove the name',
+    );
   }
 }

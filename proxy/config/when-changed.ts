@@ -1,14 +1,14 @@
 import { HOUR_MS } from '../domain/time.ts';
 import { type Files, systemFiles } from './files.ts';
 
-/** Certificates end although no file changes. */
+/** The cache must expire, because a certificate can expire without any file changing. */
 const GOOD_FOR_MS = HOUR_MS;
 
 type Look = { look(): unknown; found: unknown };
 
 /**
- * Reads again only where one of the files that were read says something else, or has other permissions: to examine the certificates
- * and keys of a hundred clusters every few seconds would take a part of a core.
+ * Caches the result of `read` until the content or mode of a file that it used changes. Validating the
+ * certificates and keys of 100 clusters every few seconds would use significant CPU.
  */
 export function whenChanged<T>(
   read: (files: Files) => T,
@@ -33,7 +33,7 @@ export function whenChanged<T>(
   };
 }
 
-/** What is found there, or by which code it fails. */
+/** Returns the result, or a comparable string for an error code. */
 function outcomeOf(look: () => unknown): unknown {
   try {
     return look();

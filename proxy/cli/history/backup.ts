@@ -5,7 +5,7 @@ import { type Output, done, failed } from '../output.ts';
 import { formatBytes } from '../../config/values.ts';
 import { writeWhole } from './whole-file.ts';
 
-/** `rollcall history backup FILE`. */
+/** Runs `rollcall history backup FILE`. */
 export function backupTo(to: string, place: Place, force: boolean): Promise<Output> {
   return writeWhole(to, force, async (scratch) => {
     const backedUp = await backUp(place, scratch);

@@ -3,12 +3,12 @@ import { type Place, nameOfPlace } from '../../history/place.ts';
 import { legible } from '../../escape-control-characters.ts';
 import { EXIT, type Output, done, failed } from '../output.ts';
 
-/** `rollcall history check`: what is wrong goes to standard error, a line each. */
+/** Runs `rollcall history check`. Errors go to stderr, one per line. */
 export async function examineHistory(place: Place): Promise<Output> {
   const problems = await checkHistory(place);
   const file = nameOfPlace(place);
   if (!problems.ok) return failed(`${file} could not be checked`, problems.error);
-  if (problems.value.length === 0) return done(`${file}: nothing is wrong\n`);
+  if (problems.value.length === 0) return done(`${file}: no errors found\n`);
   const stderr = problems.value.map((problem) => `rollcall: ${legible(`${file}: ${problem}`)}\n`).join('');
   return { exitCode: EXIT.failed, stdout: '', stderr };
 }

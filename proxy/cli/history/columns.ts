@@ -1,4 +1,7 @@
-/** Lines of columns: the first one stands left, and so do the others, unless they are figures. */
+/**
+ * Aligns rows into columns. The first column is left-aligned. The others are right-aligned if they contain
+ * numbers.
+ */
 export function toColumns(
   rows: readonly (readonly string[])[],
   others: 'figures' | 'words' = 'figures',
@@ -13,9 +16,8 @@ export function toColumns(
   );
 }
 
-/** 1234567 → `1,234,567`. */
 export const formatCount = (count: number): string => count.toLocaleString('en-US');
 
-/** To the second, UTC: `2026-11-25 18:04:09 UTC`. */
+/** Formats a timestamp as `2026-11-25 18:04:09 UTC`. */
 export const formatMoment = (atMs: number): string =>
   `${new Date(atMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;

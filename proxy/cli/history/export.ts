@@ -11,17 +11,15 @@ import { formatCount } from './columns.ts';
 import { writeWhole } from './whole-file.ts';
 
 type Export = {
-  /** The history. */
   place: Place;
-  /** Null: to `out`. */
+  /** Output file, or null to write to `out`. */
   to: string | null;
   force: boolean;
-  /** All unless named. */
+  /** Undefined exports all clusters. */
   cluster: string | undefined;
   out: Writable;
 };
 
-/** `rollcall history export [FILE]`. */
 export async function exportTo({ place, to, force, cluster, out }: Export): Promise<Output> {
   const unknown = cluster === undefined ? null : await findUnknown(cluster, place);
   if (unknown !== null) return unknown;
@@ -35,7 +33,7 @@ export async function exportTo({ place, to, force, cluster, out }: Export): Prom
   });
 }
 
-/** What ends the command when the history has nothing of a cluster of this name. */
+/** Returns an error if the history has no cluster with this name, otherwise null. */
 async function findUnknown(cluster: string, place: Place): Promise<Output | null> {
   const size = await readSize(place);
   if (!size.ok) return failed(`${nameOfPlace(place)} could not be read`, size.error);
@@ -52,7 +50,7 @@ async function writeInto(
   cluster: string | undefined,
   told: (rows: number) => string,
 ): Promise<Output> {
-  // The write that fails says it.
+  // Errors are handled in the write callback below.
   stream.on('error', () => {});
   const write = (lines: string): Promise<void> =>
     new Promise((resolve, reject) => {

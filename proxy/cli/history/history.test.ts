@@ -47,7 +47,7 @@ const configOf = (data: string): Config => ({
   source: 'test',
 });
 
-/** Runs a command as if it had been typed; what an export writes to standard output counts as its own. */
+/** Parses and runs a command. An export to stdout is included in the returned output. */
 async function run(args: string[], data = 'data'): Promise<Output> {
   const line = parseCommandLine(['history', ...args], '1.2.3');
   if (line.kind === 'print') return line.output;
@@ -70,14 +70,14 @@ const batch = (cluster: string, seq: number): Batch => ({
   run: 'run',
   seq,
   atMs: NOW_MS + seq * 1000,
-  // What ends a line elsewhere must not end one of an export.
+  // Unicode line separators must not split a line of the export.
   facts: [{ kind: 'member', name: 'n1', fromMs: NOW_MS + seq * 1000, value: { says: `${seq}\u2028\u0085` } }],
   changes: [],
   occurrences: [],
   samples: [],
 });
 
-/** A history of two clusters. */
+/** Records a history with two clusters. */
 async function record(): Promise<void> {
   const opened = await openSqlite(historyFile(inside('data')));
   if (!opened.ok) throw new Error(opened.error.message);
@@ -95,7 +95,7 @@ test.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
       stdout: '',
       stderr:
         `rollcall: there is no history yet: ${inside('data/rollcall.db')} does not exist; ` +
-        'name the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall\n',
+        'set the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall\n',
     });
     expect(existsSync(inside('data'))).toBe(false);
   },
@@ -173,12 +173,12 @@ describe('of a history', () => {
     await run(['export', inside('all.ndjson')]);
     const refused = await run(['import', inside('all.ndjson')]);
     expect(refused).toMatchObject({ exitCode: EXIT.failed });
-    expect(refused.stderr).toContain('only an empty one can be imported into');
+    expect(refused.stderr).toContain('the database already contains history');
     const lock = takeLock(inside('other'), 12);
     expect(await run(['import', inside('all.ndjson')], 'other')).toEqual({
       exitCode: EXIT.wrongSettings,
       stdout: '',
-      stderr: `rollcall: data: ${inside('other')} is in use by process 12; stop that one, and import then\n`,
+      stderr: `rollcall: data: ${inside('other')} is in use by process 12; stop that process before importing\n`,
     });
     if (lock.ok) lock.value.release();
     expect(await run(['import', inside('all.ndjson')], 'other')).toMatchObject({ exitCode: EXIT.ok });
@@ -189,14 +189,14 @@ describe('of a history', () => {
     await writeFile(inside('short.ndjson'), stdout.split('\n').slice(0, 4).join('\n'));
     const { exitCode, stderr } = await run(['import', inside('short.ndjson')], 'other');
     expect(exitCode).toBe(EXIT.failed);
-    expect(stderr).toMatch(/short\.ndjson could not be imported into .*: line 5: it ends too early\n$/);
+    expect(stderr).toMatch(/short\.ndjson could not be imported into .*: line 5: unexpected end of file\n$/);
     expect((await run(['import', inside('missing.ndjson')], 'other')).stderr).toMatch(/: ENOENT: .*\n$/);
   });
 
   test('a sound one is called so, and what is none is not', async () => {
     expect(await run(['check'])).toEqual({
       exitCode: EXIT.ok,
-      stdout: `${historyFile(inside('data'))}: nothing is wrong\n`,
+      stdout: `${historyFile(inside('data'))}: no errors found\n`,
       stderr: '',
     });
     await writeFile(inside('rollcall.db'), 'no database '.repeat(100));

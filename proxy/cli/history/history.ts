@@ -21,14 +21,12 @@ export const isOfHistory = (command: CommandName): command is HistoryCommand => 
 type Surroundings = {
   config: Config;
   given: Given;
-  /** Of this process. */
   pid: number;
   cwd: string;
-  /** Where an export goes that names no file. */
+  /** Receives an export when no file is given. */
   out: Writable;
 };
 
-/** Runs `rollcall history ...`. */
 export async function history(
   command: HistoryCommand,
   { config, given, pid, cwd, out }: Surroundings,
@@ -36,7 +34,7 @@ export async function history(
   const { values, switches, operand: named } = given;
   if (command === 'history import') return importFrom(named ?? '', placeOf(config), config.dataDir, pid);
   if (command === 'history' && !switches.has('size')) return nothingAsked();
-  // What is moved is in the file, also when the settings name the database already.
+  // The source is always the file, even if the configuration already points to the database.
   if (command === 'history move') return moveTo(values, historyFile(config.dataDir), cwd);
   const { place } = await placeInUse(config);
   if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
@@ -52,7 +50,7 @@ export async function history(
   }
 }
 
-/** As `rollcall` without a command. */
+/** Prints help as a usage error, like `rollcall` without a command. */
 function nothingAsked(): Output {
   const help = COMMANDS.filter(({ name }) => name === 'history').map(commandHelp);
   return { exitCode: EXIT.wrongSettings, stdout: '', stderr: help.join('') };

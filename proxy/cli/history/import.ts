@@ -5,12 +5,15 @@ import { type Output, dataInUse, done, failed } from '../output.ts';
 import { formatCount } from './columns.ts';
 import { linesOf } from './lines.ts';
 
-/** `rollcall history import FILE`. A Rollcall that records into the same directory would mix its own with what comes in. */
+/**
+ * Runs `rollcall history import FILE`. Locks the data directory, so that a running server cannot mix its rows
+ * with the import.
+ */
 export async function importFrom(from: string, place: Place, dataDir: string, pid: number): Promise<Output> {
   const lock = takeLock(dataDir, pid);
   if (!lock.ok) {
     return lock.error.kind === 'held'
-      ? dataInUse(dataDir, lock.error.pid, 'stop that one, and import then')
+      ? dataInUse(dataDir, lock.error.pid, 'stop that process before importing')
       : failed(`${dataDir} could not be locked`, lock.error);
   }
   try {

@@ -1,8 +1,9 @@
 import { createReadStream } from 'node:fs';
 
 /**
- * The lines of a file, without their ends. Node's own reader of lines also ends them at characters that may stand inside
- * of JSON (U+2028). @throws what the system says of files, such as ENOENT
+ * Yields the lines of a file without line endings. `node:readline` is unsuitable because it also splits at
+ * U+2028, which is valid inside JSON.
+ * @throws File system errors, such as ENOENT.
  */
 export async function* linesOf(file: string): AsyncGenerator<string> {
   let rest = '';

@@ -9,10 +9,9 @@ import type { Given } from '../command-line.ts';
 import { type Output, done, failed, noHistory } from '../output.ts';
 import { formatCount, formatMoment } from './columns.ts';
 
-/** `rollcall history move --to URL`. */
+/** Runs `rollcall history move --to URL`. */
 export async function moveTo(values: Given['values'], file: string, cwd: string): Promise<Output> {
   const findings = new Findings();
-  /** What was given with an option. */
   const given = (key: string, path: string) => ({
     path,
     directory: cwd,
@@ -27,6 +26,6 @@ export async function moveTo(values: Given['values'], file: string, cwd: string)
   const moved = await moveHistory(file, place, Date.now);
   if (!moved.ok) return failed(`${file} could not be moved to ${nameOfPlace(place)}`, moved.error);
   const { rows, atMs } = moved.value;
-  const what = `${formatCount(rows)} rows, the same as in ${file} at ${formatMoment(atMs)}`;
+  const what = `${formatCount(rows)} rows, matching ${file} as of ${formatMoment(atMs)}`;
   return done(`${nameOfPlace(place)}: ${what}\n`, formatWarnings(findings.warnings));
 }

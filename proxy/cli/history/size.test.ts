@@ -28,14 +28,12 @@ test('as a table: what there is, what there will be, and whether it fits', () =>
   expect(lines.find((line) => line.startsWith('facts'))).toMatch(/^facts +1,234 +[\d.]+ [MG]B$/);
   expect(lines.find((line) => line.startsWith('notes'))).toMatch(/^notes +1 +-$/);
   expect(lines.find((line) => line.startsWith('total'))).toMatch(/^total +12\.3 MB +[\d.]+ [MG]B$/);
-  expect(lines.slice(-2)).toEqual(['When full it fits into the 4GiB of history.maxSize.', '']);
+  expect(lines.slice(-2)).toEqual(['The projected size is within history.maxSize (4GiB).', '']);
 });
 
 test('what will not fit is said, with what goes first', () => {
   const text = sizeAsText(reportSize('/srv/rollcall.db', SIZE, { ...DEFAULT_RETENTION, maxBytes: 64e6 }));
-  expect(text).toMatch(
-    /more than the 64MB of history\.maxSize: the oldest numbers will go before their time\.\n$/,
-  );
+  expect(text).toMatch(/exceeds history\.maxSize \(64MB\): the oldest metrics will be deleted early\.\n$/);
 });
 
 test('as JSON: the same in whole numbers', () => {

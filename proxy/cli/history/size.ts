@@ -8,15 +8,13 @@ import { formatCount, formatMoment, toColumns } from './columns.ts';
 
 export type SizeReport = {
   file: string;
-  /** What there is now. */
   size: StoreSize;
-  /** Bytes by table when everything has been kept for as long as the settings say. */
+  /** Projected bytes per table once all retention periods are full. */
   forecast: Forecast;
-  /** What the settings allow. */
   maxBytes: number;
 };
 
-/** `rollcall history --size`, as a table or as JSON. */
+/** Runs `rollcall history --size`. */
 export async function tellSize(place: Place, retention: Retention, json: boolean): Promise<Output> {
   const size = await readSize(place);
   const file = nameOfPlace(place);
@@ -54,11 +52,11 @@ export function sizeAsText({ file, size, forecast: full, maxBytes }: SizeReport)
     ]),
     '',
     fits
-      ? `When full it fits into the ${formatSize(maxBytes)} of history.maxSize.`
-      : `When full it would be more than the ${formatSize(maxBytes)} of history.maxSize: the oldest numbers will go before their time.`,
+      ? `The projected size is within history.maxSize (${formatSize(maxBytes)}).`
+      : `The projected size exceeds history.maxSize (${formatSize(maxBytes)}): the oldest metrics will be deleted early.`,
     '',
   ].join('\n');
 }
 
-/** Those without a forecast stay small. */
+/** Tables without a forecast stay small. */
 const inBytes = (bytes: number | undefined): string => (bytes === undefined ? '-' : formatBytes(bytes));

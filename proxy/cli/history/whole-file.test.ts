@@ -31,7 +31,7 @@ test('a file that is there is replaced by force alone', async () => {
   await writeFile(file, 'old');
   expect(await writeWhole(file, false, writing('new', done('')))).toMatchObject({
     exitCode: EXIT.wrongSettings,
-    stderr: `rollcall: ${file} is there already; choose another name, or replace it with --force\n`,
+    stderr: `rollcall: ${file} already exists; choose another name, or replace it with --force\n`,
   });
   expect(await readFile(file, 'utf8')).toBe('old');
   await writeWhole(file, true, writing('new', done('')));

@@ -3,8 +3,8 @@ import { chmod, rename, rm } from 'node:fs/promises';
 import { EXIT, type Output, failed, refused } from '../output.ts';
 
 /**
- * Lets a command write a file that appears under its name only when it is whole, so that a backup which was cut short is
- * never taken for one. What is there already is replaced only by force. Readable by its owner alone, as the history is.
+ * Writes to a temporary file and renames it on success, so an interrupted backup never looks complete. An
+ * existing file is replaced only with `force`. Like the history, the file is readable only by its owner.
  */
 export async function writeWhole(
   file: string,
@@ -12,7 +12,7 @@ export async function writeWhole(
   write: (scratch: string) => Promise<Output>,
 ): Promise<Output> {
   if (existsSync(file) && !force)
-    return refused(`${file} is there already; choose another name, or replace it with --force`);
+    return refused(`${file} already exists; choose another name, or replace it with --force`);
   const scratch = `${file}.part`;
   try {
     await rm(scratch, { force: true });

@@ -1,4 +1,4 @@
-// @peculiar/x509 throws when it is imported before this.
+// Must be imported before @peculiar/x509, which throws without it.
 import 'reflect-metadata';
 import {
   ExtendedKeyUsage,
@@ -15,15 +15,15 @@ const KEYS = {
 };
 type Kind = {
   key?: keyof typeof KEYS;
-  /** Of its extended key usage; there is none otherwise. */
+  /** The extended key usage. Omitted by default. */
   only?: keyof typeof ExtendedKeyUsage;
   also?: readonly Extension[];
 };
 
-/** A certificate made for a test, with its key; PEM. */
+/** A test certificate and its key, in PEM format. */
 export type Pair = { cert: string; key: string; fingerprint: string };
 
-/** Makes a self-signed certificate, as LXD's are; `names` are hosts that it is for. */
+/** Creates a self-signed certificate, like LXD's. `names` become DNS subject alternative names. */
 export async function makePair(
   commonName: string,
   notBefore: Date,

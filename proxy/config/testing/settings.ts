@@ -13,7 +13,7 @@ import {
 export const NOW_MS = Date.UTC(2026, 10, 23);
 const [PAST, FUTURE, LONG_AGO] = [new Date('2026-01-01'), new Date('2036-01-01'), new Date('2020-01-01')];
 
-/** Browsers refuse what is valid for many years. */
+/** Browsers reject certificates that are valid for many years. */
 const UNTIL = new Date('2028-01-01');
 export const client = await makePair('rollcall', PAST, FUTURE);
 export const server = await makePair('cluster', PAST, FUTURE);
@@ -43,7 +43,7 @@ const encryptedKey = generateKeyPairSync('ec', {
   privateKeyEncoding: { type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'secret' },
 }).privateKey;
 
-/** The files of the tests' world; all keys have mode 0600, except the open one. */
+/** The in-memory file system. See `parse` for the file modes. */
 const FILES: Record<string, string> = {
   '/etc/rollcall/client.crt': client.cert,
   '/etc/rollcall/client.key': client.key,
@@ -88,7 +88,7 @@ const FILES: Record<string, string> = {
   '/etc/rollcall/empty.secret': '\n',
 };
 
-/** Every line of key material (but for remnants too short to tell anything): none may ever be told. */
+/** Lines of key material that must never appear in output. Short final lines are excluded. */
 export const SECRETS = [
   client.key,
   server.key,
@@ -99,7 +99,10 @@ export const SECRETS = [
   encryptedKey,
 ].flatMap((pem) => pem.split('\n').filter((line) => line.length >= 48 && !line.startsWith('-----')));
 
-/** Parses settings as if rollcall.yaml had this text (`null`: there is no such file), in /etc/rollcall. */
+/**
+ * Parses a configuration in /etc/rollcall. `yaml` is the content of rollcall.yaml, or null if the file does
+ * not exist.
+ */
 export function parse(
   yaml: string | null,
   env: ConfigSources['env'] = {},
@@ -119,7 +122,6 @@ function fail(code: string): never {
   throw Object.assign(new Error(code), { code });
 }
 
-/** What was found wrong, as the operator reads it. */
 export function problemsOf(result: ConfigResult): string[] {
   return result.ok ? [] : result.problems.map(formatProblem);
 }
@@ -128,7 +130,7 @@ export function warningsOf(result: ConfigResult): string[] {
   return result.warnings.map(formatProblem);
 }
 
-/** A file with one good cluster, of which single lines can be replaced (or removed by ''). */
+/** Returns a file with one valid cluster. `lines` replaces individual lines, and '' removes one. */
 export function fileWith(lines: Record<string, string> = {}): string {
   const good: Record<string, string> = {
     name: 'name: prod',
@@ -141,7 +143,7 @@ export function fileWith(lines: Record<string, string> = {}): string {
   return `clusters:\n  - ${body.join('\n    ')}\n`;
 }
 
-/** The same good cluster by the environment. */
+/** The same valid cluster, defined in the environment. */
 export const GOOD_ENVIRONMENT = {
   LXD_ENDPOINTS: 'https://10.0.0.1:8443, https://10.0.0.2',
   LXD_CLIENT_CERT: 'client.crt',

@@ -1,4 +1,4 @@
-/** What operators can have a cluster do, as whom the settings name for actions. */
+/** Checks the permissions of the actions certificate. */
 import type { ClusterConfig } from '../../config/config.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import { mayMaintain, thoseWith, tryRights } from '../../lxd/read/rights.ts';
@@ -7,7 +7,7 @@ import { within } from './collect.ts';
 import { type Finding, about } from './finding.ts';
 import type { Tools } from './tools.ts';
 
-/** `origin`: of a server of the cluster that answers. */
+/** `origin` must be a reachable server of the cluster. */
 export async function examineActions(
   { name, actions, serverFingerprint }: ClusterConfig,
   origin: string,
@@ -19,18 +19,21 @@ export async function examineActions(
   try {
     const server = await fetchServer(client, origin, { deadlineMs: waiting.answerMs, signal });
     if (!server.ok) {
-      const what = `operators can't act: ${server.error.message}`;
+      const what = `operators cannot run actions: ${server.error.message}`;
       return [
-        here.problem('actions', what, `have it trusted: rollcall enroll --actions TOKEN --name ${name}`),
+        here.problem(
+          'actions',
+          what,
+          `enroll a new actions certificate: rollcall enroll --actions TOKEN --name ${name}`,
+        ),
       ];
     }
     const rights = await within(waiting.listMs, tryRights(client, origin, server.value.value.apiExtensions));
     if (rights === null)
-      return [here.note('actions', 'what operators can change could not be checked in time', null)];
+      return [here.note('actions', 'timed out checking the permissions of the actions certificate', null)];
     const what = `operators can change ${thoseWith('allowed', rights.writes).join(', ') || 'nothing'}`;
     if (mayMaintain(rights)) return [here.ok('actions', what)];
-    const remedy =
-      'to have them evacuate members, make its certificate one without restriction (docs/actions.md)';
+    const remedy = 'to evacuate members, use an unrestricted actions certificate (docs/actions.md)';
     return [here.warning('actions', what, remedy)];
   } finally {
     await client.close();

@@ -1,4 +1,4 @@
-// What browsers get from Rollcall itself: https, and where people log in.
+// Tests the checks of the HTTPS certificate and the OIDC provider.
 import { chmod } from 'node:fs/promises';
 import fastify from 'fastify';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => ward.dispose());
 
-/** Says this at every address. */
+/** Starts a server that returns this response for every path. */
 async function startServer(status: number, body: string): Promise<string> {
   const app = fastify({ forceCloseConnections: true });
   app.get('/*', (_request, reply) => reply.code(status).type('application/json').send(body));
@@ -25,7 +25,7 @@ async function startServer(status: number, body: string): Promise<string> {
   return `http://127.0.0.1:${await listen(app)}`;
 }
 
-/** Where somebody listened and nobody does any more. */
+/** Returns an address with a closed port. */
 async function freedAddress(): Promise<string> {
   const app = fastify();
   const port = await listen(app);
@@ -62,14 +62,14 @@ describe('the provider', () => {
     await writeOidc(provider.issuer);
     const findings = await ward.examine();
     expect(said(findings, 'provider')).toEqual([
-      expect.stringMatching(new RegExp(`^ok ${provider.issuer}: Acme answers in \\d+ ms$`)),
+      expect.stringMatching(new RegExp(`^ok ${provider.issuer}: Acme responds in \\d+ ms$`)),
     ]);
     expect(findings.find(({ check }) => check === 'provider')?.figures['answeredMs']).toBeGreaterThan(0);
-    // By another name it is somebody else, whose people are not ours.
+    // A different host name means a different issuer, whose users must not be trusted.
     const other = provider.issuer.replace('127.0.0.1', 'localhost');
     await writeOidc(other);
     expect(said(await ward.examine(), 'provider')).toEqual([
-      `problem ${other}: nobody can log in with it: it names itself otherwise than issuer does`,
+      `problem ${other}: login will fail: it names itself otherwise than issuer does`,
     ]);
   });
 
@@ -77,12 +77,12 @@ describe('the provider', () => {
     [
       404,
       '{}',
-      'its answer is not that of a provider, so nobody can log in with it: an unexpected HTTP status',
+      'login will fail because the provider did not return a valid response: an unexpected HTTP status',
     ],
     [
       200,
       '<h1>',
-      'its answer is not that of a provider, so nobody can log in with it: its answer is no JSON',
+      'login will fail because the provider did not return a valid response: its answer is no JSON',
     ],
   ])('that is none (%#)', async (status, body, what) => {
     const issuer = await startServer(status, body);
@@ -112,11 +112,11 @@ describe('the provider', () => {
         code_challenge_methods_supported: ['plain'],
       }),
     ).toEqual([
-      `problem: nobody can log in with it: its description has no token_endpoint that can be used; see ${provider.issuer}/.well-known/openid-configuration: it has to be named there, by https where the issuer is https`,
-      'problem: nobody can log in with it: by its response_types_supported it has no authorization code flow; turn on the authorization code flow (the standard flow) at the provider',
-      'problem: nobody can log in with it: by its code_challenge_methods_supported it does not take PKCE with S256; allow S256 at the provider: Rollcall always uses it',
+      `problem: login will fail: the discovery document has no valid token_endpoint; see ${provider.issuer}/.well-known/openid-configuration: it must list this URL, using https if the issuer does`,
+      'problem: login will fail: response_types_supported does not include the authorization code flow; turn on the authorization code flow (the standard flow) at the provider',
+      'problem: login will fail: code_challenge_methods_supported does not include PKCE with S256; allow S256 at the provider: Rollcall always uses it',
     ]);
-    // Read, and nothing else: no log-in is begun, and no code and no secret is sent.
+    // Doctor only fetches the discovery document. It does not start a login or send a code or secret.
     expect(new Set(provider.asked.map(({ path, body }) => path + body))).toEqual(
       new Set(['/.well-known/openid-configuration']),
     );
@@ -126,7 +126,7 @@ describe('the provider', () => {
     const issuer = (await startDeafServer()).replace('https:', 'http:');
     await writeOidc(issuer);
     expect(said(await ward.examine({ providerMs: 50 }), 'provider', 'time')).toEqual([
-      `problem ${issuer}: its answer is not that of a provider, so nobody can log in with it: no answer in time`,
+      `problem ${issuer}: login will fail because the provider did not return a valid response: no answer in time`,
     ]);
   });
 
@@ -134,7 +134,7 @@ describe('the provider', () => {
     const gone = await freedAddress();
     await writeOidc(gone);
     expect(said(await ward.examine(), 'provider')).toEqual([
-      `problem ${gone}: its answer is not that of a provider, so nobody can log in with it: ECONNREFUSED`,
+      `problem ${gone}: login will fail because the provider did not return a valid response: ECONNREFUSED`,
     ]);
   });
 
@@ -159,7 +159,7 @@ describe('the certificate for browsers', () => {
     await writeTls(untilMs);
     const findings = await ward.examine();
     expect(said(findings, 'https-certificate')).toEqual([
-      `ok ${ward.path('own.crt')}: the certificate for browsers is valid until ${new Date(untilMs).toISOString().slice(0, 10)}, for board.example.org`,
+      `ok ${ward.path('own.crt')}: the HTTPS certificate is valid until ${new Date(untilMs).toISOString().slice(0, 10)}, for board.example.org`,
     ]);
     expect(findings.find(({ check }) => check === 'https-certificate')?.figures).toEqual({
       notAfterMs: untilMs,
@@ -192,7 +192,7 @@ describe('the certificate for browsers', () => {
     await chmod(ward.path('own.crt'), 0o666);
     const findings = await ward.examine();
     expect(said(findings, 'files')).toEqual([
-      `warning ${ward.path('own.crt')}: others may write to it (mode 0666)`,
+      `warning ${ward.path('own.crt')}: writable by other users (mode 0666)`,
     ]);
     expect(said(findings, 'settings')).toContainEqual(
       expect.stringMatching(/^warning rollcall\.yaml.* tls\.key: the key can be read by others/),
@@ -202,7 +202,7 @@ describe('the certificate for browsers', () => {
   test('is for no name by which browsers ask', async () => {
     await writeTls(Date.now() + 400 * DAY_MS, 'publicUrl: https://other.example.org\n');
     expect(said(await ward.examine(), 'settings')).toContainEqual(
-      expect.stringMatching(/^warning rollcall\.yaml.* tls\.cert: is not for "other\.example\.org"/),
+      expect.stringMatching(/^warning rollcall\.yaml.* tls\.cert: does not cover "other\.example\.org"/),
     );
   });
 
@@ -214,7 +214,7 @@ describe('the certificate for browsers', () => {
     const findings = await ward.examine();
     expect(said(findings, 'https-certificate', 'files')).toEqual([]);
     expect(said(findings, 'settings')).toContainEqual(
-      expect.stringMatching(/^problem rollcall\.yaml.* tls\.key: does not belong to the certificate$/),
+      expect.stringMatching(/^problem rollcall\.yaml.* tls\.key: does not match the certificate$/),
     );
   });
 });

@@ -1,4 +1,4 @@
-/** How long the certificates are good for. */
+/** Checks certificate expiry. */
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { toDay } from '../../config/certificates.ts';
@@ -8,30 +8,33 @@ import { CERTIFICATE_NOTICE_MS } from '../../domain/reasons/cluster.ts';
 import { type Check, type Finding, type Speaker, about } from './finding.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
-/** Of our own. Servers refuse one that is not valid. */
+/** Servers reject a client certificate outside its validity period. */
 export function examineClientCertificate(cluster: ClusterConfig, nowMs: number): Finding {
   const here = about(cluster.files?.clientCert ?? cluster.name, cluster.name);
   const fromMs = new X509Certificate(cluster.clientCertPem).validFromDate.getTime();
   const notAfterMs = cluster.clientCertNotAfterMs;
   if (fromMs > nowMs && notAfterMs > nowMs) {
     const what = `Rollcall's certificate is not valid before ${toDay(fromMs)}`;
-    return here.problem('client-certificate', what, 'set the clock of this machine', { notAfterMs });
+    return here.problem('client-certificate', what, 'correct the clock on this machine', { notAfterMs });
   }
   const words = {
     whose: "Rollcall's certificate",
-    whenExpired: ', so servers refuse it',
+    whenExpired: ', so servers reject it',
     renew: 'enroll a new one: rollcall enroll TOKEN',
   };
   return judgeEnd(here, 'client-certificate', notAfterMs, nowMs, words);
 }
 
-/** Of the cluster's: `notAfterMs` as it was presented, or as the settings have it. Rollcall itself goes by the pin alone. */
+/**
+ * `notAfterMs` comes from the presented or the configured certificate. Rollcall itself checks only the
+ * fingerprint.
+ */
 export const examineClusterCertificate = (name: string, notAfterMs: number, nowMs: number): Finding =>
   judgeEnd(about(name, name), 'cluster-certificate', notAfterMs, nowMs, {
     whose: 'the cluster certificate',
-    whenExpired: ': Rollcall goes on, as it checks the fingerprint, but others may refuse it',
-    renew:
-      'give the cluster a new one (lxc or incus cluster update-certificate), and Rollcall its fingerprint',
+    whenExpired:
+      ': Rollcall still works because it checks only the fingerprint, but other clients may reject it',
+    renew: 'renew it (lxc or incus cluster update-certificate), then update the fingerprint in Rollcall',
   });
 
 type Words = { whose: string; whenExpired: string; renew: string };
@@ -52,12 +55,14 @@ function judgeEnd(
   return here.warning(check, what, renew, figures);
 }
 
-/** Of the one that browsers get from us. What is wrong with it, and that it ends soon, is of the settings themselves. */
+/**
+ * Reports only a valid HTTPS certificate. Errors and upcoming expiry are reported by the configuration check.
+ */
 export function examineHttpsCertificate({ pair, written }: TlsConfig, nowMs: number): Finding[] {
   const { names, notAfterMs } = pair;
   if (expiresSoon(notAfterMs, nowMs) !== null) return [];
   const whom = names.length === 0 ? '' : `, for ${names.join(', ')}`;
   const path = resolve(written.directory, written.cert);
-  const what = `the certificate for browsers is valid until ${toDay(notAfterMs)}${whom}`;
+  const what = `the HTTPS certificate is valid until ${toDay(notAfterMs)}${whom}`;
   return [about(path).ok('https-certificate', what, { notAfterMs })];
 }

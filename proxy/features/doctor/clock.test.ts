@@ -5,7 +5,7 @@ import { about } from './finding.ts';
 
 const here = about('prod');
 
-/** What an honest server, whose clock is ahead by `skewMs`, says when it is asked at `askedAtMs`. */
+/** Returns the sample from a server whose clock is ahead by `skewMs`. */
 const answerAt = (askedAtMs: number, skewMs: number, thereMs: number, backMs: number): Sample => ({
   askedAtMs,
   hadAtMs: askedAtMs + thereMs + backMs,
@@ -65,7 +65,7 @@ test('the round trip is that of a connection that stands', () => {
   expect(judgeRoundTrip(here, [9])).toMatchObject({ figures: { roundTripMs: 9 } });
   expect(judgeRoundTrip(here, [9, 800, 900])).toMatchObject({
     finding: 'warning',
-    what: 'answers in 900 ms',
+    what: 'responds in 900 ms',
   });
   expect(judgeRoundTrip(here, [])).toBeNull();
 });

@@ -1,6 +1,6 @@
 /**
- * How far a server's clock is from ours, by the `Date` of its answers. That has whole seconds, so one answer tells it to
- * half a second; several that were begun at different parts of a second tell it better.
+ * Estimates a server's clock skew from the `Date` header. The header has a resolution of one second, so one
+ * response is accurate to ±0.5 s. Several requests spread across a second narrow the range.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -10,29 +10,28 @@ import { formatMs } from './format-ms.ts';
 import type { Tools } from './tools.ts';
 
 const SAMPLES = 4;
-/** As LXD itself has it when it warns of a skew between members. */
+/** The threshold at which LXD itself warns about skew between members. */
 const MOST_SKEW_MS = 5000;
 const SLOW_MS = 500;
 
-/** One answer: when it was asked for and had by our clock, and what the server's clock said when it began to answer. */
+/** Local send and receive times of one request, and the server time from its `Date` header. */
 export type Sample = { askedAtMs: number; hadAtMs: number; dateMs: number };
 
-/** Positive: the server is ahead. The truth is no further than `uncertaintyMs` from `skewMs`. */
+/** `skewMs` is positive if the server is ahead, and is accurate to ±`uncertaintyMs`. */
 export type Skew = { skewMs: number; uncertaintyMs: number };
 
-/** Null: there is no sample. */
 export function skewOf(samples: readonly Sample[]): Skew | null {
   const last = samples.at(-1);
   if (last === undefined) return null;
   const ranges = samples.map(rangeOf);
   const least = Math.max(...ranges.map(([from]) => from));
   const most = Math.min(...ranges.map(([, to]) => to));
-  // Answers that contradict each other: a clock was set meanwhile.
+  // If the ranges do not overlap, a clock was adjusted during the measurement. Use the last sample.
   const [from, to] = least <= most ? [least, most] : rangeOf(last);
   return { skewMs: (from + to) / 2, uncertaintyMs: (to - from) / 2 };
 }
 
-/** It wrote the second down at some time between our question and its answer's arrival, and as much as a second late. */
+/** The server read its clock between request and response, and truncated the value to whole seconds. */
 const rangeOf = ({ askedAtMs, hadAtMs, dateMs }: Sample): [number, number] => [
   dateMs - hadAtMs,
   dateMs + 1000 - askedAtMs,
@@ -40,7 +39,7 @@ const rangeOf = ({ askedAtMs, hadAtMs, dateMs }: Sample): [number, number] => [
 
 export type Measured = { roundTripsMs: number[]; samples: Sample[] };
 
-/** Asks some times, over one connection; what is not answered is left out. */
+/** Sends several requests over one connection, and stops at the first failure. */
 export async function measure(
   client: Pick<LxdClient, 'get'>,
   origin: string,
@@ -62,7 +61,7 @@ export async function measure(
 
 export function judgeClock(here: Speaker, samples: readonly Sample[]): Finding {
   const skew = skewOf(samples);
-  if (skew === null) return here.note('clock', 'its time is unknown', null);
+  if (skew === null) return here.note('clock', 'the server time is unknown', null);
   const skewMs = Math.round(skew.skewMs);
   const uncertaintyMs = Math.round(skew.uncertaintyMs);
   const figures = { skewMs, uncertaintyMs };
@@ -73,16 +72,19 @@ export function judgeClock(here: Speaker, samples: readonly Sample[]): Finding {
   const what = `its clock is ${far} ${skewMs > 0 ? 'ahead of' : 'behind'} this machine's (${within})`;
   return apart - uncertaintyMs < MOST_SKEW_MS
     ? here.ok('clock', what, figures)
-    : here.warning('clock', what, 'set the wrong clock: compare timedatectl on both machines', figures);
+    : here.warning('clock', what, 'correct the clock: compare timedatectl on both machines', figures);
 }
 
-/** Null: nothing was answered. The first one counts only where it is alone: the connection was made for it. */
+/**
+ * Returns null without samples. The first request includes connection setup, so it counts only if it is the
+ * only one.
+ */
 export function judgeRoundTrip(here: Speaker, roundTripsMs: readonly number[]): Finding | null {
   const warm = roundTripsMs.length > 1 ? roundTripsMs.slice(1) : roundTripsMs;
   const roundTripMs = warm.toSorted((a, b) => a - b)[Math.floor(warm.length / 2)];
   if (roundTripMs === undefined) return null;
-  const what = `answers in ${formatMs(roundTripMs)}`;
-  const remedy = 'look at the load of that machine, and at the network in between';
+  const what = `responds in ${formatMs(roundTripMs)}`;
+  const remedy = 'check the load on that machine and the network path to it';
   return roundTripMs < SLOW_MS
     ? here.ok('round-trip', what, { roundTripMs })
     : here.warning('round-trip', what, remedy, { roundTripMs });

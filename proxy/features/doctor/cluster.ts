@@ -1,4 +1,4 @@
-/** One cluster: its endpoints, the members that one of them tells of, and what our certificate is worth there. All at once. */
+/** Checks one cluster's endpoints, members and certificate permissions concurrently. */
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
@@ -17,7 +17,10 @@ import { examineEach } from './members.ts';
 import { judgeRights } from './rights.ts';
 import type { Tools } from './tools.ts';
 
-/** `remembered`: addresses of members that an earlier run of Rollcall has learned, for when nobody gives a list. */
+/**
+ * `remembered` lists member addresses cached by an earlier run. They are used if the member list is
+ * unavailable.
+ */
 export async function examineCluster(
   cluster: ClusterConfig,
   remembered: readonly string[],
@@ -31,7 +34,7 @@ export async function examineCluster(
   }
 }
 
-/** A server that trusts us, and where it was asked. */
+/** A server that trusts the client certificate. */
 type Trusting = { origin: string; server: ServerInfo };
 
 async function examineAll(
@@ -68,7 +71,7 @@ async function examineAll(
   const named = examineSeveral(endpoints).then(async (findings) => {
     return offers.size > 0 ? findings : [...findings, ...(await examineSeveral(others))];
   });
-  // Where nobody does, there is nobody to ask.
+  // If no endpoint trusts the certificate, skip the cluster-wide checks.
   void named.then(() => first.resolve(null));
 
   const learned = first.promise.then(async (trusting) => {
@@ -81,7 +84,7 @@ async function examineAll(
     return (await Promise.all(parts)).flat();
   });
 
-  /** Everybody on the list whom the settings do not name. */
+  /** Checks the members that are not configured as endpoints. */
   async function examineMembers({ origin, server }: Trusting): Promise<Finding[]> {
     if (!server.clustered) return [here.note('members', 'this server is not in a cluster', null)];
     const list = await fetchMembers(client, origin, {
@@ -89,9 +92,8 @@ async function examineAll(
       signal: tools.signal,
     });
     if (!list.ok) {
-      const remedy =
-        'without a majority of its voters the cluster database does not answer: start members that are down';
-      const unread = here.problem('members', `the member list can't be read: ${list.error.message}`, remedy);
+      const remedy = 'start any members that are down: the cluster database needs a majority of its voters';
+      const unread = here.problem('members', `the member list cannot be read: ${list.error.message}`, remedy);
       return [unread, ...(await examineSeveral(others.filter((each) => each !== origin)))];
     }
     const members = list.value.value;
@@ -128,7 +130,7 @@ async function examineAll(
     );
     if (tried === null) {
       const what = `the permissions of Rollcall's certificate could not be checked within ${deadlineMs} ms`;
-      return [here.note('rights', what, 'try again when the cluster answers faster')];
+      return [here.note('rights', what, 'try again when the cluster responds faster')];
     }
     const [rights, grant] = tried;
     const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);

@@ -1,9 +1,12 @@
-/** Work that ends in time, whatever it waits for: what it found until then counts, and that it was cut short is said. */
+/** Helpers that put a time limit on checks. */
 import type { Finding, Speaker } from './finding.ts';
 
 export type Report = (finding: Finding) => void;
 
-/** What `work` reports until it ends or `signal` is aborted. */
+/**
+ * Collects the findings that `work` reports. If `signal` aborts first, returns those so far plus a timeout
+ * finding.
+ */
 export async function collect(
   here: Speaker,
   signal: AbortSignal,
@@ -17,14 +20,17 @@ export async function collect(
   const done = work((finding) => void findings.push(finding)).then(() => 'done' as const);
   const outcome = await Promise.race([done, cut.promise]);
   signal.removeEventListener('abort', onAbort);
-  // What comes after that is too late.
+  // Copy the array, so that findings reported after the timeout are ignored.
   const found = [...findings];
   if (outcome === 'done') return found;
-  const remedy = 'check it alone, with settings that name nothing else, or see what keeps this machine busy';
-  return [...found, here.problem('time', 'the rest was not finished in time', remedy)];
+  const remedy = 'retry with a configuration that contains only this item, or check the load on this machine';
+  return [...found, here.problem('time', 'the remaining checks timed out', remedy)];
 }
 
-/** What `promise` gives, or null if it takes longer. It goes on, unheard: what it waits for has to end with the program. */
+/**
+ * Resolves to null if `promise` takes longer than `ms`. The operation is not canceled, so it must not keep
+ * the process alive.
+ */
 export async function within<T>(ms: number, promise: Promise<T>): Promise<T | null> {
   const late = Promise.withResolvers<null>();
   const timer = setTimeout(() => late.resolve(null), ms);

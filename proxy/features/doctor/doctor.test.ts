@@ -19,7 +19,7 @@ async function start(options: SimOptions = {}): Promise<Sim> {
   return sim;
 }
 
-/** A cluster of which the first member is in the settings, and which all are to be found. */
+/** Starts a cluster and configures only its first member, so the others must be discovered. */
 async function settle(options: SimOptions = {}): Promise<Sim & { first: string }> {
   const sim = await start(options);
   const [first = ''] = sim.endpoints;
@@ -34,7 +34,7 @@ test('a cluster that is well: each of its members is looked at, at its own addre
   const servers = [`prod ${sim.first}`, ...[1, 2].map((n) => `prod node-${n + 1} ${sim.endpoints[n] ?? ''}`)];
   for (const server of servers) {
     const about = findings.filter(({ subject }) => subject === server);
-    // On a busy machine the way to it and back is slow, and rightly warned of.
+    // Ignore the round-trip level, which can be a valid warning on a busy machine.
     expect(
       about.map(({ check, finding }) => (check === 'round-trip' ? check : `${finding} ${check}`)),
     ).toEqual(['ok tcp', 'ok tls', 'ok pin', 'ok trust', 'round-trip', 'ok clock']);
@@ -43,7 +43,7 @@ test('a cluster that is well: each of its members is looked at, at its own addre
     expect(Math.abs(skewMs)).toBeLessThanOrEqual(uncertaintyMs);
     const roundTripMs = about.find(({ check }) => check === 'round-trip')?.figures['roundTripMs'] ?? 0;
     expect(roundTripMs).toBeGreaterThan(0);
-    // One answer alone would not tell it so well.
+    // A single sample could not be this precise.
     expect(uncertaintyMs).toBeLessThan(500 + roundTripMs / 2);
   }
   expect(said(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
@@ -65,11 +65,11 @@ test('a client that is not trusted: by its fingerprint, and what to type', async
   const findings = await ward.examine();
   const untrusted = findings.find(({ check }) => check === 'trust');
   expect(untrusted).toMatchObject({ finding: 'problem' });
-  expect(untrusted?.what).toMatch(/^it does not trust Rollcall's certificate \([0-9a-f]{64}\)$/);
+  expect(untrusted?.what).toMatch(/^the server does not trust Rollcall's certificate \([0-9a-f]{64}\)$/);
   expect(untrusted?.remedy).toContain(
     `lxc config trust add ${ward.path('client.crt')} --name rollcall --restricted`,
   );
-  // Its clock may be why.
+  // The clock is still checked, because skew may be the cause.
   expect(said(findings, 'clock')).toHaveLength(1);
 });
 
@@ -86,7 +86,7 @@ test('a wrong pin: both fingerprints, and what to do', async () => {
   expect(wrong?.what).toContain(serverFingerprint);
   expect(wrong?.what).toContain(pin);
   expect(wrong?.remedy).toContain('certificate_fingerprint');
-  // Nothing is asked of a server that is not the one.
+  // No request is sent to a server that fails the pin check.
   expect(said(findings, 'trust', 'clock')).toEqual([]);
 });
 
@@ -98,7 +98,7 @@ test('a cluster database without a majority: the list does not come, and who was
   await Promise.all(['node-2', 'node-3'].map((name) => control.kill(name)));
   const findings = await ward.examine();
   expect(said(findings, 'members')).toEqual([
-    expect.stringMatching(/^problem prod: the member list can't be read: GET \/1\.0\/cluster\/members/),
+    expect.stringMatching(/^problem prod: the member list cannot be read: GET \/1\.0\/cluster\/members/),
   ]);
   expect(grave(findings, 'problem')).toEqual([
     'problem members prod',
@@ -118,9 +118,11 @@ test('certificates that have expired: ours, and the one that a server presents',
   const findings = await ward.examine();
   expect(said(findings, 'client-certificate', 'cluster-certificate')).toEqual([
     expect.stringMatching(
-      /^problem .*client\.crt: Rollcall's certificate expired on 2024-02-29, so servers refuse it$/,
+      /^problem .*client\.crt: Rollcall's certificate expired on 2024-02-29, so servers reject it$/,
     ),
-    expect.stringMatching(/^problem prod: the cluster certificate expired on 2024-02-29: Rollcall goes on/),
+    expect.stringMatching(
+      /^problem prod: the cluster certificate expired on 2024-02-29: Rollcall still works/,
+    ),
   ]);
   expect(said(findings, 'members')).toEqual(['note prod: this server is not in a cluster']);
 });
@@ -146,7 +148,7 @@ test('of wrong settings every problem, and what is in order all the same', async
   const findings = await ward.examine();
   expect(said(findings, 'settings')).toEqual([
     expect.stringMatching(
-      /^problem rollcall\.yaml:\d+ clusters\[1\]\.endpoints\[0\]: "http:\/\/a" is not a https URL$/,
+      /^problem rollcall\.yaml:\d+ clusters\[1\]\.endpoints\[0\]: "http:\/\/a" is not an https URL$/,
     ),
     'problem rollcall.yaml:1 listen: "nowhere" is not a listen address',
   ]);
@@ -170,9 +172,7 @@ test('Rollcall may be running: its lock is a note', async () => {
   const lock = takeLock(ward.path('data'), 12);
   onTestFinished(() => void (lock.ok && lock.value.release()));
   const findings = await ward.examine();
-  expect(said(findings, 'lock')).toEqual([
-    `note ${ward.path('data')}: Rollcall is running: process 12 uses it`,
-  ]);
+  expect(said(findings, 'lock')).toEqual([`note ${ward.path('data')}: Rollcall is running as process 12`]);
   expect(grave(findings, 'problem')).toEqual([]);
 });
 

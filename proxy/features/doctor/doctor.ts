@@ -1,4 +1,4 @@
-/** Looks at everything that Rollcall needs: at once, in at most about 10 s, and without changing any of it. */
+/** Runs all checks concurrently, in at most about 10 s, without making changes. */
 import type { ConfigResult } from '../../config/parse-config.ts';
 import { nameOfPlace } from '../../history/place.ts';
 import { createEndpointMemory } from '../../cluster/endpoint-memory.ts';
@@ -15,18 +15,20 @@ import { examineProxies } from './proxies.ts';
 import { examineSettings } from './settings.ts';
 import { type Waiting, WAITING } from './tools.ts';
 
-/** By which the size of a history is guessed that has not begun: an endpoint is a member, and most clusters have three. */
+/**
+ * Assumed cluster size for estimating a history that does not exist yet. Each endpoint counts as a member,
+ * with a minimum of three.
+ */
 const USUAL = { members: 3, poolsPerMember: 1 };
 
 export type Patient = {
   settings: ConfigResult;
-  /** Absolute; there need not be one. */
+  /** Absolute path. The file may not exist. */
   settingsFile: string;
-  /** Of this process. */
   pid: number;
   now(): number;
   lookup: Lookup;
-  /** For tests. */
+  /** Overridden in tests. */
   waiting?: Waiting;
 };
 
@@ -51,7 +53,7 @@ export async function examine({
     collect(about(settingsFile), signal, async (report) => {
       for (const finding of await examineFiles(settingsFile, clusters, tls)) report(finding);
     }),
-    // The simulated cluster writes nothing.
+    // The simulated cluster does not write to disk.
     ...(writes
       ? [
           collect(about(dataDir), signal, async (report) => {

@@ -1,4 +1,4 @@
-/** One server, from its name to its clock. Each step needs the one before, so after one that failed nothing more is tried. */
+/** Checks one server: DNS, TCP, TLS, trust and clock. A connection failure skips the later steps. */
 import { addressOf } from '../../lxd/address.ts';
 import type { ServerInfo } from '../../lxd/read/roll-call.ts';
 import { judgeClock, judgeRoundTrip, measure } from './clock.ts';
@@ -11,9 +11,9 @@ import type { Tools } from './tools.ts';
 import { type TrustQuestion, examineTrust } from './trust.ts';
 
 export type EndpointListener = {
-  /** A server that presents the certificate that is pinned, and when that ends, ms UTC. */
+  /** Called when the server presents the pinned certificate, with its expiry in Unix milliseconds. */
   presented(notAfterMs: number): void;
-  /** It trusts us. */
+  /** Called when the server trusts the client certificate. */
   trusted(server: ServerInfo): void;
 };
 
@@ -38,7 +38,7 @@ export async function examineEndpoint(
   heard.presented(notAfterMs);
   const server = await examineTrust(here, asked, tools, report);
   if (server !== null) heard.trusted(server);
-  // Also of one that does not trust us: a clock that is wrong may be why.
+  // Check the clock even if the server does not trust the certificate, because clock skew may be the cause.
   const { roundTripsMs, samples } = await measure(client, origin, tools);
   const roundTrip = judgeRoundTrip(here, roundTripsMs);
   if (roundTrip === null) return;

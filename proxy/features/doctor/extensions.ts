@@ -1,25 +1,25 @@
-/** What the servers of a cluster offer of what Rollcall makes use of. */
+/** Checks that the servers support the API extensions that Rollcall uses. */
 import { type Finding, about } from './finding.ts';
 
-/** How it is where a server has no such API extension. */
+/** Maps each extension to the effect of its absence. */
 const USED: ReadonlyMap<string, string> = new Map([
   ['clustering', 'it cannot be in a cluster'],
-  ['cluster_member_state', 'no load and memory of members, and their storage pools are read one by one'],
+  ['cluster_member_state', 'no member load or memory, and storage pools are read individually'],
   ['clustering_groups', 'no cluster groups'],
   ['resources', 'no hardware'],
   ['storage', 'no storage pools'],
   ['instances', 'no instances'],
-  ['instance_all_projects', 'no instances of all projects at once'],
+  ['instance_all_projects', 'instances cannot be listed across projects'],
   ['operation_description', 'no operations'],
   ['operations_get_query_all_projects', 'operations are read project by project'],
   ['warnings', 'no warnings'],
-  ['event_lifecycle', 'no events as they happen'],
+  ['event_lifecycle', 'no live events'],
 ]);
 
-/** What each server that answered offers, by its name. */
+/** API extensions by server name. */
 export type Offers = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** A note for each extension that none of them has, and a warning for each that only some of them have. */
+/** Returns a note for each extension that all servers lack, and a warning for each that only some lack. */
 export function examineExtensions(cluster: string, offers: Offers): Finding[] {
   if (offers.size === 0) return [];
   const here = about(cluster, cluster);
@@ -32,5 +32,7 @@ export function examineExtensions(cluster: string, offers: Offers): Finding[] {
     const what = `${lacking.join(', ')} without ${extension}, unlike the others: ${without}`;
     return [here.warning('extensions', what, 'finish the upgrade: all members should run the same version')];
   });
-  return findings.length === 0 ? [here.ok('extensions', `all ${USED.size} that Rollcall uses`)] : findings;
+  return findings.length === 0
+    ? [here.ok('extensions', `supports all ${USED.size} extensions that Rollcall uses`)]
+    : findings;
 }

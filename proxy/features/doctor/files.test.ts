@@ -38,8 +38,8 @@ test('settings and certificates that others may write to', async () => {
   await chmod(ward.path('cluster.crt'), 0o666);
   const findings = await ward.examine();
   expect(said(findings, 'files').filter((line) => line.startsWith('warning'))).toEqual([
-    `warning ${ward.path('rollcall.yaml')}: others may write to it (mode 0662)`,
-    `warning ${ward.path('cluster.crt')}: others may write to it (mode 0666)`,
+    `warning ${ward.path('rollcall.yaml')}: writable by other users (mode 0662)`,
+    `warning ${ward.path('cluster.crt')}: writable by other users (mode 0666)`,
   ]);
   expect(findings.find(({ what }) => what.includes('0666'))?.remedy).toBe(
     `chmod go-w ${ward.path('cluster.crt')}`,
@@ -50,28 +50,28 @@ test('a certificate that is not of the key beside it', async () => {
   const other = await makePair('other', new Date('2026-01-01'), new Date('2046-01-01'));
   await ward.write('client.crt', other.cert);
   expect(said(await ward.examine(), 'settings')).toEqual([
-    expect.stringMatching(/^problem .*clientKey: does not belong to the client certificate$/),
+    expect.stringMatching(/^problem .*clientKey: does not match the client certificate$/),
   ]);
 });
 
 test('a data directory that can be written to, one that is a file, and one that is read-only', async () => {
   await mkdir(ward.path('data'), { mode: 0o700 });
   expect(said(await ward.examine(), 'data', 'lock')).toEqual([
-    `ok ${ward.path('data')}: it can be written to`,
-    `ok ${ward.path('data')}: no Rollcall uses it`,
+    `ok ${ward.path('data')}: the directory is writable`,
+    `ok ${ward.path('data')}: not in use`,
   ]);
   await chmod(ward.path('data'), 0o777);
   expect(said(await ward.examine(), 'data')).toEqual([
-    `warning ${ward.path('data')}: others may write to it (mode 0777)`,
+    `warning ${ward.path('data')}: writable by other users (mode 0777)`,
   ]);
   const yaml = 'clusters:\n  - {name: x}\n';
   await ward.write('rollcall.yaml', `data: client.crt\n${yaml}`);
   expect(said(await ward.examine(), 'data')).toEqual([
     `problem ${ward.path('client.crt')}: it is a file, not a directory`,
   ]);
-  // Nobody may, not even root.
+  // Not even root can write to /proc/self.
   await ward.write('rollcall.yaml', `data: /proc/self\n${yaml}`);
   expect(said(await ward.examine(), 'data')).toEqual([
-    expect.stringMatching(/^problem \/proc\/self: nothing can be written to it \(E[A-Z]+\)$/),
+    expect.stringMatching(/^problem \/proc\/self: the directory is not writable \(E[A-Z]+\)$/),
   ]);
 });

@@ -1,15 +1,18 @@
-/** Who may use the files that the settings name. That they can be read, and belong together, is of the settings themselves. */
+/**
+ * Checks the permissions of the configured files. The configuration check verifies that they are readable and
+ * match.
+ */
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
 import { type Finding, about } from './finding.ts';
 
 const OPEN_TO_OTHERS = 0o077;
-/** As that of Debian's ssl-cert. */
+/** For example, Debian's ssl-cert group. */
 const READ_BY_GROUP = 0o040;
 const WRITTEN_BY_OTHERS = 0o022;
 
-/** `settingsFile`: absolute; there need not be one. */
+/** `settingsFile` is an absolute path and may not exist. */
 export async function examineFiles(
   settingsFile: string,
   clusters: readonly ClusterConfig[],
@@ -27,7 +30,6 @@ export async function examineFiles(
   ];
 }
 
-/** Of the one that browsers get. */
 async function pairOf({ written: { directory, cert, key } }: TlsConfig): Promise<Finding[]> {
   return [
     ...(await keyFile(resolve(directory, key), null, READ_BY_GROUP)),
@@ -35,7 +37,9 @@ async function pairOf({ written: { directory, cert, key } }: TlsConfig): Promise
   ];
 }
 
-/** One that is open to more than `allowed` (permission bits) is a warning of the settings already. */
+/**
+ * Skips a key with permission bits beyond `allowed`, because the configuration check already warns about it.
+ */
 async function keyFile(path: string, cluster: string | null, allowed = 0): Promise<Finding[]> {
   const mode = await modeOf(path);
   if (mode === null || (mode & OPEN_TO_OTHERS & ~allowed) !== 0) return [];
@@ -43,21 +47,21 @@ async function keyFile(path: string, cluster: string | null, allowed = 0): Promi
   return [about(path, cluster).ok('files', `only ${who} can read the key, and it matches the certificate`)];
 }
 
-/** Whoever may write to them decides whom Rollcall talks to, or as whom. */
+/** Write access to these files controls which servers Rollcall trusts and which identity it uses. */
 async function writableByOthers(paths: readonly string[], cluster: string | null): Promise<Finding[]> {
   const findings = paths.map(async (path) => {
     const mode = await modeOf(path);
     if (mode === null || (mode & WRITTEN_BY_OTHERS) === 0) return [];
-    const what = `others may write to it (mode ${formatMode(mode)})`;
+    const what = `writable by other users (mode ${formatMode(mode)})`;
     return [about(path, cluster).warning('files', what, `chmod go-w ${path}`)];
   });
   return (await Promise.all(findings)).flat();
 }
 
-/** Of a mode the permissions, as chmod takes them: `0640`. */
+/** Formats permission bits in octal, such as `0640`. */
 export const formatMode = (mode: number): string => (mode & 0o777).toString(8).padStart(4, '0');
 
-/** Null: there is no such file, it can't be seen, or the system has no modes. */
+/** Returns null if the file is missing or inaccessible, and on Windows. */
 export async function modeOf(path: string): Promise<number | null> {
   if (process.platform === 'win32') return null;
   try {

@@ -1,10 +1,10 @@
-/** What an examination finds, one thing at a time. */
-
-/** `note`: good to know, and nothing to do about now. `warning`: it works, and may not for long. `problem`: it does not work. */
+/**
+ * A `note` needs no action now, a `warning` may cause a failure later, and a `problem` is a current failure.
+ */
 export const LEVELS = ['ok', 'note', 'warning', 'problem'] as const;
 export type Level = (typeof LEVELS)[number];
 
-/** Everything that is looked at, in the order of the report, and what each says. docs/doctor.md lists them. */
+/** All checks, in report order. They are described in docs/troubleshooting.md. */
 export const CHECKS = [
   'settings',
   'files',
@@ -35,20 +35,19 @@ export type Check = (typeof CHECKS)[number];
 
 export type Finding = {
   check: Check;
-  /** What was looked at: a file, a setting, a cluster, or a server of one (`prod https://10.0.0.1:8443`). */
+  /** The file, option, cluster or server that was checked, such as `prod https://10.0.0.1:8443`. */
   subject: string;
-  /** The cluster that it is about; null: none of them alone. */
+  /** Null if the finding is not specific to one cluster. */
   cluster: string | null;
   finding: Level;
-  /** In a few words. May hold what a server said, so anything. */
+  /** A short description. May contain untrusted text from a server. */
   what: string;
-  /** What to do, as an imperative; null where there is nothing to do. */
+  /** The suggested fix, as an imperative. Null if no action is needed. */
   remedy: string | null;
-  /** What was measured, by name and in the unit that ends it: `skewMs`, `freeBytes`. */
+  /** Measurements. Each name ends with its unit: `skewMs`, `freeBytes`. */
   figures: Readonly<Record<string, number>>;
 };
 
-/** Makes the findings about one subject. */
 export type Speaker = {
   ok(check: Check, what: string, figures?: Finding['figures']): Finding;
   note(check: Check, what: string, remedy: string | null, figures?: Finding['figures']): Finding;
@@ -76,6 +75,6 @@ export function about(subject: string, cluster: string | null = null): Speaker {
   };
 }
 
-/** The gravest of them; `ok` where there are none. */
+/** Returns the most severe level, or `ok` if there are no findings. */
 export const worstOf = (findings: readonly Finding[]): Level =>
   LEVELS.findLast((level) => findings.some(({ finding }) => finding === level)) ?? 'ok';

@@ -1,4 +1,4 @@
-/** TLS with a server, and whether it is the one that the settings pin. */
+/** Checks the TLS handshake and the certificate pin. */
 import { performance } from 'node:perf_hooks';
 import type { ClusterConfig } from '../../config/config.ts';
 import type { Address } from '../../lxd/address.ts';
@@ -12,7 +12,7 @@ import { formatMs } from './format-ms.ts';
 import { speaksPlainHttp } from './port.ts';
 import type { Waiting } from './tools.ts';
 
-/** Reports on `tls` and `pin`; returns when the certificate that was presented ends (ms UTC), or null if it is not the one that is pinned. */
+/** Returns the certificate's expiry in Unix milliseconds, or null if the handshake or the pin check fails. */
 export async function examineHandshake(
   here: Speaker,
   address: Address,
@@ -25,7 +25,7 @@ export async function examineHandshake(
   const tlsMs = performance.now() - startedMs;
   if (shaken.ok) {
     report(here.ok('tls', `TLS in ${formatMs(tlsMs)}`, { tlsMs }));
-    report(here.ok('pin', 'the pinned certificate'));
+    report(here.ok('pin', 'presents the pinned certificate'));
     return shaken.value;
   }
   const { kind, message } = shaken.error;
@@ -33,24 +33,23 @@ export async function examineHandshake(
     report(here.ok('tls', `TLS in ${formatMs(tlsMs)}`, { tlsMs }));
     report(here.problem('pin', message, OTHER_CERTIFICATE));
   } else if (kind === 'tls-timeout') {
-    const what = `TCP yes, TLS no: it accepts the connection, then sends nothing for ${timeoutMs} ms`;
+    const what = `TLS failed: the server accepted the connection but sent no data for ${timeoutMs} ms`;
     report(here.problem('tls', what, FROZEN));
   } else if (await speaksPlainHttp(address, tcpMs)) {
-    report(here.problem('tls', 'TCP yes, TLS no: it speaks plain HTTP', PLAIN));
+    report(here.problem('tls', 'TLS failed: the server uses plain HTTP', PLAIN));
   } else {
-    report(here.problem('tls', `TCP yes, TLS no: ${message}`, OTHER_SERVICE));
+    report(here.problem('tls', `TLS failed: ${message}`, OTHER_SERVICE));
   }
   return null;
 }
 
 const OTHER_CERTIFICATE =
-  'compare with certificate_fingerprint of `lxc info` or `incus info` on a member: if the cluster has a new certificate, accept it with ' +
-  'rollcall enroll --accept FINGERPRINT --name NAME; if not, something else answers there, or a member that has left: take the endpoint out';
+  'compare with certificate_fingerprint in `lxc info` or `incus info` on a member: if the cluster has a new certificate, accept it with ' +
+  'rollcall enroll --accept FINGERPRINT --name NAME; otherwise remove the endpoint, which belongs to another service or a former member';
 const FROZEN =
-  'the daemon there is frozen or far too busy: check it on that machine (systemctl status, journalctl), and restart it';
-const PLAIN =
-  'give the address at which the daemon itself listens (core.https_address): a proxy that takes TLS off is in between';
-const OTHER_SERVICE = 'correct the port: core.https_address on that member has it';
+  'the daemon is hung or overloaded: check it on that machine (systemctl status, journalctl), and restart it';
+const PLAIN = 'connect directly to the daemon (core.https_address), not through a proxy that terminates TLS';
+const OTHER_SERVICE = 'correct the port: see core.https_address on that member';
 
 function shakeHands(
   { host, port }: Address,

@@ -1,4 +1,7 @@
-/** Reads what a history holds in a thread of its own, so that a large one holds up nobody's measurement. Started by `history.ts`. */
+/**
+ * Worker thread started by `history.ts`. Reading the size of a large history on the main thread would distort
+ * the timing checks.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { readSize } from '../../history/size.ts';
 

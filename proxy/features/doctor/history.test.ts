@@ -37,7 +37,7 @@ async function record(): Promise<void> {
 
 test('one that has not begun: what it will take is guessed', async () => {
   const findings = await examine();
-  expect(said(findings, 'history')).toEqual([`ok ${file}: there is none yet`]);
+  expect(said(findings, 'history')).toEqual([`ok ${file}: no history yet`]);
   expect(findings.find(({ check }) => check === 'disk')?.figures).toEqual({
     freeBytes: expect.any(Number),
     neededBytes: expect.any(Number),
@@ -54,20 +54,22 @@ test('one that is in order', async () => {
 test('one that others may read', async () => {
   await record();
   await chmod(file, 0o644);
-  expect(said(await examine(), 'history')).toContain(`warning ${file}: others may use it (mode 0644)`);
+  expect(said(await examine(), 'history')).toContain(
+    `warning ${file}: accessible to other users (mode 0644)`,
+  );
 });
 
 test.each([
   [
     'of a newer Rollcall',
     'PRAGMA user_version = 99',
-    /made by a newer Rollcall/,
-    /run the version of Rollcall that made it/,
+    /created by a newer Rollcall/,
+    /run the version of Rollcall that created it/,
   ],
   [
     'of another program',
     'PRAGMA user_version = 0',
-    /no history of Rollcall/,
+    /not a Rollcall database/,
     /choose another data directory/,
   ],
 ])('one %s', async (_title, sql, what, remedy) => {
@@ -83,14 +85,14 @@ test.each([
 test('one that is no database', async () => {
   await writeFile(file, 'no database '.repeat(1000), { mode: 0o600 });
   expect(said(await examine(), 'history')).toEqual([
-    expect.stringMatching(/^problem .*: it can't be used: /),
+    expect.stringMatching(/^problem .*: the history cannot be used: /),
   ]);
 });
 
 test('one that is not read in time', async () => {
   await record();
   expect(said(await examineHistory(dir, expected, AbortSignal.abort()), 'history')).toEqual([
-    `problem ${file}: it can't be used: it was not read in time`,
+    `problem ${file}: the history cannot be used: reading it timed out`,
   ]);
 });
 

@@ -1,4 +1,4 @@
-/** The history: whether this version can open it, who may read it, and whether the disk has room for what it will become. */
+/** Checks that the history can be opened, has safe permissions, and has enough disk space to grow. */
 import { existsSync } from 'node:fs';
 import { access, constants, statfs } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
@@ -11,13 +11,13 @@ import { nearestOf } from './data-directory.ts';
 import { formatMode, modeOf } from './files.ts';
 import { type Finding, about } from './finding.ts';
 
-/** With less than this there may be no room for the next minutes. */
+/** Below this, the disk could fill up within minutes. */
 const LEAST_FREE_BYTES = 100_000_000;
 const NOTHING: StoreSize = { bytes: 0, rows: {}, clusters: [] };
 
 type Expected = { retention: Retention; planned: readonly PlannedCluster[] };
 
-/** `planned`: what is going to be recorded if nothing has been yet. */
+/** `planned` describes the clusters for the size forecast if the history does not exist yet. */
 export async function examineHistory(
   dataDir: string,
   { retention, planned }: Expected,
@@ -27,7 +27,7 @@ export async function examineHistory(
   const here = about(file);
   if (!existsSync(file)) {
     return [
-      here.ok('history', 'there is none yet'),
+      here.ok('history', 'no history yet'),
       ...(await examineDisk(dataDir, NOTHING, { retention, planned })),
     ];
   }
@@ -35,7 +35,10 @@ export async function examineHistory(
   const findings = [...(await examineAccess(file))];
   if (!size.ok) {
     const { kind, message } = size.error;
-    return [...findings, here.problem('history', `it can't be used: ${message}`, REMEDIES[kind] ?? LOOK)];
+    return [
+      ...findings,
+      here.problem('history', `the history cannot be used: ${message}`, REMEDIES[kind] ?? LOOK),
+    ];
   }
   const { bytes } = size.value;
   return [
@@ -45,7 +48,9 @@ export async function examineHistory(
   ];
 }
 
-/** One in PostgreSQL, whose disk is another machine's. */
+/**
+ * Checks a history in PostgreSQL. Disk space is not checked, because the database may be on another machine.
+ */
 export async function examineDatabase(
   place: PostgresPlace,
   dataDir: string,
@@ -61,25 +66,25 @@ export async function examineDatabase(
   const file = historyFile(dataDir);
   if (kind === 'not-found' && existsSync(file)) {
     const remedy = `rollcall history move --to ${nameOfPlace(place)}, and restart Rollcall; or unset DATABASE_URL for it`;
-    return [here.warning('history', `there is none yet, so that the one in ${file} is used`, remedy)];
+    return [here.warning('history', `the database has no history yet, so ${file} is used`, remedy)];
   }
   return kind === 'not-found'
-    ? [here.ok('history', 'there is none yet')]
-    : [here.problem('history', `it can't be used: ${message}`, DATABASE_REMEDIES[kind] ?? REACH)];
+    ? [here.ok('history', 'no history yet')]
+    : [here.problem('history', `the history cannot be used: ${message}`, DATABASE_REMEDIES[kind] ?? REACH)];
 }
 
-const REACH = 'check store in the settings, and with psql whether the database can be used from here';
+const REACH = 'check store in the configuration, and test the connection from this machine with psql';
 const DATABASE_REMEDIES: Partial<Record<StoreFailureKind, string>> = {
-  newer: 'run the version of Rollcall that made it, or a later one',
-  busy: 'wait until the move or import has ended, or run it again',
+  newer: 'run the version of Rollcall that created it, or a later one',
+  busy: 'wait until the move or import has finished, or run it again',
 };
 
-const LOOK = 'rollcall history check says more; to restore a backup see docs/history.md';
+const LOOK = 'run rollcall history check for details; to restore a backup see docs/history.md';
 const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
-  newer: 'run the version of Rollcall that made it, or a later one',
-  busy: 'stop what uses it, such as an import, and try again',
+  newer: 'run the version of Rollcall that created it, or a later one',
+  busy: 'stop the process that uses it, such as an import, and try again',
   'cannot-open':
-    'give it to the user that Rollcall runs as, start Rollcall once if an older version made it, or choose another data directory',
+    'chown it to the user that Rollcall runs as, start Rollcall once if an older version created it, or choose another data directory',
 };
 
 async function examineAccess(file: string): Promise<Finding[]> {
@@ -88,17 +93,23 @@ async function examineAccess(file: string): Promise<Finding[]> {
   const open =
     mode === null || (mode & 0o077) === 0
       ? []
-      : [here.warning('history', `others may use it (mode ${formatMode(mode)})`, `chmod 600 ${file}`)];
+      : [
+          here.warning(
+            'history',
+            `accessible to other users (mode ${formatMode(mode)})`,
+            `chmod 600 ${file}`,
+          ),
+        ];
   try {
     await access(file, constants.W_OK);
     return open;
   } catch {
-    const remedy = 'give it to the user that Rollcall runs as (chown), and run this as that user';
-    return [...open, here.problem('history', "it can't be written to", remedy)];
+    const remedy = 'chown it to the user that Rollcall runs as, and run doctor as that user';
+    return [...open, here.problem('history', 'the history is not writable', remedy)];
   }
 }
 
-/** What is free against what is going to be written, by the forecast, until the settings' own bound. */
+/** Compares free space with the projected growth, which is capped by `history.maxSize`. */
 async function examineDisk(
   dataDir: string,
   size: StoreSize,
@@ -110,8 +121,8 @@ async function examineDisk(
   const full = Math.min(forecast(size, retention, planned).total, retention.maxBytes);
   const needed = Math.max(0, Math.round(full - size.bytes));
   const figures = { freeBytes: free, neededBytes: needed };
-  const what = `${formatBytes(free)} free, and the history will take ${formatBytes(needed)} more`;
-  const remedy = `make room, or set history.maxSize below the ${formatSize(retention.maxBytes)} that it may have now`;
+  const what = `${formatBytes(free)} free, and the history will need ${formatBytes(needed)} more`;
+  const remedy = `free up disk space, or lower history.maxSize (currently ${formatSize(retention.maxBytes)})`;
   switch (judgeRoom(free, needed)) {
     case 'enough':
       return [here.ok('disk', what, figures)];
@@ -122,13 +133,13 @@ async function examineDisk(
   }
 }
 
-/** `short`: it will run out. `none`: it has, or nearly so. */
+/** Returns `short` if the disk will eventually fill up, and `none` if it is full or nearly full. */
 export function judgeRoom(free: number, needed: number): 'enough' | 'short' | 'none' {
   if (free < Math.min(LEAST_FREE_BYTES, needed)) return 'none';
   return free < needed ? 'short' : 'enough';
 }
 
-/** Of the file system that the directory is on, or will be; null: it does not tell. */
+/** Free space on the file system that contains (or will contain) the directory. Null if unknown. */
 async function freeBytes(directory: string): Promise<number | null> {
   try {
     const { bavail, bsize } = await statfs(nearestOf(directory));
@@ -144,7 +155,7 @@ function sizeInThread(place: Place, signal: AbortSignal): Promise<Result<StoreSi
   const failed = (message: string): void => resolve(err({ kind: 'failed', message }));
   worker.once('message', resolve);
   worker.once('error', (error) => failed(error instanceof Error ? error.message : String(error)));
-  worker.once('exit', () => failed('it was not read in time'));
+  worker.once('exit', () => failed('reading it timed out'));
   const giveUp = (): void => void worker.terminate();
   signal.addEventListener('abort', giveUp, { once: true });
   if (signal.aborted) giveUp();

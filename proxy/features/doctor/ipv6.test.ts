@@ -11,7 +11,7 @@ test('a cluster with IPv6 addresses is examined like any other', async ({ onTest
   const findings = await ward.examine();
   expect(grave(findings, 'problem', 'warning')).toEqual([]);
   expect(said(findings, 'pin')).toEqual([
-    `ok prod ${sim.endpoints[0]}: the pinned certificate`,
-    `ok prod node-2 ${sim.endpoints[1]}: the pinned certificate`,
+    `ok prod ${sim.endpoints[0]}: presents the pinned certificate`,
+    `ok prod node-2 ${sim.endpoints[1]}: presents the pinned certificate`,
   ]);
 });

@@ -1,4 +1,4 @@
-// What is said of certificates, rights and extensions, without a cluster.
+// Tests the certificate, permission and extension checks without a cluster.
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../../config/config.ts';
 import { makePair } from '../../config/testing/certificates.ts';
@@ -36,7 +36,7 @@ describe('certificates', () => {
     [400, 'ok', /^Rollcall's certificate is valid until 2027-12-31$/],
     [12, 'warning', /^Rollcall's certificate expires on 2026-12-08, in 12 days$/],
     [1, 'warning', /, in a day$/],
-    [-1, 'problem', /^Rollcall's certificate expired on 2026-11-25, so servers refuse it$/],
+    [-1, 'problem', /^Rollcall's certificate expired on 2026-11-25, so servers reject it$/],
   ])('ours, with %d days to go', (days, finding, what) => {
     const found = examineClientCertificate(
       { ...cluster, clientCertNotAfterMs: NOW_MS + days * DAY_MS },
@@ -87,8 +87,8 @@ describe('rights', () => {
 
   test('a restricted certificate that changes nothing, and what it may not read', () => {
     expect(texts(rightsOf(tried([], ['warnings']), grant('restricted')))).toEqual([
-      "ok prod: Rollcall's certificate is restricted, with no project, and can change nothing",
-      "note prod: can't read: warnings",
+      "ok prod: Rollcall's certificate is restricted, with no project, and is read-only",
+      'note prod: cannot read: warnings',
     ]);
   });
 
@@ -110,10 +110,10 @@ describe('rights', () => {
   test('an identity is as good as its groups', () => {
     const identity = grant('identity', [], ['viewers']);
     expect(texts(rightsOf(tried([]), identity))).toEqual([
-      "ok prod: Rollcall's certificate is an identity in the group viewers, and can change nothing",
+      "ok prod: Rollcall's certificate is an identity in the group viewers, and is read-only",
     ]);
     expect(rightsOf(tried(['instances']), identity)).toMatchObject([
-      { finding: 'warning', remedy: expect.stringContaining('a group that may only view') },
+      { finding: 'warning', remedy: expect.stringContaining('a read-only group') },
     ]);
   });
 
@@ -162,7 +162,7 @@ describe('extensions', () => {
 
   test('all of them, or nobody who says', () => {
     expect(said(examineExtensions('prod', new Map([['node-1', ALL]])), 'extensions')).toEqual([
-      'ok prod: all 11 that Rollcall uses',
+      'ok prod: supports all 11 extensions that Rollcall uses',
     ]);
     expect(examineExtensions('prod', new Map())).toEqual([]);
   });
@@ -170,7 +170,7 @@ describe('extensions', () => {
   test('one that none has is a note with what is missing', () => {
     const offers = new Map([['node-1', without('cluster_member_state')]]);
     expect(said(examineExtensions('prod', offers), 'extensions')).toEqual([
-      expect.stringMatching(/^note prod: without cluster_member_state: no load and memory of members/),
+      expect.stringMatching(/^note prod: without cluster_member_state: no member load or memory/),
     ]);
   });
 
@@ -195,6 +195,6 @@ test('another member than the one on the list', async () => {
     (finding) => void findings.push(finding),
   );
   expect(said(findings, 'identity')).toEqual([
-    `problem prod node-1 ${origin}: lonely answers at the address of node-1`,
+    `problem prod node-1 ${origin}: lonely responds at the address of node-1`,
   ]);
 });

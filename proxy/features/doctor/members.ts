@@ -1,6 +1,6 @@
 /**
- * Every member on the list, each where it can be asked. Its address in the list may be in a network of the members' own, and
- * what is found there is then no fault of the member's.
+ * Checks every member at an address where it is reachable. The member list may give an address on a private
+ * cluster network, so a connection failure there does not mean that the member is faulty.
  */
 import { originOf } from '../../lxd/endpoints.ts';
 import type { Sought } from '../../lxd/find-member.ts';
@@ -8,17 +8,16 @@ import type { LxdMember } from '../../wire/snapshot.ts';
 import type { Check, Finding, Speaker } from './finding.ts';
 
 export type Examination = {
-  /** Those of the settings, which are examined anyway. */
+  /** The configured endpoints, which are checked separately. */
   endpoints: readonly string[];
-  /** Where the settings say that members are asked, by name. */
+  /** Configured endpoint overrides, by member name. */
   set: Readonly<Record<string, string>>;
-  /** Examines the server at an origin, where this member is due. */
+  /** Checks the server at `origin`, which is expected to be `member`. */
   examine(origin: string, member: string): Promise<Finding[]>;
-  /** Looks for a member at the addresses that it tells of. */
+  /** Searches for a member at the addresses that it reports. */
   find(member: string): Promise<Sought>;
-  /** Whether one of the endpoints goes by this name; known when all of them were examined. */
+  /** Whether the member responded at a configured endpoint. Resolves after all endpoints are checked. */
   answersAtEndpoint(member: string): Promise<boolean>;
-  /** About the cluster. */
   here: Speaker;
 };
 
@@ -27,7 +26,7 @@ export async function examineEach(
   examination: Examination,
 ): Promise<Finding[]> {
   const { endpoints, set, examine, find, answersAtEndpoint, here } = examination;
-  /** Members that answer elsewhere than the list says, and those that can't be reached. */
+  /** Members reachable only at an unlisted address, and members that are unreachable. */
   const [elsewhere, outOfReach]: [string[], string[]] = [[], []];
 
   const examineOne = async ({ server_name: name, url }: (typeof members)[number]): Promise<Finding[]> => {
@@ -36,7 +35,8 @@ export async function examineEach(
     const listed = originOf(url);
     if (listed !== null && endpoints.includes(listed)) return [];
     const findings = listed === null ? [] : await examine(listed, name);
-    // Whoever presents the cluster's certificate there is it, however badly it answers.
+    // A server that presents the pinned certificate is the member, so report its findings even if they are
+    // errors.
     if (findings.some(({ check, finding }) => check === 'pin' && finding === 'ok')) return findings;
     if (await answersAtEndpoint(name)) {
       elsewhere.push(name);
@@ -67,17 +67,17 @@ export async function examineEach(
       ? []
       : [here.note('members', `${outOfReach.join(', ')}: ${APART}`, GIVE_WAY)]),
     ...strays.map((name) =>
-      here.warning('members', `members names "${name}", which is not on the member list`, RENAME),
+      here.warning('members', `the members option lists "${name}", which is not on the member list`, RENAME),
     ),
     ...findings,
   ];
 }
 
-/** Whoever was met there is not it, or there is nobody: nothing that the member itself could have said. */
+/** True unless the finding is a problem beyond the connection (DNS, TCP or TLS). */
 const isOfTheWay = ({ check, finding }: Finding): boolean => finding !== 'problem' || WAY.has(check);
 const WAY: ReadonlySet<Check> = new Set(['dns', 'tcp', 'tls']);
 
-const APART = 'in the cluster, but no route from here';
+const APART = 'in the cluster, but unreachable from this machine';
 const GIVE_WAY =
-  'if this machine can reach them at other addresses, set those in members; if not, the overview shows their status in the cluster alone';
-const RENAME = 'correct the name in the settings, or remove it';
+  'if this machine can reach them at other addresses, set those in members; otherwise the overview shows only the status that the cluster reports';
+const RENAME = 'correct the name in the configuration, or remove it';

@@ -1,4 +1,4 @@
-// Members with a network of their own: their addresses on the list lead nowhere from here.
+// Tests members on a private network, whose listed addresses are unreachable.
 import { type TestContext, expect, test } from 'vitest';
 import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
 import type { Finding } from './finding.ts';
@@ -32,7 +32,9 @@ test('each is looked at where it is found, and none is called frozen', async (co
 test('one that is there and out of reach is a note', async (context) => {
   const { findings } = await examineApart(context, { outOfReach: ['node-3'] });
   expect(grave(findings, 'problem', 'warning')).toEqual([]);
-  expect(said(findings, 'members')).toContain('note prod: node-3: in the cluster, but no route from here');
+  expect(said(findings, 'members')).toContain(
+    'note prod: node-3: in the cluster, but unreachable from this machine',
+  );
 });
 
 test('one that the settings give an address is looked at there, and a name that nobody has is told', async (context) => {
@@ -44,6 +46,6 @@ test('one that the settings give an address is looked at there, and a name that 
   expect(grave(findings, 'problem')).toEqual([]);
   expect(said(findings, 'trust').join('\n')).toContain(`ok prod node-2 ${sim.endpoints[1]}`);
   expect(said(findings, 'members')).toContain(
-    'warning prod: members names "node-9", which is not on the member list',
+    'warning prod: the members option lists "node-9", which is not on the member list',
   );
 });

@@ -1,4 +1,4 @@
-/** Whether somebody takes connections at an address, and whether it is plain HTTP that is spoken there. */
+/** Checks that an address accepts TCP connections, and detects plain HTTP. */
 import { connect } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { type Address, formatAddress } from '../../lxd/address.ts';
@@ -20,27 +20,27 @@ export async function examinePort(here: Speaker, address: Address, timeoutMs: nu
     case 'refused':
       return here.problem(
         'tcp',
-        'TCP no: the port is closed',
-        'start the daemon there, or correct the port: core.https_address on that member has it',
+        'TCP failed: the port is closed',
+        'start the daemon, or correct the port: see core.https_address on that member',
       );
     case 'unreachable':
       return here.problem(
         'tcp',
-        `TCP no: no route to it (${message})`,
+        `TCP failed: no route to host (${message})`,
         'correct the address, or the routes of this machine',
       );
     case 'timeout':
       return here.problem(
         'tcp',
-        `TCP no: nothing came back within ${timeoutMs} ms`,
-        'check that the machine is up, and that no firewall is in the way',
+        `TCP failed: no response within ${timeoutMs} ms`,
+        'check that the machine is up, and that no firewall blocks the port',
       );
     default:
-      return here.problem('tcp', `TCP no: ${message}`, 'correct the address, or see what is in between');
+      return here.problem('tcp', `TCP failed: ${message}`, 'correct the address, or check the network path');
   }
 }
 
-/** Asks without TLS, and without anything that is ours. */
+/** Sends an unencrypted request without credentials. */
 export async function speaksPlainHttp(address: Address, timeoutMs: number): Promise<boolean> {
   const answer = await exchange(
     address,
@@ -50,7 +50,7 @@ export async function speaksPlainHttp(address: Address, timeoutMs: number): Prom
   return answer.ok && answer.value.startsWith('HTTP/');
 }
 
-/** Connects; says something and gives the first that is said in return, if there is something to say. */
+/** Connects and, unless `payload` is null, sends it and returns the first chunk of the response. */
 function exchange(
   { host, port }: Address,
   words: string | null,
@@ -64,7 +64,7 @@ function exchange(
     socket.destroy();
   };
   const timer = setTimeout(
-    () => end(err({ kind: 'timeout', message: `nothing within ${timeoutMs} ms` })),
+    () => end(err({ kind: 'timeout', message: `no response within ${timeoutMs} ms` })),
     timeoutMs,
   );
   socket.on('error', (error) => end(err(toFailure(error))));
@@ -73,6 +73,6 @@ function exchange(
     else socket.write(words);
   });
   socket.once('data', (piece) => end(ok(piece.toString('latin1'))));
-  socket.once('end', () => end(err(toFailure(new ConnectionError('reset', 'it was closed')))));
+  socket.once('end', () => end(err(toFailure(new ConnectionError('reset', 'the connection was closed')))));
   return promise;
 }

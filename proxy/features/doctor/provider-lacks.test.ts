@@ -13,7 +13,7 @@ test.each([
   {},
   { response_types_supported: ['id_token', 'code'] },
   { grant_types_supported: ['authorization_code'], code_challenge_methods_supported: ['plain', 'S256'] },
-  // No lists: of what it takes nothing is known.
+  // Values that are not lists are treated as unknown.
   { response_types_supported: 'code', grant_types_supported: null, code_challenge_methods_supported: {} },
 ])('%j is enough', (differs) => {
   expect(lacked(differs)).toEqual([]);

@@ -1,4 +1,4 @@
-/** The provider by which people log in: whether it can be asked, is the one that the settings name, and has what a log-in needs. */
+/** Checks that the OIDC provider is reachable, matches the configured issuer, and supports the login flow. */
 import { createProvider } from '../../auth/oidc/provider.ts';
 import type { OidcSettings } from '../../auth/oidc/settings.ts';
 import type { Trouble } from '../../auth/oidc/errors.ts';
@@ -19,7 +19,7 @@ export async function examineProvider(
   }
   const lacks = lacksOf(described.value, settings.issuer.startsWith('http:'));
   if (lacks.length > 0) return lacks.map((lack) => here.problem('provider', ...inWords(lack, settings)));
-  return [here.ok('provider', `${settings.label} answers in ${answeredMs} ms`, { answeredMs })];
+  return [here.ok('provider', `${settings.label} responds in ${answeredMs} ms`, { answeredMs })];
 }
 
 const descriptionOf = ({ issuer }: OidcSettings): string =>
@@ -27,31 +27,30 @@ const descriptionOf = ({ issuer }: OidcSettings): string =>
 
 const whatOf = ({ problem, reason }: Trouble): string =>
   problem === 'provider-away'
-    ? `its answer is not that of a provider, so nobody can log in with it: ${reason}`
-    : `nobody can log in with it: ${reason}`;
+    ? `login will fail because the provider did not return a valid response: ${reason}`
+    : `login will fail: ${reason}`;
 
 const remedyOf = ({ problem }: Trouble, settings: OidcSettings): string =>
   problem === 'provider-away'
-    ? `see what this machine gets from ${descriptionOf(settings)}; a certificate of your own authority needs NODE_EXTRA_CA_CERTS`
-    : 'compare access.oidc.issuer with what the provider calls itself (issuer) in its description';
+    ? `fetch ${descriptionOf(settings)} from this machine; for a private CA, set NODE_EXTRA_CA_CERTS`
+    : 'compare access.oidc.issuer with the issuer in the provider discovery document';
 
-/** What was found, and what to do. */
 function inWords({ kind, field }: Lack, settings: OidcSettings): [what: string, remedy: string] {
-  const nobody = 'nobody can log in with it';
+  const nobody = 'login will fail';
   switch (kind) {
     case 'endpoint':
       return [
-        `${nobody}: its description has no ${field} that can be used`,
-        `see ${descriptionOf(settings)}: it has to be named there, by https where the issuer is https`,
+        `${nobody}: the discovery document has no valid ${field}`,
+        `see ${descriptionOf(settings)}: it must list this URL, using https if the issuer does`,
       ];
     case 'code-flow':
       return [
-        `${nobody}: by its ${field} it has no authorization code flow`,
+        `${nobody}: ${field} does not include the authorization code flow`,
         'turn on the authorization code flow (the standard flow) at the provider',
       ];
     case 'pkce':
       return [
-        `${nobody}: by its ${field} it does not take PKCE with S256`,
+        `${nobody}: ${field} does not include PKCE with S256`,
         'allow S256 at the provider: Rollcall always uses it',
       ];
   }

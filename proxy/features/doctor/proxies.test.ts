@@ -12,7 +12,7 @@ test('who polls is told, with all that use the database', () => {
 
 test('that none polls, or a clock is wrong, is a warning', () => {
   expect(judged(proxy('a'), proxy('b', false, -65_000))).toEqual([
-    expect.stringContaining('warning db: none polls the clusters, of a, b'),
+    expect.stringContaining('warning db: no instance is polling the clusters (running: a, b)'),
     expect.stringContaining("warning db: b: its clock is 1 min 5 s behind the database's"),
   ]);
 });

@@ -1,13 +1,16 @@
-/** All Rollcalls on one database: which of them polls, and whether their clocks agree, by which each tells how old things are. */
+/** Checks the Rollcall instances that share a database: one must be polling, and their clocks must agree. */
 import { formatMeasured } from '../../domain/duration.ts';
 import { type PostgresPlace, nameOfPlace } from '../../history/place.ts';
 import { type KnownProxy, readProxies } from '../../history/proxies.ts';
 import { type Finding, about } from './finding.ts';
 
-/** What another one has seen seems to be older or newer by as much. */
+/** Clock skew distorts the age of data recorded by another instance by the same amount. */
 const MOST_SKEW_MS = 2000;
 
-/** Nothing where none is running, or that can't be read, which is told of the history. */
+/**
+ * Returns no findings if no instance is running or the database is unreadable. The history check reports the
+ * latter.
+ */
 export async function examineProxies(place: PostgresPlace): Promise<Finding[]> {
   const found = await readProxies(place);
   return found.ok ? judgeProxies(nameOfPlace(place), found.value) : [];
@@ -19,16 +22,16 @@ export function judgeProxies(database: string, proxies: readonly KnownProxy[]): 
   const polling = proxies.filter(({ polls }) => polls).map(({ name }) => name);
   const figures = { proxies: proxies.length };
   const names = proxies.map(({ name }) => name).join(', ');
-  const remedy = 'look again in some seconds, and then at the log of each';
+  const remedy = 'retry in a few seconds, then check the log of each instance';
   return [
     polling.length === 0
-      ? here.warning('proxies', `none polls the clusters, of ${names}`, remedy, figures)
+      ? here.warning('proxies', `no instance is polling the clusters (running: ${names})`, remedy, figures)
       : here.ok('proxies', `${polling.join()} polls the clusters, for ${names}`, figures),
     ...proxies.flatMap(({ name, aheadMs }) => {
       if (Math.abs(aheadMs) < MOST_SKEW_MS) return [];
       const what = `${name}: its clock is ${formatMeasured(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the database's`;
       return [
-        here.warning('proxies', what, 'set the wrong clock: compare timedatectl on both machines', {
+        here.warning('proxies', what, 'correct the clock: compare timedatectl on both machines', {
           skewMs: aheadMs,
         }),
       ];

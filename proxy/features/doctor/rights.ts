@@ -1,20 +1,23 @@
-/** How far our certificate reaches. Rollcall only reads, so all that it may change is more than it needs. */
+/**
+ * Checks the client certificate's permissions. It is used only for reading, so any write permission is
+ * unnecessary.
+ */
 import { type Right, type Rights, thoseWith } from '../../lxd/read/rights.ts';
 import type { Grant } from '../../wire/grant.ts';
 import { RESTRICTED_TOKEN, VIEWER_TOKEN, grantWords } from '../../domain/grant.ts';
 import { type Finding, about } from './finding.ts';
 
 const NARROWER =
-  'guard its key, or enroll with a restricted certificate, which shows neither instances nor warnings';
-const VIEWER = `enroll as an identity in a group that may only view: ${VIEWER_TOKEN}`;
-const FEWER = 'guard its key, or put the identity in a group that may only view';
+  'protect its key, or enroll with a restricted certificate, which shows neither instances nor warnings';
+const VIEWER = `enroll as an identity in a read-only group: ${VIEWER_TOKEN}`;
+const FEWER = 'protect its key, or put the identity in a read-only group';
 
-const IDENTITY = `to see more and change no more, enroll as an identity in a group that may view: ${VIEWER_TOKEN}`;
+const IDENTITY = `for more read access without write access, enroll as an identity in a read-only group: ${VIEWER_TOKEN}`;
 
-/** `hasIdentities`: we could be an identity of fine-grained authorization. */
+/** `hasIdentities` is true if the server supports fine-grained authorization. */
 type Server = { product: 'lxd' | 'incus'; hasIdentities: boolean };
 
-/** `grant` null: the server does not say. */
+/** `grant` is null if the server does not report it. */
 export function judgeRights(
   cluster: string,
   { reads, writes }: Rights,
@@ -26,7 +29,10 @@ export function judgeRights(
   const changes = listOf(writes, 'allowed');
   const refused = listOf(reads, 'refused');
   const better = hasIdentities && grant?.kind !== 'identity' ? IDENTITY : null;
-  return [judgeChanges(), ...(refused === '' ? [] : [here.note('rights', `can't read: ${refused}`, better)])];
+  return [
+    judgeChanges(),
+    ...(refused === '' ? [] : [here.note('rights', `cannot read: ${refused}`, better)]),
+  ];
 
   function judgeChanges(): Finding {
     if (grant?.kind === 'unrestricted') {
@@ -41,14 +47,15 @@ export function judgeRights(
     const untold = listOf(writes, 'unknown');
     if (changes === '' && untold !== '')
       return here.note('rights', `${scope}; unknown whether it can change ${untold}`, null);
-    if (changes === '') return here.ok('rights', `${scope}, and can change nothing`);
-    // What it may do in projects comes with naming them; beyond them nothing is needed.
+    if (changes === '') return here.ok('rights', `${scope}, and is read-only`);
+    // Read access to a project also grants write access to it, so only permissions outside projects are a
+    // warning.
     const beyond = listOf(
       writes.filter(({ what }) => !IN_PROJECTS.has(what)),
       'allowed',
     );
     return beyond === '' && grant !== null && grant.projects.length > 0
-      ? here.note('rights', `${scope}, and can change ${changes} there`, 'guard its key')
+      ? here.note('rights', `${scope}, and can change ${changes} there`, 'protect its key')
       : here.warning(
           'rights',
           `${scope}, but can change ${changes}`,

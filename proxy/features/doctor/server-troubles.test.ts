@@ -1,4 +1,4 @@
-// What can be wrong with a server. All are looked at once, beside each other, because some are waited for.
+// Tests server failures. Doctor runs once for all of them, concurrently, because some involve timeouts.
 import { createServer as createHttpServer } from 'node:http';
 import { type Server, createServer } from 'node:net';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -6,9 +6,9 @@ import { startSim } from '../../sim/sim.ts';
 import type { Finding } from './finding.ts';
 import { admit, clusterLines, grave, openWard, said } from './testing/ward.ts';
 
-/** Where each member is. */
+/** Origins by member name. */
 const at = new Map<string, string>();
-/** An endpoint that has a name. */
+/** An endpoint with a host name. */
 let named: string;
 let ofMembers: Finding[];
 let ofEndpoints: Finding[];
@@ -16,7 +16,7 @@ beforeAll(async () => {
   [ofMembers, ofEndpoints] = await Promise.all([examineMembers(), examineEndpoints()]);
 });
 
-/** Of one cluster, of which each member has a trouble of its own. */
+/** Checks one cluster in which each member has a different fault. */
 async function examineMembers(): Promise<Finding[]> {
   const sim = await startSim({ members: 8, instances: 0, speed: 10 });
   const sick = await openWard();
@@ -39,13 +39,13 @@ const lookup = async (host: string): Promise<string[]> => {
   throw Object.assign(new Error(host), { code: 'ENOTFOUND' });
 };
 
-/** Of clusters that are named by what their endpoint is. */
+/** Checks several clusters, each named after its kind of endpoint. */
 async function examineEndpoints(): Promise<Finding[]> {
   const sim = await startSim({ members: 1, instances: 0 });
   const servers: Server[] = [];
   const originOf = async (server: Server): Promise<string> => {
     servers.push(server);
-    // Whoever examines it may go without a word.
+    // Doctor may reset the connection.
     server.on('connection', (socket) => socket.on('error', () => {}));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = server.address();
@@ -82,9 +82,9 @@ describe('one member', () => {
   test('that is frozen takes TCP and never finishes TLS, which is said in these words', () => {
     expect(grave(of('node-8'), 'problem')).toEqual([`problem tls ${subject('node-8')}`]);
     expect(said(of('node-8'), 'tls')).toEqual([
-      expect.stringContaining('TCP yes, TLS no: it accepts the connection, then sends nothing'),
+      expect.stringContaining('TLS failed: the server accepted the connection but sent no data'),
     ]);
-    expect(of('node-8').at(-1)?.remedy).toContain('frozen');
+    expect(of('node-8').at(-1)?.remedy).toContain('hung');
   });
 
   test('that is stopped has its port closed', () => {
@@ -111,7 +111,7 @@ describe('one member', () => {
 });
 
 describe('an endpoint', () => {
-  /** All that is said of the endpoint of one of the clusters. */
+  /** Returns the messages about one cluster's endpoint. */
   const saidOf = (cluster: string): string[] =>
     said(
       ofEndpoints.filter((finding) => finding.cluster === cluster),
@@ -120,32 +120,34 @@ describe('an endpoint', () => {
 
   test('whose name has no address', () => {
     expect(saidOf('unknown')).toEqual([
-      'problem unknown https://no-such-host.invalid:8443: no-such-host.invalid has no address (ENOTFOUND)',
+      'problem unknown https://no-such-host.invalid:8443: no-such-host.invalid does not resolve (ENOTFOUND)',
     ]);
   });
 
   test('whose name nobody tells in time', () => {
-    expect(saidOf('slow')).toEqual([expect.stringContaining('no DNS answer for slow.example within 100 ms')]);
+    expect(saidOf('slow')).toEqual([
+      expect.stringContaining('no DNS response for slow.example within 100 ms'),
+    ]);
   });
 
   test('whose name has an address is looked at under that name', () => {
     expect(saidOf('named')).toEqual(
       expect.arrayContaining([
         `ok named ${named}: 127.0.0.1`,
-        `ok named ${named}: the pinned certificate`,
-        expect.stringMatching(/^ok named node-1 https:.*: the pinned certificate$/),
+        `ok named ${named}: presents the pinned certificate`,
+        expect.stringMatching(/^ok named node-1 https:.*: presents the pinned certificate$/),
       ]),
     );
   });
 
   test.each([
-    ['that speaks plain HTTP', 'plain', 'it speaks plain HTTP$'],
+    ['that speaks plain HTTP', 'plain', 'the server uses plain HTTP$'],
     ['that is another service', 'other', 'not TLS as expected'],
-    ['that is deaf', 'deaf', 'it accepts the connection, then sends nothing'],
+    ['that is deaf', 'deaf', 'the server accepted the connection but sent no data'],
   ])('%s', (_what, cluster, words) => {
     expect(saidOf(cluster)).toEqual([
       expect.stringMatching(/^ok .*connects in/),
-      expect.stringMatching(new RegExp(`^problem .*TCP yes, TLS no: ${words}`)),
+      expect.stringMatching(new RegExp(`^problem .*TLS failed: ${words}`)),
     ]);
   });
 });

@@ -1,4 +1,4 @@
-/** The settings themselves: everything that `rollcall start` would say of them. */
+/** Reports the same configuration errors and warnings as `rollcall start`. */
 import type { ConfigResult } from '../../config/parse-config.ts';
 import type { Problem } from '../../config/problems.ts';
 import { formatListen } from '../../config/values.ts';
@@ -18,7 +18,10 @@ export function examineSettings(settings: ConfigResult): Finding[] {
   const here = about(source);
   if (clusters.length === 0) {
     const remedy = 'add one with rollcall enroll TOKEN, or see docs/configuration.md';
-    return [...wrong, here.note('settings', 'no cluster is configured: start shows a simulated one', remedy)];
+    return [
+      ...wrong,
+      here.note('settings', 'no cluster is configured: rollcall start shows a simulated one', remedy),
+    ];
   }
   const count = clusters.length === 1 ? 'one cluster' : `${clusters.length} clusters`;
   return [...wrong, here.ok('settings', `${count}, to be served at ${scheme}://${formatListen(listen)}`)];

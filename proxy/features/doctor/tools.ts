@@ -1,33 +1,32 @@
-/** What every part of the examination is given. */
+/** Dependencies shared by all checks. */
 import type { Lookup } from './name.ts';
 
 export type Tools = {
   now(): number;
   lookup: Lookup;
   waiting: Waiting;
-  /** Aborted when everything has to have ended. */
+  /** Aborts when the overall time limit is reached. */
   signal: AbortSignal;
 };
 
-/** How long is waited, ms. Tests wait longer for what comes, and less for what never does. */
+/**
+ * Tests lengthen these timeouts for steps that should succeed, and shorten them for steps that should hang.
+ */
 export type Waiting = {
-  /** For everything: what has not ended by then is cut short. */
   allMs: number;
-  /** For the address of a name. */
   nameMs: number;
-  /** For a connection. */
   tcpMs: number;
-  /** For TCP and TLS together. */
+  /** Includes the TCP connection. */
   tlsMs: number;
-  /** For the first answer of a server. */
+  /** For a server's first response. */
   answerMs: number;
-  /** For each answer by which its clock is read. */
+  /** For each clock sample. */
   clockMs: number;
-  /** Between these, which are spread over a second. */
+  /** Delay between clock samples, chosen to spread them across one second. */
   betweenMs: number;
-  /** For the list of members, and for what our certificate may do. */
+  /** For the member list and the permission checks. */
   listMs: number;
-  /** For a provider. Less than for everything, so that it is told what happened. */
+  /** Shorter than `totalMs`, so that a slow provider gets a specific finding. */
   providerMs: number;
 };
 

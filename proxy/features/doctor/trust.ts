@@ -1,4 +1,4 @@
-/** Whether a server trusts our certificate, and who it is. */
+/** Checks that a server trusts the client certificate and is the expected member. */
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
@@ -10,7 +10,7 @@ import type { Tools } from './tools.ts';
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 
-/** What is to be asked, and as whom. `expected`: the member that should be there; null: any. */
+/** `expected` is the name of the member that should be at `origin`, or null for any member. */
 export type TrustQuestion = {
   client: LxdClient;
   origin: string;
@@ -18,7 +18,7 @@ export type TrustQuestion = {
   expected: string | null;
 };
 
-/** Reports on `trust` and `identity`; null: it is no server that trusts us. */
+/** Returns null if the request fails or the server does not trust the certificate. */
 export async function examineTrust(
   here: Speaker,
   { client, origin, cluster, expected }: TrustQuestion,
@@ -33,12 +33,12 @@ export async function examineTrust(
       report(
         here.problem(
           'trust',
-          `it does not trust Rollcall's certificate (${fingerprint})`,
+          `the server does not trust Rollcall's certificate (${fingerprint})`,
           haveTrusted(cluster),
         ),
       );
     } else if (kind === 'timeout') {
-      report(here.problem('trust', `TLS yes, answer no: ${message}`, SILENT));
+      report(here.problem('trust', `no response after the TLS handshake: ${message}`, SILENT));
     } else {
       report(here.problem('trust', message, NO_DAEMON));
     }
@@ -47,20 +47,19 @@ export async function examineTrust(
   const { product, version, serverName } = server.value.value;
   report(here.ok('trust', `trusts Rollcall: ${serverName}, ${PRODUCTS[product]} ${version}`));
   if (expected !== null && serverName !== expected) {
-    const remedy = `see which member has this address: lxc or incus cluster list, core.https_address on both`;
-    report(here.problem('identity', `${serverName} answers at the address of ${expected}`, remedy));
+    const remedy = `check which member has this address: lxc or incus cluster list, core.https_address on both`;
+    report(here.problem('identity', `${serverName} responds at the address of ${expected}`, remedy));
   }
   return server.value.value;
 }
 
-const SILENT =
-  'the daemon there hangs or is far too busy: check it on that machine (systemctl status, journalctl)';
-const NO_DAEMON = 'check that LXD or Incus answers there, and nothing in between';
+const SILENT = 'the daemon is hung or overloaded: check it on that machine (systemctl status, journalctl)';
+const NO_DAEMON = 'check that this address reaches LXD or Incus directly, not a proxy or another service';
 
 const haveTrusted = ({ files }: ClusterConfig): string => {
   const file = files?.clientCert ?? 'client.crt';
   return (
-    `have it trusted: lxc config trust add ${file} --name rollcall --restricted (incus config trust add-certificate), or ` +
-    'rollcall enroll TOKEN; if the other members trust it, this one has just joined, or left the cluster'
+    `add it to the trust store: lxc config trust add ${file} --name rollcall --restricted (incus config trust add-certificate), or ` +
+    'rollcall enroll TOKEN; if the other members trust it, this one has just joined or has left the cluster'
   );
 };

@@ -1,4 +1,4 @@
-// At the simulated cluster; LXD 5.0 and Incus 6 for real in e2e/system.
+// Uses the simulator. Real LXD 5.0 and Incus 6 are tested in e2e/system.
 import { parse } from 'yaml';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type AcceptRequest, accept } from './accept.ts';
@@ -21,7 +21,7 @@ const accepted = (fingerprint: string, more: Partial<AcceptRequest> = {}) =>
     pause: async () => {},
     ...more,
   });
-/** The settings with the fingerprint in them, in place of a file. */
+/** Replaces `serverCert` with `serverFingerprint` in the configuration. */
 const pinInSettings = (): void => {
   const text = here.place.files.get(CONFIG) ?? '';
   here.place.files.set(
@@ -78,7 +78,7 @@ it.each([
     'another than the members present',
     () => 'ab'.repeat(32),
     'server',
-    /does not present the certificate given/,
+    /does not present the specified certificate/,
   ],
   ['half of one', () => 'ab'.repeat(16), 'settings', /^--accept is not a SHA-256 fingerprint/],
   [
@@ -97,7 +97,7 @@ it.each([
 it('changes nothing where one member presents another certificate than the others', async () => {
   const fingerprint = await here.sim.control.updateCertificate();
   const [, , last] = await here.sim.control.members();
-  // Its daemon goes on by itself, at an address that the settings still name.
+  // The removed member keeps running standalone, at an address that is still configured.
   await here.sim.control.remove(last?.name ?? '');
   const before = new Map(here.place.files);
   expect(await accepted(fingerprint)).toMatchObject({
@@ -112,6 +112,6 @@ it('changes nothing where nobody answers', async () => {
   for (const { name } of await here.sim.control.members()) await here.sim.control.stop(name);
   expect(await accepted(fingerprint)).toMatchObject({
     ok: false,
-    error: { kind: 'server', what: 'no server of prod answers' },
+    error: { kind: 'server', what: 'no server of prod is responding' },
   });
 });

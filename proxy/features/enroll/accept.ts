@@ -1,6 +1,6 @@
 /**
- * Accepts the certificate that a cluster presents in place of the pinned one, as after `lxc cluster update-certificate`: only
- * the one whose fingerprint the operator gives, and only where every member that answers presents exactly that.
+ * Replaces a cluster's pinned certificate, for example after `lxc cluster update-certificate`. Every member
+ * that responds must present the certificate whose fingerprint the operator supplied.
  */
 import { keptPinFile } from '../../config/kept-pin.ts';
 import { parseFingerprint } from '../../config/values.ts';
@@ -15,11 +15,11 @@ import { withPin } from './settings.ts';
 
 export type AcceptRequest = {
   name: string;
-  /** As the operator wrote it. */
+  /** Unparsed user input. */
   fingerprint: string;
-  /** Absolute. */
+  /** Absolute path. */
   configPath: string;
-  /** Where Rollcall keeps what it learns; null: not known. */
+  /** Used to find the stored pin. Null if unknown. */
   dataDir?: string | null;
   place: Place;
   pause(ms: number): Promise<void>;
@@ -29,10 +29,10 @@ export type Accepted = {
   name: string;
   fingerprint: string;
   oldFingerprint: string;
-  /** Origins that present it, and those that did not answer. */
+  /** Origins that present the certificate. `unreachable` lists those that did not respond. */
   presenting: string[];
   silent: string[];
-  /** What was rewritten, absolute. */
+  /** Absolute path of the updated file. */
   file: string;
 };
 
@@ -40,7 +40,7 @@ export async function accept(request: AcceptRequest): Promise<Result<Accepted, E
   const { name, configPath, place, dataDir = null } = request;
   const fingerprint = parseFingerprint(request.fingerprint);
   if (!fingerprint.ok) {
-    const remedy = 'give the 64 digits that "lxc info" (certificate_fingerprint) prints on a member';
+    const remedy = 'use the 64-digit certificate_fingerprint from "lxc info" on a member';
     return err(settings(`--accept ${fingerprint.what}`, remedy));
   }
   const found = findCluster(place, configPath, name, dataDir);
@@ -56,20 +56,23 @@ export async function accept(request: AcceptRequest): Promise<Result<Accepted, E
   const { presenting, silent, certPem } = seen.value;
   const file = cluster.files.serverCert ?? configPath;
   try {
-    // The settings as they are now: their owner may have written to them meanwhile.
+    // Read the configuration again, in case it was edited in the meantime.
     const text = cluster.files.serverCert === null ? place.read(configPath) : null;
     place.replace(file, text === null ? certPem : withPin(text, name, fingerprint.value));
-    // What was taken over before this is no longer in force, whichever certificate it was in place of.
+    // The accepted certificate supersedes any stored pin.
     if (dataDir !== null) place.remove(keptPinFile(dataDir, cluster.id));
   } catch (error) {
-    return err(settings(`${file} can't be written: ${reasonOf(error)}`, 'make it writable and try again'));
+    return err(settings(`${file} cannot be written: ${reasonOf(error)}`, 'make it writable and try again'));
   }
   return ok({ name, fingerprint: fingerprint.value, oldFingerprint: cluster.pin, presenting, silent, file });
 }
 
 type Seen = { presenting: string[]; silent: string[]; certPem: string };
 
-/** Looks at every server of the settings, and at every member that these tell of. Nothing is sent to one that presents another. */
+/**
+ * Verifies the certificate of every configured endpoint and discovered member. No request is sent to a server
+ * whose certificate differs.
+ */
 async function look(
   { name, pause }: AcceptRequest,
   endpoints: readonly string[],
@@ -87,8 +90,10 @@ async function look(
         : null;
     await client.close();
     if (!answer.ok && answer.error.kind === 'pin-mismatch') {
-      const remedy = `nothing was changed; compare the fingerprint with what "lxc info" prints on a member of ${name}`;
-      return err(server(`${origin} does not present the certificate given: ${answer.error.message}`, remedy));
+      const remedy = `nothing was changed; compare the fingerprint with the output of "lxc info" on a member of ${name}`;
+      return err(
+        server(`${origin} does not present the specified certificate: ${answer.error.message}`, remedy),
+      );
     }
     if (!answer.ok) {
       seen.silent.push(origin);
@@ -99,5 +104,7 @@ async function look(
   }
   return seen.presenting.length > 0
     ? ok(seen)
-    : err(server(`no server of ${name} answers`, 'nothing was changed; try again when one does'));
+    : err(
+        server(`no server of ${name} is responding`, 'nothing was changed; try again when one is reachable'),
+      );
 }

@@ -1,4 +1,4 @@
-// At the simulated cluster; the requests that the identity is for are tested with the actions.
+// Uses the simulator. Requests made with this certificate are covered by the actions tests.
 import { parse } from 'yaml';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Scene, CONFIG, at, scene } from '../../testing/enrolment.ts';
@@ -41,11 +41,11 @@ it('spends no token on a cluster that has one already, is unknown, or is another
   const other = Buffer.from(token, 'base64').toString().replace(here.sim.serverFingerprint, 'ab'.repeat(32));
   expect(await enrolled(Buffer.from(other).toString('base64'))).toMatchObject({
     ok: false,
-    error: { what: 'this token is not of the cluster prod' },
+    error: { what: 'this token was not issued by the cluster prod' },
   });
   expect((await enrolled(token)).ok).toBe(true);
   expect(await enrolled(await here.token(null))).toMatchObject({
     ok: false,
-    error: { what: 'prod has an identity for actions already' },
+    error: { what: 'prod already has an actions certificate' },
   });
 });

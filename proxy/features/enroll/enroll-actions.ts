@@ -1,10 +1,11 @@
-/** From a token to an identity in the settings with which Rollcall acts, beside the one with which it reads. */
+/** Redeems a token for a separate actions certificate, and adds it to the configuration. */
 import { basename, dirname, join } from 'node:path';
 import { type Rights, mayMaintain, tryRights } from '../../lxd/read/rights.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
 import { findCluster } from './known-cluster.ts';
 import { learn } from './learn.ts';
+import { remedyAfterAcceptance } from './pki.ts';
 import type { Place } from './place.ts';
 import { clusterIn, withActions } from './settings.ts';
 import { parseToken } from './token.ts';
@@ -12,11 +13,11 @@ import { becomeTrusted } from './trust.ts';
 
 export type EnrollActionsRequest = {
   token: string;
-  /** Of the cluster, as the settings have it. */
+  /** The cluster's name in the configuration. */
   name: string;
-  /** Absolute. */
+  /** Absolute path. */
   configPath: string;
-  /** Where Rollcall keeps what it learns; null: not known. */
+  /** Used to find the stored pin. Null if unknown. */
   dataDir?: string | null;
   nowMs: number;
   place: Place;
@@ -26,9 +27,9 @@ export type EnrollActionsRequest = {
 export type ActionsEnrolled = {
   name: string;
   rights: Rights;
-  /** Whether it may have members evacuated and restored. */
+  /** Whether the certificate can evacuate and restore members. */
   mayMaintain: boolean;
-  /** What was written, absolute. */
+  /** Absolute paths of the files that were written. */
   files: { config: string; clientCert: string; clientKey: string };
 };
 
@@ -42,11 +43,13 @@ export async function enrollActions(
   if (!cluster.ok) return cluster;
   const written = clusterIn(place.read(configPath) ?? '', name);
   if (written.ok && written.value.hasActions) {
-    const remedy = 'to make another, remove its lines "actions" and the files that they name';
-    return err(settings(`${name} has an identity for actions already`, remedy));
+    const remedy = 'to replace it, remove the "actions" section and the files that it lists';
+    return err(settings(`${name} already has an actions certificate`, remedy));
   }
   if (token.value.fingerprint !== cluster.value.pin)
-    return err(settings(`this token is not of the cluster ${name}`, 'make one on a member of that cluster'));
+    return err(
+      settings(`this token was not issued by the cluster ${name}`, 'create one on a member of that cluster'),
+    );
   const path = join(dirname(configPath), `${cluster.value.id}-actions`);
   const filesFor = () => ({ clientCert: `${path}.crt`, clientKey: `${path}.key` });
   return becomeTrusted(
@@ -54,16 +57,22 @@ export async function enrollActions(
     async ({ client, identity, origin, files }) => {
       const pair = { clientCert: basename(files.clientCert), clientKey: basename(files.clientKey) };
       try {
-        // As it is now: its owner may have written to it meanwhile.
+        // Read the configuration again, in case it was edited in the meantime.
         place.replace(configPath, withActions(place.read(configPath) ?? '', name, pair));
       } catch (error) {
-        const remedy = `the certificate is trusted; name it by hand, in actions of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
-        return err(settings(`${configPath} can't be written: ${reasonOf(error)}`, remedy));
+        const remedy = `the certificate is trusted; add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
+        return err(settings(`${configPath} cannot be written: ${reasonOf(error)}`, remedy));
       }
       const learned = await learn(client, origin, identity.clientCertPem, pause);
       if (!learned.ok)
         return err(
-          server(learned.error.message, 'the settings are written; rollcall doctor says what is wrong'),
+          server(
+            learned.error.message,
+            remedyAfterAcceptance(
+              learned.error,
+              'the configuration was updated; run rollcall doctor for details',
+            ),
+          ),
         );
       const rights = await tryRights(client, origin, learned.value.extensions);
       return ok({ name, rights, mayMaintain: mayMaintain(rights), files: { config: configPath, ...files } });

@@ -1,4 +1,4 @@
-// At the simulated cluster. LXD 5.0 and Incus 6 are enrolled at for real in e2e/system; of the others there is no real one.
+// Uses the simulator. Only LXD 5.0 and Incus 6 are also tested against real servers, in e2e/system.
 import { afterEach, describe, expect, it } from 'vitest';
 import { guiseNames } from '../../sim/guise.ts';
 import { type Scene, CONFIG, at, scene } from '../../testing/enrolment.ts';
@@ -37,9 +37,10 @@ describe.each(guiseNames)('enrolment at the simulated %s', (guise) => {
     const named = await enrolled(await here.token(['default']), { name: 'named' });
     expect(grantWords(named.grant)).toBe('restricted to default');
     const { warning } = adviceFor(named);
-    expect(warning).toContain('may change instances, profiles of default,');
-    // The board says that such a one is needed to see instances: nobody is sent back without a word of that.
-    expect(warning).toContain(named.hasIdentities ? 'a group that may only view' : 'shows no instances');
+    expect(warning).toContain('can change instances, profiles of default,');
+    // The dashboard recommends project access for viewing instances, so the warning must explain the
+    // trade-off.
+    expect(warning).toContain(named.hasIdentities ? 'a read-only group' : 'shows no instances');
     const all = await enrolled(await here.token(null), { name: 'all' });
     expect(all.grant?.kind).toBe('unrestricted');
     expect(listOf(all.rights.writes, 'allowed')).toBe(
@@ -47,8 +48,8 @@ describe.each(guiseNames)('enrolment at the simulated %s', (guise) => {
     );
     expect(adviceFor(all).warning).toContain(
       all.hasIdentities
-        ? 'enroll as an identity in a group that may only view'
-        : 'a restricted certificate that names no project, which shows neither instances nor warnings',
+        ? 'enroll as an identity in a read-only group'
+        : 'a restricted certificate with no projects, which shows neither instances nor warnings',
     );
   });
 
@@ -89,7 +90,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s',
     here = await scene(guise);
     const done = await enrolled(await here.token([]));
     expect(done.hasIdentities).toBe(true);
-    expect(adviceFor(done).better).toContain('An identity in a group that may only view would show');
+    expect(adviceFor(done).better).toContain('An identity in a read-only group would also show');
   });
 
   it('is refused its token a second time', async () => {
@@ -113,7 +114,7 @@ it('spends no token before the files could be written', async () => {
   here.place.full.add(at('prod.crt'));
   expect(await here.enroll(token)).toMatchObject({
     ok: false,
-    error: { kind: 'settings', what: `${at('prod.crt')} can't be written: ENOSPC` },
+    error: { kind: 'settings', what: `${at('prod.crt')} cannot be written: ENOSPC` },
   });
   expect(here.place.files.size).toBe(0);
   here.place.full.clear();

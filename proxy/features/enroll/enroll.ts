@@ -1,9 +1,10 @@
-/** From a token to a cluster in the settings. */
+/** Redeems a trust token and adds the cluster to the configuration. */
 import { basename, dirname, join } from 'node:path';
 import { idFromName, parseClusterName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
 import { type Learned, learn } from './learn.ts';
+import { remedyAfterAcceptance } from './pki.ts';
 import type { Place } from './place.ts';
 import { isIncus } from './redeem.ts';
 import { type Rights, tryRights } from '../../lxd/read/rights.ts';
@@ -13,9 +14,9 @@ import { type Trusted, becomeTrusted } from './trust.ts';
 
 export type EnrollRequest = {
   token: string;
-  /** Absolute. */
+  /** Absolute path. */
   configPath: string;
-  /** What to call the cluster; null: after its product. */
+  /** Null names the cluster after its product. */
   name: string | null;
   nowMs: number;
   place: Place;
@@ -25,7 +26,7 @@ export type EnrollRequest = {
 export type Enrolled = Learned & {
   name: string;
   rights: Rights;
-  /** What was written, absolute. */
+  /** Absolute paths of the files that were written. */
   files: { config: string; clientCert: string; clientKey: string; serverCert: string };
 };
 
@@ -62,22 +63,22 @@ function readConfig({
   } catch (error) {
     return err(
       settings(
-        `${configPath} can't be read: ${reasonOf(error)}`,
-        'make it readable, or give another --config',
+        `${configPath} cannot be read: ${reasonOf(error)}`,
+        'make it readable, or use another --config',
       ),
     );
   }
   const known = clustersIn(text);
   if (!known.ok)
-    return err(settings(`${configPath} ${known.error}`, 'correct it; rollcall check says where'));
+    return err(settings(`${configPath} ${known.error}`, 'correct it; run rollcall check for details'));
   const same = name === null ? undefined : known.value.find(({ id }) => id === idFromName(name));
   if (same !== undefined) {
-    return err(settings(`${configPath} has a cluster "${same.name}" already`, 'give another --name'));
+    return err(settings(`${configPath} already has a cluster "${same.name}"`, 'use another --name'));
   }
   return ok({ text, ids: known.value.map(({ id }) => id) });
 }
 
-/** `lxd`, `lxd-2`, `lxd-3` ... */
+/** Returns the first unused name of `lxd`, `lxd-2`, `lxd-3` and so on. */
 function freeName(usual: string, taken: readonly string[]): string {
   const names = Array.from({ length: taken.length + 1 }, (_, index) =>
     index === 0 ? usual : `${usual}-${index + 1}`,
@@ -87,7 +88,7 @@ function freeName(usual: string, taken: readonly string[]): string {
 
 type Files = Enrolled['files'] & { name: string };
 
-/** Beside the settings, called after the cluster. */
+/** The files are named after the cluster and stored next to the configuration file. */
 const filesFor = (config: string, name: string): Files => {
   const path = join(dirname(config), idFromName(name));
   return {
@@ -99,7 +100,7 @@ const filesFor = (config: string, name: string): Files => {
   };
 };
 
-/** The certificate is trusted by now: whatever fails from here on is said, and undoes nothing. */
+/** Runs after the certificate is trusted. Later failures are reported but not rolled back. */
 async function settle(
   request: EnrollRequest,
   { client, identity, origin, files: { name, ...files } }: Trusted<Files>,
@@ -114,15 +115,15 @@ async function settle(
     serverCert: basename(files.serverCert),
   };
   try {
-    // As it is now: its owner may have written to it meanwhile.
+    // Read the configuration again, in case it was edited in the meantime.
     request.place.replace(files.config, withCluster(request.place.read(files.config), cluster));
   } catch (error) {
-    const remedy = `the certificate is trusted; add the cluster by hand: name ${name}, endpoints ${endpoints.join(', ')}`;
-    return err(settings(`${files.config} can't be written: ${reasonOf(error)}`, remedy));
+    const remedy = `the certificate is trusted; add the cluster manually: name ${name}, endpoints ${endpoints.join(', ')}`;
+    return err(settings(`${files.config} cannot be written: ${reasonOf(error)}`, remedy));
   }
   if (!learned.ok) {
-    const remedy = `the certificate is trusted and ${files.config} names the cluster, so start Rollcall, which keeps trying; rollcall doctor says what is wrong`;
-    return err(server(learned.error.message, remedy));
+    const remedy = `the token was accepted and the cluster was added to ${files.config}; Rollcall will retry once started; run rollcall doctor for details`;
+    return err(server(learned.error.message, remedyAfterAcceptance(learned.error, remedy)));
   }
   const rights = await tryRights(client, origin, learned.value.extensions);
   return ok({ name, ...learned.value, rights, files });

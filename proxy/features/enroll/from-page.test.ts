@@ -5,7 +5,7 @@ import { enrollingInto } from './from-page.ts';
 import { err, ok } from '../../result.ts';
 import { scene } from '../../testing/enrolment.ts';
 
-/** The settings in use are those of no file; `after`: what the file says once a cluster was enrolled. */
+/** Starts without a configuration file. `after` is the file's content after enrollment. */
 async function begin({
   after = fileWith(),
   claimed = null as string | null,

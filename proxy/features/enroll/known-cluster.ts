@@ -1,4 +1,4 @@
-/** A cluster that the settings file names already, with the files that it names, as renewal and acceptance find them. */
+/** Looks up a configured cluster and its files, for `--renew`, `--accept` and `--actions`. */
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
 import { keptPinFile, pinInForce } from '../../config/kept-pin.ts';
@@ -12,19 +12,18 @@ import { clusterIn } from './settings.ts';
 
 export type KnownCluster = {
   name: string;
-  /** By which a command can name it, whatever it is called. */
+  /** URL-safe, so it can be used in suggested commands. */
   id: string;
-  /** `https://host:port` */
   endpoints: string[];
-  /** SHA-256 of the cluster's certificate as it is known now: 64 lower-case hexadecimal digits. */
+  /** The effective SHA-256 fingerprint of the cluster certificate, as 64 lowercase hex digits. */
   pin: string;
-  /** Absolute. `serverCert` null: the pin stands in the settings themselves. */
+  /** Absolute paths. `serverCert` is null if the configuration uses `serverFingerprint`. */
   files: { config: string; clientCert: string; clientKey: string; serverCert: string | null };
 };
 
 export type ClientFiles = Pick<KnownCluster['files'], 'clientCert' | 'clientKey'>;
 
-/** `dataDir`: where Rollcall keeps which certificate a cluster has in place of the one of the settings; null: not known. */
+/** `dataDir` is used to find a stored pin that overrides the configured one. Null if unknown. */
 export function findCluster(
   place: Place,
   configPath: string,
@@ -34,7 +33,8 @@ export function findCluster(
   const text = readIn(place, configPath);
   if (!text.ok) return text;
   const found = clusterIn(text.value, name);
-  if (!found.ok) return err(settings(`${configPath} ${found.error}`, 'rollcall check says what it has'));
+  if (!found.ok)
+    return err(settings(`${configPath} ${found.error}`, 'run rollcall check to list the clusters'));
   const { clientCert, clientKey, serverCert, serverFingerprint } = found.value;
   const endpoints = found.value.endpoints.flatMap((each) => {
     const endpoint = parseEndpoint(each);
@@ -46,8 +46,8 @@ export function findCluster(
   const kept = dataDir === null ? null : readIn(place, keptPinFile(dataDir, found.value.id));
   const pin = written === null ? null : pinInForce(written, kept?.ok === true ? kept.value : null);
   if (pin === null || endpoints.length === 0 || clientCert === null || clientKey === null) {
-    const what = `${configPath} does not say of ${name} all that is needed to reach it`;
-    return err(settings(what, 'correct it; rollcall check says where'));
+    const what = `${configPath} has incomplete connection details for ${name}`;
+    return err(settings(what, 'correct it; run rollcall check for details'));
   }
   return ok({
     name,
@@ -76,17 +76,17 @@ function certificatePin(place: Place, path: string): string | null {
   }
 }
 
-/** The text of a file that has to be there. */
+/** Reads a required file. */
 function readIn(place: Place, path: string): Result<string, EnrollFailure> {
   try {
     const text = place.read(path);
-    return text === null ? err(settings(`there is no ${path}`, 'give the right one')) : ok(text);
+    return text === null ? err(settings(`${path} does not exist`, 'check the path')) : ok(text);
   } catch (error) {
-    return err(settings(`${path} can't be read: ${reasonOf(error)}`, 'make it readable'));
+    return err(settings(`${path} cannot be read: ${reasonOf(error)}`, 'make it readable'));
   }
 }
 
-/** The certificate and the key in two files, which belong together, for use with a server of this pin. */
+/** Loads a client certificate and key, and verifies that they match. */
 export function identityIn(
   place: Place,
   { clientCert, clientKey }: ClientFiles,
@@ -96,8 +96,8 @@ export function identityIn(
   if (!certPem.ok) return certPem;
   if (!keyPem.ok) return keyPem;
   if (!belongTogether(certPem.value, keyPem.value)) {
-    const what = `${clientCert} and ${clientKey} are no certificate and its key`;
-    return err(settings(what, 'put both as they were, or enroll anew under another name'));
+    const what = `${clientCert} and ${clientKey} are not a matching certificate and key`;
+    return err(settings(what, 'restore both files, or enroll again under another name'));
   }
   return ok({ clientCertPem: certPem.value, clientKeyPem: keyPem.value, serverFingerprint: pin });
 }

@@ -1,4 +1,4 @@
-/** What a client finds out once it is trusted: what kind of cluster it is, where its members are, and what it was granted. */
+/** Discovers a cluster's product, member addresses and granted access once the certificate is trusted. */
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Listed, originOf } from '../../lxd/endpoints.ts';
 import { findMember } from '../../lxd/find-member.ts';
@@ -10,23 +10,25 @@ import type { Failure } from '../../wire/snapshot.ts';
 import { fingerprintOf } from './client-pair.ts';
 
 export type Learned = Pick<ServerInfo, 'product' | 'version'> & {
-  /** `https://host:port` of every member, the one that was asked first, where it answers; of that one alone where there is no cluster. */
+  /**
+   * The origin of every member, starting with the one that was contacted. A standalone server has only one.
+   */
   endpoints: string[];
-  /** Null: the server does not say. */
+  /** Null if the server does not report it. */
   grant: Grant | null;
   extensions: ReadonlySet<string>;
-  /** It could have been an identity of fine-grained authorization. */
+  /** Whether the server supports fine-grained authorization. */
   hasIdentities: boolean;
 };
 
-/** Of a client that enrols: whoever waits for it would rather wait than begin again. */
+/** A longer connect timeout, because waiting is cheaper than restarting an enrollment. */
 export const PATIENT = { connectTimeoutMs: 5000 };
 
 const OPTIONS = { deadlineMs: 10_000 };
-/** A member that has just heard of a certificate may take some seconds to believe in it. */
+/** A member may take a few seconds to start trusting a new certificate. */
 const TRIES = 10;
 const BETWEEN_MS = 1000;
-/** Enough to find the cluster by. Rollcall finds the others itself. */
+/** Probing this many members is enough, because Rollcall discovers the rest at runtime. */
 const MAX_TRIED = 16;
 const TRIED_WITHIN_MS = 2000;
 
@@ -61,7 +63,10 @@ export async function learn(
   });
 }
 
-/** Where a member answers. Its address in the list may be in a network of the members' own; it stays where no other is found. */
+/**
+ * Finds a reachable origin for a member, whose listed address may be on a private network. Falls back to the
+ * listed address.
+ */
 async function wayTo(client: LxdClient, askAt: string, member: Listed): Promise<string | null> {
   const listed = originOf(member.url);
   const options = { deadlineMs: TRIED_WITHIN_MS };

@@ -1,46 +1,34 @@
 import { describe, expect, it } from 'vitest';
-import { CLOSED_ORIGIN, httpAnswer, startDeafServer, startTlsServer } from '../../lxd/testing/servers.ts';
-import { type IssuingAuthority, makeAuthority } from '../../lxd/testing/issued.ts';
+import { makeAuthority } from '../../lxd/testing/issued.ts';
+import { httpAnswer, startTlsServer } from '../../lxd/testing/servers.ts';
 import { selfSigned } from '../../self-signed.ts';
-import { clientAuthorities } from './client-authorities.ts';
+import { enrollActions } from './enroll-actions.ts';
 import { enroll } from './enroll.ts';
+import { PKI_HINT, remedyAfterAcceptance } from './pki.ts';
 import { renew } from './renew.ts';
 import { memoryPlace } from './testing/memory-place.ts';
 
-const [authority, other, certificate] = await Promise.all([
+const [authority, certificate] = await Promise.all([
   makeAuthority('Example CA'),
-  makeAuthority('Zweite Behörde'),
   selfSigned({ commonName: 'root@test', usage: 'server', fromMs: Date.now(), years: 1 }),
 ]);
+const signed = await authority.issue('rollcall');
 
-/** A server that takes the client certificates of these authorities, and says that it offers `extensions`. */
-function startServer(authorities: readonly IssuingAuthority[], extensions: readonly string[] = []) {
+const REJECTION = JSON.stringify({ type: 'error', error: 'not signed by the CA', error_code: 400 });
+
+/** Starts a server that trusts only the CA-signed certificate, whether or not it accepts tokens. */
+async function startPkiServer(tokens: 'accepts' | 'rejects') {
   const environment = { server: 'lxd', server_name: 'node-1', server_version: '6.0', server_clustered: true };
-  const metadata = { auth: 'trusted', api_extensions: extensions, environment };
-  const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
-  const ca = authorities.map(({ caPem }) => caPem);
-  return startTlsServer(certificate, (socket) => void socket.write(httpAnswer(body)), {
-    ...(ca.length === 0 ? {} : { ca }),
+  const server = await startTlsServer(certificate, (socket) => {
+    const isSigned = socket.getPeerCertificate().issuer.CN === 'Example CA';
+    const trust = isSigned ? { auth: 'trusted', environment } : { auth: 'untrusted' };
+    const metadata = { ...trust, api_extensions: ['explicit_trust_token'] };
+    const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
+    const isRejected = tokens === 'rejects' && server.received.at(-1)?.startsWith('POST ') === true;
+    socket.write(isRejected ? httpAnswer(REJECTION).replace('200 OK', '400 Bad Request') : httpAnswer(body));
   });
+  return server;
 }
-
-describe('the authorities of client certificates', () => {
-  it('are read from the handshake, and the server is sent nothing', async () => {
-    const server = await startServer([authority, other]);
-    const names = await clientAuthorities(server.origin, certificate.fingerprint);
-    expect(names.toSorted()).toEqual(['CN=Example CA', 'CN=Zweite Behörde']);
-    expect(server.received).toEqual([]);
-  });
-
-  it('are none where any certificate will do, and where nothing can be learned', async () => {
-    const any = await startServer([]);
-    const stranger = await startServer([authority]);
-    expect(await clientAuthorities(any.origin, certificate.fingerprint)).toEqual([]);
-    expect(await clientAuthorities(stranger.origin, 'f'.repeat(64))).toEqual([]);
-    expect(await clientAuthorities(CLOSED_ORIGIN, certificate.fingerprint)).toEqual([]);
-    expect(await clientAuthorities(await startDeafServer(), certificate.fingerprint, 1)).toEqual([]);
-  });
-});
 
 const tokenFor = (origin: string): string =>
   Buffer.from(
@@ -53,57 +41,56 @@ const tokenFor = (origin: string): string =>
   ).toString('base64');
 
 const CONFIG = '/etc/rollcall/rollcall.yaml';
-const given = { configPath: CONFIG, nowMs: Date.now(), pause: async () => {} };
-const refused = {
-  ok: false,
-  error: {
-    kind: 'server',
-    what: 'this cluster is in PKI mode: it trusts only client certificates signed by CN=Example CA',
-    remedy: expect.stringContaining('have one signed, as docs/enrollment.md says under "PKI mode"'),
-  },
-};
+const request = { name: 'prod', configPath: CONFIG, nowMs: Date.now(), pause: async () => {} };
+const failureWithHint = { ok: false, error: { kind: 'server', remedy: expect.stringContaining(PKI_HINT) } };
 
-describe('a cluster in PKI mode', () => {
-  it.each(['explicit_trust_token', 'certificate_description'])(
-    'that offers %s is not enrolled at: nothing is written, and the token is not sent',
-    async (extension) => {
-      const { origin, received } = await startServer([authority], [extension]);
-      const place = memoryPlace();
-      expect(await enroll({ ...given, token: tokenFor(origin), name: 'prod', place })).toMatchObject(refused);
-      expect(received.map((request) => request.split('\r\n')[0])).toEqual(['GET /1.0 HTTP/1.1']);
-      expect(place.files.size).toBe(0);
-    },
-  );
+const configuredFiles = (origin: string) => ({
+  [CONFIG]: JSON.stringify({
+    clusters: [
+      {
+        name: 'prod',
+        endpoints: [origin],
+        clientCert: 'prod.crt',
+        clientKey: 'prod.key',
+        serverFingerprint: certificate.fingerprint,
+      },
+    ],
+  }),
+  '/etc/rollcall/prod.crt': signed.certPem,
+  '/etc/rollcall/prod.key': signed.keyPem,
+});
 
-  it('keeps the certificate that it trusts, as a renewed one would not be signed', async () => {
-    const { origin, received } = await startServer([authority], ['explicit_trust_token']);
-    const client = await authority.issue('rollcall');
-    const files = {
-      [CONFIG]: JSON.stringify({
-        clusters: [
-          {
-            name: 'prod',
-            endpoints: [origin],
-            clientCert: 'prod.crt',
-            clientKey: 'prod.key',
-            serverFingerprint: certificate.fingerprint,
-          },
-        ],
-      }),
-      '/etc/rollcall/prod.crt': client.certPem,
-      '/etc/rollcall/prod.key': client.keyPem,
-    };
-    const place = memoryPlace(files);
-    for (const token of [null, tokenFor(origin)]) {
-      expect(await renew({ ...given, name: 'prod', token, place })).toMatchObject(refused);
-    }
-    expect(received.filter((request) => !request.startsWith('GET '))).toEqual([]);
-    expect(Object.fromEntries(place.files)).toEqual(files);
+describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s the token', (tokens) => {
+  it('fails enrollment with a hint about PKI mode', async () => {
+    const { origin } = await startPkiServer(tokens);
+    const outcome = await enroll({ ...request, token: tokenFor(origin), place: memoryPlace() });
+    expect(outcome).toMatchObject(failureWithHint);
   });
 
-  it('of LXD 5.0 takes the token for any certificate', async () => {
-    const { origin, received } = await startServer([authority]);
-    await enroll({ ...given, token: tokenFor(origin), name: 'prod', place: memoryPlace() });
-    expect(received[1]).toMatch(/^POST \/1\.0\/certificates /);
+  it('fails enrollment for actions with the hint', async () => {
+    const { origin } = await startPkiServer(tokens);
+    const place = memoryPlace(configuredFiles(origin));
+    expect(await enrollActions({ ...request, token: tokenFor(origin), place })).toMatchObject(
+      failureWithHint,
+    );
   });
+
+  it('fails renewal with the hint and keeps the old files', async () => {
+    const { origin } = await startPkiServer(tokens);
+    const place = memoryPlace(configuredFiles(origin));
+    expect(await renew({ ...request, token: tokenFor(origin), place })).toMatchObject(failureWithHint);
+    expect(Object.fromEntries(place.files)).toMatchObject(configuredFiles(origin));
+  });
+});
+
+it('does not replace a CA-signed certificate without a token', async () => {
+  const { origin, received } = await startPkiServer('accepts');
+  const place = memoryPlace(configuredFiles(origin));
+  expect(await renew({ ...request, token: null, place })).toMatchObject(failureWithHint);
+  expect(received.filter((each) => !each.startsWith('GET '))).toEqual([]);
+  expect(Object.fromEntries(place.files)).toEqual(configuredFiles(origin));
+});
+
+it('omits the hint for a failure that PKI mode cannot cause', () => {
+  expect(remedyAfterAcceptance({ kind: 'timeout', message: 'no response' }, 'try again')).toBe('try again');
 });

@@ -1,24 +1,19 @@
 /**
- * Clusters in PKI mode (`server.ca`) trust only client certificates that their authority has signed. Ours are self-signed: Incus
- * 6.0.4 and 7.0.2 take a token for one, say yes, and trust it all the same no more than before. LXD 5.0.2 does trust it then.
+ * A cluster in PKI mode (`server.ca`) trusts only client certificates signed by its CA, and enrollment creates self-signed ones.
+ * The API does not report the mode. Incus 6.0.4 and 7.0.2 accept the token but still do not trust the certificate, while LXD
+ * 5.0.2 trusts it.
  */
-import { clientAuthorities } from './client-authorities.ts';
-import { type EnrollFailure, server } from './failure.ts';
-import { isIncus } from './redeem.ts';
+import { X509Certificate } from 'node:crypto';
+import type { Failure } from '../../lxd/failure.ts';
 
-type AskedServer = { origin: string; extensions: Iterable<string> };
+export const PKI_HINT =
+  'if the cluster is in PKI mode (server.ca), it trusts only client certificates signed by its CA: see "PKI mode" in docs/enrollment.md';
 
-/** Why a certificate that we make would be of no use at this server; null: it is. `pin`: of the cluster's certificate. */
-export async function refusalBySigner(
-  { origin, extensions }: AskedServer,
-  pin: string,
-): Promise<EnrollFailure | null> {
-  const offered = [...extensions];
-  const trustsAny = !offered.includes('explicit_trust_token') && !isIncus(offered);
-  const authorities = trustsAny ? [] : await clientAuthorities(origin, pin);
-  if (authorities.length === 0) return null;
-  return server(
-    `this cluster is in PKI mode: it trusts only client certificates signed by ${authorities.join(' or ')}`,
-    'have one signed, as docs/enrollment.md says under "PKI mode"; nothing was sent, so a token is still good',
-  );
+/** Returns the remedy for a failure after the cluster accepted a new certificate. Only `untrusted` can be caused by PKI mode. */
+export const remedyAfterAcceptance = ({ kind }: Failure, remedy: string): string =>
+  kind === 'untrusted' ? `${remedy}; ${PKI_HINT}` : remedy;
+
+export function isSignedByCa(certPem: string): boolean {
+  const certificate = new X509Certificate(certPem);
+  return !certificate.verify(certificate.publicKey);
 }

@@ -1,10 +1,10 @@
-/** The file system as far as enrolment needs it. Errors are those of node:fs, with a `code`. */
+/** The file system operations that enrollment needs. They throw `node:fs` errors, which have a `code`. */
 export type Place = {
-  /** Null: there is no such file. */
+  /** Returns null if the file does not exist. */
   read(path: string): string | null;
-  /** A new file that its owner alone can read. @throws EEXIST where there is one. */
+  /** Creates a file that only its owner can read. Throws EEXIST if it exists. */
   create(path: string, text: string): void;
-  /** In place of the file, at once and whole. */
+  /** Replaces the file atomically. */
   replace(path: string, text: string): void;
   remove(path: string): void;
 };

@@ -1,4 +1,4 @@
-/** Turns a token into trust: tells the server that made it to trust the certificate that this connection presents. */
+/** Redeems a trust token, so that the issuing server trusts the client certificate of this connection. */
 import { z } from 'zod';
 import { parseEnvelope } from '../../lxd/envelope.ts';
 import { type Result, err, ok } from '../../result.ts';
@@ -6,7 +6,7 @@ import type { Failure } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { EnrollToken } from './token.ts';
 
-/** Incus 7 tells strangers nothing of what it can do; whoever else there is does. */
+/** Only Incus 7 hides its API extensions from untrusted clients, so a null list means Incus. */
 const INCUS = ['certificate_description'];
 const Server = z.object({
   api_extensions: z
@@ -15,12 +15,12 @@ const Server = z.object({
     .transform((extensions) => extensions ?? INCUS),
 });
 
-/** Where a token goes, and what stands beside it. */
 type Redemption = { path: string; body: object };
 
 /**
- * What each version takes. `explicit_trust_token` (LXD 5.21 and later) and `certificate_description` (Incus, which has no
- * extension for it) tell that tokens have a field of their own; LXD 5.0 takes them for the trust password, and ignores the field.
+ * Builds the request for each server version. `explicit_trust_token` (LXD 5.21 and later) and
+ * `certificate_description` (Incus, which has no dedicated extension) indicate support for the `trust_token`
+ * field. LXD 5.0 ignores that field and expects the token as the trust password.
  */
 export function redemptionOf({ text, forIdentity }: EnrollToken, extensions: readonly string[]): Redemption {
   if (forIdentity && extensions.includes('access_management_tls')) {
@@ -33,18 +33,18 @@ export function redemptionOf({ text, forIdentity }: EnrollToken, extensions: rea
   };
 }
 
-/** Incus has no `explicit_trust_token`, and LXD no `certificate_description`. */
+/** Incus lacks `explicit_trust_token`, and LXD lacks `certificate_description`. */
 export const isIncus = (extensions: readonly string[]): boolean =>
   extensions.includes('certificate_description') && !extensions.includes('explicit_trust_token');
 
 const ANSWER_WITHIN_MS = 30_000;
 
-/** A server that has shown the certificate that the token tells of, and what it can do. */
+/** A server whose certificate matches the token's fingerprint. */
 export type Greeted = { origin: string; extensions: string[] };
 
-/** Finds the member that made the token; of several addresses of it the first that answers. Nothing is spent by that. */
+/** Connects to the member that issued the token, trying each address in order. Does not use up the token. */
 export async function greet(client: LxdClient, { origins }: EnrollToken): Promise<Result<Greeted, Failure>> {
-  let failure: Failure = { kind: 'unreachable', message: 'the token names no address' };
+  let failure: Failure = { kind: 'unreachable', message: 'the token contains no address' };
   for (const origin of origins) {
     const answer = await client.get(origin, '/1.0', { deadlineMs: ANSWER_WITHIN_MS });
     const server = answer.ok
@@ -56,12 +56,11 @@ export async function greet(client: LxdClient, { origins }: EnrollToken): Promis
   return err(failure);
 }
 
-/** `answered`: the server said so; otherwise it is not known whether it has taken the token. */
+/** If `responded` is false, the server may or may not have accepted the token. */
 export type Unredeemed = Failure & { answered: boolean };
 
 /**
- * Redeems the token at the member that made it, the only place where LXD 5.0 takes it: anywhere else it is refused and
- * worth nothing from then on.
+ * Redeems the token at the issuing member. On LXD 5.0, any other member rejects the token and invalidates it.
  */
 export async function redeem(
   client: LxdClient,
@@ -80,7 +79,7 @@ export async function redeem(
     `POST ${path}`,
   );
   if (accepted.ok) return ok(null);
-  // A server might repeat what it was sent.
+  // Redact the token in case the server echoes it.
   const message = accepted.error.message.replaceAll(token.text, '(token)');
   return err({ ...accepted.error, message, answered: true });
 }

@@ -1,4 +1,4 @@
-// At the simulated cluster; LXD 5.0 and Incus 6 for real in e2e/system.
+// Uses the simulator. Real LXD 5.0 and Incus 6 are tested in e2e/system.
 import { X509Certificate } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
 import { guiseNames } from '../../sim/guise.ts';
@@ -71,7 +71,7 @@ describe.each(guiseNames)('at the simulated %s', (guise) => {
       value: { by: 'token', grant: { kind: 'restricted', projects: [] } },
     });
     expect(pair().keyPem).not.toBe(old.keyPem);
-    // Which is why the command that removes it is printed.
+    // The old certificate stays trusted, which is why the CLI prints a command to remove it.
     expect(await auth(old)).toMatchObject({ metadata: { auth: 'trusted' } });
   });
 });
@@ -99,8 +99,8 @@ it('takes a token where the old certificate is worth nothing, and says so withou
     ok: false,
     error: {
       kind: 'server',
-      what: 'prod does not trust the old certificate any more',
-      remedy: 'make a new token on a member and give it, too: rollcall enroll --renew prod TOKEN',
+      what: 'prod no longer trusts the old certificate',
+      remedy: 'create a new token on a member and run: rollcall enroll --renew prod TOKEN',
     },
   });
   expect(files()).toEqual(FILES);
@@ -120,7 +120,7 @@ it('ends what was begun: the new certificate was trusted, and its files could no
     const stopped = await renewed();
     expect(stopped).toMatchObject({
       ok: false,
-      error: { remedy: 'make it writable, and the same command completes the renewal' },
+      error: { remedy: 'make it writable, and run the same command again to complete the renewal' },
     });
     expect(files()).toContain(at('prod.key.new'));
     here.place.full.clear();
@@ -150,8 +150,8 @@ it('throws a pair away that waited and is not trusted', async () => {
 });
 
 it.each([
-  ['other', `${CONFIG} has no cluster "other", but prod`],
-  ['prod', `there is no ${CONFIG}`],
+  ['other', `${CONFIG} has no cluster "other", only prod`],
+  ['prod', `${CONFIG} does not exist`],
 ])('says what is missing: %s', async (name, what) => {
   here = await scene('lxd-5.0');
   if (name === 'other') await enrol(await here.token([]));
@@ -167,6 +167,6 @@ it('refuses the token of another cluster', async () => {
   const outcome = await renewed({ token: Buffer.from(token).toString('base64') });
   expect(outcome).toMatchObject({
     ok: false,
-    error: { what: 'this token is of a cluster with another certificate than the pinned one of prod' },
+    error: { what: 'the fingerprint in this token does not match the pinned certificate of prod' },
   });
 });

@@ -1,8 +1,9 @@
 /**
- * A new key and certificate for a cluster that is in the settings. Both LXD and Incus let whoever has a certificate put
- * another in its place, restricted ones too, which then means the same to the cluster; where the old one is worth nothing any
- * more, a token does it. The old files stay until the new certificate has been tried. What was begun and not ended, because
- * the power or the network went away, is ended by the next try: the new pair waits beside the old one.
+ * Renews the client key and certificate of a configured cluster. LXD and Incus let any client, even a
+ * restricted one, replace its own certificate and keep its permissions. If the old certificate is no longer
+ * trusted, a token is required.
+ * The new pair is staged next to the old one until it has been verified, so the next attempt can complete an
+ * interrupted renewal.
  */
 import { X509Certificate } from 'node:crypto';
 import { createLxdClient } from '../../lxd/client.ts';
@@ -18,19 +19,19 @@ import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
 import { type ClientFiles, type KnownCluster, findCluster, identityIn } from './known-cluster.ts';
 import { learn, PATIENT } from './learn.ts';
 import type { Place } from './place.ts';
-import { refusalBySigner } from './pki.ts';
+import { PKI_HINT, isSignedByCa, remedyAfterAcceptance } from './pki.ts';
 import { greet, redeem } from './redeem.ts';
 import { parseToken } from './token.ts';
 import { succeed } from './succession.ts';
 
 export type RenewRequest = {
-  /** The cluster's name in the settings. */
+  /** The cluster's name in the configuration. */
   name: string;
-  /** Null: the old certificate is to vouch for the new one. */
+  /** Null authenticates with the old certificate instead. */
   token: string | null;
-  /** Absolute. */
+  /** Absolute path. */
   configPath: string;
-  /** Where Rollcall keeps what it learns; null: not known. */
+  /** Used to find the stored pin. Null if unknown. */
   dataDir?: string | null;
   nowMs: number;
   place: Place;
@@ -39,17 +40,17 @@ export type RenewRequest = {
 
 export type Renewed = {
   name: string;
-  /** What vouched for the new certificate; `earlier`: a renewal that was begun before and is ended now. */
+  /** How the new certificate was authorized. `earlier` means that an interrupted renewal was completed. */
   by: 'certificate' | 'token' | 'earlier';
   grant: Grant | null;
   notAfterMs: number;
-  /** SHA-256 of the new certificate; of the old one, null: its file could not be read. */
+  /** SHA-256 of the new certificate. `oldFingerprint` is null if the old file was unreadable. */
   fingerprint: string;
   oldFingerprint: string | null;
   files: ClientFiles;
 };
 
-const AGAIN = 'the same command completes the renewal';
+const AGAIN = 'run the same command again to complete the renewal';
 
 export async function renew(request: RenewRequest): Promise<Result<Renewed, EnrollFailure>> {
   const { place, nowMs } = request;
@@ -94,7 +95,6 @@ export async function renew(request: RenewRequest): Promise<Result<Renewed, Enro
   });
 }
 
-/** Where the new pair waits until it has been tried. */
 const beside = ({ clientCert, clientKey }: ClientFiles): ClientFiles => ({
   clientCert: `${clientCert}.new`,
   clientKey: `${clientKey}.new`,
@@ -106,17 +106,17 @@ const commonNameOf = (certPem: string): string =>
 function writeBeside(place: Place, files: ClientFiles, next: PinnedIdentity): Result<null, EnrollFailure> {
   const { clientCert, clientKey } = beside(files);
   try {
-    // The key first: a certificate without one would be of no use to the next try.
+    // Write the key first: the next attempt could not use a certificate without it.
     place.create(clientKey, next.clientKeyPem);
     place.create(clientCert, next.clientCertPem);
     return ok(null);
   } catch (error) {
     for (const path of [clientKey, clientCert]) place.remove(path);
-    return err(settings(`${clientKey} can't be written: ${reasonOf(error)}`, 'make its directory writable'));
+    return err(settings(`${clientKey} cannot be written: ${reasonOf(error)}`, 'make its directory writable'));
   }
 }
 
-/** Null: the cluster does not know the certificate that waits, so that it is of no use. */
+/** Completes an interrupted renewal. Returns null if the cluster does not trust the staged certificate. */
 async function endEarlier(
   request: RenewRequest,
   cluster: KnownCluster,
@@ -131,7 +131,7 @@ async function endEarlier(
   return take(request, cluster, { next, by: 'earlier', origin: greeted.value.origin });
 }
 
-/** The first of the cluster's servers that trusts this identity: what it offers. */
+/** Returns the first server that trusts this identity, with its API extensions. */
 async function askFirst(
   identity: PinnedIdentity,
   endpoints: readonly string[],
@@ -150,28 +150,31 @@ async function askFirst(
   }
 }
 
-/** `settled`: the new certificate is not trusted, so that nothing is to be kept of it. */
+/** `settled` is true if the new certificate is definitely untrusted, so its files can be deleted. */
 type NotTrusted = { settled: boolean; failure: EnrollFailure };
 
-/** Puts the new certificate in the place of the old one, by the old one's own right. The answer is where. */
+/** Authenticates with the old certificate to replace it. Returns the origin that accepted the request. */
 async function vouch(
   old: PinnedIdentity,
   next: PinnedIdentity,
   cluster: KnownCluster,
 ): Promise<Result<string, NotTrusted>> {
-  const withToken = `make a new token on a member and give it, too: rollcall enroll --renew ${cluster.id} TOKEN`;
+  const withToken = `create a new token on a member and run: rollcall enroll --renew ${cluster.id} TOKEN`;
   const asked = await askFirst(old, cluster.endpoints);
   if (!asked.ok) {
     const { kind, message } = asked.error;
     const failure =
       kind === 'untrusted'
-        ? server(`${cluster.name} does not trust the old certificate any more`, withToken)
-        : server(message, 'see that this machine can reach the cluster');
+        ? server(`${cluster.name} no longer trusts the old certificate`, withToken)
+        : server(message, 'check that this machine can reach the cluster');
     return err({ settled: true, failure });
   }
   const { origin, extensions } = asked.value;
-  const refusal = await refusalBySigner(asked.value, cluster.pin);
-  if (refusal !== null) return err({ settled: true, failure: refusal });
+  // In PKI mode, replacing a CA-signed certificate with a self-signed one would lock Rollcall out. A token leaves the old one trusted.
+  if (isSignedByCa(old.clientCertPem)) {
+    const what = `the certificate for ${cluster.name} is signed by a CA, and its replacement would be self-signed`;
+    return err({ settled: true, failure: server(what, `${PKI_HINT}; otherwise ${withToken}`) });
+  }
   const fingerprint = fingerprintOf(old.clientCertPem);
   const client = createLxdClient(old);
   const grant = await fetchGrant(client, origin, { fingerprint, extensions }, { deadlineMs: 5000 });
@@ -183,8 +186,8 @@ async function vouch(
   return err({
     settled: answered,
     failure: answered
-      ? server(`${cluster.name} does not let the old certificate be replaced: ${message}`, withToken)
-      : server(message, `whether the new certificate is trusted is not known; ${AGAIN}`),
+      ? server(`${cluster.name} rejected the certificate replacement: ${message}`, withToken)
+      : server(message, `the new certificate may already be trusted; ${AGAIN}`),
   });
 }
 
@@ -194,7 +197,7 @@ async function redeemFor(
   cluster: KnownCluster,
 ): Promise<Result<string, NotTrusted>> {
   if (token.fingerprint !== cluster.pin) {
-    const what = `this token is of a cluster with another certificate than the pinned one of ${cluster.name}`;
+    const what = `the fingerprint in this token does not match the pinned certificate of ${cluster.name}`;
     const remedy =
       'if its certificate was changed, accept that first: rollcall enroll --accept FINGERPRINT --name NAME';
     return err({ settled: true, failure: settings(what, remedy) });
@@ -205,16 +208,14 @@ async function redeemFor(
     if (!greeted.ok)
       return err({
         settled: true,
-        failure: server(greeted.error.message, 'see that this machine can reach that address'),
+        failure: server(greeted.error.message, 'check that this machine can reach that address'),
       });
-    const refusal = await refusalBySigner(greeted.value, cluster.pin);
-    if (refusal !== null) return err({ settled: true, failure: refusal });
     const spent = await redeem(client, token, greeted.value);
     if (spent.ok) return ok(greeted.value.origin);
     const { answered, message } = spent.error;
     const remedy = answered
-      ? 'make a new token (this one may be spent) and try again'
-      : `whether the new certificate is trusted is not known; ${AGAIN}`;
+      ? `create a new token (this one may be used up) and try again; ${PKI_HINT}`
+      : `the new certificate may already be trusted; ${AGAIN}`;
     return err({ settled: answered, failure: server(message, remedy) });
   } finally {
     await client.close();
@@ -223,7 +224,7 @@ async function redeemFor(
 
 type Taking = { next: PinnedIdentity; by: Renewed['by']; origin: string };
 
-/** Tries the new certificate, and only then puts its files in the place of the old ones. */
+/** Verifies the new certificate, then replaces the old files. */
 async function take(
   request: RenewRequest,
   { name, files }: KnownCluster,
@@ -234,7 +235,12 @@ async function take(
   const learned = await learn(client, origin, next.clientCertPem, pause);
   await client.close();
   if (!learned.ok) {
-    return err(server(`the new certificate can't be used yet: ${learned.error.message}`, AGAIN));
+    return err(
+      server(
+        `the new certificate cannot be used yet: ${learned.error.message}`,
+        remedyAfterAcceptance(learned.error, AGAIN),
+      ),
+    );
   }
   const oldFingerprint = fingerprintIn(place, files.clientCert);
   try {
@@ -242,7 +248,7 @@ async function take(
     place.replace(files.clientCert, next.clientCertPem);
   } catch (error) {
     return err(
-      settings(`${files.clientKey} can't be replaced: ${reasonOf(error)}`, `make it writable, and ${AGAIN}`),
+      settings(`${files.clientKey} cannot be replaced: ${reasonOf(error)}`, `make it writable, and ${AGAIN}`),
     );
   }
   for (const path of Object.values(beside(files))) place.remove(path);

@@ -1,4 +1,4 @@
-/** What came of an enrolment, for the page. */
+/** Builds the API response for an enrollment. */
 import { idFromName } from '../../config/values.ts';
 import type { Enrolment } from '../../wire/enrolment.ts';
 import type { Enrolled } from './enroll.ts';
@@ -7,7 +7,7 @@ import { adviceFor } from './words.ts';
 
 export const sentence = (words: string): string => `${words.slice(0, 1).toUpperCase()}${words.slice(1)}.`;
 
-/** `restart`: why it takes effect only at the next start; null: at once. */
+/** `restart` is the reason why a restart is needed, or null if the change applies immediately. */
 export function answerOf(enrolled: Enrolled, restart: string | null): Enrolment {
   const { name, product, version, endpoints, grant, rights, files } = enrolled;
   const advice = adviceFor(enrolled);

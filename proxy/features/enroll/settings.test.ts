@@ -28,7 +28,7 @@ it('makes a file where there is none', () => {
   for (const nothing of [null, '', '\n']) {
     const made = withCluster(nothing, NEW);
     expect(parse(made)).toEqual({ clusters: [NEW] });
-    expect(made).toMatch(/^# The settings of Rollcall/);
+    expect(made).toMatch(/^# Rollcall configuration/);
   }
 });
 
@@ -57,8 +57,8 @@ test.each([
   ['clusters: [{ name: Büro Köln }]', { ok: true, value: [{ name: 'Büro Köln', id: 'buro-koln' }] }],
   ['clusters: [{ name: 矫俊, id: office }]', { ok: true, value: [{ name: '矫俊', id: 'office' }] }],
   ['clusters: [1]', { ok: true, value: [{ name: '', id: expect.any(String) }] }],
-  ['clusters: prod', { ok: false, error: 'has something other than a list as clusters' }],
-  ['[a, b]', { ok: false, error: 'is no map of settings' }],
+  ['clusters: prod', { ok: false, error: 'has a clusters value that is not a list' }],
+  ['[a, b]', { ok: false, error: 'is not a YAML map' }],
   ['a: [', { ok: false, error: 'is not valid YAML' }],
 ])('%j has its names, or says why not', (text, expected) => {
   expect(clustersIn(text)).toEqual(expected);

@@ -1,9 +1,9 @@
-/** Reads and writes clusters in a settings file, and leaves everything else in it, comments too, as its owner wrote it. */
+/** Reads and edits the clusters in a configuration file, preserving all other content, including comments. */
 import { type Document, isMap, isSeq, parseDocument } from 'yaml';
 import { idFromName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../result.ts';
 
-/** A cluster as it will stand in the file; paths as they are to be written. */
+/** Paths are written to the file unchanged. */
 export type NewCluster = {
   name: string;
   endpoints: readonly string[];
@@ -12,17 +12,17 @@ export type NewCluster = {
   serverCert: string;
 };
 
-const FIRST_LINES = '# The settings of Rollcall; see docs/configuration.md.\n';
+const FIRST_LINES = '# Rollcall configuration; see docs/configuration.md.\n';
 
-/** The clusters that a file has already; an error in words: it can't be added to. */
+/** Lists the clusters in the file, or returns a message if the file cannot be edited. */
 export function clustersIn(text: string | null): Result<Names[], string> {
   if (text === null || text.trim() === '') return ok([]);
   const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
   if (document.errors.length > 0) return err('is not valid YAML');
-  if (document.contents !== null && !isMap(document.contents)) return err('is no map of settings');
+  if (document.contents !== null && !isMap(document.contents)) return err('is not a YAML map');
   const clusters = document.get('clusters');
   if (clusters === undefined) return ok([]);
-  if (!isSeq(clusters)) return err('has something other than a list as clusters');
+  if (!isSeq(clusters)) return err('has a clusters value that is not a list');
   return ok(
     clusters.items.map((item) => {
       const name = String(isMap(item) ? item.get('name') : '');
@@ -31,7 +31,7 @@ export function clustersIn(text: string | null): Result<Names[], string> {
   );
 }
 
-/** A cluster as it stands in the file. Nulls: not there. */
+/** A cluster entry in the file. Missing fields are null. */
 export type WrittenCluster = {
   id: string;
   endpoints: string[];
@@ -39,17 +39,15 @@ export type WrittenCluster = {
   clientKey: string | null;
   serverCert: string | null;
   serverFingerprint: string | null;
-  /** It has an identity for actions. */
   hasActions: boolean;
 };
 
 type Names = { name: string; id: string };
 
-/** Commands name a cluster by either. */
 const indexOf = (known: readonly Names[], nameOrId: string): number =>
   known.findIndex(({ name, id }) => name === nameOrId || id === nameOrId);
 
-/** The cluster of this name or id; an error in words: the file can't be read, or has none. */
+/** Finds a cluster by name or ID. Returns a message if the file is invalid or has no such cluster. */
 export function clusterIn(text: string, name: string): Result<WrittenCluster, string> {
   const known = clustersIn(text);
   if (!known.ok) return known;
@@ -57,7 +55,7 @@ export function clusterIn(text: string, name: string): Result<WrittenCluster, st
   const cluster = known.value[index];
   if (cluster === undefined) {
     const others = known.value.map((each) => each.name).join(', ');
-    return err(`has no cluster "${name}"${others === '' ? '' : `, but ${others}`}`);
+    return err(`has no cluster "${name}"${others === '' ? '' : `, only ${others}`}`);
   }
   const document = parseDocument(text, { schema: 'failsafe' });
   const of = (field: string): unknown => document.getIn(['clusters', index, field]);
@@ -77,7 +75,7 @@ export function clusterIn(text: string, name: string): Result<WrittenCluster, st
   });
 }
 
-/** The fingerprint of this cluster's certificate, changed. Only for a text in which `clusterIn` found it. */
+/** Sets the cluster's fingerprint. `clusterIn` must have found the cluster in `text`. */
 export function withPin(text: string, name: string, fingerprint: string): string {
   const known = clustersIn(text);
   const index = known.ok ? indexOf(known.value, name) : -1;
@@ -86,7 +84,7 @@ export function withPin(text: string, name: string, fingerprint: string): string
   return written(document, text);
 }
 
-/** The identity for actions of this cluster, named. Only for a text in which `clusterIn` found it. */
+/** Sets the cluster's actions certificate. `clusterIn` must have found the cluster in `text`. */
 export function withActions(
   text: string,
   name: string,
@@ -99,7 +97,7 @@ export function withActions(
   return written(document, text);
 }
 
-/** `text` null: there is no file yet. Only for a text that `clustersIn` could read. */
+/** Appends a cluster. `text` is null for a new file, and must otherwise have passed `clustersIn`. */
 export function withCluster(text: string | null, cluster: NewCluster): string {
   const isNew = text === null || text.trim() === '';
   const document: Document = parseDocument(isNew ? '{}' : text, { schema: 'failsafe' });
@@ -111,6 +109,6 @@ export function withCluster(text: string | null, cluster: NewCluster): string {
   return `${isNew ? FIRST_LINES : ''}${written(document, text ?? '')}`;
 }
 
-/** With brackets as its owner has them: `[ a, b ]` or `[a, b]`. */
+/** Keeps the file's bracket style: `[ a, b ]` or `[a, b]`. */
 const written = (document: Document, before: string): string =>
   document.toString({ lineWidth: 0, flowCollectionPadding: /[[{] /.test(before) });

@@ -1,4 +1,4 @@
-/** Puts a new certificate in the place of one that the cluster trusts: whoever has a certificate may do so, restricted ones too. */
+/** Replaces a trusted client certificate. Any client, even a restricted one, may replace its own. */
 import { z } from 'zod';
 import { parseEnvelope } from '../../lxd/envelope.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
@@ -6,14 +6,14 @@ import { type Result, err, ok } from '../../result.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import { PATIENT } from './learn.ts';
 
-/** `answered`: the server said so; otherwise it is not known whether it has done it. */
+/** If `responded` is false, the server may or may not have replaced the certificate. */
 export type NotSucceeded = { answered: boolean; message: string };
 
 type Predecessor = { origin: string; fingerprint: string; isIdentity: boolean };
 
 /**
- * From the answer on, all members trust the new one in the place of the old one, which is worth nothing any more. Seen with
- * LXD 5.0.2 and Incus 6.0.4; of identities by the source of LXD 6 (lxd/identities.go@ac48e86).
+ * After a successful response, all members trust the new certificate and reject the old one. Observed on LXD
+ * 5.0.2 and Incus 6.0.4. For identities, see the LXD 6 source (lxd/identities.go@ac48e86).
  */
 export async function succeed(
   old: PinnedIdentity,

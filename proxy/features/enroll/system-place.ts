@@ -12,10 +12,10 @@ import { decodeText } from '../../config/files.ts';
 import type { Place } from './place.ts';
 
 const OWNER_ALONE = 0o600;
-/** Of a settings file that was not there: it holds no secret, but may one day. */
+/** A new configuration file contains no secrets yet, but may later. */
 const NEW_SETTINGS = 0o600;
 
-/** The machine's own file system. What it says to have written is on the disk. */
+/** The real file system. Writes are flushed to disk before they return. */
 export const systemPlace: Place = {
   read(path) {
     try {

@@ -68,12 +68,12 @@ test.each([
   [encoded({ ...TOKEN, fingerprint: 'short' }), 'this is not a trust token'],
   [
     encoded({ ...TOKEN, addresses: [] }),
-    'this token names no address: the server that made it listens on none',
+    'this token contains no address because its server is not listening on the network',
   ],
-  [encoded({ ...TOKEN, addresses: ['no address'] }), 'this token names no address of a server'],
+  [encoded({ ...TOKEN, addresses: ['no address'] }), 'this token contains no valid server address'],
   [
     encoded({ ...TOKEN, addresses: ['0.0.0.0:8443', '[::]:8443'] }),
-    'this token names no address of a server',
+    'this token contains no valid server address',
   ],
   [
     encoded({
@@ -82,10 +82,10 @@ test.each([
       addresses: ['10.0.0.1:8443'],
       secret: SECRET,
     }),
-    'this token is for a server that joins a cluster, not for a client',
+    'this is a cluster join token, not a client trust token',
   ],
 ])('%s is refused with a remedy', (text, what) => {
-  // A join token has all that a trust token has, but names a server.
+  // A join token has every field of a trust token, plus a server name.
   expect(parseToken(text, NOW_MS)).toMatchObject({
     ok: false,
     error: { what, remedy: expect.stringContaining('lxc config trust add') },

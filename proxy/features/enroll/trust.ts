@@ -1,16 +1,19 @@
-/** Has a cluster trust a new certificate by a token. Everything that can fail without the cluster is tried before the token is spent. */
+/**
+ * Registers a new certificate with a cluster using a token. Local steps that can fail run before the token is
+ * used up.
+ */
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
 import { PATIENT } from './learn.ts';
-import { refusalBySigner } from './pki.ts';
+import { PKI_HINT } from './pki.ts';
 import type { Place } from './place.ts';
 import { type Greeted, greet, redeem } from './redeem.ts';
 import type { EnrollToken } from './token.ts';
 
-/** Where to write the pair, absolute; `serverCert`: and the cluster's certificate. */
+/** Absolute output paths. The cluster certificate is saved only if `serverCert` is set. */
 export type PairFiles = { clientCert: string; clientKey: string; serverCert?: string };
 
 export type Trusting<Files> = {
@@ -20,10 +23,10 @@ export type Trusting<Files> = {
   filesFor(greeted: Greeted): Files;
 };
 
-/** The certificate is trusted by now: whatever fails from here on is said, and undoes nothing. */
+/** The state after the token is accepted. Later failures are reported but not rolled back. */
 export type Trusted<Files> = { client: LxdClient; identity: PinnedIdentity; origin: string; files: Files };
 
-const AGAIN = 'make a new token (this one may be spent) and try again';
+const AGAIN = 'create a new token (this one may be used up) and try again';
 
 export async function becomeTrusted<Files extends PairFiles, T>(
   { token, nowMs, place, filesFor }: Trusting<Files>,
@@ -39,9 +42,7 @@ export async function becomeTrusted<Files extends PairFiles, T>(
   try {
     const greeted = await greet(client, token);
     if (!greeted.ok)
-      return err(server(greeted.error.message, 'see that this machine can reach that address'));
-    const refusal = await refusalBySigner(greeted.value, token.fingerprint);
-    if (refusal !== null) return err(refusal);
+      return err(server(greeted.error.message, 'check that this machine can reach that address'));
     const files = filesFor(greeted.value);
     const texts = new Map([
       [files.clientKey, pair.keyPem],
@@ -55,10 +56,10 @@ export async function becomeTrusted<Files extends PairFiles, T>(
       const { answered, message } = spent.error;
       if (!answered)
         return err(
-          server(message, `whether it was trusted is not known, so ${files.clientKey} was kept; ${AGAIN}`),
+          server(message, `the certificate may already be trusted, so ${files.clientKey} was kept; ${AGAIN}`),
         );
       for (const path of texts.keys()) place.remove(path);
-      return err(server(message, AGAIN));
+      return err(server(message, `${AGAIN}; ${PKI_HINT}`));
     }
     return await settle({ client, identity, origin: greeted.value.origin, files });
   } finally {
@@ -66,7 +67,7 @@ export async function becomeTrusted<Files extends PairFiles, T>(
   }
 }
 
-/** Before the token is spent: a disk that is full must not cost one. */
+/** Runs before the token is redeemed, so a full disk does not waste it. */
 function writeAll(place: Place, texts: ReadonlyMap<string, string>): Result<null, EnrollFailure> {
   const done: string[] = [];
   for (const [path, text] of texts) {
@@ -75,8 +76,8 @@ function writeAll(place: Place, texts: ReadonlyMap<string, string>): Result<null
       done.push(path);
     } catch (error) {
       for (const each of done) place.remove(each);
-      const remedy = 'remove or move it, give another --name, or another --config';
-      return err(settings(`${path} can't be written: ${reasonOf(error)}`, remedy));
+      const remedy = 'remove or move it, or use another --name or --config';
+      return err(settings(`${path} cannot be written: ${reasonOf(error)}`, remedy));
     }
   }
   return ok(null);

@@ -1,4 +1,4 @@
-/** What a certificate may, in words, and what would be better. */
+/** Describes a certificate's permissions and suggests safer alternatives. */
 import type { Enrolled } from './enroll.ts';
 import { type Right, type Tried, thoseWith } from '../../lxd/read/rights.ts';
 
@@ -6,8 +6,8 @@ export const listOf = (tried: readonly Tried[], right: Right): string =>
   thoseWith(right, tried).join(', ') || 'nothing';
 
 /**
- * `warning`: it may change something. Rollcall changes nothing, but whoever gets hold of its key might.
- * `better`: what would see more and change no more, where there is such a thing.
+ * `warning` is set if the certificate has write access, which a stolen key would expose. `better` suggests an
+ * identity with more read access and no write access, if the server supports one.
  */
 export function adviceFor({ rights, grant, hasIdentities }: Enrolled): {
   warning: string | null;
@@ -18,22 +18,22 @@ export function adviceFor({ rights, grant, hasIdentities }: Enrolled): {
   const scope = projects.length === 0 ? '' : ` of ${projects.join(', ')}`;
   const instead =
     grant?.kind === 'identity'
-      ? ', or put the identity in a group that may only view'
+      ? ', or put the identity in a read-only group'
       : hasIdentities
-        ? ', or enroll as an identity in a group that may only view: see docs/enrollment.md'
+        ? ', or enroll as an identity in a read-only group: see docs/enrollment.md'
         : projects.length === 0
-          ? ', or enroll with a restricted certificate that names no project, which shows neither instances nor warnings'
-          : '. One that names no project may change nothing, and shows no instances';
+          ? ', or enroll with a restricted certificate with no projects, which shows neither instances nor warnings'
+          : '. A certificate with no projects is read-only, but shows no instances';
   if (changes !== 'nothing')
     return {
-      warning: `this certificate may change ${changes}${scope}, which Rollcall never does: guard its key${instead}`,
+      warning: `this certificate can change ${changes}${scope}, which Rollcall does not need: protect its key${instead}`,
       better: null,
     };
   const isLess = hasIdentities && grant !== null && grant.kind !== 'identity';
   return {
     warning: null,
     better: isLess
-      ? 'An identity in a group that may only view would show instances and warnings, too, and change nothing: see docs/enrollment.md.'
+      ? 'An identity in a read-only group would also show instances and warnings, without write access: see docs/enrollment.md.'
       : null,
   };
 }

@@ -1,4 +1,4 @@
-/** An installation of Rollcall in a directory of its own, to be examined: settings, keys and data are real files. */
+/** A Rollcall installation in a temporary directory, with real configuration, key and data files. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,22 +9,21 @@ import type { Check, Finding, Level } from '../finding.ts';
 import type { Lookup } from '../name.ts';
 import type { Waiting } from '../tools.ts';
 
-/** What the tests' own process is to be called. */
 const PID = 4711;
 
 export type Ward = {
   dir: string;
   path(name: string): string;
-  /** Writes a file; the mode is 0600 unless told. */
+  /** The default mode is 0600. */
   write(name: string, text: string, mode?: number): Promise<void>;
-  /** `rollcall.yaml` as it is now, as `rollcall` reads it. */
+  /** Parses the current `rollcall.yaml`. */
   settings(): ConfigResult;
-  /** `waiting`: for what never comes. */
+  /** Pass short timeouts for steps that are expected to hang. */
   examine(waiting?: Partial<Waiting>, lookup?: Lookup): Promise<Finding[]>;
   dispose(): Promise<void>;
 };
 
-/** Ends what hangs, and is no limit for what is slow. */
+/** Long enough that a slow test machine never hits it. */
 const LONG_MS = 100_000;
 const PATIENT: Waiting = {
   allMs: LONG_MS,
@@ -65,14 +64,14 @@ export async function openWard(): Promise<Ward> {
   };
 }
 
-/** How a cluster is to be reached, as the simulated one tells. */
+/** Connection details of a simulated cluster. */
 type Reachable = {
   restricted: { certPem: string; keyPem: string };
   serverCertPem: string;
   endpoints: readonly string[];
 };
 
-/** A cluster in the settings; its files are written beside them. */
+/** Writes a configuration with one cluster, and its certificate files. */
 export async function admit(
   ward: Ward,
   { restricted, serverCertPem, endpoints }: Reachable,
@@ -98,13 +97,13 @@ export const clusterLines = (
     '',
   ].join('\n');
 
-/** The findings of a check, in short: `ok prod https://...: what`. */
+/** Formats the findings of the given checks as `ok prod https://...: message`. */
 export const said = (findings: readonly Finding[], ...checks: Check[]): string[] =>
   findings
     .filter(({ check }) => checks.includes(check))
     .map(({ finding, subject, what }) => `${finding} ${subject}: ${what}`);
 
-/** Everything that is at least so grave, in short: `problem tls prod https://...`. */
+/** Formats the findings with the given levels as `problem tls prod https://...`. */
 export const grave = (findings: readonly Finding[], ...levels: Level[]): string[] =>
   findings
     .filter(({ finding }) => levels.includes(finding))

@@ -1,6 +1,6 @@
 import type { Place } from '../place.ts';
 
-/** A file system in memory. `full`: paths that can't be written. */
+/** An in-memory file system. Writes to the paths in `full` fail with ENOSPC. */
 export type MemoryPlace = Place & { files: Map<string, string>; full: Set<string> };
 
 const fail = (code: string): never => {
