@@ -1,4 +1,4 @@
-# Alert rules for Prometheus: what somebody should look at, by the numbers of ../metrics.md.
+# Example Prometheus alert rules. The metrics are described in ../metrics.md.
 groups:
   - name: rollcall
     rules:
@@ -15,16 +15,16 @@ groups:
         for: 2m
         annotations: { summary: 'No data from {{ $labels.cluster }}' }
       - alert: MemberAway
-        # Not of one that somebody has put into maintenance.
+        # Excludes members in maintenance.
         expr: >-
           (rollcall_member_online == 0 or rollcall_member_reachable == 0)
           unless on (cluster, member) rollcall_member_status{status=~"Evacuat(ing|ed)|Restoring"}
         for: 2m
-        annotations: { summary: '{{ $labels.member }} of {{ $labels.cluster }} is away' }
+        annotations: { summary: '{{ $labels.member }} of {{ $labels.cluster }} is offline or unreachable' }
       - alert: NoVoterToSpare
         expr: rollcall_cluster_voters_headroom == 0 and rollcall_cluster_voters > 1
         for: 10m
-        annotations: { summary: 'One more voter lost, and the database of {{ $labels.cluster }} stops' }
+        annotations: { summary: '{{ $labels.cluster }} loses quorum if one more voter fails' }
       - alert: PoolNearlyFull
         expr: rollcall_pool_used_bytes / rollcall_pool_size_bytes > 0.9
         for: 15m

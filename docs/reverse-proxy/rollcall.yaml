@@ -1,6 +1,6 @@
 # Rollcall behind a reverse proxy on the same machine.
 listen: 127.0.0.1:8484
-# Its host is the name that Rollcall answers to.
+# Rollcall accepts requests for this host name.
 publicUrl: https://rollcall.example.org
-# Whose X-Forwarded-For and X-Forwarded-Proto are believed: the reverse proxy alone.
+# Trust X-Forwarded-For and X-Forwarded-Proto only from the reverse proxy.
 trustedProxies: [127.0.0.1]
