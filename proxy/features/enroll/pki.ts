@@ -4,7 +4,7 @@
  * 5.0.2 trusts it.
  */
 import { X509Certificate } from 'node:crypto';
-import type { Failure } from '../../lxd/failure.ts';
+import type { Failure } from '../../wire/snapshot.ts';
 
 export const PKI_HINT =
   'if the cluster is in PKI mode (server.ca), it trusts only client certificates signed by its CA: see "PKI mode" in docs/enrollment.md';
