@@ -16,7 +16,6 @@ const HEARTBEAT_MS = 8 * SECOND_MS;
 /** Formats times the same way as the live simulated cluster. */
 const EXACT = { rounded: false };
 
-/** The pool whose usage the story changes. */
 const TOLD_POOL = { member: 'elm', name: 'local' };
 
 export type Known = {
@@ -28,12 +27,10 @@ export type Known = {
 
 export type Span = { fromMs: number; toMs: number };
 
-/** A change in a member's status or reachability. */
 type Turn = { atMs: number; member: string; status?: string; message?: string; answers?: boolean };
 
 export type PastMoments = {
   firstMs: number;
-  /** The period in which Rollcall was stopped. */
   stopped: Span;
   /** The period in which the member list was unavailable because quorum was lost. */
   noQuorum: Span;
@@ -107,7 +104,6 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
     member === TOLD_POOL.member && pool === TOLD_POOL.name
       ? (fills.findLast((each) => each.atMs <= atMs)?.share ?? null)
       : null;
-  /** When the member last responded to Rollcall. */
   const heardAtMs = (name: string, atMs: number): number => silenceAt(name, atMs)?.fromMs ?? atMs;
 
   const memberAt = (member: Member, atMs: number, leader: string): Member => {

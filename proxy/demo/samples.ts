@@ -1,4 +1,3 @@
-/** Generates metric samples for the demo's history. */
 import { totalInstances } from '../domain/instance.ts';
 import { type Metric, poolMetric, toKept } from '../domain/metrics.ts';
 import type { Sample } from '../history/store.ts';

@@ -48,7 +48,6 @@ export const FILLS: readonly { share: number; daysAgo: number }[] = [
   { share: 0.81, daysAgo: 7 },
 ];
 
-/** A period in which Rollcall itself was stopped. */
 export const STOPPED: Stretch = { daysAgo: 6.3, minutes: 4 };
 
 export const NOTES: readonly (Stretch & { text: string })[] = [

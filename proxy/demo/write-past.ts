@@ -60,7 +60,6 @@ export async function writePast(store: HistoryStore, now: Known, endMs: number):
 
 type Records = { facts: Fact[]; changes: RecordedChange[]; occurrences: NewOccurrence[] };
 
-/** Runs the record writer over the timeline's views in order. */
 function recordsOf(past: PastMoments, endMs: number): Records {
   const records: Records = { facts: [], changes: [], occurrences: [] };
   let known = past.at(past.firstMs);
@@ -88,7 +87,6 @@ function recordsOf(past: PastMoments, endMs: number): Records {
   return records;
 }
 
-/** Returns the facts that mark the data gaps. */
 function watchFacts({ firstMs, stopped, noQuorum }: PastMoments): Fact[] {
   const fact = (fromMs: number, value: Fact['value']): Fact => ({ kind: 'watch', name: '', fromMs, value });
   const blind = [

@@ -8,7 +8,6 @@ import type { WatchFact } from './stored/cluster.ts';
 export type Watch = {
   /** Processes the next snapshot. Returns the `watch` facts that start at or before its time. */
   see(snapshot: ClusterSnapshot): Fact[];
-  /** Starts a data gap right after `lastObservedMs`. */
   wasBlind(sightMs: number, cause: BlindCause): Fact[];
 };
 

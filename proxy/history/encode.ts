@@ -161,7 +161,7 @@ type Sysinfo = NonNullable<MemberDetail['state']['value']>['sysinfo'];
 
 function steadySysinfo(sysinfo: Sysinfo, was: HostFact['sysinfo'], readAtMs: number): HostFact['sysinfo'] {
   const { uptime, total_ram, shared_ram, buffered_ram, total_swap, free_swap, logical_cpus } = sysinfo;
-  // Stored rows have no place for a part that is not known.
+  // The stored schema does not allow null for these fields.
   if (
     uptime === null ||
     total_ram === null ||
@@ -234,7 +234,6 @@ function restingOf(hardware: Hardware): Hardware {
   return known;
 }
 
-/** Clears the values that change at runtime: CPU frequencies and memory usage. */
 const atRest = (hardware: Hardware): Hardware => ({
   ...hardware,
   cpu:

@@ -7,7 +7,6 @@ import type { Instance } from '../wire/instance.ts';
 
 const INSTANCE_AT = 'instance@';
 export const instanceKind = (member: string): string => INSTANCE_AT + member;
-/** Returns null if `kind` is not an instance kind. */
 export const memberOfInstanceKind = (kind: string): string | null =>
   kind.startsWith(INSTANCE_AT) ? kind.slice(INSTANCE_AT.length) : null;
 export const instanceName = ({ project, name }: Pick<Instance, 'project' | 'name'>): string =>
@@ -15,13 +14,11 @@ export const instanceName = ({ project, name }: Pick<Instance, 'project' | 'name
 
 const MEMBER_LANE = 'member:';
 export const memberLane = (member: string): string => MEMBER_LANE + member;
-/** Returns null if `name` is not a member lane. */
 export const memberOfLane = (name: string): string | null =>
   name.startsWith(MEMBER_LANE) ? name.slice(MEMBER_LANE.length) : null;
 export const LEADER_LANE = 'leader';
 export const VERDICT_LANE = 'verdict';
 
-/** The kinds needed to rebuild a cluster view. */
 export const VIEW_KINDS = [
   'frame',
   'rings',

@@ -7,7 +7,6 @@ import { DAY_MS } from '../domain/time.ts';
 /** Bytes per table, including indexes. */
 export type Forecast = { tables: Record<string, number>; total: number };
 
-/** A cluster that has no history yet. */
 export type PlannedCluster = { members: number; poolsPerMember: number };
 
 const FIXED_METRICS = 9;

@@ -1,4 +1,3 @@
-/** Reads the last recorded state of a cluster, from which the next run resumes. */
 import { type Result, ok } from '../result.ts';
 import { MAX_OPERATIONS } from '../wire/operation.ts';
 import { memberOfLane, VIEW_KINDS, instanceKind } from './facts.ts';

@@ -14,7 +14,6 @@ export type ListedInstances = Iterable<Instance>;
 export type InstanceLedgers = {
   hear(snapshot: ClusterSnapshot, all: () => ListedInstances | null): void;
   dropMember(member: string, fromMs: number): void;
-  /** Replaces the current state with the instance facts among `facts`. */
   restore(facts: readonly Fact[]): void;
 };
 

@@ -12,7 +12,6 @@ export type Ledger<T extends Json> = {
   put(name: string, fromMs: number, value: T): boolean;
   /** Emits a null fact, which marks the entity as deleted from `fromMs`. */
   drop(name: string, fromMs: number): void;
-  /** Loads a fact from the store without emitting it. */
   restore(fact: Fact): void;
   clear(): void;
 };

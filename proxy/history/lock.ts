@@ -19,7 +19,6 @@ export const lockFile = (dataDir: string): string => join(dataDir, 'rollcall.loc
 /** Keeps a reference to each database. Garbage collection would otherwise close it and release the lock. */
 const HELD = new Set<Database.Database>();
 
-/** Locks the data directory, creating it if necessary. */
 export function takeLock(dataDir: string, pid: number): Result<Lock, LockRefusal> {
   let file: Database.Database | undefined;
   try {

@@ -45,7 +45,6 @@ async function begin(copy: Sql): Promise<void> {
   await sql`update format set copy = 'begun'`.execute(copy);
 }
 
-/** Returns the number of rows. */
 async function copyAll(original: Sql, copy: Sql): Promise<number> {
   let count = 0;
   for (const [table, keys] of Object.entries(KEYS)) count += await copyTable(original, copy, table, keys);

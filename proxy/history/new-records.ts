@@ -32,7 +32,6 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './store
 import { WarningFact } from './stored/warning.ts';
 import { memberWarnedOf } from '../domain/warning.ts';
 
-/** Provides the member data that is not part of the view. */
 export type Depth = {
   detail(member: string): MemberDetail | undefined;
   hardware(member: string): HardwareAnswer | undefined;
@@ -65,7 +64,6 @@ export type Chronicle = {
    */
   restore(facts: readonly Fact[], ended?: readonly string[]): void;
   hear(view: ClusterView, delta: Delta): NewRecords;
-  /** Returns facts for the changed details and hardware of these members. */
   look(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
 };
 

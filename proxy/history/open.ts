@@ -25,7 +25,6 @@ export async function readHistory<T>(place: Place, work: (db: Sql) => Promise<T>
   }
 }
 
-/** Opens the history for a bulk write, creating it if necessary. */
 export async function writeHistory<T>(place: Place, work: (db: Sql) => Promise<T>): Promise<T> {
   if (typeof place !== 'string') return usePostgres(place, 'replace', work);
   const { database, sql } = connect(place);

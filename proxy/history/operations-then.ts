@@ -12,7 +12,6 @@ export type Around = {
   before: readonly Occurrence[];
   /** Operations that ended after the requested time. */
   after: readonly Occurrence[];
-  /** Operations that are running now. */
   now: readonly Operation[];
 };
 

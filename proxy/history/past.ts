@@ -1,4 +1,3 @@
-/** Reads the history of one cluster and returns it in the shapes of the live API. */
 import { type Result, ok } from '../result.ts';
 import { assess } from '../domain/assess.ts';
 import { MAX_CHANGES } from '../wire/change.ts';
@@ -36,7 +35,6 @@ const MAX_RENAMINGS = 100;
 export type PastDeps = {
   store: HistoryStore;
   cluster: string;
-  /** Returns a snapshot without any data. */
   empty(atMs: number): ClusterSnapshot;
   /** Operations that are running now. They are not stored until they end. */
   underWay(): readonly Operation[];
@@ -70,7 +68,6 @@ async function found<T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>
 }
 
 export function createPast({ store, cluster, empty, underWay, onUnreadable, now }: PastDeps): Past {
-  /** Runs `make` and reports the unreadable rows that it collects. */
   const answer = <T>(make: (unreadable: Unreadable[]) => Promise<T>): Promise<Result<T, StoreFailure>> =>
     found(async () => {
       const unreadable: Unreadable[] = [];
@@ -91,7 +88,6 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
   const unwritten = (lastMs: number): BlindSpot[] =>
     now() - lastMs > UNWRITTEN_AFTER_MS ? [{ fromMs: lastMs + 1, toMs: null, cause: 'not-recorded' }] : [];
 
-  /** Returns the facts of these kinds at `atMs`, and whether that time was recorded. */
   const atMoment = async (
     atMs: number,
     kinds: readonly string[],

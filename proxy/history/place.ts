@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A SQLite file path or a PostgreSQL database. */
 export type Place = string | PostgresPlace;
 
 /** Contains a password and possibly a private key. Never log the whole object. */
@@ -17,7 +16,6 @@ export type PostgresPlace = {
   tls: PostgresTls | null;
 };
 
-/** `check` selects how the server certificate is verified. */
 export type PostgresTls = {
   check: 'name' | 'authority' | 'nothing';
   caPem: string | null;

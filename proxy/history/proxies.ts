@@ -1,4 +1,3 @@
-/** Lists the proxies that are currently registered in the database. */
 import { sql } from 'kysely';
 import { readHistory } from './open.ts';
 import type { PostgresPlace } from './place.ts';

@@ -19,7 +19,6 @@ export function readingsOf(samples: readonly Sample[]): Readings {
 
 export const whole = (value: number | null): number | null => (value === null ? null : Math.round(value));
 
-/** Rounds to the precision at which the metric is stored. */
 export const kept = (metric: FixedMetric, value: number | null): number | null => {
   if (value === null) return null;
   const { scale } = METRICS[metric];

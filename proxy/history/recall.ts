@@ -1,4 +1,3 @@
-/** Loads a cluster's last recorded state at startup, with a timeout. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { Judged } from '../domain/diff.ts';
@@ -23,12 +22,10 @@ export type Recalled = {
   /** Newest first. */
   changes: RecordedChange[];
   events: RecordedEvent[];
-  /** The latest sample of each metric. */
   samples: Sample[];
   unreadable: Unreadable[];
 };
 
-/** Older samples do not count as part of the last state. */
 const SAMPLED_WITHIN_MS = 20 * MINUTE_MS;
 
 /** Resolves to undefined on timeout. */

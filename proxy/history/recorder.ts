@@ -27,7 +27,6 @@ const HANGS_AFTER_MS = 2000;
 export type RecorderDeps = {
   store: Pick<HistoryStore, 'write' | 'last' | 'lastChangeId' | 'at' | 'over' | 'occurrences'>;
   cluster: string;
-  /** Identifies this run of the proxy. */
   run: string;
   depth: Depth;
   /** The state read at startup, or undefined if the read failed. */
@@ -44,7 +43,6 @@ export type RecorderDeps = {
    * not reported.
    */
   onReadable?(): void;
-  /** Called when recording starts to fail or recovers. */
   onTurn(recording: Recording): void;
 };
 
@@ -55,7 +53,6 @@ export type Recorder = {
   clockSet(byMs: number): void;
   /** Resolves when all views so far have been written, or after a short timeout. */
   settled(): Promise<void>;
-  /** Writes the remaining records and stops. */
   stop(): Promise<void>;
 };
 
@@ -269,7 +266,6 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   };
 }
 
-/** Returns the members that may have new measurements in this delta. */
 function measured({ members }: ClusterSnapshot, delta: Delta): ClusterSnapshot['members'] {
   const named = new Set([
     ...Object.keys(delta.pulses),

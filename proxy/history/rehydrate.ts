@@ -35,7 +35,6 @@ const ringAt = (ring: SteadyRing, then: Then): RingState => ({
 
 const NEVER: SteadyPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
 
-/** The state of a part that was recorded but that this version cannot parse. */
 const UNREADABLE: SteadyPart = {
   status: 'failed',
   failure: { kind: 'garbage', message: 'the recorded data cannot be read by this version of Rollcall' },
@@ -43,7 +42,6 @@ const UNREADABLE: SteadyPart = {
   observed: null,
 };
 
-/** Returns the part state to use when a fact of this kind is missing. */
 const partWithout = (kind: string, { unreadable }: Pick<Held, 'unreadable'>): SteadyPart =>
   unreadable.some((row) => row.kind === kind) ? UNREADABLE : NEVER;
 

@@ -21,10 +21,8 @@ export type Sampler = {
   rest(): Sample[];
 };
 
-/** When each group of metrics was last sampled. */
 type Taken = { probe: number; state: number; resources: number; pools: number; counts: number };
 
-/** `open` contains the incomplete steps. */
 type Sampled = { member: string; taken: Taken; open: Map<Metric, Sample> };
 
 const ONCE: Taken = { probe: 0, state: 0, resources: 0, pools: 0, counts: 0 };

@@ -1,4 +1,3 @@
-/** Converts stored samples to a member's chart series. */
 import { type FixedMetric, type Metric, fromKept, isMetric, poolOfMetric } from '../domain/metrics.ts';
 import type { Series, SeriesRange } from '../wire/series.ts';
 import type { SampleRow } from './store.ts';

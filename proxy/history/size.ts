@@ -1,4 +1,3 @@
-/** Reads the size of the history from outside the proxy that records it. */
 import { readHistory } from './open.ts';
 import { type Place, bytesOnDisk } from './place.ts';
 import { bytesOf } from './sql/postgres-size.ts';

@@ -16,7 +16,6 @@ export const openSqlite = (path: string): Stored<HistoryStore> =>
     return createSqlStore(connection.sql, hostOf(connection, path));
   });
 
-/** Pages released per vacuum step. */
 const SHRINK_PAGES = 500;
 /** Free pages are soon reused, so the file is shrunk only if more than this fraction is free. */
 const FREE_SHARE = 0.25;

@@ -57,7 +57,6 @@ export type Sample = {
   max: number;
 };
 
-/** An event before the store has assigned its ID. */
 export type NewOccurrence = StoredOccurrence extends infer One
   ? One extends StoredOccurrence
     ? Omit<One, 'id'>

@@ -30,7 +30,6 @@ type Stretch = { fromMs: number };
 const isAlike = (a: Stretch, b: Stretch): boolean =>
   JSON.stringify({ ...a, fromMs: 0 }) === JSON.stringify({ ...b, fromMs: 0 });
 
-/** Merges consecutive intervals that have the same value. */
 function merged<T extends Stretch>(stretches: readonly T[]): T[] {
   const list: T[] = [];
   for (const stretch of stretches) {

@@ -1,4 +1,3 @@
-/** Stores the audit log and session revocations. */
 import type { AuditEntry } from '../../wire/audit.ts';
 import type { AuditQuery, Ending, Page } from '../store.ts';
 import { formatCursor, parseCursor } from './cursor.ts';

@@ -1,4 +1,3 @@
-/** Consistency checks for facts, changes, events and notes. */
 import { sql } from 'kysely';
 import type { Sql } from './tables.ts';
 

@@ -1,4 +1,3 @@
-/** Opens and configures a SQLite file for `kysely`. */
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
@@ -17,7 +16,6 @@ const LOG_BYTES = 64 * 1024 * 1024;
 
 export type Connection = { sql: Sql; database: Database.Database };
 
-/** Creates the directory and the file if necessary. Throws if they are unusable. */
 export function connect(path: string): Connection {
   if (path !== MEMORY) {
     mkdirSync(dirname(path), { recursive: true });

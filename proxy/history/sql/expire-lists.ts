@@ -1,4 +1,3 @@
-/** Deletes expired changes and events. */
 import type { Sql } from './tables.ts';
 
 const ROWS = 1000;

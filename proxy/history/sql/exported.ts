@@ -10,7 +10,6 @@ const text = z.string();
 const wholeOrNull = z.nullable(z.int());
 const textOrNull = z.nullable(z.string());
 
-/** `samples.data` is encoded as base64. */
 export const EXPORTED = {
   recorded: z.strictObject({ cluster: text, first_ms: whole, at_ms: whole }),
   writers: z.strictObject({ cluster: text, run: text, seq: whole, at_ms: whole }),

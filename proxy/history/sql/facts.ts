@@ -99,7 +99,6 @@ export async function factsAt(
   return rows.map(toFact).toSorted(byKindNameTime);
 }
 
-/** Matches the entity's last fact at or before `atMs`. */
 const isLastBy = (atMs: number): RawBuilder<SqlBool> =>
   sql`facts.from_ms = (select max(earlier.from_ms) from facts as earlier
     where earlier.entity = entities.id and earlier.from_ms <= ${atMs})`;

@@ -1,4 +1,3 @@
-/** Stores changes and events, and lists them in pages, newest first. */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type * as z from 'zod/mini';
 import type { ChangeKind, RecordedChange } from '../../wire/change.ts';

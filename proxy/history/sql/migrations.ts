@@ -112,7 +112,6 @@ export function refuseOthers(database: Database): void {
   if (found === 0 && isUsed(database)) throw notOurs();
 }
 
-/** Throws unless the file is in the current format. */
 export function requireCurrent(database: Database): void {
   refuseOthers(database);
   const found = versionOf(database);

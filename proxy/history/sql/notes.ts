@@ -1,4 +1,3 @@
-/** Stores notes with all their revisions. */
 import type { Note } from '../../wire/history.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';

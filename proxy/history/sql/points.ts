@@ -17,7 +17,6 @@ export function rollUp(points: readonly Point[], stepMs: number): Point[] {
   return steps;
 }
 
-/** Points are usually sorted already, which saves a sort. */
 function isInOrder(points: readonly Point[]): boolean {
   let lastMs = Number.NEGATIVE_INFINITY;
   for (const { atMs } of points) {

@@ -11,7 +11,6 @@ import type { Sql } from './tables.ts';
 
 /** Advisory lock keys are shared by all applications. The first number is "roll" in ASCII. */
 const USING = '1919904876, 1';
-/** Held by every write transaction. */
 export const WRITING = '1919904876, 2';
 
 /**

@@ -1,4 +1,3 @@
-/** Tables that coordinate several proxies on one database. */
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
 import { StoreError } from './store-error.ts';

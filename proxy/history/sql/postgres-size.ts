@@ -1,15 +1,12 @@
-/** Measures the size of the history in PostgreSQL. */
 import { type RawBuilder, sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
-/** The largest tables and their variable-length columns. */
 const LARGE = {
   facts: ['value'],
   changes: ['shown', 'note'],
   occurrences: ['shown', 'body'],
   samples: ['data'],
 } as const;
-/** Approximate size of a row's other columns and index entries. */
 const ROW_BYTES = 150;
 /** Only this much of each table is sampled. The rest is extrapolated. */
 const LOOKED_AT_BYTES = 16 * 1024 * 1024;

@@ -177,7 +177,6 @@ const tlsOptions = (host: string, { check, caPem, certPem, keyPem }: PostgresTls
     check === 'name' ? checkServerIdentity(host, certificate) : undefined,
 });
 
-/** Messages for common connection errors, matched by error code or message. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/timeout/i, 'the server is not responding'],
   [/password must be a/, 'the server requires a password; configure a password file'],

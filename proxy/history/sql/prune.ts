@@ -6,7 +6,6 @@ import { sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
 const ENTITIES = 300;
-/** The interval between full passes over the entities. */
 const EVERY_MS = 60 * 60 * 1000;
 
 /** The returned function processes one batch and returns true if more remain. */

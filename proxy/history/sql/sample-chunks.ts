@@ -1,4 +1,3 @@
-/** Reads and writes sample chunks of any tier. */
 import { pack, unpack, unpackLast } from './packing.ts';
 import type { Point } from './points.ts';
 import { slices } from './slices.ts';
@@ -64,7 +63,6 @@ async function readRows(
   return all;
 }
 
-/** Overwrites existing chunks. */
 export async function writeChunks(db: Sql, { stepMs }: Tier, chunks: readonly Chunk[]): Promise<void> {
   const rows = chunks.map(({ series, fromMs, points }) => ({
     series,

@@ -103,7 +103,6 @@ async function dueOf(
 
 type NamedSeries = { id: number; member: string; metric: SampleRow['metric'] };
 
-/** Sorted by member and metric. */
 async function seriesOf(
   db: Sql,
   { cluster, members, metrics }: Pick<SamplesQuery, 'cluster' | 'members' | 'metrics'>,

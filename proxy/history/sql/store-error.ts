@@ -71,7 +71,6 @@ function kindOf(error: Error): StoreFailureKind {
   return CODES_OF_FILES.get(code) ?? (code === '' ? 'failed' : 'cannot-open');
 }
 
-/** Runs `work` and returns any exception as a failure. */
 export async function attempt<T>(work: () => Promise<T> | T): Promise<Result<T, StoreFailure>> {
   try {
     return ok(await work());

@@ -7,7 +7,6 @@ import type { StoredAuditKind, StoredWay } from '../stored/audit.ts';
 import type { StoredChange } from '../stored/change.ts';
 import type { StoredOccurrence } from '../stored/occurrence.ts';
 
-/** The recorded time range of each cluster. */
 type Recorded = { cluster: string; first_ms: number; at_ms: number };
 
 /** The last batch of each run, used to detect duplicates. */
@@ -91,7 +90,6 @@ type Audit = {
   detail: string | null;
 };
 
-/** Revoked sessions. */
 type AccessEndings = { kind: 'session' | 'everywhere'; subject: string; at_ms: number; until_ms: number };
 
 /**

@@ -12,7 +12,6 @@ export const QUARTER: Tier = { stepMs: 15 * MINUTE_MS, chunkMs: 24 * HOUR_MS };
 export const TIERS: readonly Tier[] = [RAW, MINUTE, QUARTER];
 
 export const finerThan = (tier: Tier): Tier | undefined => TIERS[TIERS.indexOf(tier) - 1];
-/** Returns all coarser tiers, finest first. */
 export const coarserThan = (tier: Tier): readonly Tier[] => TIERS.slice(TIERS.indexOf(tier) + 1);
 
 export const floorTo = (atMs: number, ms: number): number => Math.floor(atMs / ms) * ms;

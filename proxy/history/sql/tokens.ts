@@ -1,4 +1,3 @@
-/** Stores display links and API tokens. Only token digests are stored. */
 import * as z from 'zod/mini';
 import type { KeptToken } from '../store.ts';
 import type { Sql } from './tables.ts';

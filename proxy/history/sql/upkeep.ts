@@ -21,7 +21,6 @@ export function createUpkeep(
 ): (retention: Retention, nowMs: number) => Promise<boolean> {
   const prune = createPruning(db);
 
-  /** Deletes the oldest data early while the store exceeds its size limit. */
   const makeRoom = async ({ maxBytes }: Retention): Promise<boolean> => {
     if (!(await space.exceeds(maxBytes))) return false;
     const oldest = await oldestChunk(db);

@@ -1,4 +1,3 @@
-/** Builds the lowercase text that searches match for a change or an event. */
 import type { Change } from '../../wire/change.ts';
 import { describeAction } from '../../domain/action.ts';
 import { describeChange } from '../../domain/change.ts';

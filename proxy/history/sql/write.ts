@@ -1,4 +1,3 @@
-/** Writes a batch in a single transaction. */
 import { sql } from 'kysely';
 import type { Batch } from '../store.ts';
 import { writeFacts } from './facts.ts';
@@ -40,7 +39,6 @@ async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boole
   return written.length > 0;
 }
 
-/** Updates the start and end of the cluster's recorded time range. */
 async function vouch(db: Sql, { cluster, atMs, beginsMs, facts }: Batch): Promise<void> {
   const firstMs = facts.reduce((earliest, { fromMs }) => Math.min(earliest, fromMs), atMs);
   await db

@@ -18,6 +18,5 @@ export const StoredAuditKind = z.enum([
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 
-/** How the user was authenticated. */
 export const StoredWay = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
 export type StoredWay = z.infer<typeof StoredWay>;

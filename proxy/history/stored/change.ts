@@ -1,4 +1,3 @@
-/** Rows of `changes`. */
 import * as z from 'zod/mini';
 
 export const StoredChangeKind = z.enum([

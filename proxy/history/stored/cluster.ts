@@ -1,4 +1,3 @@
-/** Schemas of cluster-wide facts. */
 import * as z from 'zod/mini';
 import { StoredSince, SteadyPart, SteadyRing } from './part.ts';
 

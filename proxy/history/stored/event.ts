@@ -1,4 +1,3 @@
-/** A lifecycle event as stored in `occurrences`. */
 import * as z from 'zod/mini';
 
 export const StoredEvent = z.object({

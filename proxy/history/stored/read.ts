@@ -1,4 +1,3 @@
-/** Parses stored rows and collects those that fail. */
 import * as z from 'zod/mini';
 
 /** A row that this version cannot parse. `name` identifies it within its kind. */

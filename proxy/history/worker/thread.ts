@@ -13,7 +13,6 @@ import { type Keeper, createKeeper } from './keeper.ts';
 const place: Place = workerData;
 const keeper = typeof place === 'string' ? createKeeper(place) : keeperOf(openPostgres(place));
 
-/** Wraps a store that reconnects by itself. */
 function keeperOf(store: HistoryStore): Keeper {
   return { use: (_method, work) => work(store), close: store.close };
 }
