@@ -220,7 +220,7 @@ it('keeps one cluster live while another one hangs and a third presents another 
   // However often the third was polled, each of its servers is in the log once.
   await expect.poll(async () => (await clusterAt(service, 'foreign')).seq).toBeGreaterThan(6);
   const refused = logged.filter((line) =>
-    JSON.stringify(line).includes('not the pinned certificate: Rollcall'),
+    JSON.stringify(line).includes('certificate does not match the pin'),
   );
   expect(refused).toHaveLength(foreign.sim.endpoints.length);
   for (const origin of foreign.sim.endpoints) {
