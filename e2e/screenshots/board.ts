@@ -22,7 +22,7 @@ export async function takeBoard({ cluster, page, url, watch }: Scenery): Promise
   const [follower = '', other = ''] = cluster.memberNames.filter((name) => name !== leader).toReversed();
   await cluster.freeze(follower);
   await says(new RegExp(`^${follower} has been offline for [5-9]\\ss`));
-  await row(follower).filter({ hasText: 'no answer' }).waitFor();
+  await row(follower).filter({ hasText: 'no response' }).waitFor();
   await photograph(page, 'offline', LOOKS);
   await row(follower).click();
   await says(new RegExp(`^${follower}$`));

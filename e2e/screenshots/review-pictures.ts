@@ -40,7 +40,7 @@ export async function takePast(page: Page, url: string, incident: Incident): Pro
   await visit(timeline, /Timeline/);
   await expose(page, 'review-2-timeline.png', false);
   await visit(`${timeline}&${query({ sel: marked })}`, /Timeline/);
-  await page.getByRole('list', { name: 'What happened' }).waitFor();
+  await page.getByRole('list', { name: 'Summary of events' }).waitFor();
   await expose(page, 'review-3-marked.png', true);
   await visit(`${home}?${query({ at: isoOf(crash.atMs - 1000) })}`, /./);
   await expose(page, 'review-4-before.png', false);
@@ -54,10 +54,10 @@ export async function takePast(page: Page, url: string, incident: Incident): Pro
   await expose(page, 'review-7-blind.png', false);
 
   await visit(`${timeline}&${query({ sel: marked })}`, /Timeline/);
-  await page.getByRole('button', { name: 'Write a note' }).click();
-  await page.getByRole('textbox', { name: 'Text in Markdown' }).fill(noteOf(crash.member ?? ''));
+  await page.getByRole('button', { name: 'Add note' }).click();
+  await page.getByRole('textbox', { name: 'Note text (Markdown)' }).fill(noteOf(crash.member ?? ''));
   await page.getByRole('button', { name: /^Save/ }).click();
-  await page.getByRole('list', { name: 'Notes, by time' }).waitFor();
+  await page.getByRole('list', { name: 'Notes in chronological order' }).waitFor();
   await page.getByRole('region', { name: 'Notes' }).scrollIntoViewIfNeeded();
   await expose(page, 'review-8-note.png', false);
   await visit(timeline, /Timeline/);
