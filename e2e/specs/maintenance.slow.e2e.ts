@@ -1,4 +1,4 @@
-/** The whole way of a maintenance: what it will do, the evacuation, its progress, the restore and the record. */
+/** Covers a full maintenance cycle: preview, evacuation, progress, restore and export. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import {
@@ -14,7 +14,7 @@ import {
   test,
 } from '../fixtures.ts';
 
-/** Of the cluster, which evacuates a member in so little time. */
+/** The simulated cluster's clock. The test pauses it because an evacuation takes only 300 ms. */
 const clock = holdableClock();
 const EVACUATION_MS = 300;
 
@@ -25,7 +25,7 @@ test.use({
   plans: { prod: { members: 3, speed: 10, instances: 36, clock } },
 });
 
-/** A restore may begin and end within a second. */
+/** A restore can start and end within the same second. */
 const TIME = String.raw`(?:From \d\d:\d\d:\d\d to|At) \d\d:\d\d:\d\d UTC`;
 
 async function choose({ page, row }: Board, { press }: Hand, word: string): Promise<void> {
@@ -35,10 +35,9 @@ async function choose({ page, row }: Board, { press }: Hand, word: string): Prom
 
 const toldOn = (page: Page) => page.getByRole('region', { name: 'Actions' });
 
-/** How many instances moved and how many stopped. */
 type Left = { moved: string; stopped: string };
 
-/** Puts node-2 into maintenance, and looks on in the middle of it. */
+/** Evacuates node-2 and checks the progress halfway through. */
 async function evacuate(board: Board, hand: Hand): Promise<Left> {
   const { page, lxdSays } = board;
   const told = toldOn(page);
@@ -65,7 +64,6 @@ async function evacuate(board: Board, hand: Hand): Promise<Left> {
   return { moved, stopped };
 }
 
-/** Takes it out again. */
 async function restore(board: Board, hand: Hand, { moved, stopped }: Left): Promise<void> {
   const { page, lxdSays } = board;
   await choose(board, hand, 'Restore');
@@ -81,15 +79,15 @@ async function restore(board: Board, hand: Hand, { moved, stopped }: Left): Prom
   await expect(lxdSays('node-2')).toContainText('Online');
 }
 
-/** The paragraph about operators in the export of the last hour, as it is now. */
+/** Exports the last hour and returns the paragraph about operator actions. */
 async function paragraphOfHour(page: Page, { press }: Hand): Promise<string | undefined> {
   await press(page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }));
   await press(
-    page.getByRole('navigation', { name: 'Range up to now' }).getByRole('link', { name: '1 h', exact: true }),
+    page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h', exact: true }),
   );
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    press(page.getByRole('group', { name: 'Everything as' }).getByRole('link', { name: 'Markdown' })),
+    press(page.getByRole('group', { name: 'Export all as' }).getByRole('link', { name: 'Markdown' })),
   ]);
   const paragraphs = (await readFile(await file.path(), 'utf8')).split('\n\n');
   return paragraphs.find((each) => each.includes('ana evacuated'));
@@ -115,7 +113,7 @@ for (const { by, size, handOn } of [
       `^No outage was recorded.*\\. ${TIME} ana evacuated node-2: ${moved} instances moved, ${stopped} stopped \\([^)]+\\)\\. ` +
         `${TIME} ana restored node-2: ${moved} instances moved back, ${stopped} started\\.$`,
     );
-    // The range ends a moment ago.
+    // Retry, because the exported range ends slightly before the current time.
     await expect(async () => expect(await paragraphOfHour(page, hand)).toMatch(paragraph)).toPass();
   });
 }

@@ -9,7 +9,7 @@ test.describe('a server that does not tell load', () => {
 
   test('is said to lack it where it would stand', async ({ page }) => {
     await page.goto(member('node-1'));
-    const lacks = /LXD 5\.0 does not report load.*: needs the API extension cluster_member_state\./;
+    const lacks = /LXD 5\.0 does not report load.*: requires the API extension cluster_member_state\./;
     await expect(page.getByRole('figure', { name: 'Load' })).toContainText(lacks);
     await expect(page.getByRole('region', { name: 'Load and memory' })).toContainText(lacks);
     await expect(page.getByRole('region', { name: 'Load and memory' })).toContainText(/Memory used\s*\d/);
@@ -18,7 +18,6 @@ test.describe('a server that does not tell load', () => {
   });
 });
 
-/** Each tab can be opened and says which member it is. */
 async function expectAllTabs({ page, title }: Board, name: string, state: string): Promise<void> {
   for (const tab of TABS) {
     await page.goto(member(name, tab));
@@ -35,7 +34,7 @@ test('a member that does not answer keeps what was read, and says since when', a
   await sim.control.freeze('node-3');
   await expect(board.verdict).toContainText('node-3 has been offline');
   await expect(page.getByRole('region', { name: 'Server' })).toContainText(
-    /No current data: no answer.* This is the last known state\./,
+    /No current data: no response.* This is the last known state\./,
   );
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
   await expectAccessible(page, 'a member that does not answer');
@@ -47,7 +46,7 @@ test('a member that talks nonsense is told apart from one that is silent', async
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
   await sim.control.garbage('node-3', 'not-json');
-  await expect(board.verdict).toContainText('Wrong answer from node-3: unreadable answer.');
+  await expect(board.verdict).toContainText('Unexpected response from node-3: invalid response.');
   await expectAllTabs(board, 'node-3', 'garbage');
 });
 
@@ -59,7 +58,7 @@ test('a member that answers slowly is still a member, until it leaves while a ta
   await sim.control.slow('node-3', 600);
   await page.goto(member('node-3'));
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(
-    /answers in (\d{3} ms|\d\.\d s)/,
+    /responds in (\d{3} ms|\d\.\d s)/,
   );
   await expectAllTabs(board, 'node-3', 'slow');
 

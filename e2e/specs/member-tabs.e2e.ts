@@ -5,7 +5,7 @@ const tab = (name: string): string => `/clusters/prod/members/node-1/${name}`;
 const region = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
 
 const fullTest = test.extend({
-  // Pools are read every few minutes, and at once of a cluster that Rollcall has not known.
+  // Fill the pool before the proxy starts. After the first poll, pools are polled only every few minutes.
   async clusters({ clusters }, use) {
     for (const { control } of clusters.values()) await control.fillPool('node-1', 'local', 0.93);
     await use(clusters);
@@ -17,7 +17,7 @@ fullTest(
   async ({ board, page, rollcall }) => {
     const parts = page.getByRole('navigation', { name: 'About this member' });
     await page.goto(tab('hardware'));
-    await expect(page.getByText(/Read at .* UTC/)).toBeVisible();
+    await expect(page.getByText(/Updated at .* UTC/)).toBeVisible();
     const { value } = await rollcall.hardware('node-1');
     if (value === null) throw new Error('the API does not have the hardware of node-1');
     await expect(region(page, 'Processors')).toContainText(value.cpu?.sockets[0]?.name ?? 'a name');
@@ -43,7 +43,7 @@ fullTest(
     await parts.getByRole('link', { name: 'Storage' }).click();
     const pools = region(page, 'Storage pools').getByRole('listitem');
     await expect(pools.filter({ hasText: 'local' })).toContainText('93%');
-    await expect(pools.filter({ hasText: 'ceph' })).toContainText('all of them report the same');
+    await expect(pools.filter({ hasText: 'ceph' })).toContainText('All members report the same usage');
     const known = (await rollcall.detail('node-1')).pools.value ?? [];
     await expect(pools).toHaveCount(known.length);
     for (const { name, pool } of known) {
@@ -55,11 +55,11 @@ fullTest(
     await expect(region(page, 'Processors')).toBeVisible();
 
     await parts.getByRole('link', { name: 'Instances' }).click();
-    const refused = 'An identity that may only view has access';
-    await expect(region(page, 'Instances')).toContainText(`lacks the right. ${refused}`);
+    const advice = 'Use a view-only identity for read-only access.';
+    await expect(region(page, 'Instances')).toContainText(`lacks permission. ${advice}`);
     await expectAccessible(page, 'instances refused');
     await parts.getByRole('link', { name: 'Events' }).click();
-    await expect(region(page, 'Warnings')).toContainText(`${refused}, and can change nothing.`);
+    await expect(region(page, 'Warnings')).toContainText(advice);
     await expectNoSlips(page);
 
     await parts.getByRole('link', { name: 'Raw' }).click();
@@ -78,9 +78,9 @@ fullTest(
     await expectAccessible(page, 'a member with its raw JSON');
 
     for (const [name, expected] of [
-      ['As the cluster itself answers', { server_name: 'node-1', roles: lasting.roles }],
-      ['Its state, as it reports it', { sysinfo: expect.any(Object) }],
-      ['Its hardware, as it reports it', { cpu: expect.any(Object) }],
+      ['Member (cluster API)', { server_name: 'node-1', roles: lasting.roles }],
+      ['State (cluster API)', { sysinfo: expect.any(Object) }],
+      ['Hardware (cluster API)', { cpu: expect.any(Object) }],
     ] as const) {
       const address = await page.getByRole('link', { name }).getAttribute('href');
       const answer: unknown = await (await page.request.get(address ?? '')).json();
@@ -122,7 +122,7 @@ test.describe('with a certificate that may see everything', () => {
   });
 
   test.describe('and warnings from before the proxy was started', () => {
-    // They are read seldom.
+    // Raise the warnings before the proxy starts, because they are polled infrequently.
     test.beforeEach(async ({ sim }) => {
       await sim.control.raiseWarning({
         member: 'node-1',
@@ -138,7 +138,7 @@ test.describe('with a certificate that may see everything', () => {
       { tag: '@slow' },
       async ({ page, sim }) => {
         await page.goto(tab('events'));
-        await expect(region(page, 'Operations')).toContainText('None is running here.');
+        await expect(region(page, 'Operations')).toContainText('No running operations.');
         await sim.control.startOperation({
           member: 'node-1',
           description: 'Downloading image',
@@ -152,7 +152,7 @@ test.describe('with a certificate that may see everything', () => {
         const operation = region(page, 'Operations').getByRole('listitem').filter({ hasText: 'Downloading' });
         await expect(operation).toContainText('Downloading image');
         await expect(operation).toContainText('web-1');
-        await expect(operation).toContainText('may be cancelled');
+        await expect(operation).toContainText(/(?<!not )cancelable/);
         await expect(operation).toContainText(/\d+%/);
         await expect(region(page, 'Warnings').getByRole('listitem')).toContainText(['AppArmor is away']);
         await expect(region(page, 'Warnings')).not.toContainText('Not ours');

@@ -7,7 +7,7 @@ const tabsOf = (page: Page): Locator => page.getByRole('navigation', { name: 'Ab
 const ribbonOf = (page: Page): Locator => page.getByRole('slider', { name: 'Status over time' });
 const chartOf = (page: Page, title: string): Locator => page.getByRole('figure', { name: title });
 
-/** Terms and what is known of them. */
+/** Reads a description list into an object. */
 async function factsOf(panel: Locator): Promise<Record<string, string>> {
   const terms = await panel.getByRole('term').allInnerTexts();
   const definitions = await panel.getByRole('definition').allInnerTexts();
@@ -18,7 +18,7 @@ test.describe('a member that is well', () => {
   test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } }, certificate: 'viewer' });
 
   const describedTest = test.extend({
-    // Groups are read seldom, and at once of a cluster that Rollcall has not known.
+    // Set the groups before the proxy starts, because they are polled infrequently.
     async clusters({ clusters }, use) {
       for (const { control } of clusters.values()) {
         await control.setDescription('node-2', 'Rack 7, with two graphics cards');
@@ -35,10 +35,10 @@ test.describe('a member that is well', () => {
       await context.grantPermissions(['clipboard-write']);
       const { page } = board;
       await page.goto(member('node-2'));
-      const facts = page.getByRole('region', { name: 'Facts' });
+      const facts = page.getByRole('region', { name: 'Details' });
       await expect(facts).toContainText('gpu: With graphics cards');
       await expect(board.verdict).toContainText(
-        /node-2 is online and answers in \S+ ms\. Load \d+%, memory \d+%\./,
+        /node-2 is online and responds in \S+ ms\. Load \d+%, memory \d+%\./,
       );
 
       const { snapshot } = await rollcall.cluster('prod');
@@ -52,10 +52,10 @@ test.describe('a member that is well', () => {
         'Failure domain': `${listed.failure_domain}, with 1 other member`,
         Groups: expect.stringContaining('gpu: With graphics cards'),
       });
-      await expect(page.getByRole('region', { name: 'LXD says' })).toContainText(listed.status);
-      await expect(page.getByRole('region', { name: 'LXD says' })).toContainText(listed.message);
-      await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/answers in \d/);
-      await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/longest \d/);
+      await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.status);
+      await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.message);
+      await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/responds in \d/);
+      await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/max \d/);
       await expect(board.voters).toContainText(listed.roles.join(', '));
       await expect(board.voters).toContainText(/node-2 stops/);
 
@@ -88,7 +88,7 @@ test.describe('a member that is well', () => {
       expect(await clipboard()).toBe('node-2');
       await page.getByRole('button', { name: 'Copy URL' }).click();
       await expect.poll(clipboard).toBe(listed.url);
-      await page.getByRole('button', { name: 'Copy command: Show it', exact: true }).click();
+      await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
       await expect.poll(clipboard).toBe('lxc cluster show node-2');
       await page.getByRole('button', { name: 'Copy fingerprint' }).click();
       await expect.poll(clipboard).toMatch(/^[0-9a-f]{64}$/);
@@ -133,10 +133,10 @@ test('what became of it is drawn, and read by keys', { tag: '@slow' }, async ({ 
   await sim.control.freeze('node-3');
   await expect(board.verdict).toContainText(/node-3 has been offline for \d+\ss, and is unreachable/);
   const ribbon = ribbonOf(page);
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD said Offline; unreachable$/);
+  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Offline; unreachable$/);
   await sim.control.thaw('node-3');
   await expect(board.verdict).toContainText('node-3 is online');
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD said Online; reachable$/);
+  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Online; reachable$/);
 
   await ribbon.focus();
   const read: string[] = [];
@@ -145,14 +145,16 @@ test('what became of it is drawn, and read by keys', { tag: '@slow' }, async ({ 
     if ((await ribbon.inputValue()) === '0') break;
     await page.keyboard.press('ArrowLeft');
   }
-  expect(read.join('\n')).toMatch(/said Online; reachable\n(.*\n)*.*said Offline; unreachable\n(.*\n)*/);
+  expect(read.join('\n')).toMatch(
+    /reported Online; reachable\n(.*\n)*.*reported Offline; unreachable\n(.*\n)*/,
+  );
   await page.keyboard.press('End');
   await expect(ribbon).toHaveAttribute('aria-valuetext', /to now/);
   await expectAccessible(page, 'a member with a past');
 
-  await page.getByRole('button', { name: 'Show as table: the status over time' }).click();
+  await page.getByRole('button', { name: 'Show as table: status over time' }).click();
   const table = page.getByRole('group', { name: 'Status over time, newest first' });
-  await expect(table.getByRole('row').nth(1)).toContainText('LXD said Online; reachable');
+  await expect(table.getByRole('row').nth(1)).toContainText('LXD reported Online; reachable');
   await expect(table.getByRole('row').filter({ hasText: 'Offline; unreachable' })).not.toHaveCount(0);
   await expectAccessible(page, 'its past as a table');
 });
@@ -170,17 +172,17 @@ test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
     await sliderOf('Latency').focus();
     await page.keyboard.press('End');
     await page.keyboard.press('ArrowLeft');
-    await expect.poll(() => said('Latency')).toMatch(/^\S+ UTC, mean .*, longest /);
+    await expect.poll(() => said('Latency')).toMatch(/^\S+ UTC, mean .*, max /);
     const [time = ''] = (await said('Latency')).split(',');
     expect(await said('Load')).toContain(time);
     expect(await said('Memory')).toContain(time);
     await page.keyboard.press('Home');
     await expect(sliderOf('Load')).toHaveValue('0');
-    expect(await said('Latency')).toMatch(/mean –, longest –$/);
+    expect(await said('Latency')).toMatch(/mean –, max –$/);
 
     await page.getByRole('button', { name: 'Show as table: Latency' }).click();
     const rows = chartOf(page, 'Latency').getByRole('row');
-    await expect(rows.first()).toHaveText(/Time.*mean.*longest/);
+    await expect(rows.first()).toHaveText(/Time.*mean.*max/);
     await expect(rows.filter({ hasText: ' ms' })).not.toHaveCount(0);
     await expectAccessible(page, 'a chart as a table');
   });
@@ -192,7 +194,7 @@ test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
       await page.goto(member('node-1'));
       const picture = chartOf(page, 'Latency').locator('canvas');
       await expect(picture).toBeVisible();
-      const range = page.getByRole('navigation', { name: 'Range of the charts' });
+      const range = page.getByRole('navigation', { name: 'Chart time range' });
       await range.getByRole('link', { name: '24h' }).click();
       await expect(page).toHaveURL(/\?range=24h$/);
       await page.getByRole('link', { name: /^Next member/ }).click();

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { type Board, expect, expectApart, test } from '../fixtures.ts';
 
-/** By their place in the menu, what heads each page. */
+/** Menu labels and the headings of their pages. */
 const PLACES = [
   ['Instances', 'Instances'],
   ['Timeline', 'Timeline'],
@@ -12,7 +12,7 @@ const PLACES = [
 
 const PHONE = { width: 390, height: 844 };
 
-/** What the help lists, and what heads the page that it leads to. */
+/** The links on the help page and the headings of their pages. */
 const LISTED = {
   Overview: 'All 3 members are online and reachable.',
   Instances: 'Instances',
@@ -37,7 +37,7 @@ test('every page is one press away from every other, in every width, and from th
 
   await test.step('the keyboard gets past the menu with one key', async () => {
     await page.keyboard.press('Tab');
-    const skip = page.getByRole('button', { name: 'Skip to the content' });
+    const skip = page.getByRole('button', { name: 'Skip to content' });
     await expect(skip).toBeFocused();
     await expect(skip).toBeInViewport();
     await page.keyboard.press('Enter');
@@ -75,10 +75,10 @@ test('every page is one press away from every other, in every width, and from th
   });
 });
 
-/** On a phone the menu is where the thumb is, and covers nothing of the end of the help. */
+/** On a phone, the menu is at the bottom of the screen and must not cover the end of the help page. */
 async function expectAtTheBottom(page: Page): Promise<void> {
   const menu = menuOf(page);
-  const last = page.getByRole('main').getByText('Clear selection, then time, then leave');
+  const last = page.getByRole('main').getByText('Clear selection, then time, then exit');
   const bottom = async (): Promise<number> => {
     const box = await menu.boundingBox();
     return Math.round((box?.y ?? 0) + (box?.height ?? 0));
@@ -90,7 +90,7 @@ async function expectAtTheBottom(page: Page): Promise<void> {
   await expectApart(menu.or(last), 'at the end of the page');
 }
 
-/** By the word of the menu, how the address of each place ends, of the cluster prod. */
+/** The link target of each menu item for the cluster `prod`. */
 const ENDS = {
   Overview: '/clusters/prod',
   Instances: '/clusters/prod/instances',
@@ -115,7 +115,7 @@ const OF_A_CLUSTER = [
 test.describe('opened directly', () => {
   test.use({ failedRequestsExpected: true });
 
-  /** All places of the menu are there, and the switcher says whose they are, and adds a cluster. */
+  /** Checks the menu links and the cluster switcher on the page at `path`. */
   async function expectPlaces(board: Board, path: string, ends: Record<string, string>): Promise<void> {
     const { page, title, header } = board;
     await page.goto(path);
@@ -145,10 +145,10 @@ test.describe('opened directly', () => {
         await clusters.get('prod')?.control.kill('node-3');
         await page.goto('/');
         await expect(board.title).toHaveText('1 cluster degraded.');
-        // The timeline and the wall of all clusters belong to the page of all clusters.
+        // Pages that cover all clusters link to the combined timeline and wall.
         const ofAll = { ...ENDS, Timeline: '/timeline', Wall: '/wall' };
         for (const path of ['/', '/timeline']) await expectPlaces(board, path, ofAll);
-        // One of each kind: what is of Rollcall, what is nothing, what is of no cluster that there is, and what is of one.
+        // One path of each kind: global page, unknown page, unknown cluster and cluster page.
         const kinds = ['/settings', '/nowhere', '/clusters/nosuch', '/clusters/prod/members/node-2/storage'];
         for (const path of kinds) await expectPlaces(board, path, ENDS);
 
@@ -172,7 +172,7 @@ test.describe('with a certificate that may see instances', () => {
     'they are found by name, and those that ran on a member before it died are told on its page',
     { tag: '@slow' },
     async ({ board, page, sim }) => {
-      // What it had is recorded with the view that counts it.
+      // Wait for the instance count, which shows that the member's instances have been recorded.
       await board.open('/clusters/prod');
       await expect(board.cell('node-3', 'Instances')).toHaveText(/\d/);
       const running = (await sim.control.instances()).filter(
@@ -202,7 +202,7 @@ test.describe('with a certificate that may see instances', () => {
       await expect(help).toContainText('systemctl status');
       const commands = page.getByRole('region', { name: 'Commands' });
       await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
-      // Whoever looks at the cluster learns the same, and gets here.
+      // The cluster overview shows the same advice and links to the member.
       await menuOf(page).getByRole('link', { name: 'Overview' }).click();
       await expect(help).toContainText(`${running.length} running`);
       await expect(help).toContainText('systemctl status');

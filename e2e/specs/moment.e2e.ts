@@ -17,12 +17,12 @@ const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as c
 const FIRST = 'description none → first';
 
 const rfc = (atMs: number): string => new Date(atMs).toISOString();
-const band = ({ page }: Board) => page.getByRole('region', { name: 'Time shown' });
-const steps = (board: Board) => band(board).getByRole('navigation', { name: 'Steps in time' });
-/** While a dialog is open, nothing else on the page has a role. */
+const band = ({ page }: Board) => page.getByRole('region', { name: 'Selected time' });
+const steps = (board: Board) => band(board).getByRole('navigation', { name: 'Time navigation' });
+/** An open dialog hides the rest of the page from role queries. */
 const behindDialog = ({ page }: Board) => page.locator('body');
 
-/** Has a member die, and waits until LXD says so, too. */
+/** Runs `die` and waits until LXD reports node-3 as offline. */
 async function loseMember(board: Board, die: () => Promise<void>): Promise<void> {
   await die();
   await expect(board.lxdSays('node-3')).toContainText('Offline');
@@ -40,7 +40,7 @@ test('a page is as it was, for everybody who has its link, while the present goe
   const wellMs = await whenWell(rollcall);
   await expect(board.title).toHaveText(WELL);
   await board.header.getByRole('button', { name: 'Go to time' }).click();
-  const copyLink = page.getByRole('button', { name: 'Copy link to now' });
+  const copyLink = page.getByRole('button', { name: 'Copy permalink' });
   await expect(copyLink).toBeVisible();
   await sim.control.setDescription('node-2', 'first');
   await expect(behindDialog(board)).toContainText(FIRST);
@@ -63,11 +63,11 @@ test('a page is as it was, for everybody who has its link, while the present goe
   await page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
   await expect(board.title).toHaveText(WELL);
   await expect(board.lxdSays('node-3')).toContainText('Online');
-  await expect(board.weSee('node-3')).toContainText(/ ms|answering/);
+  await expect(board.weSee('node-3')).toContainText(/ ms|responding/);
   await expect(band(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
-  await expect(band(board)).toContainText(/ago · data \d s old then/);
+  await expect(band(board)).toContainText(/ago · data was \d s old/);
   await expect(page).toHaveTitle(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC · ● OK · prod · Rollcall$/);
-  await expect(board.header).toContainText(/past · .+ ago/);
+  await expect(board.header).toContainText(/history · .+ ago/);
   await expect(board.header).not.toContainText('live');
   await expect(board.header).toContainText(/now\s*(Degraded|Critical)/);
   await expectAccessible(page, 'the overview of a moment');
@@ -86,10 +86,10 @@ test('a page is as it was, for everybody who has its link, while the present goe
   await test.step('durations are those of then, and stay', async () => {
     const { snapshot } = await rollcall.cluster('prod');
     const lost = snapshot.members.find(({ server_name }) => server_name === 'node-3');
-    // Counted from when the list said so, which is a little before the change was told.
+    // The duration starts at `statusSince`, which is slightly earlier than the change event.
     await page.goto(`/clusters/prod?at=${rfc((lost?.statusSince.atMs ?? 0) + 900)}`);
     await expect(board.lxdSays('node-3')).toHaveText(/Offline\s*0 s/);
-    await expect(board.header).toContainText(/past · ([5-9]|\d\d) s ago|past · \d+ min ago/);
+    await expect(board.header).toContainText(/history · ([5-9]|\d\d) s ago|history · \d+ min ago/);
     await expect(board.lxdSays('node-3')).toHaveText(/Offline\s*0 s/);
   });
 
@@ -102,7 +102,7 @@ test('a page is as it was, for everybody who has its link, while the present goe
   });
 
   await test.step('a report links to both its ends, as they were', async () => {
-    await expect(board.weSee('node-3')).toContainText('no answer');
+    await expect(board.weSee('node-3')).toContainText('no response');
     const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
     const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
     const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
@@ -133,15 +133,17 @@ test.describe('a certificate that may see instances', () => {
 
     for (const tab of TABS) {
       await page.goto(`/clusters/prod/members/node-3${tab}?at=${rfc(wellMs)}`);
-      await expect(board.verdict, tab).toContainText('node-3 is online and answers in');
+      await expect(board.verdict, tab).toContainText('node-3 is online and responds in');
       await expect(band(board)).toContainText('Viewing');
-      await expect(page.getByRole('main'), tab).not.toContainText(/could not be loaded|Loading…/);
+      await expect(page.getByRole('main'), tab).not.toContainText(
+        /could not be loaded|Failed to load|Loading…/,
+      );
       await expectAccessible(page, `the tab ${tab} of a moment`);
       await page.setViewportSize({ width: 390, height: 844 });
       await expectNoSidewaysScroll(page, tab);
       await page.setViewportSize({ width: 1280, height: 720 });
     }
-    await expect(page.getByRole('main')).toContainText('The cluster’s own answers are not kept');
+    await expect(page.getByRole('main')).toContainText('Raw cluster responses are not stored');
 
     await page
       .getByRole('navigation', { name: 'About this member' })
@@ -159,7 +161,7 @@ test.describe('a certificate that may see instances', () => {
 });
 
 test.describe('before the first record', () => {
-  // Of a member that there was not, nothing can be had.
+  // Requests for a member fail at a time before it was recorded.
   test.use({ failedRequestsExpected: true });
 
   test('nothing is known, and it says so', async ({ board, page, rollcall }) => {
@@ -194,7 +196,7 @@ test.describe('a proxy that was away', () => {
       const backMs = Date.now();
       await rollcall.start();
       await expect(board.lxdSays('node-3')).toContainText('Offline');
-      await expect(board.activity).toContainText(/between .* and .* UTC, while there was no data/);
+      await expect(board.activity).toContainText(/between .* and .* UTC, during a data gap/);
 
       await page.goto(`/clusters/prod?at=${rfc(backMs)}`);
       await expect(band(board)).toContainText(
@@ -213,7 +215,7 @@ test.describe('what is no moment', () => {
 
   test('is the present, or leads back to it', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod?at=yesterday');
-    await expect(band(board)).toContainText('This is live.');
+    await expect(band(board)).toContainText('Showing live data.');
     await expect(band(board)).toContainText('“yesterday”');
     await expect(board.header).toContainText(/live · \d s ago/);
     await expectAccessible(page, 'a moment that makes no sense');
@@ -221,7 +223,7 @@ test.describe('what is no moment', () => {
     await expect(page).toHaveURL('/clusters/prod');
 
     await page.goto('/clusters/prod?at=2199-01-01T00:00:00Z');
-    await expect(band(board)).toContainText('That is in the future.');
+    await expect(band(board)).toContainText('This time is in the future.');
     await expect(board.title).toHaveText('This page could not be loaded');
     await band(board).getByRole('link', { name: 'Return to live' }).click();
     await expect(board.title).toHaveText(WELL);
@@ -275,8 +277,8 @@ test(
     await board.open('/clusters/prod');
     await awaitKeyboard(page);
     await page.keyboard.press('Control+k');
-    await page.getByRole('dialog').getByRole('combobox').fill('link to now');
-    await expect(page.getByRole('option').first()).toContainText('Copy the link to now');
+    await page.getByRole('dialog').getByRole('combobox').fill('permalink');
+    await expect(page.getByRole('option').first()).toContainText('Copy permalink');
     await sim.control.setDescription('node-2', 'first');
     await expect(behindDialog(board)).toContainText(FIRST);
     await page.keyboard.press('Enter');

@@ -4,7 +4,7 @@ import { wallOf } from '../fixtures/wall.ts';
 
 const WELL = 'All 3 members are online and reachable.';
 
-/** The board, the page of a member, an outage and its end, what the timeline has of it, and the wall. */
+/** Checks the overview, a member page, an outage and recovery, the timeline and the wall. */
 async function walk({ page, ...board }: Board, control: Sim['control']): Promise<void> {
   await board.open('/clusters/prod');
   await expect(board.title).toHaveText(WELL);
@@ -22,8 +22,8 @@ async function walk({ page, ...board }: Board, control: Sim['control']): Promise
   await expect(board.title).toHaveText(WELL);
 
   await page.goto('/clusters/prod/timeline?range=15m');
-  await expect(page.getByRole('list', { name: 'What happened' })).toContainText(/node-3 offline once/);
-  await expect(page.getByRole('list', { name: 'What happened' })).not.toContainText('node-1 offline');
+  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(/node-3 offline once/);
+  await expect(page.getByRole('list', { name: 'Summary of events' })).not.toContainText('node-1 offline');
 
   await page.goto('/wall/prod');
   await expect(wallOf(page).title).toHaveText(WELL);
@@ -35,7 +35,7 @@ for (const [what, network] of [
   ['whose members have a network of their own', { clusterNetwork: true }],
 ] as const) {
   test.describe(`a cluster ${what}`, () => {
-    // The demo ends while its page is open.
+    // Enrolling removes the demo cluster while its page is open.
     test.use({ plans: {}, failedRequestsExpected: true });
 
     test('reads right from its token to the wall', async ({ board }) => {
@@ -43,8 +43,8 @@ for (const [what, network] of [
       const cluster = await startStrangeCluster({ guise: 'lxd-6', ...network });
       try {
         await page.goto('/enrol');
-        await page.getByRole('textbox', { name: 'The token' }).fill(await cluster.token([]));
-        await page.getByRole('textbox', { name: 'Name of the cluster' }).fill('prod');
+        await page.getByRole('textbox', { name: 'Trust token' }).fill(await cluster.token([]));
+        await page.getByRole('textbox', { name: 'Cluster name' }).fill('prod');
         await page.getByRole('button', { name: 'Add cluster' }).click();
         await expect(page).toHaveURL(/\/clusters\/prod$/);
         await walk(board, cluster.control);
@@ -65,7 +65,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     const after = await sim.control.updateCertificate();
     await expect(board.activity).toContainText('pinned certificate changed');
     await expect(board.title).toHaveText(WELL);
-    await expect(page.getByRole('region', { name: 'Another certificate' })).toHaveCount(0);
+    await expect(page.getByRole('region', { name: 'Certificate changed' })).toHaveCount(0);
     await board.totals.getByRole('button', { name: 'restricted' }).click();
     await expect(page.getByRole('dialog', { name: 'Certificates' })).toContainText(after);
     await page.keyboard.press('Escape');
@@ -76,6 +76,6 @@ test.describe('a cluster whose certificate is renewed', () => {
     await rollcall.start();
     await board.open('/clusters/prod');
     await expect(board.title).toHaveText(WELL);
-    await expect(page.getByRole('region', { name: 'Another certificate' })).toHaveCount(0);
+    await expect(page.getByRole('region', { name: 'Certificate changed' })).toHaveCount(0);
   });
 });

@@ -1,15 +1,15 @@
 import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
 
-// What is not there is answered by 404, which the browser mentions.
+// The browser logs 404 responses as errors.
 test.use({ failedRequestsExpected: true });
 
-/** `way`: the link that leads on from there. */
+/** `linkName` is the link that leads back to the overview. */
 const NOWHERE = [
   {
     what: 'a path',
     path: '/nowhere/at/all',
     status: 404,
-    title: 'There is no such page',
+    title: 'Page not found',
     shown: '/nowhere/at/all',
     way: 'prod',
   },
@@ -17,7 +17,7 @@ const NOWHERE = [
     what: 'a path of a cluster',
     path: '/clusters/prod/nonsense',
     status: 404,
-    title: 'There is no such page',
+    title: 'Page not found',
     shown: '/clusters/prod/nonsense',
     way: 'prod',
   },
@@ -25,7 +25,7 @@ const NOWHERE = [
     what: 'a cluster',
     path: '/clusters/nosuch',
     status: 200,
-    title: 'There is no such cluster',
+    title: 'Cluster not found',
     shown: 'nosuch',
     way: 'prod',
   },
@@ -33,7 +33,7 @@ const NOWHERE = [
     what: 'a member',
     path: '/clusters/prod/members/nosuch',
     status: 200,
-    title: 'There is no such member',
+    title: 'Member not found',
     shown: 'nosuch',
     way: 'All members',
   },

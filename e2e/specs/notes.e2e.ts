@@ -5,9 +5,9 @@ const notesOf = (page: Page) => {
   const panel = page.getByRole('region', { name: 'Notes', exact: true });
   return {
     panel,
-    items: panel.getByRole('list', { name: 'Notes, by time' }).locator('> li'),
-    write: panel.getByRole('button', { name: 'Write a note' }),
-    text: panel.getByRole('textbox', { name: 'Text in Markdown' }),
+    items: panel.getByRole('list', { name: 'Notes in chronological order' }).locator('> li'),
+    write: panel.getByRole('button', { name: 'Add note' }),
+    text: panel.getByRole('textbox', { name: 'Note text (Markdown)' }),
     save: panel.getByRole('button', { name: 'Save' }),
   };
 };
@@ -26,7 +26,6 @@ async function write(notes: ReturnType<typeof notesOf>, text: string): Promise<v
   await expect(notes.text).toBeHidden();
 }
 
-/** What others write is asked for this often. */
 const ASKED_EVERY_MS = 5000;
 
 const act = (item: Locator, name: string): Promise<void> => item.getByRole('button', { name }).click();
@@ -44,7 +43,7 @@ test.describe('two at a time', () => {
     const other = await newVisitor();
     await other.page.clock.install();
     const others = await open(other.page);
-    await expect(notes.panel).toContainText('No notes for this time');
+    await expect(notes.panel).toContainText('No notes in this time range');
     await notes.write.focus();
     await page.keyboard.press('Enter');
     await expect(notes.text).toBeFocused();
@@ -59,9 +58,9 @@ test.describe('two at a time', () => {
     await act(others.items, 'Edit');
     await act(notes.items, 'Edit');
     await expect(notes.text).toHaveValue(written);
-    // Others are asked for, as at each full hour.
+    // Changing the query refetches the notes, as happens every full hour. The draft must survive.
     const answered = page.waitForResponse(/\/notes\?.*deleted/);
-    await act(notes.panel, 'Deleted');
+    await act(notes.panel, 'Show deleted');
     await answered;
     await expect(notes.text).toHaveValue(written);
 
@@ -95,7 +94,7 @@ test('a note is deleted, begun and pinned', { tag: '@slow' }, async ({ page, rol
     await expect(notes.items).toContainText('not so sure');
     await act(notes.items, 'Delete');
     await expect(notes.items).toHaveCount(0);
-    await notes.panel.getByRole('button', { name: 'Deleted' }).click();
+    await notes.panel.getByRole('button', { name: 'Show deleted' }).click();
     await expect(notes.items).toContainText('not so sure');
     await expectAccessible(page, 'a deleted note');
   });

@@ -1,13 +1,13 @@
-/** The browser's own notifications; in the daily tests of alerts something else stands in their place. */
+/** Uses the browser's real Notification API, which the alert tests replace with a stub. */
 import { expect, test } from '../fixtures.ts';
 import { fullBrowser } from '../fixtures/full-browser.ts';
 
-// The headless shell notifies of nothing.
+// The headless shell does not support notifications.
 test.use({ launchOptions: fullBrowser });
 
 test('a browser takes notifications as they are made', async ({ context, page, rollcall }) => {
   await context.grantPermissions(['notifications'], { origin: rollcall.url });
-  // Nobody can read what a desktop shows.
+  // The test cannot read desktop notifications, so record them as they are created.
   await page.addInitScript(`
     window.told = [];
     window.Notification = class extends Notification {
@@ -21,6 +21,6 @@ test('a browser takes notifications as they are made', async ({ context, page, r
   await page.getByLabel('Notify me in this browser').click();
   await expect
     .poll(() => page.evaluate('told'))
-    .toEqual(['Notifications are on: Alerts are shown like this.']);
+    .toEqual(['Notifications are on: Alerts will appear like this.']);
   await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
 });

@@ -1,4 +1,4 @@
-/** Logging in by a provider, as a browser does it that keeps cookies from other sites. */
+/** Tests OIDC login in a real browser, which enforces SameSite cookie rules. */
 import {
   expect,
   expectAccessible,
@@ -8,7 +8,7 @@ import {
   singleSignOnTest as test,
 } from '../fixtures.ts';
 
-// A page that asks before anybody is logged in is refused.
+// API requests are rejected before login.
 test.use({ failedRequestsExpected: true });
 
 test('leads to the provider, from there to where one was, and out again', async ({
@@ -25,7 +25,8 @@ test('leads to the provider, from there to where one was, and out again', async 
   await page.getByRole('link', { name: 'Log in with Acme SSO' }).click();
   await expect(page).toHaveURL((url) => url.origin === singleSignOn.issuer);
   await logInAtProvider(page, 'ana');
-  // The first page after the redirect is asked for without the cookie, which no other site can have sent; what it asks for is not.
+  // The SameSite=Strict cookie is not sent with the page request after the redirect, but is sent with the
+  // page's API requests.
   await expect(board.names).toHaveText(['node-2']);
   await expect(page).toHaveURL(`${publicUrl}/clusters/prod?q=node-2`);
   await expect(board.header).toContainText('live');
@@ -41,7 +42,7 @@ test('leads to the provider, from there to where one was, and out again', async 
   await expect(title).toBeVisible();
   await page.goto(`${publicUrl}/clusters/prod`);
   await expect(title).toBeVisible();
-  // There one is logged in still.
+  // The session at the identity provider is still active.
   await page.getByRole('link', { name: 'Log in with Acme SSO' }).click();
   await expect(board.header).toContainText('live');
 });
@@ -61,9 +62,9 @@ test('tells somebody without a role that there is nothing here for them', async 
   await page.goto(`${publicUrl}/clusters/prod`);
   await expect(logInPageOf(page).title).toBeVisible();
   await expect(board.names).toHaveCount(0);
-  // There one is logged in still, and has to be asked who else one may be.
+  // The provider session is still active, so switching users must force a new login prompt.
   await page.goBack();
-  await page.getByRole('link', { name: 'Log in with Acme SSO as somebody else' }).click();
+  await page.getByRole('link', { name: 'Log in with Acme SSO as a different user' }).click();
   await logInAtProvider(page, 'ana');
   await expect(board.header).toContainText('live');
 });

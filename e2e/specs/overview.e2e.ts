@@ -18,7 +18,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
 
   const voters = board.voters.getByRole('listitem');
   await expect(voters).toHaveCount(5);
-  await expect(voters.filter({ hasText: 'leader' })).toHaveText(/^LXD says Online:.*node-1.*leader.*ms$/);
+  await expect(voters.filter({ hasText: 'leader' })).toHaveText(/^LXD reports Online:.*node-1.*leader.*ms$/);
   await expect(board.voters).toContainText('Voters, 2 of 3 needed');
   await expect(board.voters).toContainText('Can lose 1 more voter');
 
@@ -27,10 +27,10 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
     await expect(board.lxdSays(name)).toContainText('Online');
     await expect(board.weSee(name)).toHaveText(/^\d+(\.\d)? m?s$/);
   }
-  await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/(?:Watching|Recorded) since/);
+  await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/(?:Monitoring|Recorded) since/);
   await expectAccessible(page, 'all is well');
 
-  const lacking = 'lacks the right. An identity that may only view has access, and can change nothing.';
+  const lacking = 'lacks permission. Use a view-only identity for read-only access.';
   await expect(page.getByRole('region', { name: 'Members' })).toContainText(
     `No access to instances: Rollcall's certificate ${lacking}`,
   );
@@ -42,7 +42,7 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
   await expectNoSlips(page);
 
   await test.step('a row leads to the page of its member, by mouse and by keyboard', async () => {
-    // Anywhere in the row, not only on the name.
+    // The whole row is clickable, not only the name.
     await board.row('node-2').click();
     await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-2$/);
     await expect(board.title).toHaveText('node-2');
@@ -59,7 +59,7 @@ test.describe('the numbers', () => {
   test.use({ certificate: 'admin' });
 
   const busyTest = test.extend({
-    // Hardware is read once a minute, and at once of a cluster that Rollcall has not known.
+    // Set the usage before the proxy starts. After the first poll, hardware is polled only once a minute.
     async clusters({ clusters }, use) {
       for (const { control } of clusters.values()) {
         await control.setLoad('node-2', 0.5);
@@ -123,7 +123,7 @@ test.describe('the numbers', () => {
       await board.open();
       await expect(board.cell('node-5', 'Load')).toHaveText(/\d/);
       await sim.control.kill('node-5');
-      await expect(board.cell('node-5', 'Load')).toContainText(/read \d+ s ago/);
+      await expect(board.cell('node-5', 'Load')).toContainText(/updated \d+ s ago/);
       await expect(board.totals).toContainText('Load, 4 of 5 members');
       await expectAccessible(board.page, 'old numbers');
     },
@@ -136,7 +136,7 @@ test.describe('an old server', () => {
   test('is said to report no load, once', async ({ board }) => {
     await board.open();
     await expect(board.page.getByRole('region', { name: 'Members' })).toContainText(
-      'LXD 5.0 does not report load, uptime and free memory: needs the API extension cluster_member_state.',
+      'LXD 5.0 does not report load, uptime and free memory: requires the API extension cluster_member_state.',
     );
     await expect(board.cell('node-1', 'Memory')).toHaveText(/^\d+%$/);
     await expect(board.cell('node-1', 'Load')).toHaveText('–');
@@ -150,15 +150,15 @@ pastTest.describe('a cluster that is known for long', () => {
   pastTest(
     'says for how much of 24 h, 30 and 90 days it was there, and each member',
     async ({ board, page }) => {
-      // Rollcall was stopped for ten minutes just before, which hides nothing of what it knows.
+      // The history ends with a 10-minute data gap, which must not hide the availability figures.
       await board.open();
       await expect(page.getByRole('region', { name: 'Activity' })).toContainText(
-        /Available [\d.]+% of the last 24 h \(no data for 0\.\d\d%\), [\d.]+% of 30 days.*, [\d.]+% of 90 days/,
+        /Available [\d.]+% over 24 h \(no data for 0\.\d\d%\), [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
       await expectNoSlips(page);
       await page.goto('/clusters/prod/members/node-2');
       await expect(page.getByRole('region', { name: 'Status over time' })).toContainText(
-        /Reachable [\d.]+% of the last 24 h.*, [\d.]+% of 30 days.*, [\d.]+% of 90 days/,
+        /Reachable [\d.]+% over 24 h.*, [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
     },
   );

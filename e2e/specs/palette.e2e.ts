@@ -3,7 +3,6 @@ import { awaitKeyboard, checkedStep, expect, expectAccessible, recordRequests, t
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Find' });
 const options = (page: Page) => palette(page).getByRole('option');
-/** The one that Enter opens. */
 const chosen = (page: Page) => palette(page).locator('[role=option][data-highlighted]');
 
 async function openPalette(page: Page): Promise<void> {
@@ -64,7 +63,7 @@ test('it leads to the parts of a member', async ({ board, page }) => {
     'Set up a wall displaysettings, QR code',
     'Add cluster',
     'Settingsclusters, access, history',
-    'Audit logwho did what',
+    'Audit loguser activity',
     'Help',
   ]);
   for (const colorScheme of ['dark', 'light'] as const) {
@@ -147,11 +146,11 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
 
     await find.click();
     const member = options(page).filter({ hasText: /^node-2/ });
-    // A hand takes longer from there to the click than the list to follow it.
+    // Wait for the highlight to follow the pointer. Playwright clicks faster than a user can.
     await member.hover();
     await expect(member).toHaveAttribute('data-highlighted');
     await member.click({ modifiers: ['Control'] });
-    // Playwright misses some of the tabs that are opened so; the browser knows them all.
+    // Playwright misses some tabs opened with Ctrl+click, so list them through CDP.
     const session = await browser.newBrowserCDPSession();
     const tabsBeside = async () =>
       (await session.send('Target.getTargets')).targetInfos.filter(({ url }) =>
@@ -167,7 +166,7 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     await board.open('/clusters/prod?q=node-1');
     await openPalette(page);
     await page.keyboard.type('dark');
-    await expect(chosen(page)).toHaveText('Dark themecolours');
+    await expect(chosen(page)).toHaveText('Dark themecolors');
     await page.keyboard.press('Enter');
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
     await expect(page).toHaveURL(/q=node-1$/);
@@ -215,9 +214,11 @@ test.describe('a thousand members', () => {
     await expect(options(page)).toHaveCount(50);
     await expect(options(page).first()).toHaveText('node-7prod');
     await expect(options(page).nth(1)).toHaveText('node-70prod');
-    await expect(palette(page).getByRole('status')).toHaveText('221 more: go on typing.');
+    await expect(palette(page).getByRole('status')).toHaveText(
+      '221 more. Keep typing to narrow the results.',
+    );
 
-    // The view is made anew with every beat; what the viewer has chosen stays.
+    // The highlighted option must survive the re-render after each poll.
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowDown');
     await expect(chosen(page)).toHaveText('node-71prod');

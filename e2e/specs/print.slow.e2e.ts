@@ -5,10 +5,12 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await sim.control.freeze('node-3');
   await expect(board.lxdSays('node-3')).toContainText('Offline');
   await page.goto('/clusters/prod/timeline?range=all&theme=dark&zone=Europe/Berlin');
-  await page.getByRole('button', { name: 'Write a note' }).click();
-  await page.getByRole('textbox', { name: 'Text in Markdown' }).fill('Somebody pulled the **wrong** cable.');
+  await page.getByRole('button', { name: 'Add note' }).click();
+  await page
+    .getByRole('textbox', { name: 'Note text (Markdown)' })
+    .fill('Somebody pulled the **wrong** cable.');
   await page.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByRole('list', { name: 'What happened' })).toContainText('node-3 offline once');
+  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText('node-3 offline once');
   const report = page.getByRole('article');
   await expect(report).toBeHidden();
 
@@ -22,7 +24,7 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await expect(report).toContainText(/node-3 offline once/);
   await expect(report).toContainText('Somebody pulled the wrong cable.');
   await expect(report.getByRole('table').last()).toContainText('Online → Offline');
-  // On paper it is never dark.
+  // Printing always uses the light theme.
   await expect(report).toHaveCSS('color', 'rgb(19, 28, 37)');
   await expect(page.locator('html')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
 

@@ -21,10 +21,10 @@ test('the page tells what becomes of a real cluster', async ({ board, real }) =>
       .poll(async () => (await titles()).join('\n'))
       .toContain('The cluster database is electing a leader');
     await expect(board.title).toContainText(`${leader} has been offline`);
-    expect((await leaders()).join('\n')).toContain('LXD says Online; unreachable for');
+    expect((await leaders()).join('\n')).toContain('LXD reports Online; unreachable for');
     for (const row of rows) {
       for (const text of await row()) {
-        // On a machine that is busy with it, it takes a second.
+        // Latency can exceed a second on a busy machine.
         expect(text).toMatch(/\d ms|\d\.\d s/);
         expect(text).not.toContain('Offline');
       }
@@ -35,7 +35,7 @@ test('the page tells what becomes of a real cluster', async ({ board, real }) =>
     await real.freeze(follower);
     await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
     await expect(board.weSee(leader)).toContainText('connection refused');
-    await expect(board.weSee(follower)).toContainText('no answer');
+    await expect(board.weSee(follower)).toContainText('no response');
     await expect(board.weSee(survivor)).toContainText(/\d ms|\d\.\d s/);
     await expect(board.lxdSays(survivor)).toContainText('Unknown');
   });

@@ -12,7 +12,7 @@ test.skip(missing !== undefined, missing);
 test('a full disk is told on the board, which stays live', async ({ board, page, disk, sim }) => {
   const note = page.getByRole('region', { name: 'Recording' });
   let told = 0;
-  /** Has something to record. */
+  /** Makes a change that the proxy must record. */
   const change = async (): Promise<void> => {
     told += 1;
     await sim.control.setDescription('node-1', `v${told}`);

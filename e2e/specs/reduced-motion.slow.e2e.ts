@@ -3,7 +3,7 @@ import { wallOf } from '../fixtures/wall.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** Everything on the page that ever began to move, by its name. */
+/** Records the name of every animation and transition that starts. */
 const RECORDER = `{
   window.moved = [];
   document.addEventListener('animationstart', ({ animationName }) => window.moved.push(animationName), true);
@@ -26,7 +26,8 @@ test('nothing moves on any page for those who do not want it to', async ({ conte
     const isWall = page.url().endsWith('/wall');
     await page.mouse.move(300, 300);
     const begun = await page.evaluate<string[]>('[...new Set(window.moved)]');
-    // The first shows what can be read before the page is there, and moves nothing; the second is how overdue the data are.
+    // Two animations are allowed: `show-at-last` only reveals the fallback content, and `wall-drain` shows
+    // the data age.
     const moved = begun.filter((name) => name !== 'show-at-last' && !(isWall && name === 'wall-drain'));
     expect(moved, page.url()).toEqual([]);
     if (isWall)

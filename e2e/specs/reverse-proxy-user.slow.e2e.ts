@@ -1,8 +1,8 @@
-/** Those whom a reverse proxy names in a header, as their browsers show it. */
+/** Tests trusted header authentication in the browser. */
 import { expect, expectAccessible, expectNoSidewaysScroll, logInPageOf, test } from '../fixtures.ts';
 
 const header = { name: 'X-Forwarded-User', from: ['127.0.0.1'], viewers: ['ben'] };
-// A page that asks before anybody is known is refused.
+// Unauthenticated API requests are rejected.
 test.use({ settings: { access: { header } }, failedRequestsExpected: true });
 
 test.describe('of whom the proxy names a viewer', () => {
@@ -38,5 +38,5 @@ test.describe('of whom the proxy names somebody without a role', () => {
 test('of whom the proxy says nothing, the page says how to get in', async ({ page }) => {
   await page.goto('/clusters/prod');
   await expect(logInPageOf(page).title).toBeVisible();
-  await expect(page.getByText('Open Rollcall at the address of that proxy')).toBeVisible();
+  await expect(page.getByText('Open Rollcall through the reverse proxy')).toBeVisible();
 });

@@ -3,7 +3,7 @@ import { expect, goAndComeBack, pasted, test } from '../fixtures.ts';
 
 const reviewOf = (page: Page) => ({
   summary: page.getByRole('region', { name: 'Summary' }),
-  lines: page.getByRole('list', { name: 'What happened' }),
+  lines: page.getByRole('list', { name: 'Summary of events' }),
 });
 
 test(

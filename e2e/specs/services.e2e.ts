@@ -33,7 +33,7 @@ test('links to other clusters and replicators are told, with what is wrong with 
   const panel = page.getByRole('region', { name: 'Placement and replication' });
   await expect(panel).toContainText('Link to site-b: 127.0.0.191:8443 is unreachable.');
   await expect(panel).toContainText(
-    'Overdue: nightly copies the project dr to site-b, @daily; ran 3 d ago (completed).',
+    'Overdue: nightly replicates project dr to site-b, @daily; ran 3 d ago (completed).',
   );
   await expectAccessible(page, 'links and replicators');
 });

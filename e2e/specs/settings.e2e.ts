@@ -1,4 +1,3 @@
-/** How Rollcall is set up, for whoever runs it. */
 import type { Page } from '@playwright/test';
 import {
   accessSettings,
@@ -32,15 +31,15 @@ test('tells how it is set up, and is found by the palette and from the certifica
   await page.keyboard.press('Enter');
   await expect(title).toBeVisible();
   await expect(page).toHaveTitle('Settings · Rollcall');
-  await expect(clusters).toContainText('restricted. It can read the cluster and change nothing in it.');
-  await expect(clusters).toContainText('in the settings file');
+  await expect(clusters).toContainText('restricted. It has read-only access to the cluster');
+  await expect(clusters).toContainText('in the configuration file');
   await expect(clusters).toContainText(sim.endpoints[0] ?? 'an endpoint');
   await expect(clusters).toContainText(sim.serverFingerprint.slice(0, 12));
   await expect(clusters.getByText(/^Valid until \d/)).toHaveCount(2);
   await expect(clusters).not.toContainText('enroll');
-  await expect(access).toContainText('Anyone on this machine, as operator, without log-in.');
+  await expect(access).toContainText('None. Anyone on this machine has operator access.');
   await expect(access).toContainText(`${new URL(page.url()).host}, reachable only from this machine`);
-  await expect(record).toContainText('Being recorded.');
+  await expect(record).toContainText('Recording.');
   await expect(record).toContainText('rollcall.db');
   await expect(program).toContainText(/npx rollcall check --config .*rollcall\.yaml/);
   await expect(concerns).toContainText('No problems found.');
@@ -72,7 +71,7 @@ test.describe('with unrestricted certificates, at many clusters', () => {
       }
       const [first = ''] = names;
       const one = clusters.getByRole('region', { name: first });
-      await expect(one).toContainText('Anyone with its key can change everything in the cluster.');
+      await expect(one).toContainText('anyone with its key can change anything in the cluster.');
       await expect(one).toContainText('lxc auth identity create tls/rollcall --group viewers');
       await expect(one).toContainText(`npx rollcall enroll --renew ${first} TOKEN --config `);
       for (const width of [390, 768, 1440]) {
@@ -93,8 +92,8 @@ test.describe('with accounts', () => {
     await page.getByRole('group', { name: 'Session' }).getByRole('link').click();
     await expect(title).toBeVisible();
     await expect(page.getByRole('group', { name: 'Session' })).toBeHidden();
-    await expect(access).toContainText('By password: 1 operator, 1 viewer');
-    await expect(access.getByRole('link', { name: /Make and revoke them/ })).toHaveAttribute(
+    await expect(access).toContainText('Password: 1 operator, 1 viewer');
+    await expect(access.getByRole('link', { name: /Manage display links/ })).toHaveAttribute(
       'href',
       '/help/wall',
     );
@@ -104,7 +103,7 @@ test.describe('with accounts', () => {
   test('tells a viewer that it is not for them', { tag: '@slow' }, async ({ page }) => {
     const { title, clusters } = settingsOf(page);
     await openAs(page, 'ben', '/settings');
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('The settings are for operators');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Settings require the operator role');
     await expectAccessible(page, 'a viewer');
     await expect(title).toHaveCount(0);
     await expect(clusters).toHaveCount(0);

@@ -12,7 +12,7 @@ test.describe('places', () => {
     await expect(page).toHaveURL(/\/clusters\/prod$/);
     await pressAll(page, 'g w');
     await expect(page).toHaveURL(/\/wall\/prod\?theme=dark$/);
-    // The address changes first, and keys that are pressed while one page takes the place of another are of neither.
+    // The URL changes before the new page mounts, and keys pressed in between are lost.
     await expect(page.locator('html[data-contrast]')).toHaveCount(1);
     await awaitKeyboard(page);
     await pressAll(page, 'g h');
@@ -61,7 +61,7 @@ test('the filter takes letters for itself, and Escape clears it before it leaves
   await expect(board.textFilter).toBeFocused();
   await page.keyboard.type('g/jk?');
   await expect(board.textFilter).toHaveValue('g/jk?');
-  await expect(page.getByRole('main')).toContainText('No member matches.');
+  await expect(page.getByRole('main')).toContainText('No matching members.');
   await page.keyboard.press('Escape');
   await expect(board.textFilter).toHaveValue('');
   await expect(board.textFilter).toBeFocused();
@@ -105,12 +105,12 @@ test(
       await page.keyboard.press('?');
       const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
       await expect(help.getByRole('region')).toHaveText([
-        /Anywhere.*Ctrl ?k/,
+        /Global.*Ctrl ?k/,
         /Time.*g ?m.*g ?l.*g ?z/,
-        /Places.*g ?o.*g ?t.*g ?w/,
+        /Navigation.*g ?o.*g ?t.*g ?w/,
         /Wall display.*f/,
         /Lists.*\/.*j.*k/,
-        /Lanes of the timeline/,
+        /Timeline lanes/,
       ]);
       for (const colorScheme of ['dark', 'light'] as const) {
         await page.emulateMedia({ colorScheme });

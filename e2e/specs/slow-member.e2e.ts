@@ -10,7 +10,7 @@ test(
   async ({ board, page, rollcall, sim }) => {
     await board.open('/clusters/prod');
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
-    // The first answers may have taken long; what is usual is the mean of them.
+    // The baseline is the mean latency. Wait until slow responses at startup no longer inflate it.
     const answers = new Map<number, number>();
     await expect
       .poll(async () => {
@@ -22,13 +22,13 @@ test(
       .toBe(false);
     await sim.control.slow('node-3', SLOW_MS);
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^1\.\d susually [\d.]+ ms$/);
-    await expect(board.verdict).toContainText(/node-3 is slow to answer: .* usually [\d.]+ m?s\./);
+    await expect(board.verdict).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
     await expect(board.names.first()).toHaveText('node-3');
 
     await page.goto('/clusters/prod/timeline?range=15m&as=table');
     await expect(page.getByRole('table', { name: 'Timeline' })).toContainText('reachable, slow');
     await page.goto('/wall/prod');
-    await expect(page.getByRole('main')).toContainText(/slow: 1\.\d s|answers in .*, slow/);
+    await expect(page.getByRole('main')).toContainText(/slow: 1\.\d s|latency .*, slow/);
 
     await sim.control.slow('node-3', 0);
     await expect(page.getByRole('main')).not.toContainText('slow');

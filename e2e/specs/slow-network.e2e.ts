@@ -4,12 +4,14 @@ import { whenWell } from '../fixtures/well.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
-/** 50 kB/s, and 300 ms to the first byte. */
 const SLOW = { offline: false, latency: 300, downloadThroughput: 50_000, uploadThroughput: 50_000 };
 
 const loadingOn = (page: Page) => page.getByText('Loading …', { exact: true });
 
-/** Holds back scripts until they are let go; fails where the build has none of that name. */
+/**
+ * Delays a script chunk and returns a function that releases it. That function times out if the chunk is
+ * never requested.
+ */
 async function holdBack(page: Page, name: string): Promise<() => Promise<void>> {
   const { promise: letGo, resolve } = Promise.withResolvers<void>();
   const { promise: asked, resolve: ask } = Promise.withResolvers<void>();
@@ -38,7 +40,7 @@ test('how the cluster stands can be read within 3 s at 50 kB/s', async ({ board,
     };
     look();
   }`);
-  // The network is slow here, not the machine: one that is busy with something else may have another try.
+  // Retry, because the test measures network cost and a busy machine can add delay.
   await expect(async () => {
     await page.goto(`${rollcall.url}/clusters/prod`, { waitUntil: 'commit' });
     await expect.poll(() => page.evaluate('window.readable?.[1]')).toMatch(/^All 3 members/);
@@ -57,7 +59,7 @@ test('other pages can be read before any script is there, and do not say that th
   await whenWell(rollcall);
   const timeline = `${rollcall.url}/clusters/prod/timeline`;
   await page.route('**/*.js', () => {});
-  // What is on its way for good keeps the page from being loaded.
+  // The blocked scripts prevent the load event from firing.
   await page.goto(timeline, { waitUntil: 'commit' });
   const main = page.getByRole('main');
   await expect(main.getByText(/^At \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC:$/)).toBeVisible();
@@ -102,7 +104,7 @@ test(
     await expect(page.getByText(/^live · /).first()).toBeVisible();
     await expect(board.names).toHaveCount(3);
     await loadParts();
-    await expect(page.getByText('Nothing has happened so far.')).toBeVisible();
+    await expect(page.getByText('No activity yet.')).toBeVisible();
   },
 );
 
@@ -120,7 +122,7 @@ test(
     expect(await page.evaluate('window.left'), 'left to the browser, which has a search of its own').toBe(
       false,
     );
-    // "g i" would lead to the instances.
+    // As a shortcut, "g i" would open the instances page.
     await page.keyboard.type('logi');
     await loadKeyboard();
     await expect(loadingOn(page)).toBeVisible();
@@ -133,7 +135,7 @@ test(
     await expect(field).toHaveValue('login');
     await expect(page).toHaveURL(/\/clusters\/prod$/);
 
-    // And with all of it there, too.
+    // Repeat with all scripts loaded.
     await page.keyboard.press('Escape');
     await expect(field).toBeHidden();
     await page.keyboard.press('Control+k');
@@ -183,7 +185,7 @@ test.describe('more members than are drawn at once', () => {
   );
 });
 
-// What the browser complains of in these two is what they are about, so they have pages of their own.
+// The next two tests cause console errors on purpose, so they use pages that are not checked for errors.
 test('a page whose scripts are not there says what may be wrong, and is not to be translated', async ({
   browser,
   rollcall,

@@ -15,7 +15,7 @@ test.use({ past: { members: 3, days: 4 }, beatMs: 2000 });
 
 const DAY_MS = 24 * HOUR_MS;
 
-/** Two days that are over, with the keys on the lanes. */
+/** Opens a two-day range in the past and focuses the lanes. */
 async function openByKeys(
   page: Parameters<typeof openTimeline>[0],
   rollcall: { cluster(name: string): Promise<{ snapshot: { observedAtMs: number } }> },
@@ -23,14 +23,13 @@ async function openByKeys(
   const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
   const before = { fromMs: observedAtMs - 3 * DAY_MS, toMs: observedAtMs - DAY_MS };
   const timeline = await openTimeline(page, stretchQuery(before));
-  await expect(page.getByText('Loading the history…')).toBeHidden();
+  await expect(page.getByText('Loading history…')).toBeHidden();
   await page.getByRole('button', { name: 'Table', exact: true }).focus();
   await timeline.lanes.focus();
   await page.keyboard.press('End');
   return { ...timeline, before };
 }
 
-/** The moment that is read, as it is written. */
 const TIME = /\d\d:\d\d:\d\d UTC/;
 
 test('keys work the lanes', async ({ page, rollcall }) => {
@@ -79,7 +78,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     ] as const) {
       await page.keyboard.press(key);
       const expected = before.fromMs + days * DAY_MS;
-      // At its ends the record is all that there is.
+      // Allow a tolerance, because the range is clamped to the recorded history.
       await expect
         .poll(async () => Math.abs((await shownOn(page)).fromMs - expected), key)
         .toBeLessThan(HOUR_MS);
@@ -108,7 +107,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     await expect(chosen).toBeHidden();
     expect(momentIn(page)).toBeNaN();
     await page.keyboard.press('Escape');
-    await expect(reading).toContainText('Point at a lane');
+    await expect(reading).toContainText('Hover for details');
   });
 
   await checkedStep(page, 'open the member, and are all in the help', async () => {
@@ -116,11 +115,11 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     await awaitKeyboard(page);
     await page.keyboard.press('?');
     const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-    const keys = help.getByRole('region', { name: 'Lanes of the timeline' });
+    const keys = help.getByRole('region', { name: 'Timeline lanes' });
     for (const words of [
-      'Choose this time',
-      'Start and end a selection',
-      'Earlier',
+      'Select this time',
+      'Start or end a selection',
+      'Pan left',
       'Zoom in',
       'in any lane',
     ])

@@ -15,7 +15,7 @@ import {
 const HOUR_MS = 3_600_000;
 test.use({ past: { members: 3, days: 4 }, beatMs: 2000 });
 
-/** Twelve hours, a day ago. */
+/** Returns a 12-hour range that starts 40 hours ago. */
 async function halfADay(rollcall: {
   cluster(name: string): Promise<{ snapshot: { observedAtMs: number } }>;
 }): Promise<Stretch> {
@@ -41,7 +41,7 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
     await page.mouse.wheel(0, 300);
     await expect.poll(() => lengthOf(stretchIn(page))).toBeGreaterThan(0.95 * lengthOf(before));
 
-    // Beside the line it is the page that the wheel is for.
+    // Outside the plot area, the wheel scrolls the page and does not zoom.
     const url = page.url();
     await page.mouse.move(place(0).x - 60, y);
     await page.mouse.wheel(0, -300);
@@ -79,7 +79,7 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
     expect(Math.abs(fromMs - (before.fromMs + 6 * HOUR_MS))).toBeLessThan(0.01 * lengthOf(before));
     expect(Math.abs(toMs - (before.fromMs + 9 * HOUR_MS))).toBeLessThan(0.01 * lengthOf(before));
 
-    await marked.getByRole('button', { name: 'Zoom to it' }).click();
+    await marked.getByRole('button', { name: 'Zoom to selection' }).click();
     await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
     await marked.getByRole('button', { name: 'Clear selection' }).click();
     await expect(marked).toBeHidden();
@@ -102,7 +102,7 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
     await chosen.getByRole('button', { name: 'Clear' }).click();
     await expect(chosen).toBeHidden();
     await page.mouse.click(x, y);
-    await chosen.getByRole('link', { name: 'The cluster then' }).click();
+    await chosen.getByRole('link', { name: 'View cluster at this time' }).click();
     await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
     expect(momentIn(page)).toBe(atMs);
   });

@@ -26,7 +26,7 @@ test.describe('a month of sixty members', () => {
     await checkedStep(page, 'is there at once, and only what is in sight is in the document', async () => {
       const { lanes, reading, ranges } = await openTimeline(page, '?range=30d');
       await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
-      await expect(page.getByText('Loading the history…')).toBeHidden();
+      await expect(page.getByText('Loading history…')).toBeHidden();
       await expect(lanes.getByRole('link').first()).toHaveText('node-1');
       expect(await lanes.getByRole('link').count()).toBeLessThan(50);
       await lanes.focus();
@@ -49,7 +49,7 @@ test.describe('a month of sixty members', () => {
           await expectNoSidewaysScroll(page, seen);
           await expectApart(page.getByRole('region', { name: 'Members' }).getByRole('button'), seen);
         }
-        // The last one is a telephone. Colours take no room.
+        // Color schemes do not affect layout, so check them only at the last (phone) size.
         for (const colorScheme of ['dark', 'light'] as const) {
           await page.emulateMedia({ colorScheme });
           await expectAccessible(page, `${form}, ${colorScheme}`);
@@ -67,8 +67,8 @@ test.describe('a past that is known', () => {
       const { snapshot } = await rollcall.cluster('prod');
       const firstMs = snapshot.recording.firstMs ?? NaN;
       const { lanes, reading } = await openTimeline(page);
-      await expect(page.getByText('Loading the history…')).toBeHidden();
-      // The proxy of this test has just been started.
+      await expect(page.getByText('Loading history…')).toBeHidden();
+      // The proxy has just started, so the history ends with a data gap.
       await lanes.focus();
       await page.keyboard.press('End');
       await page.keyboard.press('ArrowLeft');
@@ -76,17 +76,17 @@ test.describe('a past that is known', () => {
       await expect(reading).toContainText(/Rollcall was stopped.*\d\d:\d\d:\d\d to .*\d\d:\d\d:\d\d, 10 min/);
       await expect(lanes).toContainText('Rollcall was stopped');
 
-      // Five days after the beginning it was not running for two hours.
+      // The generated history has a two-hour gap five days after its start.
       const fromMs = firstMs + 5 * DAY_MS;
       await page.goto(`/clusters/prod/timeline${stretchQuery({ fromMs, toMs: fromMs + 8 * HOUR_MS })}`);
       await expect(lanes).toContainText('Rollcall was stopped');
       await page.goto(
         `/clusters/prod/timeline${stretchQuery({ fromMs: firstMs - DAY_MS, toMs: firstMs + DAY_MS })}`,
       );
-      await expect(lanes).toContainText('before the first record');
+      await expect(lanes).toContainText('before recording started');
       await lanes.focus();
       await page.keyboard.press('Home');
-      await expect(reading).toContainText('before the first record');
+      await expect(reading).toContainText('before history starts');
       await expectAccessible(page, 'before the first record');
     });
 
@@ -108,11 +108,13 @@ test.describe('a past that is known', () => {
     await checkedStep(page, 'says how much of it cannot be read', async () => {
       storeForeignEvent(dataDir);
       await openTimeline(page, '?range=7d');
-      await expect(page.getByText('cannot read 1 record of this time, so some of it')).toBeVisible();
+      await expect(
+        page.getByText('cannot read 1 record in this time range, so the timeline is incomplete'),
+      ).toBeVisible();
       const at = new Date(Date.now() - 1000).toISOString();
       await page.goto(`/clusters/prod?at=${at}`);
-      const moment = page.getByRole('region', { name: 'Time shown' });
-      await expect(moment).toContainText('This version of Rollcall cannot read 1 record of this time');
+      const moment = page.getByRole('region', { name: 'Selected time' });
+      await expect(moment).toContainText('This version of Rollcall cannot read 1 record from this time');
       await expectAccessible(page, 'a moment that cannot be read in full');
     });
   });
@@ -120,15 +122,15 @@ test.describe('a past that is known', () => {
   test('can be filtered', async ({ page, newVisitor }) => {
     await checkedStep(page, 'keeps a choice when the next one is made before it is drawn', async () => {
       const { members } = await openTimeline(page, '?range=7d');
-      await expect(members.getByRole('button', { name: 'With trouble' })).toBeVisible();
+      await expect(members.getByRole('button', { name: 'With problems' })).toBeVisible();
       await members.evaluate(async (panel) => {
-        for (const name of ['Table', 'With trouble']) {
+        for (const name of ['Table', 'With problems']) {
           [...panel.querySelectorAll('button')].find(({ textContent }) => textContent === name)?.click();
-          // The router gets its turns, and the browser none to draw.
+          // Flush microtasks so that the router updates without the browser painting.
           for (let turn = 0; turn < 1000; turn += 1) await Promise.resolve();
         }
       });
-      for (const name of ['With trouble', 'Table'])
+      for (const name of ['With problems', 'Table'])
         await expect(members.getByRole('button', { name, exact: true })).toHaveAttribute(
           'aria-pressed',
           'true',
@@ -143,14 +145,14 @@ test.describe('a past that is known', () => {
         await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
         await expect(lanes.getByRole('link')).toHaveText(['node-2']);
         await expect(members).toContainText('1 of 3');
-        await filter.getByRole('button', { name: 'All kinds' }).click();
+        await filter.getByRole('button', { name: 'All types' }).click();
         for (const kind of ['Cluster status', 'Events', 'Warnings']) {
           const box = page.getByRole('checkbox', { name: kind, exact: true });
           await box.click();
           await expect(box).not.toBeChecked();
         }
         await page.keyboard.press('Escape');
-        await expect(filter.getByRole('button', { name: '8 of 11 kinds' })).toBeVisible();
+        await expect(filter.getByRole('button', { name: '8 of 11 types' })).toBeVisible();
         await expect(lanes).not.toContainText('Cluster status');
         await expect(lanes).toContainText('Operations');
         await expectAccessible(page, 'filtered');

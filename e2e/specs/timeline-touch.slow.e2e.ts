@@ -24,7 +24,7 @@ test.use({
 
 const lengthOf = ({ fromMs, toMs }: Stretch): number => toMs - fromMs;
 
-/** Twelve hours, a day ago, with the lanes in sight. */
+/** Opens a 12-hour range that starts 40 hours ago and scrolls the lanes into view. */
 async function openHalfADay(
   page: Parameters<typeof openTimeline>[0],
   rollcall: { cluster(name: string): Promise<{ snapshot: { observedAtMs: number } }> },
@@ -74,7 +74,7 @@ test('fingers work the lanes', async ({ page, rollcall }) => {
     const { marked } = timelineOf(page);
     await expect(async () => {
       await fingers.down(place(0.25, 1));
-      // Nothing on the page says that a finger has stayed for long enough: the browser's own clock has to.
+      // A long press has no visible effect to wait for, so wait on the browser's timer.
       await page.evaluate('new Promise((resolve) => setTimeout(resolve, 600))');
       await fingers.move(place(0.75, 1));
       await fingers.up();

@@ -43,12 +43,12 @@ test('says as a table what it draws', { tag: '@slow' }, async ({ board, page, si
   const { entries, table } = await openTimeline(page, '?as=table');
   await expect(entries.filter({ hasText: 'node-3' }).filter({ hasText: 'Offline' })).toHaveCount(1);
   await expect(entries.filter({ hasText: 'unreachable' }).first()).toContainText('node-3');
-  await expect(entries.filter({ hasText: 'status Degraded' }).first()).toContainText('the cluster');
-  await expect(entries.filter({ hasText: 'leads the cluster database' })).toHaveCount(1);
+  await expect(entries.filter({ hasText: 'status Degraded' }).first()).toContainText('Cluster');
+  await expect(entries.filter({ hasText: 'database leader' })).toHaveCount(1);
   await expect(entries.first()).toContainText('so far');
   await expectAccessible(page, 'table');
 
-  await page.getByRole('button', { name: 'With trouble' }).click();
+  await page.getByRole('button', { name: 'With problems' }).click();
   await expect(page).toHaveURL(/[?&]lanes=changed\b/);
   await expect(entries.filter({ hasText: 'node-1' }).filter({ hasText: 'Online' })).toHaveCount(0);
   await page.getByRole('button', { name: 'Lanes', exact: true }).click();
@@ -95,18 +95,18 @@ test(
 
 test('a pointer reads what it is at', async ({ page }) => {
   const { lanes, reading } = await openTimeline(page);
-  await expect(reading).toContainText('Point at a lane');
+  await expect(reading).toContainText('Hover for details');
   const place = await placeOn(page, lanes);
   const { x, y } = place(0.99);
   await page.mouse.move(x, y);
   await expect(reading).toContainText(/\d\d:\d\d:\d\d UTC\s*node-1\s*Online\s*since/);
-  await expect(reading).toContainText('leads the cluster database');
+  await expect(reading).toContainText('database leader');
   await expect(reading).toHaveAttribute('aria-live', 'off');
   const verdict = await lanes.getByText('Cluster status', { exact: true }).boundingBox();
   await page.mouse.move(x, (verdict?.y ?? 0) + 10);
   await expect(reading).toContainText(/Cluster status\s*OK/);
   await page.mouse.move(x, 5);
-  await expect(reading).toContainText('Point at a lane');
+  await expect(reading).toContainText('Hover for details');
 });
 
 pastTest.describe('a short outage', () => {
@@ -127,7 +127,7 @@ pastTest.describe('a short outage', () => {
       await expect(lanes.locator('path.tone-offline').first()).toBeVisible();
       const seen = await lanes.locator('*').evaluateAll((all: Drawn[]) => {
         const boxes = all.map((each) => ({ each, box: each.getBoundingClientRect() }));
-        // The verdict stands above the members.
+        // The cluster status lane is the topmost one.
         const [red] = boxes
           .filter(({ each }) => each.matches('path.tone-offline'))
           .toSorted((a, b) => a.box.y - b.box.y);
@@ -154,25 +154,25 @@ test.describe('what nobody saw', () => {
     await goToLane(page, 'node-2');
     await expect(reading).toContainText(/node-2\s*Online/);
     rollcall.freeze();
-    await expect(page.getByRole('region', { name: 'Old data' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Stale data' })).toBeVisible();
     await page.keyboard.press('End');
     await expect(reading).toContainText('status unknown');
     await expect(reading).toContainText('not probed');
     await expectAccessible(page, 'old data');
 
-    // Longer than a proxy may pause without having missed anything.
+    // Wait until the pause is long enough to be recorded as a data gap.
     await expect(reading).toContainText(/status unknown\s*since \d\d:\d\d:\d\d, (?:[5-9]|\d\d) s/, {
       timeout: 30_000,
     });
     rollcall.thaw();
-    await expect(page.getByRole('region', { name: 'Old data' })).toBeHidden();
+    await expect(page.getByRole('region', { name: 'Stale data' })).toBeHidden();
     await expect(async () => {
       await page.keyboard.press('End');
       await expect(reading).toContainText(/node-2\s*Online\s*since/, { timeout: 500 });
     }).toPass();
     await expect(async () => {
       await page.keyboard.press('End');
-      // The list and our probes may have come back a moment apart, which is a step more.
+      // The member list and the probes can recover at different times, which adds a step.
       for (let step = 0; step < 4 && !(await reading.innerText()).includes('status unknown'); step += 1)
         await page.keyboard.press('ArrowLeft');
       await expect(reading).toContainText('status unknown', { timeout: 500 });

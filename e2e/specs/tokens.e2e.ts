@@ -1,4 +1,3 @@
-/** The token of a program, as an operator makes and revokes it on the settings page. */
 import {
   accessSettings,
   expect,
@@ -10,18 +9,18 @@ import {
 
 test.use({
   settings: accessSettings,
-  // What is asked for before anybody is known is refused.
+  // API requests are rejected before login.
   failedRequestsExpected: true,
 });
 
 test('a token is shown once, lets a program in, and ends when it is revoked', async ({ page, request }) => {
   await openAs(page, 'ana', '/settings');
-  const panel = page.getByRole('region', { name: 'Tokens for programs' });
-  await expect(panel).toContainText('There is no token yet.');
-  await panel.getByLabel('Name of the program').fill('prometheus');
-  await panel.getByLabel('Holds').selectOption('90 days');
-  await panel.getByRole('button', { name: 'Make a token' }).click();
-  const made = panel.getByRole('group', { name: 'The new token' });
+  const panel = page.getByRole('region', { name: 'API tokens' });
+  await expect(panel).toContainText('No tokens yet.');
+  await panel.getByLabel('Token name').fill('prometheus');
+  await panel.getByLabel('Expires').selectOption('in 90 days');
+  await panel.getByRole('button', { name: 'Create token' }).click();
+  const made = panel.getByRole('group', { name: 'New token' });
   await expect(made.locator('output')).toContainText('rollcall_');
   const headers = { authorization: `Bearer ${await made.locator('output').innerText()}` };
   const statusOf = async (): Promise<number> =>
@@ -29,13 +28,13 @@ test('a token is shown once, lets a program in, and ends when it is revoked', as
   expect(await statusOf()).toBe(200);
   await expectAccessible(page, 'a new token');
   await expectNoSidewaysScroll(page, 'a new token');
-  await made.getByRole('button', { name: 'Done, hide it' }).click();
+  await made.getByRole('button', { name: 'Done' }).click();
   await expect(made).toBeHidden();
 
   const row = panel.getByRole('list', { name: 'Tokens' }).getByRole('listitem');
-  await expect(row).toContainText(/prometheus.*viewer, all clusters.*last used.*ends/);
+  await expect(row).toContainText(/prometheus.*viewer, all clusters.*last used.*(?<!never )expires/);
   await row.getByRole('button', { name: 'Revoke prometheus' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke' }).click();
-  await expect(panel).toContainText('There is no token yet.');
+  await expect(panel).toContainText('No tokens yet.');
   expect(await statusOf()).toBe(401);
 });

@@ -34,13 +34,13 @@ test(
   async ({ board, sim }) => {
     await board.open();
     await sim.control.garbage('node-3', 'not-json');
-    await expect(board.weSee('node-3')).toContainText('unreadable answer');
+    await expect(board.weSee('node-3')).toContainText('invalid response');
     await expect(board.lxdSays('node-3')).toContainText('Online');
-    await expect(board.title).toHaveText('Wrong answer from node-3: unreadable answer.');
+    await expect(board.title).toHaveText('Unexpected response from node-3: invalid response.');
     await expect(board.weSee('node-1')).toContainText(' ms');
 
     for (const { name } of await sim.control.members()) await sim.control.garbage(name, 'html-502');
-    await expect(board.oldData).toContainText('Old data: last update');
+    await expect(board.oldData).toContainText('Stale data: last update');
     await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
 

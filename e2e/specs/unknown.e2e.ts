@@ -6,7 +6,7 @@ const BEAT_MS = 1000;
 
 test.use({ beatMs: BEAT_MS, failedRequestsExpected: true });
 
-/** Nothing on the page may look as if it were known to be well. */
+/** Checks that no text or color presents a member as healthy. */
 async function expectNothingOnline({ page, rows, voters, header }: Board, well: string[]) {
   await expect(rows.filter({ hasText: 'Online' })).toHaveCount(0);
   await expect(rows.filter({ hasText: / ms\b/ })).toHaveCount(0);
@@ -16,7 +16,10 @@ async function expectNothingOnline({ page, rows, voters, header }: Board, well: 
   await expect.poll(async () => (await coloursOf(shapes)).filter((c) => well.includes(c))).toEqual([]);
 }
 
-/** The colour in which well is drawn. What the proxy rendered may be too old by now to count as that, until the page is live. */
+/**
+ * Returns the color of the Online icon. Waits for live data first, because the server-rendered data may be
+ * stale.
+ */
 async function onlineColours({ header, lxdSays }: Board): Promise<string[]> {
   await expect(header).toContainText(/(?<!not )live · /);
   await expect(lxdSays('node-1')).toContainText('Online');
@@ -35,7 +38,7 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
   await awaitKeyboard(board.page);
   rollcall.freeze();
 
-  await expect(board.oldData).toContainText('Old data: last update');
+  await expect(board.oldData).toContainText('Stale data: last update');
   await expect(board.oldData).toContainText('cannot reach Rollcall');
   await expect(board.header).toContainText('Rollcall unreachable');
   await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
@@ -50,12 +53,12 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
 
   for (const { name } of await sim.control.members()) await sim.control.freeze(name);
 
-  await expect(board.oldData).toContainText('Old data: last update');
+  await expect(board.oldData).toContainText('Stale data: last update');
   await expect(board.oldData).toContainText('Rollcall is running but cannot read the member list');
   await expect(board.header).toContainText('not live');
   await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-  await expect(board.title).toHaveText(/^No member of the cluster has answered for \d+\ss\.\s*$/);
-  await expect(board.weSee('node-2')).toContainText('no answer');
+  await expect(board.title).toHaveText(/^No member of the cluster has responded for \d+\ss\.\s*$/);
+  await expect(board.weSee('node-2')).toContainText('no response');
   await expectNothingOnline(board, well);
   await expect(board.rows.filter({ hasText: 'Offline' })).toHaveCount(0);
   await expectAccessible(board.page, 'the cluster hangs');
@@ -72,14 +75,14 @@ test(
     await board.open();
     const well = await onlineColours(board);
     const settings = await context.newPage();
-    const away = settings.getByText('this may be out of date');
+    const away = settings.getByText('This page may be out of date');
     await settings.goto('/settings');
     await expect(settings.getByRole('heading', { level: 1 })).toHaveText('Settings');
     await expect(away).toBeHidden();
-    // In another browser: this one has got the code of the palette with that of the settings.
+    // Use a separate context, because opening the settings has already cached the palette's code in this one.
     const { page: searching } = await newVisitor();
     await searching.goto('/clusters/prod');
-    // What comes later than the page is there before the proxy is not.
+    // Let the lazy chunks load before stopping the proxy.
     for (const page of [board.page, settings, searching]) await awaitKeyboard(page);
     const requests = recordRequests(board.page);
     await rollcall.kill();
@@ -111,9 +114,9 @@ test.describe('a cluster that is down from the start', () => {
 
   downTest('is waited for, and becomes live', { tag: '@slow' }, async ({ board, sim }) => {
     await board.page.goto('/');
-    await expect(board.title).toHaveText('No member of the cluster answers.');
+    await expect(board.title).toHaveText('No member of the cluster is responding.');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-    await expect(board.page.getByRole('main')).toContainText('It tries again by itself');
+    await expect(board.page.getByRole('main')).toContainText('Retrying automatically');
     await expect(board.table).toBeHidden();
     await expectAccessible(board.page, 'nothing has been seen yet');
 
@@ -134,13 +137,13 @@ test(
       await awaited;
       await route.continue();
     });
-    // Without its scripts the page stays as it was rendered.
+    // Without scripts the page never updates, so the cluster must be healthy before it is rendered.
     await whenWell(rollcall);
     await page.goto('/clusters/prod', { waitUntil: 'commit' });
     await expect(
       page.getByRole('heading', { name: 'All 3 members are online and reachable.' }),
     ).toBeVisible();
-    // Until its style sheet is there, the page is not drawn.
+    // The fallback heading is hidden once the style sheet has loaded.
     await expect(page.getByRole('heading', { name: 'Rollcall has not started' })).toBeHidden();
     rollcall.freeze();
     await expect(told).toBeVisible();

@@ -3,7 +3,6 @@ import { expect, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
 
-/** What a viewer has chosen, as it is to be seen. */
 async function expectChosenView(board: Board): Promise<void> {
   await expect(board.names).toHaveText(['node-5', 'node-3', 'node-1']);
   await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'Reachable', 'URL']);
@@ -18,14 +17,13 @@ async function expectChosenView(board: Board): Promise<void> {
   );
 }
 
-/** The colours and the zone of somebody, as they are to be seen. */
 async function expectDisplay(
   { page }: Board,
   colours: 'dark' | 'light',
   zone: 'UTC' | 'GMT\\+9',
 ): Promise<void> {
   await expect(page.locator('html')).toHaveCSS('color-scheme', colours === 'dark' ? 'dark' : 'light dark');
-  const since = new RegExp(`(?:Watching|Recorded) since \\S+( \\w+ \\d+,)? ?.*${zone}`);
+  const since = new RegExp(`(?:Monitoring|Recorded) since \\S+( \\w+ \\d+,)? ?.*${zone}`);
   await expect(page.getByRole('main')).toContainText(since);
 }
 
@@ -48,7 +46,7 @@ test.describe('somebody in Tokyo', () => {
     await expect(page).toHaveURL(/[?&]status=Online\b/);
     await page.getByRole('button', { name: 'Columns' }).click();
     for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Instances', 'Uptime', 'Version']) {
-      // A box shows what is in the address, so it changes with that and not under the finger.
+      // The checkbox follows the URL, so it updates asynchronously and `uncheck()` would fail.
       await page.getByRole('checkbox', { name: column }).click();
       await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();
     }
@@ -120,7 +118,7 @@ test('takes no harm from an address that makes no sense', async ({ board }) => {
   await expect(page.getByRole('main')).toContainText('UTC');
 
   await page.goto('/clusters/prod?sort=-&columns=__proto__&status=%00&q=%E0%A4');
-  await expect(page.getByRole('main')).toContainText('No member matches.');
+  await expect(page.getByRole('main')).toContainText('No matching members.');
   await page.getByRole('button', { name: 'Show all 6' }).click();
   await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
   await expect(board.table.getByRole('columnheader')).toHaveText(['Name']);

@@ -5,7 +5,7 @@ test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 3 } } });
 
 const lanesOf = ({ page }: Board, name: string) => page.getByRole('group', { name }).getByRole('listitem');
 
-/** A lane by what heads it; the chips in it are items of a list, too. */
+/** Finds a lane by its heading, because the member chips inside it are also list items. */
 const lane = (board: Board, kind: string, name: string) =>
   lanesOf(board, kind).filter({ has: board.page.getByRole('heading', { name, exact: true }) });
 
@@ -18,7 +18,7 @@ test('members stand by failure domain, with what the loss of each would mean', a
   await expect(members).toContainText('No failure domain alone can stop the cluster database.');
   for (const rack of ['rack-1', 'rack-2', 'rack-3']) {
     await expect(lane(board, 'Failure domains', rack)).toContainText('2 members, 1 of 3 voters');
-    await expect(lane(board, 'Failure domains', rack)).toContainText('the database can lose it');
+    await expect(lane(board, 'Failure domains', rack)).toContainText('the database survives losing it');
   }
   await expect(lane(board, 'Failure domains', 'rack-1').getByRole('link')).toHaveText([
     /node-1.*leader/,
@@ -27,7 +27,7 @@ test('members stand by failure domain, with what the loss of each would mean', a
   await expectAccessible(page, 'failure domains');
 
   await sim.control.setFailureDomain('node-2', 'rack-1');
-  await expect(members).toContainText('rack-1 holds 2 of 3 voters: if it goes, the cluster database stops.');
+  await expect(members).toContainText('rack-1 holds 2 of 3 voters: if it fails, the cluster database stops.');
   await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('losing it stops the database');
   await expectAccessible(page, 'a failure domain with a majority');
 
@@ -51,8 +51,8 @@ test.describe('no member to take the place of a voter', () => {
     await expect(members).toContainText(
       'While voters are missing, the loss of rack-1 or rack-2 stops the cluster database.',
     );
-    await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('right now, losing it stops');
-    await expect(lane(board, 'Failure domains', 'rack-3')).toContainText('the database can lose it');
+    await expect(lane(board, 'Failure domains', 'rack-1')).toContainText('currently, losing it stops');
+    await expect(lane(board, 'Failure domains', 'rack-3')).toContainText('the database survives losing it');
     await expectAccessible(page, 'a failure domain that lost its voter');
   });
 });
@@ -76,6 +76,6 @@ test(
     await expect(lane(board, 'Cluster groups', 'gpu')).toContainText('1 of 2 members');
     await expect(lane(board, 'Cluster groups', 'default')).toContainText('1 of 6 members');
     await board.textFilter.fill('nobody');
-    await expect(page.getByRole('main')).toContainText('No member matches.');
+    await expect(page.getByRole('main')).toContainText('No matching members.');
   },
 );

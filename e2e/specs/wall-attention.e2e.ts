@@ -20,7 +20,7 @@ test('what has changed stands out, and stays marked, after a reload, too', async
   await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
   await expect(changes.getByRole('listitem').first()).toContainText('Evacuated');
   await expect(page.locator('[data-mark]')).toHaveCount(1);
-  // It moves once, and not with each beat.
+  // The animation plays once and does not restart with each poll.
   await awaitSettled(tile);
   await expectAccessible(page, 'marked');
   await page.reload();
@@ -30,7 +30,7 @@ test('what has changed stands out, and stays marked, after a reload, too', async
   await expect(tile).toHaveCSS('animation-name', 'none');
   await expect(tile).not.toHaveCSS('box-shadow', 'none');
 
-  // That it is well again is news, but nothing for which anybody has to look up.
+  // A recovery is listed as a change but is not highlighted.
   await sim.control.restore('node-3');
   await expect(title).toHaveText(WELL);
   await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
@@ -50,10 +50,10 @@ test('flapping is named as flapping, in one line', { tag: '@slow' }, async ({ pa
     await expect(tile).toContainText('unreachable');
     await sim.control.start('node-3');
     await expect(tile).not.toContainText('unreachable');
-    // An absence lasts until both witnesses have it back.
+    // An outage ends only when both the reported status and the probe have recovered.
     await expect(tile).toContainText('Online');
   }
-  // Or more often, where a busy machine has it answer late.
+  // Late responses on a busy machine can raise the count.
   await expect(tile).toContainText(/Online, flapped [3-9]x/);
   await expect(changes.getByRole('listitem').filter({ hasText: 'node-3' })).toHaveText(
     /node-3 flapped [3-9]x in 10 min$/,
@@ -67,7 +67,7 @@ boardsTest(
   'many that flap are named as that, each on its tile, and all in one line',
   { tag: '@slow' },
   async ({ page, serve }) => {
-    // Each of them is gone and back six times, which makes far more changes than the last that a page knows.
+    // Six outages per member produce far more changes than the page's list of recent changes contains.
     const roles = (number: number) =>
       ['database-leader', 'database'].slice(Math.min(number - 1, 1), number <= 3 ? 2 : 0);
     const well = memberRow(60, (name, number) => online(name, roles(number)));
@@ -85,7 +85,7 @@ boardsTest(
       /node-\d+ and 39 others flapped 6x in 10 min$/,
     ]);
     await expectWellFitted(page, { width: 1920, height: 1080 }, 'flapping');
-    // A page that is opened now knows it, too.
+    // The flap count survives a reload.
     await page.reload();
     await expect(tiles.filter({ hasText: 'flapped 6x' })).toHaveCount(40);
   },
@@ -119,7 +119,7 @@ test.describe('a tab on a desk', () => {
       }
       const answer = await request.get((await icon.getAttribute('href')) ?? '');
       expect(answer.headers()['content-type']).toContain('image/svg+xml');
-      // Without the proxy the icon has to come from what the browser has kept.
+      // With the proxy down, the icon must come from the browser cache.
       await awaitKeyboard(page);
       await rollcall.kill();
       await expect(page).toHaveTitle(/^\? Unknown/);
@@ -133,7 +133,7 @@ test.describe('a tab on a desk', () => {
 });
 
 test.describe('sound', () => {
-  /** What the page would have the loudspeaker say, Hz. */
+  /** Records the frequency of each tone, in Hz. */
   const RECORDER = `{
     window.tones = [];
     window.contexts = 0;
@@ -145,7 +145,7 @@ test.describe('sound', () => {
     };
   }`;
   const tonesOn = (page: Page) => page.evaluate<number[]>('tones');
-  const note = (page: Page) => page.getByText('Sound starts with the first key or click');
+  const note = (page: Page) => page.getByText('The browser has blocked sound');
 
   test(
     'waits for somebody where the browser wants that, and says so',
@@ -155,14 +155,14 @@ test.describe('sound', () => {
       const page = await browser.newPage();
       await page.addInitScript(RECORDER);
       await page.goto(`${rollcall.url}/wall?sound=on`);
-      // Whatever Playwright asks of a page counts as a gesture of somebody: until the click it is asked in another way.
+      // Playwright's page queries count as user gestures, so use CDP until the click.
       const session = await page.context().newCDPSession(page);
       const textOf = async (selector: string): Promise<unknown> => {
         const expression = `document.querySelector('${selector}')?.textContent`;
         return (await session.send('Runtime.evaluate', { expression, userGesture: false })).result.value;
       };
       await expect.poll(() => textOf('h1')).toBe(WELL);
-      await expect.poll(() => textOf('.wall-note')).toContain('Sound starts with the first key or click');
+      await expect.poll(() => textOf('.wall-note')).toContain('The browser has blocked sound');
       await page.mouse.click(300, 300);
       await expect(note(page)).toHaveCount(0);
       expect(await tonesOn(page)).toEqual([]);
@@ -204,7 +204,7 @@ test.describe('sound', () => {
 type Launcher = Parameters<Parameters<typeof test>[2]>[0]['playwright'];
 type Info = { project: { use: { launchOptions?: { args?: string[] } } } };
 
-/** A browser of its own, started with one more argument. */
+/** Launches a separate browser with one extra argument. */
 const launch = ({ chromium }: Launcher, { project }: Info, argument: string) =>
   chromium.launch({
     ...project.use.launchOptions,

@@ -35,7 +35,7 @@ test.describe('several clusters', () => {
     rollcall.freeze();
     await expect(page.locator('main[data-stale]')).toBeVisible();
     await expect(others.locator('.hatched')).toHaveCount(2);
-    // The same board at the same place, with all that belongs to it.
+    // The same cluster stays in the main area, with all its details.
     await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
     await expect(verdict).toContainText('gamma');
     await expect(tiles.filter({ hasText: 'was Offline' })).toHaveCount(1);
@@ -73,7 +73,7 @@ test.describe('in turns', () => {
     for (let turn = 0; turn < 3; turn += 1) {
       const name = await current.innerText();
       shown.push(name);
-      // The board of the one that the strip marks, and at once: its data came before its turn.
+      // The current cluster appears immediately, because its data arrived before its turn.
       await expect(verdict).toContainText(name);
       await expect(tiles).toHaveCount(name === 'beta' ? 5 : 3);
       await expect(current).not.toHaveText(name);
@@ -103,7 +103,7 @@ test.describe('in turns', () => {
     const name = await current.innerText();
     const other = name === 'beta' ? 'gamma' : 'beta';
     await clusters.get(other)?.control.kill('node-3');
-    // Within seconds, not after the five minutes of a turn.
+    // The wall switches without waiting for the five-minute rotation.
     await expect(current).toHaveText(new RegExp(`${other}\\s*Degraded`));
     await expect(verdict).toContainText(other);
     await expect(title).toContainText('node-3');
@@ -139,7 +139,7 @@ test.describe('in turns', () => {
       await expect(tiles.first()).toContainText('was Online');
       rollcall.thaw();
       await expect(entries).toHaveText(['alpha', 'beta', 'gamma']);
-      // And of one that was in trouble the strip says so.
+      // The strip shows the last known status of a degraded cluster.
       await clusters.get('gamma')?.control.kill('node-3');
       await expect(current).toHaveText(/gamma\s*Degraded/);
       await expect(verdict).toContainText('gamma');

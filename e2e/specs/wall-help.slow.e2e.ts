@@ -12,7 +12,7 @@ const helpOf = (page: Page) => {
     title: page.getByRole('heading', { level: 1, name: 'Set up a wall display' }),
     form: page.getByRole('region', { name: 'Settings' }),
     preview,
-    // It is hidden from roles, being a picture.
+    // The preview is hidden from the accessibility tree, so role queries do not work.
     tiles: preview.locator('ul[aria-label=Members] > li'),
     board: preview.locator('main'),
     link: page.getByRole('region', { name: 'Link' }).locator('output'),
@@ -20,7 +20,7 @@ const helpOf = (page: Page) => {
   };
 };
 
-/** What a camera before the screen would read of the code. */
+/** Decodes the QR code from a screenshot. */
 async function scanned(page: Page): Promise<string | undefined> {
   const { widthPx, heightPx, at } = readPng(await helpOf(page).qr.screenshot());
   const pixels = Uint8ClampedArray.from({ length: widthPx * heightPx * 4 }, (_, index) => {
@@ -40,7 +40,7 @@ test('makes the link, shows what comes of it, and gives it to a camera', async (
   await page.keyboard.press('Enter');
   await expect(title).toBeVisible();
   await expect(link).toHaveText(`${rollcall.url}/wall`);
-  // All of them: the worst as its board, the other beside it.
+  // By default, the preview shows one cluster in the main area and the other beside it.
   await expect(tiles).toHaveCount(5);
   await expect(preview).toContainText('prod');
 
@@ -51,14 +51,14 @@ test('makes the link, shows what comes of it, and gives it to a camera', async (
   await expect(board).toHaveCSS('color-scheme', 'light');
   await form.getByLabel('Theme').selectOption('Dark');
   await expect(board).toHaveCSS('color-scheme', 'dark');
-  // Not only by name: the colours of the tokens are those of the box.
+  // The color tokens must also resolve to the preview's theme.
   await expect(preview.locator('> div')).toHaveCSS('background-color', 'rgb(14, 18, 22)');
   await form.getByLabel('Contrast').selectOption('High');
   await expect(preview.locator('> div')).toHaveCSS('background-color', 'rgb(0, 0, 0)');
   await form.getByLabel('Contrast').selectOption('Normal');
   await form.getByLabel('Zone').selectOption('Asia/Dhaka');
   await expect(preview.locator('footer time')).toContainText('GMT+6');
-  await form.getByLabel('The last changes').uncheck();
+  await form.getByLabel('Recent changes').uncheck();
   await expect(preview.locator('ol')).toHaveCount(0);
   const [before = 0] = await fontPx(board);
   await form.getByLabel('Size').fill('1.5');
@@ -72,16 +72,16 @@ test('makes the link, shows what comes of it, and gives it to a camera', async (
   expect(await scanned(page)).toBe(expected);
   const box = await qr.boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(180);
-  // In sight together with what it is the link to.
+  // The QR code and the preview are visible at the same time.
   await expect(qr).toBeInViewport({ ratio: 1 });
   await expect(preview).toBeInViewport({ ratio: 1 });
-  // What is half made can be given to somebody else.
+  // The form state is stored in the URL.
   await page.reload();
   await expect(link).toHaveText(expected);
   await expect(form.getByLabel('From')).toHaveValue('21:30');
   await expect(page.getByText('Only this machine can open this link')).toBeVisible();
 
-  await page.getByRole('link', { name: 'Open it here' }).click();
+  await page.getByRole('link', { name: 'Open wall' }).click();
   await expect(page).toHaveURL(expected);
   await expect(page.getByRole('main')).toHaveCSS('font-size', `${Math.ceil((720 / 45) * 1.5)}px`);
 });
@@ -103,7 +103,7 @@ test('the preview shows what a link asks for', async ({ page }) => {
       await expect(page).toHaveTitle('Set up a wall display · Rollcall');
       await expect(preview).toHaveAttribute('inert');
       await expect(
-        page.getByRole('region', { name: 'Preview' }).getByText(/\bframe\b.*\bbar\b/s),
+        page.getByRole('region', { name: 'Preview' }).getByText(/\boutline\b.*\bbar\b/s),
       ).toBeVisible();
       expect(await page.evaluate('locks')).toBe(0);
       await expect(page.locator('[data-watchdog]')).toHaveCount(0);
@@ -116,12 +116,12 @@ test('the preview shows what a link asks for', async ({ page }) => {
     await expect(preview.locator('ul[aria-label=Clusters] > li')).toHaveText([/lab/, /prod/]);
     await expect(form.getByLabel('Rotate')).toHaveValue('45000');
     await expect(form.getByLabel('Size')).toHaveAttribute('aria-invalid', 'true');
-    await expect(form).toContainText('“9” is not valid: give a number from 0.5 to 3, such as 1.2.');
+    await expect(form).toContainText('“9” is not valid: use a number from 0.5 to 3, such as 1.2.');
     await expect(form).toContainText(
-      '“x” is not valid: give two different times of day, such as 22:00-07:00.',
+      '“x” is not valid: use two different times of day, such as 22:00-07:00.',
     );
     await expect(link).toHaveText(/\/wall\?rotate=45s$/);
-    await form.getByLabel('Rotate').selectOption('None: all on one screen');
+    await form.getByLabel('Rotate').selectOption('Off (all on one screen)');
     await expect(link).toHaveText(/\/wall$/);
   });
 });
@@ -144,12 +144,12 @@ test('works with the keyboard, for every eye, on every screen', async ({ page })
     const box = await preview.boundingBox();
     expect((box?.width ?? 0) / (box?.height ?? 1), `${width} wide`).toBeCloseTo(16 / 9, 1);
   }
-  await page.getByRole('button', { name: 'Upright' }).click();
+  await page.getByRole('button', { name: 'Portrait' }).click();
   const box = await preview.boundingBox();
   expect((box?.width ?? 0) / (box?.height ?? 1)).toBeCloseTo(9 / 16, 1);
   await form.getByLabel('Sound').focus();
   await page.keyboard.press('Space');
   await expect(link).toHaveText(/sound=on/);
   await page.keyboard.press('Tab');
-  await expect(form.getByLabel('Move the picture')).toBeFocused();
+  await expect(form.getByLabel('Shift the image')).toBeFocused();
 });

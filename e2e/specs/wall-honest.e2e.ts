@@ -16,10 +16,9 @@ import { wallOf } from '../fixtures/wall.ts';
 
 test.use(WALL_FAULTS);
 
-/** After the last data: three beats are missed, and the page looks once a second. */
+/** Three missed polls, plus the page's one-second check interval. */
 const TURNS_WITHIN_MS = 3 * BEAT_MS + 1000;
 
-/** The board says since when there is nothing new, and what it shows is what was. */
 async function expectTurned(page: Page): Promise<void> {
   const { verdict, tiles, age } = wallOf(page);
   await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
@@ -27,22 +26,22 @@ async function expectTurned(page: Page): Promise<void> {
   await expect(page.locator('main > .wall-hatched')).toBeVisible();
   await expect(age).toContainText('not live');
   await expect(page).toHaveTitle(/Unknown/);
-  // The board says it itself; the cover is for boards that can't.
+  // The watchdog overlay is only for pages that can no longer update themselves.
   await expect(coverOf(page)).toHaveCSS('opacity', '0');
 }
 
 /**
- * The board turns in time after `fault`, by the clock of the page, which has to be installed and then stands still but for
- * what is said here: a busy machine is no later.
+ * Checks that the wall is marked stale in time after `fault`. Requires `page.clock.install()`. The page clock
+ * is paused, so machine load does not affect the result.
  */
 async function expectToTurnInTime(page: Page, fault: () => unknown): Promise<void> {
-  // Before that it is as the proxy has rendered it, which says of when it is.
+  // Wait until live data replaces the server-rendered page.
   await expect(wallOf(page).age).toContainText(/^live/);
   await page.clock.pauseAt((await page.evaluate<number>('Date.now()')) + 1000);
   await fault();
   await page.clock.runFor(TURNS_WITHIN_MS);
   await expect(page.locator('main[data-stale]')).toBeVisible();
-  // Three beats at least, and as much as the clock of the page has gone on.
+  // The age is at least three poll intervals.
   await expect(wallOf(page).age).toContainText(/^not live · (?:[3-9]|\d\d) s old/);
   await page.clock.resume();
   await expectTurned(page);
@@ -81,7 +80,7 @@ test(
     await expectToTurnInTime(page, () => relay.cut());
     relay.mend();
     await expect(title).toHaveText(WELL);
-    // And in a browser that knows that it has none, which then opens nothing new; what is open it leaves alone.
+    // Repeat in offline mode. It blocks only new connections, so the relay must cut the open one.
     await expectToTurnInTime(page, async () => {
       relay.cut();
       await page.context().setOffline(true);
@@ -104,17 +103,17 @@ test(
     await expectTurned(page);
     for (const { name } of members) await sim.control.thaw(name);
     await expect(title).toHaveText(WELL);
-    // Who is left answers our probes, so that much is known; the list is said to be old.
+    // The remaining member responds to probes, so only the member list is stale.
     await sim.control.loseQuorum();
     await expect(verdict).toContainText('Critical');
     await expect(age).toContainText('probes live · member list');
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
-    // Who does not answer is known now; of the others only what they were.
+    // The two unreachable members have a current status. The third has only its last known status.
     await expect(tiles.filter({ hasText: 'unreachable' })).toHaveCount(2);
     await expect(tiles.and(page.locator('.loud'))).toHaveCount(2);
     await expect(database.locator('.tone-offline')).toHaveCount(2);
     await expect(database.locator('.tone-unknown')).toHaveCount(1);
-    // What was bad when it was seen last is not known to be so any more, either.
+    // Without the proxy, problems also become last known states.
     await rollcall.kill();
     await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
     await expect(page.locator('.loud')).toHaveCount(0);
@@ -129,7 +128,7 @@ boardsTest(
   async ({ page, serve }) => {
     const boards = await serve([{ key: 'prod', members: [] }]);
     const { title, verdict, age } = wallOf(page);
-    const old = page.getByRole('region', { name: 'Old data' });
+    const old = page.getByRole('region', { name: 'Stale data' });
     await page.clock.install();
     await page.goto(`${boards.url}/clusters/prod`);
     await expect(title).toContainText('LXD lists no members at all.');
@@ -147,7 +146,7 @@ boardsTest(
     await page.clock.fastForward('40:00');
     await expect(verdict).toContainText(/No fresh data\s*since/);
     await expect(age).toContainText('not live');
-    await expect(page.getByText('No member has been seen yet.')).toBeVisible();
+    await expect(page.getByText('No member data yet.')).toBeVisible();
   },
 );
 

@@ -30,19 +30,19 @@ test('a screen that is started as the recipe says shows the wall, alone, and may
   const { title, age } = wallOf(page);
   await expect(title).toHaveText(WELL);
   await expect(age).toContainText(/^live · \d s old/);
-  await expect(page.getByText('Sound starts with')).toHaveCount(0);
-  // All of the screen is the page's.
+  await expect(page.getByText('The browser has blocked sound')).toHaveCount(0);
+  // The page fills the screen.
   expect(await page.evaluate('[innerWidth, innerHeight]')).toEqual([1920, 1080]);
 });
 
 test('a screen that was there before Rollcall was finds it by itself', async ({ rollcall, start }) => {
   await rollcall.kill();
   const kiosk = await start('/wall');
-  // Whoever looks in before the browser has shown anything at all waits for ever.
+  // Attaching before the browser has shown a page would hang.
   await expect.poll(() => kiosk.titles()).toEqual(['127.0.0.1']);
   const page = await kiosk.look();
   await expect(page.getByText('ERR_CONNECTION_REFUSED')).toBeVisible();
   await rollcall.start();
-  // The browser tries again after 1, 5 and 30 seconds.
+  // The browser retries after 1, 5 and 30 seconds.
   await expect(wallOf(page).title).toHaveText(WELL);
 });

@@ -27,11 +27,13 @@ import {
 const rolesOf = (number: number): string[] =>
   number === 1 ? ['database-leader', 'database'] : number <= 3 ? ['database'] : [];
 
-/** So many members that are well, with numbers of each. */
 const wellRow = (count: number) =>
   memberRow(count, (name, number) => online(name, rolesOf(number), { vitals: vitals() }));
 
-/** The same, but for one of each trouble at the end, as far as there are members. */
+/**
+ * Like `healthyMembers`, but each of the last four members has a different problem. In smaller clusters only
+ * the last one does.
+ */
 const brokenRow = (count: number) =>
   wellRow(count).map((member, index) => {
     const { server_name: name, roles } = member;
@@ -43,7 +45,7 @@ const brokenRow = (count: number) =>
   });
 
 const nobody = failed('timeout', TOO_OLD_MS);
-/** One number for each form that a member has where there is room for words. */
+/** One member count for each layout that shows text. */
 const FOR_AXE: readonly number[] = [12, 60, 200];
 
 for (const count of [1, 3, 12, 60, 200, 1000]) {
@@ -53,7 +55,7 @@ for (const count of [1, 3, 12, 60, 200, 1000]) {
     await page.goto(`${boards.url}/wall?shift=off`);
     await expect(title).toHaveText(/online and reachable/);
     await expect(tiles).toHaveCount(count);
-    // All sizes are parts of the height; whether they are so on the largest, too, one number of members tells.
+    // Sizes scale with the screen height, so one member count is enough to check the largest screen.
     const screens = count === 12 ? [...ALL_SCREENS, LARGEST_SCREEN] : ALL_SCREENS;
     for (const screen of screens) {
       await resizeWall(page, screen);
@@ -62,11 +64,11 @@ for (const count of [1, 3, 12, 60, 200, 1000]) {
     await expect(named).toHaveCount(0);
     if (FOR_AXE.includes(count)) await expectAccessible(page, 'well');
 
-    // Of a cluster whose only member is gone, nobody answers.
+    // If the only member is down, all requests to the cluster fail.
     const parts = count === 1 ? { server: nobody, members: nobody } : {};
     boards.show([{ key: 'prod', members: brokenRow(count), parts }]);
     await expect(page).toHaveTitle(count === 1 ? /Unknown/ : /Degraded/);
-    await expect(title).toContainText(count === 1 ? 'answer' : `node-${count} has been offline`);
+    await expect(title).toContainText(count === 1 ? 'respond' : `node-${count} has been offline`);
     for (const screen of screens) {
       await resizeWall(page, screen);
       await expectWellFitted(page, screen, `broken, ${screen.width} wide`);
@@ -87,7 +89,7 @@ const TROUBLES = [
   (name: string) => evacuated(name, undefined, { probe: silent() }),
   (name: string) => blocked(name, 'waiting for other members'),
 ];
-/** All of them in trouble, of every kind. `length`: of their names, which differ at their ends alone. */
+/** Every member has a problem. The names have `length` characters and differ only at the end. */
 const allBroken = (count: number, length: number) =>
   memberRow(count, (_name, number) => {
     const name = String(number).padStart(length, 'prod-eu-central-1-compute-rack-');
@@ -117,10 +119,10 @@ test.describe('all members in trouble', () => {
         await resizeWall(page, screen);
         await expectWellFitted(page, screen, `${screen.width} wide`);
         const listed = await named.getByRole('listitem').allTextContents();
-        const rest = listed.at(-1)?.match(/^and (\d+) more( in trouble)?$/)?.[1];
+        const rest = listed.at(-1)?.match(/^and (\d+) more( affected)?$/)?.[1];
         if (listed.length > 0)
           expect(listed.length + (rest === undefined ? 0 : Number(rest) - 1)).toBe(count);
-        // Names that are cut have to keep what tells them apart.
+        // Truncated names must remain distinct.
         const all = (await members.getAttribute('data-form')) === 'heat' ? named : members;
         const names = await all.locator('bdi.font-semibold').allTextContents();
         expect(names.length).toBeGreaterThan(0);
@@ -151,7 +153,7 @@ test.describe('all members in trouble', () => {
   });
 });
 
-// A cluster has three voters, unless somebody has set cluster.max_voters.
+// A cluster has three voters unless `cluster.max_voters` is set.
 test('more voters than three are beside how many of them may go', async ({ page, serve }) => {
   const VOTERS = [5, 7, 9, 51];
   const { title, database } = wallOf(page);
@@ -168,7 +170,7 @@ test('more voters than three are beside how many of them may go', async ({ page,
     await page.goto(`${boards.url}/wall/voters-${voters}?shift=off`);
     await expect(title).toContainText('node-3 has been offline');
     await expect(database).toContainText(`${voters} voters`);
-    // More could not be told apart.
+    // Icons are omitted above seven voters, because they would be too small.
     await expect(database.locator('svg')).toHaveCount(voters > 7 ? 0 : voters);
     for (const screen of SCREENS) {
       await resizeWall(page, screen);
@@ -184,7 +186,7 @@ test('what many members do at once is one line, whoever they are', async ({ page
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall`);
   await expect(title).toHaveText(/online and reachable/);
-  await expect(changes).toContainText('Nothing has changed');
+  await expect(changes).toContainText('No changes yet');
   boards.show([
     {
       key: 'prod',
@@ -195,7 +197,7 @@ test('what many members do at once is one line, whoever they are', async ({ page
   ]);
   await expect(title).toContainText('and 298 others');
   const lines = changes.getByRole('listitem');
-  // Of so many changes the page knows the last 200.
+  // The page receives only the last 200 changes, so the counts are lower bounds.
   await expect(lines.filter({ hasText: /and at least \d+ others Online → Offline$/ })).toHaveCount(1);
   await expect(lines.filter({ hasText: /and at least \d+ others unreachable$/ })).toHaveCount(1);
   await expect(lines).toHaveCount(2);
@@ -207,7 +209,7 @@ test('what does not fit is left out, whatever is asked for, and nothing is cut',
   const { title, tiles, changes, database, clock, age } = wallOf(page);
   await page.goto(`${boards.url}/wall`);
   await expect(tiles).toHaveCount(12);
-  // Changes, too, take room.
+  // Add changes, because the list of changes also needs space.
   boards.show([{ key: 'prod', members: brokenRow(12) }]);
   for (const query of ['scale=0.5', 'scale=2', 'scale=3', 'show=none', 'show=clock,numbers']) {
     await page.goto(`${boards.url}/wall?${query}`);

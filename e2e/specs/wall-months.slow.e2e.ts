@@ -8,13 +8,17 @@ import { wallOf } from '../fixtures/wall.ts';
 base.use({ viewport: { width: 1920, height: 1080 } });
 
 const HOUR_MS = 60 * 60_000;
-/** Ten times as much happens as in a real month, so that every list is as long as it gets within the first hours. */
+/**
+ * Ten times the event rate of a real month, so that every list reaches its maximum length in the first hours.
+ */
 const EVENTFUL = 10;
-/** What may be there more than after the first hours: some 20 to 30 bytes for each frame that arrives, and less than one thing for each stream. */
+/**
+ * Allowed growth after the first hours: 20 to 30 bytes per stream frame, and less than one object per stream.
+ */
 const BOUNDS = { heapBytes: 300_000, nodes: 60, listeners: 10, documents: 0, frames: 0 };
 
 const test = base.extend<{ month: Month }>({
-  // By `launchOptions` it would have a worker of its own, which begins when all others have ended.
+  // Setting `launchOptions` would put this test in its own worker, which starts only after all others finish.
   async context({ playwright }, use) {
     const browser = await playwright.chromium.launch(compilingNothing);
     await use(await browser.newContext());
@@ -36,12 +40,12 @@ const test = base.extend<{ month: Month }>({
 });
 
 test('a wall holds on to nothing of what has gone by', async ({ context, month }, testInfo) => {
-  // Some 30,000 frames, on a machine that may be busy.
+  // The test processes about 30,000 frames.
   const complaints = collectComplaints(context, true);
   const begunMs = month.nowMs();
   const wall = await openMonth(context, month, '/wall?rotate=5m');
 
-  /** The least of what is held at the end of each of these hours: a board says more at one time than at another. */
+  /** Returns the minimum of the samples at these hours, because memory use varies with the wall's content. */
   const leastOf = async (hours: readonly number[]): Promise<Memory> => {
     const all: Memory[] = [];
     for (const hour of hours) {
@@ -65,7 +69,7 @@ test('a wall holds on to nothing of what has gone by', async ({ context, month }
   const { frames, streams, restarts, changes } = month.counts;
   const description = JSON.stringify({ early, late, ...month.counts });
   testInfo.annotations.push({ type: 'held', description });
-  // There was something to hold on to.
+  // Check that there was enough activity to expose a leak.
   expect(frames - before.frames).toBeGreaterThan(14_000);
   expect(streams - before.streams).toBeGreaterThan(50);
   expect(changes - before.changes).toBeGreaterThan(200);

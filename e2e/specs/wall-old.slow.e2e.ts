@@ -40,7 +40,7 @@ test.describe('a proxy that goes away', () => {
       await expect(verdict.locator('time')).toBeVisible();
       await expectWellFitted(page, screen, `fresh, ${screen.width} wide`);
     }
-    // What comes after the page could not be had once the proxy is away.
+    // Let the lazy chunks load before stopping the proxy.
     await keyboard.arrived();
     await boards.close();
     await page.clock.fastForward('30:00:00');
@@ -79,7 +79,7 @@ test.describe('a proxy that goes away', () => {
       await page.goto(`${boards.url}/wall?shift=off`);
       await expect(title).toContainText('node-3 has been offline');
       await expect(page.locator('.tone-online').first()).toBeVisible();
-      // What comes after the page could not be had once the proxy is away.
+      // Let the lazy chunks load before stopping the proxy.
       await keyboard.arrived();
       await boards.close();
       await page.clock.fastForward('30:00');
@@ -88,7 +88,7 @@ test.describe('a proxy that goes away', () => {
       for (const screen of SCREENS) {
         await resizeWall(page, screen);
         await expectWhole(page, screen, `old, ${screen.width} wide`);
-        // Whoever was well is like all others whom nobody sees; the form of who was not is without its colour.
+        // Members that were healthy share one icon. The others keep their icon's shape but lose its color.
         const drawn = (name: string) =>
           tiles
             .nth(Number(name.slice(5)) - 1)

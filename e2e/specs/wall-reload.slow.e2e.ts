@@ -19,7 +19,7 @@ import { withoutRendering } from '../fixtures/without-rendering.ts';
 
 test.use(WALL_FAULTS);
 
-/** Which build of the page the proxy serves. */
+/** Returns the build ID that the proxy reports. */
 const buildOf = (page: Page) =>
   page.evaluate<string>(`new Promise((resolve) => {
     const source = new EventSource('/api/stream');
@@ -31,7 +31,7 @@ test.describe('a newer build', () => {
     const { title } = wallOf(page);
     await page.goto(`${relay.url}/wall`);
     await expect(title).toHaveText(WELL);
-    // What comes later than the board has to be there: nothing can be fetched while the proxy is away.
+    // Let the lazy chunks load before stopping the proxy.
     await awaitKeyboard(page);
     await mark(page);
     const build = await buildOf(page);
@@ -61,7 +61,7 @@ test.describe('a newer build', () => {
     await expect(page.locator('main[data-stale]')).toBeVisible();
     await rollcall.start();
     await expect(page.locator('main[data-stale]')).toHaveCount(0);
-    // It lives on with the frames of the newer one, for as long as it can read them.
+    // The old page keeps running as long as it can parse the new build's frames.
     const seen = await recordText(age);
     await expect.poll(async () => (await seen()).length).toBeGreaterThan(5);
     expect(await isMarked(page)).toBe(true);
@@ -72,7 +72,6 @@ test.describe('a newer build', () => {
   });
 });
 
-/** Of three members, or of five. */
 const ALL_WELL = /^All \d members are online and reachable\.$/;
 
 test.describe('a newer build, with several clusters', () => {
@@ -91,12 +90,12 @@ test.describe('a newer build, with several clusters', () => {
     await expect(title).toHaveText(ALL_WELL);
     await awaitKeyboard(page);
     await mark(page);
-    // A change of a cluster of which there is no board in this moment.
+    // Cause an outage in a cluster that is not currently shown.
     const shown = (await current.textContent()) ?? '';
     const build = await buildOf(page);
     await clusters.get(shown === 'beta' ? 'gamma' : 'beta')?.control.kill('node-3');
     await expect(title).toContainText('node-3 has been offline');
-    // Not before: a stream that begins anew while all is calm would bring it at once.
+    // Change the build only after the outage starts. Otherwise a reconnect would reload the page immediately.
     relay.rewrite({ from: build, to: build.replaceAll(/./g, 'f') });
     await rollcall.kill();
     await expect(page.locator('main[data-stale]')).toBeVisible();
@@ -104,13 +103,14 @@ test.describe('a newer build, with several clusters', () => {
     await expect(page.locator('main[data-stale]')).toHaveCount(0);
     await clusters.get(shown === 'beta' ? 'gamma' : 'beta')?.control.start('node-3');
     await expect(title).toHaveText(ALL_WELL);
-    // The one is over, and the others have their turns again.
+    // Rotation resumes after the outage.
     for (let turn = 0; turn < 2; turn += 1) {
       const name = (await current.textContent()) ?? '';
       await expect(current).not.toHaveText(name);
     }
     expect(await isMarked(page)).toBe(true);
-    // Nothing is loaded from a proxy that is away: a browser's own error page would stay for ever.
+    // The page must not reload while the proxy is down, because the browser's error page would stay on
+    // screen.
     await rollcall.kill();
     await expect(page.locator('main[data-stale]')).toBeVisible();
     const seen = await recordText(age);
@@ -129,16 +129,16 @@ test('an address without a cluster is tried again for ever, until there is one',
   const { title } = wallOf(page);
   await page.clock.install();
   await page.goto(`${relay.url}/wall/later`);
-  await expect(title).toHaveText('There is no such cluster');
+  await expect(title).toHaveText('Cluster not found');
   await mark(page);
   await page.clock.fastForward(21_000);
   await expectReplaced(page);
-  await expect(title).toHaveText('There is no such cluster');
-  // Not while the proxy is away: the browser's own error page knows no way back.
+  await expect(title).toHaveText('Cluster not found');
+  // The page must not reload while the proxy is down, because the browser's error page would stay on screen.
   await mark(page);
   await rollcall.kill();
   await page.clock.fastForward(60_000);
-  await expect(title).toHaveText('There is no such cluster');
+  await expect(title).toHaveText('Cluster not found');
   expect(await isMarked(page)).toBe(true);
   const clusters = await startClusters({ later: { members: 3, speed: 10 } });
   const seat = await makeProxySeat();
@@ -173,9 +173,9 @@ test('a cluster that was taken out of the settings is said to be none, on pages 
       await expect(page.getByText('cannot reach Rollcall').first()).toBeVisible();
       await page.clock.fastForward(60_000);
     }
-    await expect(board.getByRole('heading', { name: 'There is no such cluster' })).toBeVisible();
+    await expect(board.getByRole('heading', { name: 'Cluster not found' })).toBeVisible();
     await expect(board.getByRole('link', { name: 'later' })).toBeVisible();
-    await expect(wallOf(wall).title).toHaveText('There is no such cluster');
+    await expect(wallOf(wall).title).toHaveText('Cluster not found');
   } finally {
     await seat.close();
     await closeClusters(clusters);

@@ -18,13 +18,13 @@ const PHONE = { width: 390, height: 844 };
 const pictureOf = (page: Page) => page.locator('[data-shifted]');
 const dimOf = (page: Page) => page.locator('[data-dimmed]');
 
-/** `HH:MM` in UTC, so many minutes from now. */
+/** Returns the UTC time `minutes` from now as `HH:MM`. */
 const clockIn = (minutes: number): string =>
   new Date(Date.now() + minutes * 60_000).toISOString().slice(11, 16);
 
 fullBrowserTest('the screen is kept awake', async ({ page }) => {
   await checkedStep(page, 'and again when the browser took that back', async () => {
-    // What the page asks of the real browser, and what it gets.
+    // Record the wake locks that the browser grants.
     await page.addInitScript(`{
       const request = navigator.wakeLock.request.bind(navigator.wakeLock);
       window.wakeLocks = [];
@@ -39,7 +39,7 @@ fullBrowserTest('the screen is kept awake', async ({ page }) => {
     await expect.poll(held).toEqual([true]);
     await page.evaluate('wakeLocks[0].release()');
     await expect.poll(held).toEqual([false, true]);
-    // Where somebody works, the screen is theirs.
+    // Other pages do not request a wake lock.
     await page.goto('/');
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await expect.poll(held).toEqual([]);
@@ -73,7 +73,7 @@ fullBrowserTest('f fills the screen, and gives it back; elsewhere it is a letter
   await page.keyboard.press('f');
   await expect.poll(full).toBe(false);
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toContainText('Full screen, and back');
+  await expect(page.getByRole('dialog')).toContainText('Toggle full screen');
   await page.goto('/');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   await page.keyboard.press('f');
@@ -99,7 +99,7 @@ test('the cursor shows only while it is moved; the picture moves, and nothing of
   await expect(pictureOf(page)).toHaveCSS('transform', `matrix(1, 0, 0, 1, ${x}, ${y})`);
   for (const screen of SCREENS) {
     await resizeWall(page, screen);
-    // Between them these two reach every edge.
+    // These two offsets cover all four edges.
     for (const corner of ['-4px, -4px', '4px, 4px']) {
       await pictureOf(page).evaluate((picture: { style: { transform: string } }, to) => {
         picture.style.transform = `translate(${to})`;
@@ -113,7 +113,7 @@ test('the cursor shows only while it is moved; the picture moves, and nothing of
   await expect(pictureOf(page)).toHaveAttribute('data-shifted', '0 0');
 });
 
-/** Text of which a part is beyond the edge of the window. */
+/** Returns the texts that extend beyond the viewport. */
 const textsOutside = (page: Page): Promise<string[]> =>
   page.evaluate(`(() => {
     const walker = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
@@ -131,7 +131,7 @@ const textsOutside = (page: Page): Promise<string[]> =>
   })()`);
 
 test.describe('night', () => {
-  // Where a machine is so busy that a roll call has to wait, that is a change, and no wall is dimmed after one.
+  // On a busy machine, a late poll would count as a change and prevent dimming. A long interval avoids that.
   test.use({ beatMs: 5000 });
 
   test('takes most of the light, but not by day, and only until something happens', async ({ page, sim }) => {
@@ -147,7 +147,7 @@ test.describe('night', () => {
     expect(box).not.toBeNull();
     expect((box?.x ?? 1) <= 0 && (box?.y ?? 1) <= 0).toBe(true);
     expect((box?.width ?? 0) >= width && (box?.height ?? 0) >= height).toBe(true);
-    // Large letters need 3:1 (WCAG 1.4.3), and there are no others.
+    // All wall text is large, so it needs a 3:1 contrast ratio (WCAG 1.4.3).
     expect(await contrastUnder(page, '--color-soft')).toBeGreaterThan(3);
     await sim.control.evacuate('node-3');
     await expect(wallOf(page).changes).toContainText('Evacuated');
@@ -155,7 +155,7 @@ test.describe('night', () => {
   });
 });
 
-/** Of text in a colour on the page, below what takes the light: both as the screen shows them. */
+/** Returns the contrast ratio between a text color and the page background under the dimming overlay. */
 const contrastUnder = (page: Page, colour: string): Promise<number> =>
   page.evaluate(`(() => {
     const canvas = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true });
@@ -177,7 +177,7 @@ const contrastUnder = (page: Page, colour: string): Promise<number> =>
 test.describe('instead of a board', () => {
   test.use({ failedRequestsExpected: true });
 
-  /** All of it is on the screen, in letters that can be read from five metres. */
+  /** Checks that all text fits on the screen and is readable from 5 meters. */
   async function expectReadable(page: Page): Promise<void> {
     const main = page.getByRole('main');
     for (const screen of [...SCREENS, PHONE]) {
@@ -193,8 +193,8 @@ test.describe('instead of a board', () => {
 
   test('a cluster that there is none of is said from afar, with those that there are', async ({ page }) => {
     await page.goto('/wall/nope?theme=light&show=none&shift=off');
-    await expect(wallOf(page).title).toHaveText('There is no such cluster');
-    await expect(page.getByRole('main')).toContainText('tries again by itself');
+    await expect(wallOf(page).title).toHaveText('Cluster not found');
+    await expect(page.getByRole('main')).toContainText('Retrying automatically');
     const link = page.getByRole('list', { name: 'Walls' }).getByRole('link', { name: 'prod' });
     await expect(link).toBeVisible();
     await expectReadable(page);
@@ -212,7 +212,7 @@ test.describe('instead of a board', () => {
     await page.goto('/wall/prod?shift=off');
     await expect(wallOf(page).title).toHaveText('This page could not be loaded');
     await expect(page.getByRole('main')).toContainText('HTTP status 500');
-    await expect(page.getByRole('main')).toContainText('tries again by itself');
+    await expect(page.getByRole('main')).toContainText('Retrying automatically');
     await expect(page.getByRole('button')).toHaveCount(0);
     await expectReadable(page);
     await expectAccessible(page, 'an error of the proxy');
@@ -220,12 +220,12 @@ test.describe('instead of a board', () => {
 });
 
 test('settings that cannot be read are named on the board, which goes on without them', async ({ page }) => {
-  const problems = page.getByRole('alert', { name: 'Settings that are not valid' });
+  const problems = page.getByRole('alert', { name: 'Invalid settings' });
   await page.goto(`/wall?rotate=30x&scale=9&theme=${encodeURIComponent('<b>'.repeat(50))}`);
   await expect(wallOf(page).title).toHaveText(/online and reachable/);
   await expect(problems.getByRole('listitem')).toHaveCount(3);
-  await expect(problems).toContainText('rotate=30x is not valid: give a time from 5s to 1h, such as 30s.');
-  await expect(problems).toContainText('scale=9 is not valid: give a number from 0.5 to 3, such as 1.2.');
+  await expect(problems).toContainText('rotate=30x is not valid: use a duration from 5s to 1h, such as 30s.');
+  await expect(problems).toContainText('scale=9 is not valid: use a number from 0.5 to 3, such as 1.2.');
   await page.setViewportSize({ width: 1920, height: 1080 });
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   const html = page.locator('html');
@@ -233,13 +233,11 @@ test('settings that cannot be read are named on the board, which goes on without
     (e: { scrollHeight: number; clientHeight: number }) => e.scrollHeight - e.clientHeight,
   );
   expect(over).toBe(0);
-  // They take room from the board, and nothing from its letters; nothing of them is lost, either.
+  // The warnings take space from the wall, but must not shrink its text or be truncated.
   for (const path of ['/wall', '/wall/prod']) {
     await page.goto(`${path}?shift=off&rotate=3&zone=Mars/Phobos&night=7&scal=2&foo=bar&at=live`);
     await expect(problems.getByRole('listitem')).toHaveCount(5);
-    await expect(problems).toContainText(
-      'scal=2 is not valid: there is no such setting, but there is scale.',
-    );
+    await expect(problems).toContainText('scal=2 is not valid: unknown setting, try scale.');
     await expect(problems).toContainText('and 1 more');
     for (const screen of [...SCREENS, PHONE]) {
       await resizeWall(page, screen);

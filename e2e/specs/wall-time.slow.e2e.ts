@@ -15,7 +15,7 @@ test.describe('time', () => {
     const { title, age, drain } = wallOf(page);
     await page.goto('/wall');
     await expect(title).toHaveText(WELL);
-    // Of a list that came in time; on a busy machine not every one does.
+    // Wait for a member list that arrives on time. Some are late on a busy machine.
     const fullForMs = () =>
       drain.evaluate((bar: { style: { animationDelay: string } }) =>
         Number.parseFloat(bar.style.animationDelay),
@@ -26,14 +26,14 @@ test.describe('time', () => {
     const pid = await rendererOf(browser, page);
     process.kill(pid, 'SIGSTOP');
     try {
-      // As long as the machine sleeps, nothing can be waited for but time.
+      // The renderer is suspended, so there is no condition to wait for.
       await new Promise((resolve) => setTimeout(resolve, 4 * BEAT_MS));
     } finally {
       process.kill(pid, 'SIGCONT');
     }
     await expect(age).toContainText(/^live · \d s old/);
     await expect(title).toHaveText(WELL);
-    // Never was anything called live that was older than three beats.
+    // Data older than three poll intervals must never be labeled live.
     for (const text of await seen()) expect(text).not.toMatch(/^live · (?:[4-9]|\d\d+) s old/);
   });
 
@@ -42,7 +42,7 @@ test.describe('time', () => {
       window.titles = [];
       new MutationObserver(() => window.titles.push(document.title)).observe(document, { subtree: true, childList: true, characterData: true });
     }`);
-    // Long enough for a title of its own.
+    // Delay the stream so that the page sets a title before it connects.
     await page.route('**/api/stream**', async (route) => {
       await new Promise((resolve) => setTimeout(resolve, 1500));
       await route.continue();
@@ -68,7 +68,7 @@ test.describe('time', () => {
       await page.clock.setSystemTime(set);
       await expect(age).toContainText(/^live · \d s old/);
       await expect(title).toHaveText(WELL);
-      // The clock on the wall is the proxy's.
+      // The wall shows the proxy's time.
       await expect
         .poll(async () => Math.abs(Date.parse((await clock.getAttribute('datetime')) ?? '') - Date.now()))
         .toBeLessThan(4000);
@@ -77,7 +77,7 @@ test.describe('time', () => {
 });
 
 test.describe('a proxy whose clock is wrong', () => {
-  /** ms, off the time that is right. */
+  /** Clock offsets in ms. */
   const WRONG = { ahead: 5 * 3_600_000, behind: -29 * 3_600_000 };
 
   test('is believed in what is old, and set back is not taken for news', async ({
@@ -103,12 +103,12 @@ test.describe('a proxy whose clock is wrong', () => {
     await page.goto('/wall');
     await expect(title).toHaveText(WELL);
     await expectClock(WRONG.ahead);
-    // Somebody sets it while the page looks.
+    // Change the proxy's clock while the page is open.
     await setClock(WRONG.behind);
     await expectClock(WRONG.behind);
     await expect(age).toContainText(/^live · \d s old/);
     await expect(title).toHaveText(WELL);
-    // And once more, just when the cluster hangs: what it said last grows old all the same.
+    // Set the clock back again just as the cluster hangs. The data must still become stale.
     for (const { name } of await sim.control.members()) await sim.control.freeze(name);
     await setClock(2 * WRONG.behind);
     await expect(page.locator('main[data-stale]')).toBeVisible();
@@ -117,13 +117,13 @@ test.describe('a proxy whose clock is wrong', () => {
   });
 });
 
-/** The process that draws a page. */
+/** Returns the PID of the page's renderer process. */
 async function rendererOf(browser: Browser, page: Page): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const renderers = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
   await session.detach();
-  // The one that has been busy last, of those which this browser has.
+  // Keep the page busy, then pick the renderer that used the most CPU time.
   await page.evaluate('for (const end = Date.now() + 300; Date.now() < end; );');
   const again = await browser.newBrowserCDPSession();
   const { processInfo: later } = await again.send('SystemInfo.getProcessInfo');

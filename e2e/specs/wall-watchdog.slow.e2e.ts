@@ -16,7 +16,9 @@ import { withoutRendering } from '../fixtures/without-rendering.ts';
 
 test.use(WALL_FAULTS);
 
-/** Has no script of the page run for so long, and gives what was on the screen at the beginning and at the end of that: PNGs in base64. */
+/**
+ * Blocks the page's main thread for `forMs` and returns the first and last screencast frames as base64 PNGs.
+ */
 async function filmHanging(page: Page, forMs: number): Promise<{ first: string; last: string }> {
   const session = await page.context().newCDPSession(page);
   const pictures: string[] = [];
@@ -31,7 +33,7 @@ async function filmHanging(page: Page, forMs: number): Promise<{ first: string; 
   let hangs = true;
   void hanging.finally(() => (hangs = false));
   let seen: string[] = [];
-  // What comes after the end was made by a page that lives again.
+  // Ignore frames that arrive after the main thread resumes.
   await expect(() => {
     if (hangs) seen = [...pictures];
     expect(hangs).toBe(false);
@@ -45,7 +47,9 @@ async function filmHanging(page: Page, forMs: number): Promise<{ first: string; 
 
 type Box = { x: number; y: number; width: number; height: number };
 
-/** Of the lightest pixel in a place of a picture, 0 to 255. `page`: any, to look at it with. */
+/**
+ * Returns the highest color channel value (0 to 255) in an area of a PNG. `page` is only used to decode it.
+ */
 const brightest = (page: Page, png: string, { x, y, width, height }: Box) =>
   page.evaluate<number>(`(async () => {
     const bytes = Uint8Array.from(atob('${png}'), (letter) => letter.charCodeAt(0));
@@ -63,7 +67,7 @@ test.describe('the watchdog', () => {
     await expect(wallOf(page).title).toHaveText(WELL);
     await expect(wallOf(page).age).toContainText(/^live/);
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
-    // From here on no timer of the page fires: it is as dead as a tab can be that still draws.
+    // Stop all timers to simulate a tab that still paints but runs no scripts.
     await page.clock.pauseAt(new Date(Date.now() + 60_000));
     await expect(coverOf(page)).toHaveCSS('opacity', '1');
     await expect(coverOf(page)).toContainText(/No fresh data since \d\d:\d\d:\d\d UTC/);
@@ -84,7 +88,7 @@ test.describe('the watchdog', () => {
     expect(await brightest(page, first, board)).toBeGreaterThan(200);
     expect(await brightest(page, last, board)).toBeLessThan(100);
     expect(await brightest(page, last, note)).toBeGreaterThan(200);
-    // It comes back by itself.
+    // The page recovers automatically.
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
     await expect(title).toHaveText(WELL);
   });
@@ -100,7 +104,7 @@ test.describe('the watchdog', () => {
     await expect(title).toHaveText(WELL);
     await expect(wallOf(page).age).toContainText(/^live/);
     await mark(page);
-    // Whatever it may be that breaks: the next drawing does not succeed.
+    // Make the next render throw.
     await page.evaluate(
       'Array.prototype.flatMap = Array.prototype.toSorted = () => { throw new Error("broken") }',
     );
@@ -118,7 +122,7 @@ test.describe('the watchdog', () => {
     rollcall,
   }) => {
     const page = await visitor(browser);
-    // The list comes; what the stream says cannot be read, so that no board follows.
+    // The cluster list loads, but the stream frames are invalid, so the wall never gets member data.
     relay.rewrite(UNREADABLE);
     await withoutRendering(page);
     await page.clock.install();

@@ -19,7 +19,7 @@ const brokenRow = (count: number, broken: readonly number[], prefix = 'node-', f
     return broken.includes(number) ? offline(name, forMs) : online(name);
   });
 
-/** Where the letters of a text begin. */
+/** Returns the x coordinate of the text's left edge. */
 const inkLeft = (text: Locator): Promise<number> =>
   text.evaluate(
     (element: {
@@ -36,7 +36,7 @@ const inkLeft = (text: Locator): Promise<number> =>
     },
   );
 
-/** How many are spoken for by the words about those there is no room for. */
+/** Parses the count from "and N more" or "+N". */
 const restIn = (words: string): number => Number(/(?:and |\+)(\d+)( more|$)/.exec(words)?.[1] ?? 0);
 
 test('names from right to left turn round neither a sentence nor a list', async ({ page, serve }) => {
@@ -51,12 +51,12 @@ test('names from right to left turn round neither a sentence nor a list', async 
   for (const sentence of [title, panel]) {
     await expect(sentence).toContainText(`${HEBREW.join(' and ')} have been offline for 4 min.`);
     await expect(sentence.locator('bdi')).toHaveText(HEBREW);
-    // The line may still move while the page settles, between one look and the next.
+    // Retry, because the layout can shift between the two measurements.
     await expect(async () => {
       expect(await inkLeft(sentence.locator('bdi').first())).toBeCloseTo(await inkLeft(sentence), 0);
     }).toPass();
   }
-  // Both of a line: the first is before the second.
+  // Both names are on one line, in left-to-right order.
   const [first, second] = [title.locator('bdi').first(), title.locator('bdi').last()];
   expect(await inkLeft(first)).toBeLessThan(await inkLeft(second));
 
@@ -92,7 +92,7 @@ test('whoever is in trouble is named or counted, however large the letters', asy
 const LONG = 'kubernetes-production-frankfurt-';
 const ENDS = ['alpha', 'beta', 'gamma', 'delta'];
 
-/** All of them but those that are counted, each told apart by how its name ends. */
+/** Checks that every cluster is either counted in `rest` or shown with the distinct end of its name. */
 async function expectToldApart(names: readonly string[], rest: number, state: string): Promise<void> {
   expect(names.length + rest, `${state}: ${names.join(' | ')}`).toBe(ENDS.length);
   for (const name of names) {
@@ -113,7 +113,7 @@ test('clusters with long names are told apart, and counted where there is no roo
   const others = page.getByRole('complementary', { name: 'Other clusters' });
   const strip = page.getByRole('list', { name: 'Clusters' });
   for (const scale of [1, 3]) {
-    // Nobody reads a telephone from fifteen metres.
+    // Skip the phone at scale 3, which is meant for a viewing distance of 15 meters.
     const screens = scale === 1 ? [...SCREENS, PHONE] : SCREENS;
     await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
     await expect(others).toBeVisible();
@@ -126,7 +126,7 @@ test('clusters with long names are told apart, and counted where there is no roo
       const names = await others.getByRole('heading').allInnerTexts();
       expect(names.length, state).toBeGreaterThan(0);
       const last = await others.getByRole('listitem').last().innerText();
-      // The worst has the board.
+      // The cluster with the worst status is in the main area.
       await expectToldApart([`${LONG}alpha`, ...names], restIn(last), state);
     }
     await page.goto(`${boards.url}/wall?shift=off&rotate=5m&scale=${scale}`);

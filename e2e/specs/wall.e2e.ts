@@ -8,7 +8,7 @@ test('tells what changed, what may still be lost, the time, and how old it is', 
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await expect(page.getByRole('banner')).toHaveCount(0);
   await expect(page.locator('a, button, input, select, [tabindex]')).toHaveCount(0);
-  await expect(changes).toContainText('Nothing has changed so far.');
+  await expect(changes).toContainText('No changes yet.');
   await expect(database).toContainText('can lose 1 more');
   await expect(clock).toContainText(/^\d\d:\d\d:\d\d.*\d{4} · UTC$/);
   await expect(age).toContainText(/live · \d s old/);
@@ -20,19 +20,19 @@ test('tells what changed, what may still be lost, the time, and how old it is', 
   );
   await sim.control.kill('node-2');
   await expect(title).toContainText('node-2 has');
-  await expect(database).toContainText("can't lose any");
+  await expect(database).toContainText('none to spare');
   expect(await changes.getByRole('listitem').count()).toBe(3);
 });
 
 test('shows a way back to whoever moves a mouse', async ({ board, page }) => {
   await page.goto('/wall/prod');
   await expect(wallOf(page).age).toContainText('live');
-  const back = page.getByRole('link', { name: 'Leave the wall' });
+  const back = page.getByRole('link', { name: 'Exit wall' });
   await page.mouse.move(100, 100);
   await expect(back).toBeVisible();
   await expectAccessible(page, 'with a way back');
   await expect(back).toBeHidden();
-  // Nobody is slower than a busy machine: it may be gone again before it is pressed.
+  // Retry, because on a busy machine the link can disappear before the click.
   await expect(async () => {
     await page.mouse.move(200, 200);
     await page.mouse.move(300, 300);
@@ -58,6 +58,6 @@ test.describe('an unknown cluster', () => {
 
   test('is said to be none', async ({ page }) => {
     await page.goto('/wall/nosuch');
-    await expect(wallOf(page).title).toHaveText('There is no such cluster');
+    await expect(wallOf(page).title).toHaveText('Cluster not found');
   });
 });

@@ -8,7 +8,7 @@ import {
   test,
 } from '../fixtures.ts';
 
-/** A page of a time in which nothing had been recorded, which needs no cluster to have a past. */
+/** A time before recording started, so the tests need no history. */
 const AT = 'at=2026-07-01T12:00:00Z';
 
 test('any zone is found by a city in it, and is kept for every page', async ({ board }) => {
@@ -35,7 +35,7 @@ test('any zone is found by a city in it, and is kept for every page', async ({ b
   await pressAll(page, 'g z');
   await expect(dialog.getByRole('combobox')).toBeFocused();
   await page.keyboard.type('nowhere');
-  await expect(dialog).toContainText('No such time zone.');
+  await expect(dialog).toContainText('No matching time zone.');
   await page.keyboard.press('Escape');
   await header.getByRole('button', { name: 'UTC' }).click();
   await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText('UTC');
@@ -49,18 +49,18 @@ test('an address names the zone of all times', { tag: '@slow' }, async ({ board,
 
   await checkedStep(page, 'a typed time is one of the zone, also where its clocks were changed', async () => {
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
-    const band = page.getByRole('region', { name: 'Time shown' });
+    const band = page.getByRole('region', { name: 'Selected time' });
     const field = band.getByRole('textbox', { name: 'Go to time, in CEST' });
     await expect(field).toHaveValue('2026-07-01 14:00:00');
 
     await field.fill('2026-03-29 02:30');
     await field.press('Enter');
-    await expect(band.getByRole('status')).toHaveText(/That time does not exist in Berlin/);
+    await expect(band.getByRole('status')).toHaveText(/This time does not exist in Berlin/);
     await expect(field).toHaveAttribute('aria-invalid', 'true');
 
     await field.fill('2026-10-25 02:30');
     await field.press('Enter');
-    await expect(band.getByRole('status')).toContainText('That time occurred twice in Berlin. Which one?');
+    await expect(band.getByRole('status')).toContainText('This time occurred twice in Berlin. Select one:');
     await expectAccessible(page, 'a time that came twice');
     await band.getByRole('button', { name: '25 Oct 2026, 02:30:00 CET' }).click();
     await expect(page).toHaveURL(/at=2026-10-25T01%3A30%3A00Z/);
@@ -74,14 +74,14 @@ test('an address names the zone of all times', { tag: '@slow' }, async ({ board,
 
     await field.fill('soon');
     await field.press('Enter');
-    await expect(band.getByRole('status')).toHaveText(/Write it like 2026-11-20 03:12:07/);
+    await expect(band.getByRole('status')).toHaveText(/Use the format 2026-11-20 03:12:07/);
     await field.fill('2199-01-01');
     await field.press('Enter');
-    await expect(band.getByRole('status')).toHaveText('That is in the future.');
+    await expect(band.getByRole('status')).toHaveText('This time is in the future.');
   });
 
   await checkedStep(page, 'summer and winter have their own offsets', async () => {
-    const band = page.getByRole('region', { name: 'Time shown' });
+    const band = page.getByRole('region', { name: 'Selected time' });
     await page.goto(`/clusters/prod?zone=Europe/Berlin&${AT}`);
     await expect(band).toContainText('Viewing 1 Jul 2026, 14:00:00 CEST');
     await expect(page).toHaveTitle(/^1 Jul 2026, 14:00:00 CEST · /);
@@ -96,7 +96,7 @@ test('fits a phone, in any zone', { tag: '@slow' }, async ({ newVisitor }) => {
   const { page } = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true });
   for (const zone of ['utc', 'America/Argentina/ComodRivadavia', 'Asia/Kolkata']) {
     await page.goto(`/clusters/prod?zone=${zone}&${AT}`);
-    await expect(page.getByRole('region', { name: 'Time shown' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
     await expectNoSidewaysScroll(page, zone);
   }
 });
