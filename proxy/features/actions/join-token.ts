@@ -1,4 +1,4 @@
-/** What a new member joins with: the text that `lxc cluster add` prints, and which of them are still open. */
+/** Builds join tokens in the format that `lxc cluster add` prints, and lists the valid ones. */
 import { z } from 'zod';
 import { instant } from '../../lxd/read/read.ts';
 import type { JoinTokens } from '../../wire/action.ts';
@@ -11,7 +11,10 @@ const Joining = z.object({
   expiresAt: z.string().optional(),
 });
 
-/** `metadata`: of the operation by which it was made. Null: it has no token. */
+/**
+ * Builds the token from the metadata of the operation that created it. Returns null if the metadata contains
+ * no token.
+ */
 export function joinTokenOf(metadata: unknown): string | null {
   const joining = Joining.safeParse(metadata);
   if (!joining.success) return null;
@@ -21,7 +24,10 @@ export function joinTokenOf(metadata: unknown): string | null {
 
 const FINAL = 200;
 
-/** `GET /1.0/operations?recursion=1`: a token is an operation until it is used, cancelled or too old. */
+/**
+ * Parses `GET /1.0/operations?recursion=1`. A token is a running operation until it is used, is canceled or
+ * expires.
+ */
 export const JoinTokensAnswer = z
   .record(
     z.string(),

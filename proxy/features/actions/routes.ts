@@ -25,7 +25,7 @@ import { assessAction, refusedPreview } from './preview/preview.ts';
 
 export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: Access; now(): number };
 
-/** Room for the names of 100 instances, and for the settings of a member. */
+/** Large enough for 100 instance names or a member's configuration. */
 const BODY_LIMIT = 128 * 1024;
 /** A start request also carries `acceptedRisks`, with a few entries per instance. */
 const START_BODY_LIMIT = 2 * 1024 * 1024;
@@ -155,18 +155,18 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
   );
 }
 
-/** Why somebody can't act in a cluster, and what to do about it; null: they can. */
+/** Returns why the user cannot start actions in the cluster and how to fix it, or null if they can. */
 function refusalFor({ role, by }: Viewer, cluster: Cluster): string | null {
-  if (role !== 'operator') return 'Actions are for operators, and your role is viewer.';
+  if (role !== 'operator') return 'Actions require the operator role, and your role is viewer.';
   const actor = cluster.actor();
   if (actor === null)
-    return 'Actions are off for this cluster. To allow them: rollcall enroll --actions TOKEN --name NAME (docs/actions.md).';
+    return 'Actions are disabled for this cluster. To enable them, run rollcall enroll --actions TOKEN --name NAME (docs/actions.md).';
   if (by === 'open' && !actor.withoutLogIn)
-    return 'Actions need a log-in: set access in rollcall.yaml, or withoutLogIn for this machine alone (docs/actions.md).';
+    return 'Actions require a login. Set access in rollcall.yaml, or set withoutLogIn for local use only (docs/actions.md).';
   return null;
 }
 
 const unreachable = ({ message }: Failure): ApiError =>
-  apiError('cluster-unreachable', `The cluster can't be asked: ${message}`, 'Try again.');
+  apiError('cluster-unreachable', `The request to the cluster failed: ${message}`, 'Try again.');
 
 const notOffered = (refusal: string): ApiError => apiError('actions-refused', refusal);

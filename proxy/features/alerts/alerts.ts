@@ -1,4 +1,7 @@
-/** Tells whom the settings name what is wrong with the clusters, and when it is over. What has to outlast a crash is in the store first. */
+/**
+ * Notifies the configured channels when a problem starts and when it resolves. Alerts and pending messages
+ * are stored before delivery, so they survive a crash.
+ */
 import { randomUUID } from 'node:crypto';
 import type { FastifyBaseLogger } from 'fastify';
 import * as z from 'zod/mini';
@@ -24,11 +27,10 @@ import { type Send, call } from './send.ts';
 export type Alerts = {
   state(): AlertsAnswer;
   silence(draft: SilenceDraft, by: string | null): Silence;
-  /** Ends it now. */
   unsilence(silence: Silence): void;
-  /** Tells all receivers, or one, that this is a test, and gives what became of that. */
+  /** Sends a test message to one channel, or to all if `channel` is null, and returns the results. */
   test(channel: string | null): Promise<AlertsTested>;
-  /** Others may have kept something. */
+  /** Reloads the records that other proxies may have written. */
   refresh(): Promise<void>;
   stop(): void;
 };
@@ -39,19 +41,19 @@ export type AlertsDeps = {
   settings: AlertSettings;
   clusters: { all(): readonly Seen[] };
   store: Pick<HistoryStore, 'records' | 'putRecords'>;
-  /** Where browsers find us; null: messages have no link. */
+  /** The base URL for links in messages. If null, messages have no link. */
   publicUrl: string | null;
   send: Send;
   log: Pick<FastifyBaseLogger, 'error' | 'warn'>;
   now(): number;
-  /** False: another Rollcall looks and tells, and this one shows what that has kept. */
+  /** False if another proxy evaluates and sends alerts, and this one only serves the stored state. */
   looks?: boolean;
-  /** How often it is looked, and the first pause after what was not taken, ms. */
+  /** The interval between checks of the clusters. */
   everyMs?: number;
   pauseMs?: number;
 };
 
-/** For so long, and so many, are there to be read after they are over. */
+/** Resolved alerts are retained up to this age and count. */
 const KEPT_MS = 30 * DAY_MS;
 const MOST_OVER = 200;
 
@@ -66,7 +68,7 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
   if (!found.ok)
     log.error(
       { reason: found.error.message },
-      'alerts of before could not be read: what goes on is told anew',
+      'failed to load stored alerts: ongoing alerts will be sent again',
     );
   let before = found.ok ? found.value : [];
   const read = <T>(wanted: string, schema: z.ZodMiniType<T>): T[] =>
@@ -80,10 +82,7 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
   const keep = async (records: readonly KeptRecord[]): Promise<void> => {
     const kept = await store.putRecords(records, now());
     if (!kept.ok)
-      log.error(
-        { reason: kept.error.message },
-        'alerts could not be kept: after a crash they may be missing',
-      );
+      log.error({ reason: kept.error.message }, 'failed to store alerts: they may be lost in a crash');
   };
   const waiting = (channel: string, message: AlertMessage, untilMs: number | null): KeptRecord => ({
     kind: 'message',
@@ -92,7 +91,7 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
     untilMs,
     body: { channel, message },
   });
-  /** Whatever is sent was kept before. */
+  /** Stores the messages, then queues them for delivery. */
   const tell = async (
     messages: readonly AlertMessage[],
     to: readonly Channel[],
@@ -111,13 +110,13 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
     pauseMs,
     onDone: (channel, message) => void keep([waiting(channel, message, now())]),
     onStuck(channel, oldest, reason) {
-      log.error({ channel, reason }, 'alerts do not reach a receiver');
+      log.error({ channel, reason }, 'alerts cannot be delivered to a channel');
       const others = channels.filter(({ name }) => name !== channel);
       void tell([stuckMessage(oldest, channel, reason, now())], others);
     },
   });
 
-  /** Takes up what became of alerts, and gives how that is kept. */
+  /** Applies the changed alerts in memory and returns the records to store. */
   const remember = (changed: readonly KeptAlert[]): KeptRecord[] => {
     const others = alerts.filter(({ id }) => changed.every((each) => each.id !== id));
     const over = others.filter(({ endedAtMs }) => endedAtMs !== null).slice(-MOST_OVER);
@@ -130,7 +129,10 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
       body,
     }));
   };
-  /** Of a cluster that the settings no longer name nothing will be known any more. */
+  /**
+   * Closes the open alerts of clusters that were removed from the configuration, since they can never
+   * resolve.
+   */
   const forgetGone = (keys: readonly string[]): void => {
     const gone = alerts.filter(({ cluster, endedAtMs }) => endedAtMs === null && !keys.includes(cluster));
     if (gone.length > 0) void keep(remember(gone.map((alert) => ({ ...alert, endedAtMs: now() }))));
@@ -156,13 +158,13 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
       remember(changed),
     );
   };
-  /** Where this stops, for whatever reason, somebody else notices. */
+  /** Pings the dead man's switch (`alerts.alive`), so an external monitor notices when alerting stops. */
   const callAlive = (): void => {
     const isWell = channels.every(({ name }) => outbox.stateOf(name).problem === null);
-    // After the clock was set back it is not waited for the time that was wrong.
+    // Use the absolute difference, so a clock that was set backwards does not delay the ping.
     if (aliveUrl === null || !isWell || Math.abs(now() - lastAliveMs) < MINUTE_MS) return;
     lastAliveMs = now();
-    call(aliveUrl).catch(() => log.warn('the address of alerts.alive can not be reached'));
+    call(aliveUrl).catch(() => log.warn('the alerts.alive URL is unreachable'));
   };
 
   const look = (): void => {

@@ -1,18 +1,21 @@
-/** Where alerts go, and in which words each receiver takes them. Names from a cluster are text there, and never markup or a call to somebody. Pure. */
+/**
+ * Formats alert messages for each channel type. Names from a cluster are escaped, so they cannot become
+ * markup or mentions.
+ */
 import { createHmac } from 'node:crypto';
 import type { Channel } from '../../config/config.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 
 export type HttpRequest = { url: string; headers: Record<string, string>; body: string };
 
-/** Whether an alert is for this receiver. */
+/** Whether the message passes the channel's filters. */
 export const isFor = ({ levels, clusters, members }: Channel, { alert }: AlertMessage): boolean =>
   alert === null ||
   ((levels?.includes(alert.level) ?? true) &&
     (clusters?.includes(alert.cluster) ?? true) &&
     (members === null || alert.members.some((member) => members.includes(member))));
 
-/** What they take is 2,000 characters at the least. */
+/** Every supported service accepts at least 2,000 characters. */
 const LONGEST = 1800;
 const cut = (text: string): string =>
   (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text).toWellFormed();
@@ -20,7 +23,7 @@ const cut = (text: string): string =>
 export const plainText = ({ title, text, link }: AlertMessage): string =>
   [title, cut(text), ...(link === null ? [] : [link])].join('\n');
 
-/** Everything that could be Markdown, an address or a mention. */
+/** Escapes all characters that could form Markdown, a link or a mention. */
 const inMarkdown = (text: string): string =>
   text.replaceAll(/^-|[!-+./:-@[-`{-~]/g, '\\$&').replaceAll('@', '@\u200b');
 const markdown = ({ title, text, link }: AlertMessage): string =>
@@ -29,7 +32,6 @@ const markdown = ({ title, text, link }: AlertMessage): string =>
 const inSlack = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
-/** The request by which an HTTP receiver is told. */
 export function requestOf({ type, url, secret }: Channel, message: AlertMessage): HttpRequest {
   const json = (body: unknown, at = url): HttpRequest => {
     const { username, password, origin, pathname, search } = new URL(at);
@@ -51,7 +53,7 @@ export function requestOf({ type, url, secret }: Channel, message: AlertMessage)
     case 'mattermost':
       return json({ text: markdown(message) });
     case 'discord':
-      // Nobody is called, and no page is shown that a name leads to.
+      // Disable mentions and link previews (flag 4 is SUPPRESS_EMBEDS).
       return json({ content: markdown(message), allowed_mentions: { parse: [] }, flags: 4 });
     case 'ntfy': {
       const { title, text, link, alert } = message;
@@ -73,12 +75,15 @@ export function requestOf({ type, url, secret }: Channel, message: AlertMessage)
   }
 }
 
-/** What is not ended by us would be taken for over after some minutes, unless it says how long it goes on. */
+/**
+ * Alertmanager resolves an alert without `endsAt` after a few minutes, so open alerts get an end far in the
+ * future.
+ */
 const LONG_MS = 365 * 86_400_000;
 
 function toAlertmanager({ id, kind, title, text, link, atMs, alert }: AlertMessage) {
   const beganAtMs = alert?.beganAtMs ?? atMs;
-  // What is about no alert has no end that could be told.
+  // Test and delivery failure messages are never resolved, so they expire after an hour.
   const endsAtMs = alert === null ? atMs + 3_600_000 : (alert.endedAtMs ?? beganAtMs + LONG_MS);
   return {
     labels: {

@@ -1,21 +1,24 @@
-/** What receivers are told, in words. Pure but for the ids. */
+/** Builds the title and text of alert messages. */
 import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../domain/duration.ts';
 import type { Alert, AlertMessage, AlertsTested } from '../../wire/alerts.ts';
 import type { Channel } from '../../config/config.ts';
 import type { Send } from './send.ts';
 
-/** Names and words of a cluster may have line ends and what is not seen in them. */
+/** Text from a cluster may contain line breaks and invisible characters. */
 const inOneLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
 
 const IS = {
-  ok: 'is well',
-  degraded: 'is degraded',
-  critical: 'is critical',
-  unknown: 'is out of sight',
+  ok: ' is healthy',
+  degraded: ' is degraded',
+  critical: ' is critical',
+  unknown: ': status unknown',
 } as const;
 
-/** `name`: of the cluster. `risk`: what may come of it. `publicUrl`: null: there is nowhere to lead to. */
+/**
+ * `name` is the cluster's name, and `risk` is a warning to append to the text. Without `publicUrl`, the
+ * message has no link.
+ */
 export function messageOf(
   alert: Alert,
   { name, risk, publicUrl }: { name: string; risk: string | null; publicUrl: string | null },
@@ -29,18 +32,16 @@ export function messageOf(
     id: `${id}-${kind}`,
     kind,
     atMs,
-    title: inOneLine(endedAtMs === null ? `${name} ${IS[level]}` : `${name}: over after ${lasted}`),
+    title: inOneLine(endedAtMs === null ? `${name}${IS[level]}` : `${name}: resolved after ${lasted}`),
     text: inOneLine(
-      endedAtMs === null
-        ? [text, risk ?? ''].join(' ').trim()
-        : `It is over after ${lasted}. It was: ${text}`,
+      endedAtMs === null ? [text, risk ?? ''].join(' ').trim() : `Resolved after ${lasted}: ${text}`,
     ),
     link: publicUrl === null ? null : publicUrl + path,
     alert,
   };
 }
 
-/** `sinceMs`: how old the oldest is that it did not take. */
+/** Reports a failing channel. `oldest` is its oldest undelivered message. */
 export const stuckMessage = (
   oldest: AlertMessage,
   channel: string,
@@ -50,24 +51,24 @@ export const stuckMessage = (
   id: `${oldest.id}-${channel}`,
   kind: 'undelivered',
   atMs,
-  title: `Alerts do not reach ${channel}`,
-  text: `Nothing has reached it for ${formatDuration(atMs - oldest.atMs)}: ${reason}.`,
+  title: `Alerts cannot be delivered to ${channel}`,
+  text: `Delivery has been failing for ${formatDuration(atMs - oldest.atMs)}: ${reason}.`,
   link: null,
   alert: null,
 });
 
-/** Tells each that this is a test, and gives what became of that. */
+/** Sends a test message to each channel and returns the results. */
 export async function testChannels(
   channels: readonly Channel[],
   send: Send,
   atMs: number,
 ): Promise<AlertsTested> {
-  const text = 'This is a test: alerts of Rollcall arrive here.';
+  const text = 'This is a test. Rollcall alerts will be sent to this channel.';
   const message = {
     id: randomUUID(),
     kind: 'test',
     atMs,
-    title: 'Test of Rollcall',
+    title: 'Rollcall test alert',
     text,
     link: null,
     alert: null,

@@ -1,13 +1,16 @@
-/** Makes alerts of problems: one of all that began together, which ends when all of that is over. Has no clock of its own. */
+/** Groups problems that start together into one alert, which resolves when all of them have cleared. */
 import { randomUUID } from 'node:crypto';
 import type { Alert } from '../../wire/alerts.ts';
 import { type Problem, isOfOutage } from './problems.ts';
 
-/** `keys`: of the problems that it is about. */
+/** `keys` identifies the problems that the alert covers. */
 export type KeptAlert = Alert & { keys: string[] };
 
 export type Outages = {
-  /** What began and what ended, by what is wrong with the cluster now. `isSilenced`: whether nobody is to be told of a member, or of the cluster. */
+  /**
+   * Takes the cluster's current problems and returns the alerts that started or resolved. `isSilenced`
+   * receives null for a cluster-wide problem.
+   */
   step(
     problems: readonly Problem[],
     isSilenced: (member: string | null) => boolean,
@@ -15,10 +18,13 @@ export type Outages = {
   ): KeptAlert[];
 };
 
-/** `lastMs`: when it was there last, or might have been. */
+/** `lastMs` is the last time the problem was observed or could not be ruled out. */
 type Seen = { sinceMs: number; lastMs: number };
 
-/** `afterMs`: how long a problem has to last to be told, and has to be gone to be over. `open`: the alerts that went on when the last run ended. */
+/**
+ * A problem must last for `afterMs` to raise an alert, and be absent for as long to resolve. `open` lists the
+ * unresolved alerts from the previous run.
+ */
 export function createOutages(
   cluster: string,
   afterMs: number,
@@ -34,14 +40,14 @@ export function createOutages(
     step(problems, isSilenced, atMs) {
       const present = new Set(problems.map(({ key }) => key));
       const blind = problems.some((each) => each.blind);
-      // After the clock was set back nothing has to last until the time that was wrong.
+      // Clamp to the current time, so a clock that was set backwards does not delay alerts.
       for (const each of seen.values()) {
         each.sinceMs = Math.min(each.sinceMs, atMs);
         each.lastMs = Math.min(each.lastMs, atMs);
       }
       for (const key of present) seen.set(key, { sinceMs: seen.get(key)?.sinceMs ?? atMs, lastMs: atMs });
       for (const [key, each] of seen) {
-        // Nobody is said to be well while that can't be known.
+        // Do not resolve an outage while the status of members is unknown.
         if (blind && isOfOutage(key)) each.lastMs = atMs;
         else if (atMs - each.lastMs >= afterMs) seen.delete(key);
       }

@@ -1,4 +1,4 @@
-/** One queue for each receiver: in order, and again until it is taken, with growing pauses. What waits is kept elsewhere. */
+/** One in-memory queue per channel. Messages are delivered in order and retried with exponential backoff. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import type { Channel } from '../../config/config.ts';
@@ -6,28 +6,31 @@ import type { Send } from './send.ts';
 
 export type Outbox = {
   add(channel: string, message: AlertMessage): void;
-  /** `problem`: why the oldest that waits was not taken; null: that has not been tried, or nothing waits. */
+  /** `problem` is the last delivery error, or null if the queue is empty or no attempt has failed. */
   stateOf(channel: string): { waiting: number; problem: string | null };
-  /** What is being sent at this moment may still arrive, and comes again after the next start. */
+  /** A message in flight may still arrive, and is sent again after a restart. */
   stop(): void;
 };
 
 export type OutboxDeps = {
   channels: readonly Channel[];
   send: Send;
-  /** It was taken, or is too old to be of use. */
+  /** Called when a message was delivered or has expired. */
   onDone(channel: string, message: AlertMessage): void;
-  /** Told once, when a receiver has taken nothing for an hour although something waits. */
+  /** Called once when a message is still undelivered after an hour. */
   onStuck(channel: string, message: AlertMessage, reason: string): void;
   now(): number;
-  /** The first pause, ms. */
+  /** The delay before the first retry. */
   pauseMs: number;
 };
 
 const LONGEST_PAUSE_MS = 5 * 60_000;
 const STUCK_MS = 60 * 60_000;
 const TOO_OLD_MS = 7 * 86_400_000;
-/** A clock that has leapt makes anything look old, and is mostly right again by then. */
+/**
+ * A clock jump can make every message look expired. Retry for this long first, by which time the clock is
+ * usually correct again.
+ */
 const TRIED_AT_LEAST_MS = 60 * 60_000;
 
 type Queue = { waiting: AlertMessage[]; problem: string | null; isBusy: boolean };
@@ -41,7 +44,7 @@ export function createOutbox({ channels, send, onDone, onStuck, now, pauseMs }: 
 
   const work = async (channel: Channel, queue: Queue): Promise<void> => {
     let failures = 0;
-    /** By a clock that nobody sets. */
+    /** Uses the monotonic clock. */
     let failingSinceMs = performance.now();
     let isTold = false;
     for (;;) {
@@ -69,7 +72,7 @@ export function createOutbox({ channels, send, onDone, onStuck, now, pauseMs }: 
         onStuck(channel.name, message, reason);
       }
       const nextMs = waitMs ?? Math.min(pauseMs * 2 ** failures, LONGEST_PAUSE_MS);
-      // Cut short when this stops, which the next turn notices.
+      // Stopping aborts the delay, and the next iteration returns.
       await pause(nextMs, undefined, { signal }).catch(() => {});
       failures += 1;
     }

@@ -1,4 +1,4 @@
-/** What of a cluster is worth an alert: the reasons of its verdict, taken apart by whom they are about. Pure. */
+/** Derives alertable problems from the reasons in a cluster's verdict, one per affected member. */
 import { LEVEL_RANK, assess } from '../../domain/assess.ts';
 import { verdictOf } from '../../domain/diff.ts';
 import type { Verdict } from '../../wire/verdict.ts';
@@ -8,21 +8,21 @@ import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Level, ReasonCode } from '../../wire/verdict.ts';
 
 export type Problem = {
-  /** The same for as long as it is the same problem, whatever words it is told in. */
+  /** Identifies the problem. It stays the same when the text changes. */
   key: string;
-  /** Null: the cluster as a whole. */
+  /** Null for a cluster-wide problem. */
   member: string | null;
   level: Level;
   text: string;
-  /** Whether nothing that is said of members can be relied on meanwhile. */
+  /** Whether member statuses are unreliable while this problem lasts. */
   blind: boolean;
-  /** How long it has to last before it is told, if not as long as any, ms. */
+  /** The minimum duration before alerting. Applies only if it exceeds the configured delay. */
   afterMs: number;
 };
 
 /**
- * What is no part of an outage, but a problem of its own, and how long it has to last. All other reasons say whether members and the
- * cluster are there, and one often follows from another.
+ * Reasons that are alerted separately, with their minimum durations. All other reasons concern availability
+ * and often cause each other, so they are grouped into one outage.
  */
 const APART: Partial<Record<ReasonCode, number>> = {
   'pool-full': MINUTE_MS,
@@ -31,7 +31,7 @@ const APART: Partial<Record<ReasonCode, number>> = {
   slow: 5 * MINUTE_MS,
 };
 
-/** With these, as with all that leaves the cluster unknown, nobody can say who is back. */
+/** These reasons, like all with the level `unknown`, hide whether a member has recovered. */
 const BLINDING: ReadonlySet<ReasonCode> = new Set([
   'quorum-lost',
   'electing',
@@ -42,18 +42,19 @@ const BLINDING: ReadonlySet<ReasonCode> = new Set([
 const OUTAGE = 'outage/';
 export const isOfOutage = (key: string): boolean => key.startsWith(OUTAGE);
 
-/** The worst first. */
+/** Sorted by severity, most severe first. */
 export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] {
   const onPurpose = new Set(snapshot.members.filter(isAwayOnPurpose).map((member) => member.server_name));
   const problems = reasonsAt(snapshot, nowMs).flatMap(({ code, level, members, text }): Problem[] => {
     if (level === 'notice' && code !== 'slow') return [];
-    // That the first answer has not come yet is told when it is known why.
+    // Waiting for the first response never raises an alert. The failure that follows does, with its cause.
     const afterMs = code === 'waiting' ? Number.POSITIVE_INFINITY : (APART[code] ?? 0);
     const kind = code in APART ? `${code}/` : OUTAGE;
     const told = { level: level === 'notice' ? ('degraded' as const) : level, text, afterMs };
     if (members.length === 0) {
       const blind = level === 'unknown' || BLINDING.has(code);
-      // One leads to the other, and only that it became critical is news.
+      // These reasons often follow each other, so they share a key. Only an escalation to critical raises a
+      // new alert.
       const key = `${kind}cluster/${blind ? `blind ${level === 'critical'}` : code}`;
       return [{ key, member: null, blind, ...told }];
     }
@@ -64,28 +65,28 @@ export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] 
   return [...problems, ...unrecorded(snapshot)].toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
 }
 
-/** So long after a snapshot the next one is there, at the usual pace. */
+/** The expected time between snapshots at the default poll interval. */
 const NEXT_WITHIN_MS = 2200;
 
-/** All clusters are looked at each second: one that was just found to be well is not judged again. */
+/** Every cluster is checked each second, so reuse the cached verdict if it is recent and healthy. */
 function reasonsAt(snapshot: ClusterSnapshot, nowMs: number): Verdict['reasons'] {
   const isJustJudged = Math.abs(nowMs - snapshot.observedAtMs) < NEXT_WITHIN_MS;
   const then = isJustJudged ? verdictOf(snapshot) : null;
   return (then?.level === 'ok' ? then : assess(snapshot, nowMs)).reasons;
 }
 
-/** That an outage left no voter that could be lost, too; null: it is not so. */
+/** Returns a warning if voters are down and one more failure would lose quorum, otherwise null. */
 export function quorumAtRisk(snapshot: ClusterSnapshot, nowMs: number): string | null {
   const { state, headroom, present, voters, sentence } = assess(snapshot, nowMs).quorum;
   return state === 'holds' && headroom === 0 && present < voters ? sentence : null;
 }
 
-/** An operator evacuated it, and knows what comes of that. */
+/** A member that an operator evacuated is expected to be unavailable. */
 const isAwayOnPurpose = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;
 
 function unrecorded({ recording: { state, reason } }: ClusterSnapshot): Problem[] {
   if (state === 'recording') return [];
-  const text = `What Rollcall sees can't be recorded${reason === null ? '' : `: ${reason}`}.`;
+  const text = `Rollcall cannot record history${reason === null ? '' : `: ${reason}`}.`;
   return [{ key: 'recording', member: null, blind: false, level: 'degraded', text, afterMs: MINUTE_MS }];
 }

@@ -1,4 +1,4 @@
-/** `/api/alerts`: what was told, to whom, and of what nobody is to be told for a while. */
+/** `/api/alerts`: alerts, channels and silences. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
@@ -12,7 +12,7 @@ import type { Alerts } from './alerts.ts';
 export type AlertRoutesDeps = { alerts: Alerts; clusters(): readonly string[]; now(): number };
 
 const Params = z.object({ id: z.string() });
-const WRITES = ' A page of ours proves itself by its Origin; a program sends the header X-Rollcall: 1.';
+const WRITES = ' Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
 
 export function registerAlerts(
   app: FastifyInstance,
@@ -24,8 +24,9 @@ export function registerAlerts(
       config: { access: 'viewer' },
       schema: {
         tags: ['alerts'],
-        summary: 'Alerts, who gets them, and silences',
-        description: 'Of the last 30 days, the newest first. channels and silences are empty for viewers.',
+        summary: 'List alerts, channels and silences',
+        description:
+          'Returns the alerts of the last 30 days, newest first. channels and silences are empty for viewers.',
         response: { 200: AlertsAnswer },
       },
     },
@@ -38,7 +39,7 @@ export function registerAlerts(
         alerts: state.alerts.filter(({ cluster }) => sees(clusters, cluster)),
         silences: isOperator ? state.silences.filter((silence) => covers(clusters, silence)) : [],
       };
-      // Browsers that notify ask all the time.
+      // Browsers with notifications enabled poll this route, so support conditional requests.
       return sendTagged(request, reply, jsonBody(answer));
     },
   );
@@ -49,8 +50,8 @@ export function registerAlerts(
       config: { access: 'operator' },
       schema: {
         tags: ['alerts'],
-        summary: 'Has nobody told of a cluster or a member for a while',
-        description: `For operators. cluster: null is all; member: null is the whole cluster. What is still wrong afterwards is told then.${WRITES}`,
+        summary: 'Silence alerts for a cluster or member',
+        description: `For operators. Set cluster to null for all clusters, or member to null for the whole cluster. Problems that remain when the silence expires raise an alert then.${WRITES}`,
         body: SilenceDraft,
         response: { 201: Silence, 400: ApiError },
       },
@@ -72,7 +73,7 @@ export function registerAlerts(
       config: { access: 'operator' },
       schema: {
         tags: ['alerts'],
-        summary: 'Ends a silence',
+        summary: 'End a silence',
         description: `For operators.${WRITES}`,
         response: { 200: Silence, 404: ApiError },
       },
@@ -94,7 +95,7 @@ export function registerAlerts(
       config: { access: 'operator' },
       schema: {
         tags: ['alerts'],
-        summary: 'Sends a test to all who get alerts, and tells what became of it',
+        summary: 'Send a test alert to every channel and return the results',
         description: `For operators.${WRITES}`,
         response: { 200: AlertsTested },
       },
@@ -103,8 +104,8 @@ export function registerAlerts(
   );
 }
 
-/** Whether somebody may decide about it. */
+/** Whether a user with access to these clusters may manage the silence. */
 const covers = (sight: VisibleClusters, { cluster }: Silence): boolean =>
   sight === 'all' || (cluster !== null && sees(sight, cluster));
 
-const BAD_TIME = apiError('bad-time', 'A silence ends after it began, and not before now.');
+const BAD_TIME = apiError('bad-time', 'The end of a silence must be after its start and in the future.');

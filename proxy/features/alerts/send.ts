@@ -1,13 +1,15 @@
-/** Hands one message to one receiver, and says why it was not taken. Nothing is asked but the address in the settings. */
+/** Delivers one message to one channel. Only the configured URL is contacted. */
 import type * as undici from 'undici';
 import type { Channel } from '../../config/config.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
 import { plainText, requestOf } from './channels.ts';
 
-/** `reason`: never the address, which may be a secret. `waitMs`: what the receiver asked for; null: it did not. */
+/**
+ * `reason` never contains the URL, which may be a secret. `waitMs` comes from the Retry-After header, and is
+ * null without one.
+ */
 export type NotSent = { reason: string; waitMs: number | null };
-/** `stopping`: gives up at once. */
 export type Send = (
   channel: Channel,
   message: AlertMessage,
@@ -16,17 +18,16 @@ export type Send = (
 
 const PATIENCE_MS = 10_000;
 
-/** It takes 16 MB, and only who has alerts sent needs it. */
+/** Loaded on demand because it uses 16 MB of memory and only alert delivery needs it. */
 const loadUndici = (): Promise<typeof undici> => import('undici');
 
-/** Sends a GET and ignores the answer. Rejects where it can't be reached. */
+/** Sends a GET request and discards the response. Rejects if the URL is unreachable. */
 export async function call(url: string): Promise<void> {
   const { request } = await loadUndici();
   const { body } = await request(url, { reset: true, signal: AbortSignal.timeout(PATIENCE_MS) });
   await body.dump();
 }
 
-/** `patienceMs`: how long it may take. */
 export const send = async (
   channel: Channel,
   message: AlertMessage,
@@ -39,7 +40,7 @@ export const send = async (
       const { request } = await loadUndici();
       const { url, ...asked } = requestOf(channel, message);
       const signal = AbortSignal.any([stopping, AbortSignal.timeout(patienceMs)]);
-      // Where an answer leads elsewhere, that is not followed.
+      // Redirects are not followed.
       const { statusCode, headers, body } = await request(url, {
         method: 'POST',
         reset: true,
@@ -48,7 +49,7 @@ export const send = async (
       });
       await body.dump({ limit: 65_536, signal });
       if (statusCode < 200 || statusCode > 299)
-        return err({ reason: `it answers ${statusCode}`, waitMs: secondsIn(headers['retry-after']) });
+        return err({ reason: `HTTP status ${statusCode}`, waitMs: secondsIn(headers['retry-after']) });
     }
     return ok(undefined);
   } catch (error) {
@@ -66,7 +67,7 @@ async function sendMail(
     greetingTimeout: patienceMs,
     socketTimeout: patienceMs,
   };
-  // Only who has mail sent needs it.
+  // Loaded on demand because only email channels need it.
   const { createTransport } = await import('nodemailer');
   const transport = createTransport({ url, ...timeouts, disableFileAccess: true, disableUrlAccess: true });
   try {
@@ -77,18 +78,18 @@ async function sendMail(
   }
 }
 
-/** An hour at most: a receiver may say anything. */
+/** Parses Retry-After into milliseconds, capped at one hour because the value is untrusted. */
 function secondsIn(header: string | string[] | undefined): number | null {
   const seconds = Number(header);
   return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, 3600) * 1000 : null;
 }
 
-/** By code alone: texts may repeat the address. */
+/** Uses only the error code, because error messages may contain the URL. */
 function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return 'it failed';
-  if (error.name === 'TimeoutError') return 'it does not answer';
+  if (!(error instanceof Error)) return 'unknown error';
+  if (error.name === 'TimeoutError') return 'the request timed out';
   const code = 'code' in error && typeof error.code === 'string' ? error.code : error.name;
   const answer =
     'responseCode' in error && typeof error.responseCode === 'number' ? ` ${error.responseCode}` : '';
-  return `it can't be reached: ${code}${answer}`;
+  return `connection failed: ${code}${answer}`;
 }

@@ -1,20 +1,21 @@
 /**
- * Alerts of several Rollcalls on one database: one of them looks and tells, and the others show what it has kept. Silences hold wherever they
- * were made.
+ * Alerting for several proxies that share a database. One proxy evaluates and sends alerts, and the others
+ * serve the stored state. A silence created on any proxy applies to all.
  */
 import { type Alerts, type AlertsDeps, startAlerts } from './alerts.ts';
 
 export type Others = {
-  /** Calls back when others may have written to the table. */
+  /** Calls the listener when another proxy may have written to the table. */
   listen(table: 'records', listener: () => unknown): void;
-  /** Tells with each change whether this is the one. */
+  /** Calls the listener when this proxy gains or loses responsibility for alerting. */
   whenTurned(listener: (isIt: boolean) => void): void;
 };
 
 export async function startSharedAlerts(deps: AlertsDeps, others: Others): Promise<Alerts> {
   let last: Awaited<ReturnType<typeof deps.store.records>> | undefined;
   const store: AlertsDeps['store'] = {
-    // Whoever goes on without the database must not tell once more what others have told.
+    // Fall back to the last successful read, so a proxy that takes over during a database outage does not
+    // resend alerts.
     async records() {
       const found = await deps.store.records();
       if (found.ok) last = found;

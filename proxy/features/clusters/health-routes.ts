@@ -1,4 +1,4 @@
-/** `/healthz` and `/readyz`: for whatever keeps the proxy running and whatever sends readers to it. */
+/** `/healthz` and `/readyz`: liveness and readiness checks for supervisors and load balancers. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { sees } from '../../auth/viewer.ts';
@@ -19,7 +19,7 @@ export function registerHealth(
     '/healthz',
     {
       config: { access: 'public' },
-      schema: { tags: ['health'], summary: 'Whether the process lives', response: { 200: Healthy } },
+      schema: { tags: ['health'], summary: 'Check that the process is running', response: { 200: Healthy } },
     },
     (_request, reply) => reply.header('cache-control', 'no-store').send({ status: 'ok' }),
   );
@@ -29,9 +29,9 @@ export function registerHealth(
       config: { access: 'public' },
       schema: {
         tags: ['health'],
-        summary: 'Whether the data of every cluster are fresh',
+        summary: 'Check that the data of every cluster is up to date',
         description:
-          '503 before the first member list, and while it is older than three intervals. The reasons are for those who may see the clusters.',
+          'Returns 503 if a member list has not been read yet or is older than three poll intervals. reasons only covers clusters that the caller can access.',
         response: { 200: Healthy, 503: Unready },
       },
     },

@@ -1,4 +1,4 @@
-/** `/api/clusters/:cluster/instances`: the instances of a whole cluster, now or at an earlier time. */
+/** `/api/clusters/:cluster/instances`: all instances of a cluster, now or at an earlier time. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
@@ -18,8 +18,9 @@ export function registerInstances(
       config: { access: 'viewer' },
       schema: {
         tags: ['clusters'],
-        summary: 'All instances of a cluster, without their config and devices, now or at an earlier time',
-        description: 'By project and name; location is the member that each is on.',
+        summary: 'List the instances of a cluster, now or at an earlier time',
+        description:
+          'Sorted by project and name, without config and devices. location is the member that hosts the instance.',
         params: ClusterParams,
         querystring: AtQuery,
         response: { 200: InstancesAnswer, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },

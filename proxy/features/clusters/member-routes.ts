@@ -1,4 +1,7 @@
-/** `/api/clusters/:cluster/members/:member` and below: what is known of one member beyond the snapshot, now or at an earlier time. */
+/**
+ * The routes under `/api/clusters/:cluster/members/:member`: member details that are not in the snapshot, now
+ * or at an earlier time.
+ */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Past } from '../../history/history.ts';
@@ -17,7 +20,7 @@ export type MemberRoutesDeps = { clusters: Clusters; now(): number };
 const MemberParams = z.object({ cluster: z.string(), member: z.string() });
 const SeriesQuery = z.object({ range: z._default(SeriesRange, 'hour'), at: One });
 
-/** As those of `answerNowOrThen`, of one member. */
+/** Live and historical readers for a single member. */
 type MemberReaders<T> = {
   live(cluster: Cluster, member: string): ReturnType<Readers<T>['live']>;
   past(past: Past, member: string, atMs: number): ReturnType<Readers<T>['past']>;
@@ -62,7 +65,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
 
   app.get(
     base,
-    options('A member: what it says of itself, its load and memory, its storage pools', MemberDetail),
+    options('Get the server information, load, memory and storage pools of a member', MemberDetail),
     (request, reply) =>
       answer(request, reply, {
         live: ({ members }, member) => members.detail(member),
@@ -71,7 +74,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   );
   app.get(
     `${base}/hardware`,
-    options('What a member is made of, as GET /1.0/resources has it', HardwareAnswer),
+    options('Get the hardware of a member from GET /1.0/resources', HardwareAnswer),
     (request, reply) =>
       answer(request, reply, {
         live: ({ members }, member) => members.hardware(member),
@@ -80,7 +83,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   );
   app.get(
     `${base}/instances`,
-    options('The instances on a member, without their config and devices', InstancesAnswer),
+    options('List the instances on a member, without config and devices', InstancesAnswer),
     (request, reply) =>
       answer(request, reply, {
         live: ({ members }, member) => members.instancesOn(member),
@@ -90,7 +93,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   app.get(
     `${base}/series`,
     options(
-      'Latency, load, memory and storage of a member over an hour, a day, a week or 30 days',
+      'Get the latency, load, memory and storage of a member over an hour, a day, a week or 30 days',
       Series,
       SeriesQuery,
     ),

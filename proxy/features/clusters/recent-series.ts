@@ -1,12 +1,15 @@
-/** The numbers of the last hour or day: what this run has at hand, and from the record what was before it. */
+/**
+ * Metrics for the last hour or day. Combines in-memory samples with stored samples from before the proxy
+ * started.
+ */
 import { filledIn, stepsOf } from '../../history/series.ts';
 import type { Series } from '../../wire/series.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-/** A disk that is slow must not keep what is at hand from anybody. */
+/** If the disk is slow, respond with the in-memory samples only. */
 const WAIT_FOR_PAST_MS = 1000;
 
-/** Undefined: there is no such member. */
+/** Returns undefined for an unknown member. */
 export async function recentSeries(
   { members, past }: Pick<Cluster, 'members' | 'past'>,
   watchedSinceMs: number,

@@ -1,4 +1,4 @@
-/** `/api/clusters`: what is known of every cluster, and of one of them in full, now or at an earlier time. */
+/** `/api/clusters`: a summary of every cluster and the full state of one, now or at an earlier time. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
@@ -19,7 +19,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 
 export type ClusterRoutesDeps = {
   clusters: Clusters;
-  /** Names this run of the proxy, so that an entity tag of another one never matches. */
+  /** Identifies this proxy process, so that ETags from another process never match. */
   run: string;
   now(): number;
 };
@@ -27,7 +27,7 @@ export type ClusterRoutesDeps = {
 type Made = { view: ClusterView; etag: string; body: Buffer };
 
 export function registerClusters(app: FastifyInstance, { clusters, run, now }: ClusterRoutesDeps): void {
-  /** The answer to everybody who asks between two roll calls, made once. */
+  /** Each response is serialized once per view and shared by all requests until the next poll. */
   const made = new Map<string, Made>();
   const answerFor = ({ key, view: viewNow }: Cluster): Made => {
     const view = viewNow();
@@ -46,9 +46,9 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
       config: { access: 'display' },
       schema: {
         tags: ['clusters'],
-        summary: 'All clusters, with the status of each, now or at an earlier time',
+        summary: 'List the clusters and their status, now or at an earlier time',
         description:
-          "In the order of the configuration. Times are ms since 1970 UTC by Rollcall's clock; with at, nowMs is that time.",
+          "Clusters are in configuration order. Times are Unix timestamps in milliseconds from Rollcall's clock. If at is set, nowMs is that time.",
         querystring: AtQuery,
         response: { 200: ClustersAnswer, 304: z.null(), 400: ApiError, 503: ApiError },
       },
@@ -85,7 +85,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
       schema: {
         tags: ['clusters'],
         summary:
-          'One cluster: the latest snapshot, or that of an earlier time, its status, and the last changes and events up to it',
+          'Get the snapshot, status, and recent changes and events of a cluster, now or at an earlier time',
         params: ClusterParams,
         querystring: AtQuery,
         response: { 200: ClusterAnswer, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
@@ -109,7 +109,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
       const { etag, body } = answerFor(cluster.value);
       void reply.header('etag', etag).header('cache-control', 'no-cache');
       if (matches(request.headers['if-none-match'], etag)) return reply.code(304).send();
-      // A buffer passes by the serializer, which would parse the same answer again for each reader.
+      // Sending a buffer bypasses the serializer, which would validate the same response for every request.
       return reply.type('application/json; charset=utf-8').send(body);
     },
   );

@@ -1,4 +1,4 @@
-/** All that was recorded of a stretch of time, for any form of an export. */
+/** Loads the history of a time range for all export formats. */
 import type { Cluster } from '../../cluster/cluster.ts';
 import { assessMoment } from '../../domain/recording-gap.ts';
 import type { Past, RangeQuery } from '../../history/history.ts';
@@ -50,11 +50,11 @@ export async function collect(
   });
 }
 
-/** Of one list; a file with more is of no use to anybody, and would take long to make. */
+/** The limit per list. A larger export would be slow to generate and too long to read. */
 const MAX_ITEMS = 20_000;
 const PAGE_ITEMS = 1000;
 
-/** The newest of a list, oldest first. */
+/** Returns the newest `MAX_ITEMS` items, sorted oldest first. */
 async function everyPage<T>(
   query: Pick<RangeQuery, 'fromMs' | 'toMs'>,
   ask: (query: RangeQuery) => Stored<Page<T>>,
@@ -70,7 +70,7 @@ async function everyPage<T>(
   return ok({ items: items.toReversed(), cut: cursor !== undefined });
 }
 
-/** Null: nothing had been recorded by then. */
+/** Returns null if recording had not started at that time. */
 async function verdictAt(past: Past, atMs: number): Promise<Result<Verdict | null, StoreFailure>> {
   const found = await past.view(atMs);
   if (!found.ok) return found;

@@ -1,26 +1,31 @@
-/** Text of anybody's as a piece of a Markdown document that it can't change: it stays text, on its line and in its cell. Pure. */
+/**
+ * Escapes untrusted text for Markdown, so it cannot add formatting or break out of its line or table cell.
+ */
 
-/** They turn around the order in which the letters beside them are read, or are not seen at all. */
+/** Invisible characters and bidirectional controls, which reorder the surrounding text. */
 const UNSEEN =
   /[\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|[\u{e0000}-\u{e007f}]/gu;
 
 const spelled = (character: string): string =>
   `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}]`;
 
-/** A URL, which is shown as code: to be read and copied, and no link, wherever it may lead. Without what could end the code or a cell. */
+/**
+ * URLs are rendered as inline code, so they can be copied but are not clickable. The pattern excludes
+ * characters that would end the code span or cell.
+ */
 const URL_IN_TEXT = /((?:https?|wss?):\/\/[!-;=?-_a-{}~]+)/iu;
 
 /**
- * What renderers read in different ways, by its number: a reference is text wherever it stands. The colon of other URLs, `@` and
- * `#` are among them, for a renderer makes links and mentions of them by itself.
+ * Characters that renderers treat inconsistently are written as numeric character references, which are
+ * always literal. This includes `@`, `#` and the colon of other URLs, which could become mentions or links.
  */
 const BY_NUMBER = /[&<>|\\`@#$]|:(?=\/\/)|(?<=\bwww)\./giu;
 const WITH_BACKSLASH = /[*_[\]~!]/gu;
 
-/** At the beginning of a line these would make a list of it, or a heading of the line above. */
+/** At the start of a line, these would begin a list or turn the previous line into a heading. */
 const AT_START = /^(?:[-+=]|\d{1,9}(?=[.)](?: |$)))/u;
 
-/** One line, without a meaning in Markdown or HTML. */
+/** Returns a single line with all Markdown and HTML syntax escaped. */
 export const markdownText = (text: string): string =>
   text
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
@@ -36,7 +41,7 @@ const withoutMeaning = (text: string): string =>
     .replaceAll(WITH_BACKSLASH, String.raw`\$&`)
     .replaceAll(UNSEEN, (character) => spelled(character).replaceAll(/[[\]]/g, String.raw`\$&`));
 
-/** Markdown of a writer's own, set apart as a quotation that nothing in it can end. HTML in it is text. */
+/** Wraps user-written Markdown in a block quote that its content cannot end. HTML is escaped. */
 export const markdownQuote = (markdown: string): string =>
   markdown
     .replaceAll(UNSEEN, spelled)

@@ -1,4 +1,4 @@
-/** The first paragraph of a report: the worst that happened, as somebody would tell it. Pure. */
+/** Writes the opening paragraph of a report, which summarizes the worst outage. */
 import { describeAction } from '../../domain/action.ts';
 import { availability } from '../../domain/availability.ts';
 import type { Entry } from '../../domain/chronicle.ts';
@@ -13,7 +13,10 @@ import { formatUtc } from './zoned.ts';
 const MOST_PERIODS = 3;
 const MOST_BEFORE = 3;
 
-/** What, from when to when, with whom, and what came just before; then what operators did. */
+/**
+ * Describes the outage, its duration, the affected members and the preceding events, followed by operator
+ * actions.
+ */
 export const opening = (incident: Incident): string =>
   [outageIn(incident), actionsIn(incident)].filter((text) => text !== '').join(' ');
 
@@ -29,7 +32,7 @@ function actionsIn({ happenings, fromMs, toMs }: Incident): string {
   const isOneDay = dayOf(firstMs) === dayOf(toMs - 1);
   return [
     ...actions.slice(0, MOST_ACTIONS).map((each) => actionIn(each, isOneDay)),
-    ...(left > 0 ? [`${left} more actions are below.`] : []),
+    ...(left > 0 ? [`${left} more actions are listed below.`] : []),
   ].join(' ');
 }
 
@@ -54,7 +57,7 @@ function actionIn({ atMs, action }: Extract<Occurrence, { kind: 'action' }>, isO
 function outageIn({ outage, fromMs, toMs, happenings }: Incident): string {
   if (outage === null) {
     const { unrecordedMs, recordedShare } = availability(happenings.trails, fromMs, toMs).cluster;
-    if (recordedShare === 0) return 'No data for this time.';
+    if (recordedShare === 0) return 'No data for this time range.';
     const missing = unrecordedMs === 0 ? '' : ` There is no data for ${formatMeasured(unrecordedMs)}.`;
     return `No outage was recorded.${missing}`;
   }
@@ -64,17 +67,19 @@ function outageIn({ outage, fromMs, toMs, happenings }: Incident): string {
   const isLonger = periods.some((period) => period.fromMs < fromMs || period.toMs > toMs);
   return [
     `**${markdownText(`${what}${often} for ${formatMeasured(ms)}`)}**, ${when(periods)} UTC.`,
-    why !== null && `Rollcall said: ${markdownText(why)}`,
-    others.length > 0 && `No answer from ${markdownText(listed(others))}.`,
+    why !== null && `Rollcall reported: ${markdownText(why)}`,
+    others.length > 0 && `No response from ${markdownText(listed(others))}.`,
     running > 0 && `${running} ${running === 1 ? 'instance was' : 'instances were'} running there.`,
     before.length > 0 && `Just before: ${before.slice(-MOST_BEFORE).map(brief).join('; ')}.`,
-    isLonger && 'What follows covers a part of that time.',
+    isLonger && 'This report covers only part of the outage.',
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');
 }
 
-/** `from 2026-11-20 03:01:00 to 03:02:00`; of many the first and the last. */
+/**
+ * For example `from 2026-11-20 03:01:00 to 03:02:00`. A long list is reduced to its first and last period.
+ */
 function when(periods: readonly Period[]): string {
   let day = '';
   const moment = (atMs: number): string => {

@@ -1,4 +1,4 @@
-/** The worst outage of a range: what was so, from when to when, with whom, and what came just before. */
+/** Finds the worst outage in a time range, with its affected members and the events that preceded it. */
 import { MIGRATED } from '../../domain/instance-events.ts';
 import { type Entry, chronicle } from '../../domain/chronicle.ts';
 import { criticalWords, sentencesOf } from '../../domain/level-sentences.ts';
@@ -14,31 +14,30 @@ import type { ChangeKind } from '../../wire/change.ts';
 import type { Span, Trails } from '../../wire/series.ts';
 import type { Level } from '../../wire/verdict.ts';
 
-/** `ms`: of how much of it there are data. `began`, `ended`: whether that was seen. */
+/** `ms` excludes data gaps. `began` and `ended` are true if the start and the end were observed. */
 export type Period = Range & { ms: number; began: boolean; ended: boolean };
 
 export type Outage = {
-  /** A sentence without its end, as `Quorum was lost`. */
+  /** A sentence without the final period, such as `Quorum was lost`. */
   what: string;
-  /** What was said of the cluster then, where `what` does not tell it. */
+  /** The cluster's status sentence at the time, or null if `headline` is specific enough. */
   why: string | null;
-  /** Who else did not answer meanwhile. */
+  /** Other members that did not respond during the outage. */
   others: string[];
-  /** How many instances were running on all of them when it began; 0: none, or that is not known. */
+  /** The number of instances running on the affected members when the outage started, or 0 if unknown. */
   running: number;
-  /** Whole, even where they reach beyond the range; oldest first. */
+  /** Oldest first. Periods are not clipped to the range. */
   periods: Period[];
-  /** Oldest first. */
+  /** The events that preceded the outage, oldest first. */
   before: Entry[];
 };
 
-/** So far beyond the range it is looked for where an outage began and ended. */
+/** How far outside the range to search for the start and end of an outage. */
 const AROUND_MS = DAY_MS;
-/** What counts as having come just before. */
 const JUST_BEFORE_MS = 10 * MINUTE_MS;
 const MOST_BEFORE = 100;
 
-/** Null: there was none. `happenings`: those of the range. */
+/** Returns null if there was no outage. `happenings` must cover `range`. */
 export async function findOutage(
   past: Pick<Past, 'trails' | 'view' | 'changes' | 'occurrences'>,
   happenings: Happenings,
@@ -73,7 +72,10 @@ export async function findOutage(
 
 const FAILED = 400;
 
-/** What of all that happened is told one by one: the rest is counted in the summary, and whole in the other formats. */
+/**
+ * Whether the report lists the entry individually. Other entries are counted in the summary and included in
+ * the CSV and JSON formats.
+ */
 export const isChange = (entry: Entry): boolean =>
   entry.source === 'change' ||
   entry.source === 'blind' ||
@@ -83,10 +85,10 @@ export const isChange = (entry: Entry): boolean =>
       (entry.item.kind === 'operation' && entry.item.operation.status_code === FAILED)));
 
 const SIGNS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'message', 'part']);
-/** Within this time each witness notices the same outage. */
+/** The reported status and the probe both detect an outage within this time. */
 const NOTICED_WITHIN_MS = 30 * SECOND_MS;
 
-/** Whether it is the outage itself that shows, and not what came before it. */
+/** Whether the entry is a symptom of the outage rather than a preceding event. */
 function isSign(entry: Entry, affected: readonly string[], beganMs: number): boolean {
   if (entry.source === 'blind') return !sawNothing(entry.item);
   if (entry.source !== 'change') return false;
@@ -99,7 +101,7 @@ function isSign(entry: Entry, affected: readonly string[], beganMs: number): boo
 
 type Found = Omit<Outage, 'running' | 'before'> & { affected: string[] };
 
-/** The first view of a proxy that has just started knows nothing for a moment. */
+/** Ignores the brief unknown status right after the proxy starts. */
 const WORTH_TELLING_MS = SECOND_MS;
 
 function worstOf(trails: Trails, happenings: Happenings, range: Range): Found | null {
@@ -140,17 +142,18 @@ function worstOf(trails: Trails, happenings: Happenings, range: Range): Found | 
     .reduce(inCommon, away.length > 1 ? (away[0]?.periods ?? []) : [])
     .filter((period) => overlap(period, range) > 0);
   if (nobody.length > 0) {
-    const what = 'No member of the cluster answered';
+    const what = 'No member of the cluster responded';
     return { what, why: null, others: [], periods: nobody, affected: awayIn(nobody) };
   }
 
   const [worst] = away.toSorted((a, b) => compareAway(a.periods, b.periods, range));
   if (worst !== undefined) {
     const { member, periods, isSilent, isEvacuated } = worst;
-    // Within weeks everybody is away at some time: those count who were while it was for longest.
+    // In a long range most members are down at some point, so count only those that were down during the
+    // longest period.
     const affected = awayIn([longestOf(periods)]);
     const others = affected.filter((name) => name !== member);
-    const what = `${member} ${isEvacuated ? 'was evacuated and ' : ''}${isSilent ? 'did not answer' : 'was offline'}`;
+    const what = `${member} ${isEvacuated ? 'was evacuated and ' : ''}${isSilent ? 'did not respond' : 'was offline'}`;
     return { what, why: null, others, periods, affected };
   }
 
@@ -165,11 +168,14 @@ function worstOf(trails: Trails, happenings: Happenings, range: Range): Found | 
 }
 
 const OTHER_LEVELS = [
-  ['unknown', 'The state of the cluster was unknown'],
+  ['unknown', 'The cluster status was unknown'],
   ['degraded', 'The cluster was degraded'],
 ] as const;
 
-/** By our own word, which is there sooner than the cluster's; by the cluster's where we have none. Null: neither is known. */
+/**
+ * Prefers the probe result, which detects an outage sooner, and falls back to the reported status. Returns
+ * null if neither is known.
+ */
 function isAway({ ours, status }: Span): boolean | null {
   if (ours === 'pending' || ours === 'unknown') return status === null ? null : status === 'Offline';
   return ours === 'silent';
@@ -178,7 +184,7 @@ function isAway({ ours, status }: Span): boolean | null {
 const longestOf = (periods: readonly Period[]): Period =>
   periods.reduce((longest, period) => (period.ms > longest.ms ? period : longest));
 
-/** When both were so. */
+/** Intersects two lists of periods. */
 const inCommon = (some: readonly Period[], others: readonly Period[]): Period[] =>
   some.flatMap((a) =>
     others
@@ -195,7 +201,10 @@ const overlap = (a: Range, b: Range): number => Math.min(a.toMs, b.toMs) - Math.
 const overlapOf = (periods: readonly Period[], range: Range): number =>
   periods.reduce((sum, period) => sum + overlap(period, range), 0);
 
-/** The longest first; but one that had been away before and still was afterwards is not what happened here. */
+/**
+ * Sorts the longest outage first. A member that was down both before and after the range sorts last, because
+ * it is not part of this incident.
+ */
 function compareAway(a: readonly Period[], b: readonly Period[], range: Range): number {
   const isOld = (periods: readonly Period[]): boolean =>
     periods.some(({ fromMs, toMs }) => fromMs < range.fromMs && toMs > range.toMs);
@@ -207,7 +216,10 @@ function compareAway(a: readonly Period[], b: readonly Period[], range: Range): 
   );
 }
 
-/** What was the same before and after a time of which nothing is known went on. `isSo` null: the value says nothing. */
+/**
+ * Merges matching intervals into periods. A period continues across a data gap if the condition is true on
+ * both sides. `matches` returns null for an unknown state.
+ */
 function periodsOf<T>(stretches: readonly Stretch<T>[], isSo: (value: T) => boolean | null): Period[] {
   const periods: Period[] = [];
   let open: Period | null = null;

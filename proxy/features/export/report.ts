@@ -1,4 +1,4 @@
-/** A stretch of time as Markdown that can be pasted into an incident document. Nothing that a cluster says can change its form. Pure. */
+/** Renders a time range as a Markdown incident report. All text from the cluster is escaped. */
 import { type Availability, availability, formatPart, formatShare } from '../../domain/availability.ts';
 import { type Entry, chronicle } from '../../domain/chronicle.ts';
 import { formatMeasured } from '../../domain/duration.ts';
@@ -16,19 +16,19 @@ export type Incident = {
   cluster: ClusterIdentity;
   fromMs: number;
   toMs: number;
-  /** IANA, such as `Europe/Berlin`; there has to be such a zone. */
+  /** A valid IANA time zone, such as `Europe/Berlin`. */
   zone: string;
   happenings: Happenings;
-  /** Some of what happened is left out, as there is too much of it. */
+  /** Whether older entries were omitted because there are too many. */
   cut: boolean;
-  /** On the moments at both ends of the range; null: nothing had been recorded by then. */
+  /** The verdicts at the start and end of the range. Null if recording had not started. */
   start: Verdict | null;
   end: Verdict | null;
-  /** The worst that happened; null: there was no outage. */
+  /** The worst outage, or null if there was none. */
   outage: Outage | null;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
-  /** To pages that show it, absolute. */
+  /** Absolute links to the matching dashboard pages. */
   links: readonly { label: string; url: string }[];
   madeAtMs: number;
 };
@@ -43,14 +43,17 @@ export function incidentReport(incident: Incident): string {
     section('Summary', summary(happenings, fromMs, toMs)),
     section('Changes', changes(incident, clock)),
     section('Notes', notes(happenings, clock)),
-    section('State at both ends', verdicts(incident, clock)),
+    section('Status at start and end', verdicts(incident, clock)),
     section('Availability', available(availability(happenings.trails, fromMs, toMs))),
-    section('How it was observed', observed(incident, clock)),
+    section('Data collection', observed(incident, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-/** Columns of times: UTC, and the zone's where it is another one. `both`: the same in a sentence. */
+/**
+ * Formats times in UTC and, if it differs, the report's time zone. `cells` is for tables and `both` is for
+ * sentences.
+ */
 type Clock = {
   titles: string[];
   cells(atMs: number): string[];
@@ -72,7 +75,7 @@ function clockOf(zone: string): Clock {
 
 const section = (title: string, body: string): string => (body === '' ? '' : `## ${title}\n\n${body}`);
 
-/** Cells have to be Markdown already. */
+/** Cells must already be escaped. */
 function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   return [line(titles), line(titles.map(() => '---')), ...rows.map(line)].join('\n');
@@ -88,7 +91,7 @@ function head({ cluster, fromMs, toMs, zone }: Incident, clock: Clock): string {
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
     ].join('\n'),
   ];
-  if (cluster.demo) lines.push('**A simulated cluster: everything about it is made up.**');
+  if (cluster.demo) lines.push('**This cluster is simulated. None of its data is real.**');
   return lines.join('\n\n');
 }
 
@@ -103,10 +106,10 @@ function verdicts({ start, end, fromMs, toMs }: Incident, clock: Clock): string 
     ...clock.cells(atMs),
     verdict?.level ?? 'none',
     verdict === null
-      ? 'no data: recording had not begun'
+      ? 'no data: recording had not started'
       : markdownText(`${verdict.sentence} ${verdict.quorum.sentence}`),
   ];
-  return table([...clock.titles, 'Cluster status', 'In words'], [row(fromMs, start), row(toMs, end)]);
+  return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
 }
 
 function changes({ happenings, fromMs, toMs, cut }: Incident, clock: Clock): string {
@@ -117,19 +120,21 @@ function changes({ happenings, fromMs, toMs, cut }: Incident, clock: Clock): str
     markdownText(entry.member ?? 'cluster'),
     ...words(entry).map(markdownText),
   ]);
-  const whole = table([...clock.titles, 'Member', 'What', 'Why'], rows);
-  return cut ? `**The oldest are missing: there are too many for one document.**\n\n${whole}` : whole;
+  const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows);
+  return cut
+    ? `**The oldest changes are omitted because there are too many for one report.**\n\n${whole}`
+    : whole;
 }
 
 function words(entry: Entry): [what: string, why: string] {
   const { text, atMs, untilMs } = entry;
   const evidence = entry.evidence === null ? null : plainMessage(entry.evidence);
   if (entry.source === 'blind') {
-    const long = untilMs === null ? 'to the end' : `for ${formatMeasured(untilMs - atMs)}`;
+    const long = untilMs === null ? 'until the end of the range' : `for ${formatMeasured(untilMs - atMs)}`;
     return [`${text} ${long}`, evidence ?? ''];
   }
   if (entry.source !== 'change' || entry.item.sinceMs === null) return [text, evidence ?? ''];
-  const since = `noticed then; it happened after ${formatUtc(entry.item.sinceMs)} UTC`;
+  const since = `detected at this time; occurred after ${formatUtc(entry.item.sinceMs)} UTC`;
   return [text, evidence === null || evidence === '' ? since : `${evidence} (${since})`];
 }
 
@@ -145,7 +150,7 @@ function notes({ notes: all }: Happenings, clock: Clock): string {
 }
 
 function available({ members, cluster, allMs }: Availability): string {
-  if (cluster.availableShare === null) return 'No data for this time.';
+  if (cluster.availableShare === null) return 'No data for this time range.';
   const rows = members.map(({ member, presentMs, ours, upShare, onlineShare }) => [
     markdownText(member),
     formatShare(upShare),
@@ -153,7 +158,7 @@ function available({ members, cluster, allMs }: Availability): string {
     formatPart(ours.unknown, presentMs),
     formatShare(onlineShare),
   ]);
-  const titles = ['Member', 'Reachable', 'Unreachable for', 'No data for', 'Online (by the cluster)'];
+  const titles = ['Member', 'Reachable', 'Unreachable for', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole =
     `The cluster was available for ${formatShare(availableShare)} of the recorded time: degraded for ` +
@@ -173,16 +178,16 @@ function observed(
       : `The history begins at ${clock.both(firstMs)}.`;
   const lines = [
     `- Rollcall read the cluster's member list every ${seconds(rollCallIntervalMs)}, and probed each member ` +
-      `every ${seconds(probeIntervalMs)}. Times are by the clock of Rollcall's machine.`,
+      `every ${seconds(probeIntervalMs)}. Times are from the clock of the Rollcall host.`,
     `- ${record}`,
     ...links.map(({ label, url }) => `- [${markdownText(label)}](<${href(url)}>)`),
-    `- Made at ${clock.both(madeAtMs)}.`,
+    `- Generated at ${clock.both(madeAtMs)}.`,
   ];
   return lines.join('\n');
 }
 
 const seconds = (ms: number): string => `${ms / 1000} s`;
 
-/** No more than a URL: what would end the link, or is not seen in it, is encoded. */
+/** Percent-encodes invisible characters and those that would end a Markdown link. */
 const href = (url: string): string =>
   url.toWellFormed().replaceAll(/[^!-~]|[<>|\\`]/gu, (character) => encodeURIComponent(character));

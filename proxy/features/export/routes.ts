@@ -1,4 +1,4 @@
-/** `/api/clusters/:cluster/export`: all that was recorded of a stretch of time, in one file to be kept. */
+/** `/api/clusters/:cluster/export`: the history of a time range as a downloadable file. */
 import { foldMoveOccurrences } from '../../domain/instance-events.ts';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
@@ -29,7 +29,7 @@ const TYPES = {
 } as const;
 type Format = keyof typeof TYPES;
 
-/** `root`: the path of their host below which browsers find us. */
+/** `root` is the base path of the public URL. */
 export type ExportRoutesDeps = { clusters: Clusters; store: HistoryStore; root: string; now(): number };
 
 export function registerExport(app: FastifyInstance, { clusters, store, root, now }: ExportRoutesDeps): void {
@@ -39,10 +39,10 @@ export function registerExport(app: FastifyInstance, { clusters, store, root, no
       config: { access: 'viewer' },
       schema: {
         tags: ['history'],
-        summary: 'All that was recorded within a range of time, as a file',
+        summary: 'Export the history of a time range as a file',
         description:
-          'Of the last day, or from and to (RFC 3339), at most 400 days. format: md (the default), csv or json. ' +
-          'zone: an IANA time zone that the Markdown shows beside UTC.',
+          'from and to (RFC 3339) select up to 400 days; the default is the last day. format is md (the default), csv or json. ' +
+          'zone is an IANA time zone that the Markdown report shows in addition to UTC.',
         querystring: ExportQuery,
         response: { 200: FILE, 400: ApiError, 404: ApiError, 503: ApiError },
       },
@@ -78,7 +78,7 @@ export function registerExport(app: FastifyInstance, { clusters, store, root, no
 }
 
 const FILE = {
-  description: 'The file',
+  description: 'The exported file',
   content: {
     'text/markdown': { schema: z.string() },
     'text/csv': { schema: z.string() },
@@ -93,12 +93,18 @@ function exportAsked(
   const range = rangeAsked(ends, nowMs);
   if (!range.ok) return range;
   if (format !== 'md' && format !== 'csv' && format !== 'json') {
-    return err(apiError('bad-format', `There is no format ${quoted(format)} here.`, 'Use md, csv or json.'));
+    return err(
+      apiError('bad-format', `The format ${quoted(format)} is not supported.`, 'Use md, csv or json.'),
+    );
   }
   const zone = zoneOf(named);
   if (zone === null) {
     return err(
-      apiError('bad-zone', `There is no time zone ${quoted(named)}.`, 'Write it like Europe/Berlin, or UTC.'),
+      apiError(
+        'bad-zone',
+        `There is no time zone ${quoted(named)}.`,
+        'Use an IANA name such as Europe/Berlin, or UTC.',
+      ),
     );
   }
   return ok({ ...range.value, format, zone });
@@ -128,7 +134,7 @@ function answerOf({ happenings, cluster, fromMs, toMs, madeAtMs, cut, start, end
   };
 }
 
-/** One row for each thing that happened; `data` is all there is of it, as JSON. */
+/** One row per entry. The `data` column contains the full record as JSON. */
 function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
   const rows = chronicle(happenings, fromMs, toMs).map((entry) => [
     timeCell(entry.atMs),
@@ -146,7 +152,7 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
     'rollcall',
     'cut',
     null,
-    'older ones are left out: too many',
+    'older entries omitted: too many to export',
     null,
     null,
   ];
@@ -158,7 +164,10 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
 
 const dataOf = ({ item }: Entry): string => JSON.stringify(item);
 
-/** `rollcall-prod-20261120T0300Z-20261120T0330Z.md`: nothing in it needs to be escaped anywhere. */
+/**
+ * For example `rollcall-prod-20261120T0300Z-20261120T0330Z.md`. Uses only characters that never need
+ * escaping.
+ */
 function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): string {
   const name = cluster.replaceAll(/[^\w.-]+/g, '-').slice(0, 60);
   const moment = (atMs: number): string =>
@@ -166,7 +175,7 @@ function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): str
   return `rollcall-${name}-${moment(fromMs)}-${moment(toMs)}.${format}`;
 }
 
-/** Pages that show the same, by the name that this request came by. */
+/** Links to the dashboard pages for the range, based on the request's host. */
 function linksTo(
   request: FastifyRequest,
   root: string,
@@ -177,8 +186,8 @@ function linksTo(
   const base = `${secure ? 'https' : 'http'}://${request.host}${root}/clusters/${encodeURIComponent(cluster)}`;
   const [from, to] = [formatRfc3339(fromMs), formatRfc3339(toMs)];
   return [
-    { label: 'The timeline of this range', url: `${base}/timeline?from=${from}&to=${to}` },
-    { label: 'The cluster at its beginning', url: `${base}?at=${from}` },
-    { label: 'The cluster at its end', url: `${base}?at=${to}` },
+    { label: 'Timeline for this range', url: `${base}/timeline?from=${from}&to=${to}` },
+    { label: 'Cluster at the start of the range', url: `${base}?at=${from}` },
+    { label: 'Cluster at the end of the range', url: `${base}?at=${to}` },
   ];
 }

@@ -1,13 +1,16 @@
-/** Moments written out where no page does it: in UTC, and by the clock of any zone. Pure. */
+/** Formats timestamps on the server, in UTC or a given time zone. */
 
 /** `2026-11-20 03:12:07.480`. */
 export const formatUtc = (atMs: number): string =>
   new Date(atMs).toISOString().replace('T', ' ').slice(0, -1);
 
-/** What browsers call the zone of a machine that does not tell which it is in. */
+/** Browsers report these names when the system time zone cannot be determined. */
 const UNKNOWN_ZONES: ReadonlySet<string> = new Set(['Etc/Unknown', 'Factory', 'undefined']);
 
-/** The time zone of this name, such as `Europe/Berlin`, by which moments can be told: UTC for an unknown one; null: there is none. */
+/**
+ * Validates a time zone name such as `Europe/Berlin`. Returns UTC for the placeholders in `UNKNOWN_ZONES`,
+ * and null for an invalid name.
+ */
 export function zoneOf(name: string): string | null {
   if (UNKNOWN_ZONES.has(name)) return 'UTC';
   try {
@@ -19,8 +22,8 @@ export function zoneOf(name: string): string | null {
 }
 
 /**
- * Says of any moment what the clocks of a zone show, with how far they are ahead of UTC, for the hour that comes twice in autumn:
- * `2026-10-25 02:30:00 +01:00`. Throws where there is no such zone.
+ * Returns a formatter for local times such as `2026-10-25 02:30:00 +01:00`. The offset disambiguates the
+ * repeated hour when daylight saving time ends. Throws for an invalid zone.
  */
 export function zonedFormatter(zone: string): (atMs: number) => string {
   const format = new Intl.DateTimeFormat('en-GB', {

@@ -1,12 +1,12 @@
 /**
- * Which of LXD's endpoints are forwarded, and in what form. A request is taken apart by its raw URL and put together
- * anew from what was recognised: nothing of what a client wrote reaches a server but checked names and parameters.
+ * Defines which LXD endpoints are forwarded. The upstream request is rebuilt from the parsed URL, so only
+ * validated names and parameters reach the server.
  */
 import { isName } from '../../lxd/names.ts';
 import { UUID } from './redact/operation.ts';
 import { type Parameter, formatQuery, parametersOf } from './query.ts';
 
-/** Every endpoint by its path, with NAME or UUID where it is one of several, and with the parameters that it takes. */
+/** The kind, path and allowed query parameters of each endpoint. NAME and UUID are placeholders. */
 const ENDPOINTS = [
   ['server', '/1.0'],
   ['cluster', '/1.0/cluster'],
@@ -24,21 +24,24 @@ const ENDPOINTS = [
 ] as const satisfies readonly (readonly [kind: string, path: string, ...parameters: Parameter[]])[];
 type Kind = (typeof ENDPOINTS)[number][0];
 
-/** What may be asked. `name`: of which one of several, decoded; of resources, the member whose they are. Null: of any. */
+/**
+ * `name` is the decoded name or UUID from the path, or the target member for `resources`. It is null if the
+ * request has neither.
+ */
 export type Resource = { kind: Exclude<Kind, 'events'>; name: string | null };
 
-/** Which events. `project`: those of one project and of none; null: those of all. */
+/** `project` selects that project's events and events without a project. Null selects all projects. */
 export type EventFilter = { types: ReadonlySet<string>; project: string | null };
 
-/** The cluster of `/lxd/:cluster/1.0`; null for the bare path, which is the first one's. */
+/** The cluster key in `/lxd/:cluster/1.0`. Null for `/1.0`, which refers to the first cluster. */
 type Addressed = { cluster: string | null };
 
 export type ForwardRequest = Addressed & {
   kind: 'read';
   resource: Resource;
-  /** Path and query as they are sent upstream. */
+  /** The path and query to send upstream. */
   path: string;
-  /** The question as a URL: equal for equal questions. */
+  /** The cache key: a normalized URL that is identical for equivalent requests. */
   key: string;
 };
 
@@ -47,17 +50,17 @@ export type EventsRequest = Addressed & { kind: 'listen'; filter: EventFilter };
 export type Refusal = { status: number; error: string };
 export type Parsed = { ok: true; request: ForwardRequest | EventsRequest } | { ok: false; refusal: Refusal };
 
-/** Unreserved characters and percent-encoding: all that a path of these endpoints needs. */
+/** The only characters and percent escapes that these endpoint paths need. */
 const PLAIN_PATH = /^(?:\/(?:[A-Za-z0-9._~!$'()*+,;=:@-]|%[0-9A-Fa-f]{2})+)+$/;
 
-/** LXD's own default. */
+/** Matches LXD's default. */
 const DEFAULT_TYPES = 'lifecycle,operation';
 const DEFAULT_PROJECT = 'default';
 
 const refused = (status: number, error: string): Parsed => ({ ok: false, refusal: { status, error } });
 const NOT_FOUND = refused(404, 'not found');
 
-/** Takes a raw request URL (`req.url`) apart. */
+/** Parses and validates a raw request URL (`req.url`). */
 export function parseForward(rawUrl: string): Parsed {
   const mark = rawUrl.indexOf('?');
   const rawPath = mark < 0 ? rawUrl : rawUrl.slice(0, mark);
@@ -74,7 +77,8 @@ export function parseForward(rawUrl: string): Parsed {
   const key = path + formatQuery(parameters.value);
   if (kind !== 'resources')
     return { ok: true, request: { kind: 'read', cluster, resource: { kind, name }, path: key, key } };
-  // Never sent: a member is asked at its own address, since another would ask it for ever while it is away.
+  // `target` is not sent upstream. The request goes directly to that member, because forwarding through
+  // another member would hang while the target is offline.
   const target = parameters.value.get('target') ?? null;
   return { ok: true, request: { kind: 'read', cluster, resource: { kind, name: target }, path, key } };
 }
@@ -89,7 +93,7 @@ function listening(cluster: string | null, parameters: Map<Parameter, string>): 
   return { ok: true, request: { kind: 'listen', cluster, filter } };
 }
 
-/** A name as one path segment gives it; null if it could mean more than a name. */
+/** Decodes a path segment. Returns null unless it is a plain name. */
 function nameIn(segment = ''): string | null {
   try {
     const name = decodeURIComponent(segment);
@@ -99,7 +103,7 @@ function nameIn(segment = ''): string | null {
   }
 }
 
-/** Fixed segments must stand literally: no encoding of them is recognised. `path`: in the one form that all that mean the same have. */
+/** Fixed segments must match literally, without percent-encoding. The returned `path` is normalized. */
 function endpointOf(
   segments: readonly string[],
 ): { kind: Kind; name: string | null; path: string; parameters: readonly Parameter[] } | null {

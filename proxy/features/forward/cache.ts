@@ -1,16 +1,16 @@
-/** Equal questions at the same time are one, and its answer stands for a while. */
+/** A response cache that also deduplicates concurrent requests. */
 
-/** `atMs`: when the answer came; null while the question is under way, and nothing is held yet. */
+/** `atMs` is the time the response arrived, or null while the request is in flight. */
 type Entry<T> = { answer: Promise<T>; atMs: number | null; ttlMs: number; bytes: number };
 
 export type CacheLimits = { maxEntries: number; maxBytes: number };
 
-/** How to get an answer, and for how long it then stands. `load` must not reject: a failure is an answer, too. */
+/** Loads a response and determines its TTL. `load` must not reject: failures are cached as responses. */
 export type Question<T> = { load(): Promise<T>; ttlMsOf(answer: T): number };
 
 /**
- * A cache of answers under way and given. Their time counts from the end of the question. Bounded in number and size: the
- * oldest entries go first.
+ * The TTL starts when the response arrives. The oldest entries are evicted when the count or size limit is
+ * exceeded.
  */
 export function createAnswerCache<T>(
   { maxEntries, maxBytes }: CacheLimits,
@@ -29,11 +29,11 @@ export function createAnswerCache<T>(
       drop(key);
     }
   };
-  /** A clock that was set back makes an answer old, not valid for longer. */
+  /** If the clock was set backwards, treat the entry as expired. */
   const stands = ({ atMs, ttlMs }: Entry<T>): boolean =>
     atMs === null || (now() >= atMs && now() - atMs < ttlMs);
   return {
-    /** Whether `get` would ask nobody. */
+    /** Whether `get` would be served without a new request. */
     holds(key: string): boolean {
       const held = entries.get(key);
       return held !== undefined && stands(held);

@@ -1,4 +1,7 @@
-/** `/1.0/events` and `/lxd/:cluster/1.0/events`: LXD's events over a websocket, of our own making and read-only. */
+/**
+ * `/1.0/events` and `/lxd/:cluster/1.0/events`: a read-only WebSocket, served by the proxy, that relays LXD
+ * events.
+ */
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import type { Access } from '../../auth/authenticator.ts';
@@ -16,9 +19,9 @@ import type { EventFrames } from '../../cluster/event-frames.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
 export type EventsDoor = {
-  /** For the option `shouldUpgradeCallback` of the HTTP server: whatever gets no socket is an ordinary request. */
+  /** The HTTP server's `shouldUpgradeCallback`. A request that is not upgraded is routed normally. */
   opensFor(request: IncomingMessage): boolean;
-  /** Why a request that came as an ordinary one gets no socket. */
+  /** Returns the error for an events request that was not upgraded. */
   refusalOf(request: IncomingMessage): Refusal;
   register(app: FastifyInstance): void;
   close(): void;
@@ -26,16 +29,18 @@ export type EventsDoor = {
 
 const MAX_SOCKETS = 200;
 const MAX_SOCKETS_OF_AN_ADDRESS = 50;
-/** As LXD does. */
+/** Matches LXD's interval. */
 const PING_EVERY_MS = 10_000;
-/** Some hundred events. */
+/** Enough for a few hundred events. */
 const MAX_WAITING_BYTES = 1024 * 1024;
-/** What LXD says to a request that asks for no websocket. */
+/** LXD's response to a request without a WebSocket upgrade. */
 const BAD_REQUEST: Refusal = { status: 400, error: 'Bad Request' };
 
 export type EventsDoorDeps = {
   clusters: Clusters;
-  /** The names by which we may be asked for. A browser opens sockets to any host, so this is asked here, too. */
+  /**
+   * The allowed Host values. They are checked here too, because browsers can open a WebSocket to any host.
+   */
   hosts: ReadonlySet<string>;
   access: Access;
 };
@@ -70,10 +75,10 @@ export function createEventsDoor({ clusters, hosts, access }: EventsDoorDeps): E
     const found = inSight(clusters, cluster, viewer.clusters);
     if (found === undefined) return err({ status: 404, error: 'not found' });
     if (!isSameOrigin(origin, host, access.clientOf(request).secure))
-      return err({ status: 403, error: 'events are only for pages of this very origin' });
+      return err({ status: 403, error: 'cross-origin requests for events are not allowed' });
     if (quota.isFull(access.clientOf(request).address))
-      return err({ status: 429, error: `${quota.most} sockets of your address are open already` });
-    if (sockets.isFull()) return err({ status: 503, error: `${MAX_SOCKETS} sockets are open already` });
+      return err({ status: 429, error: `${quota.most} sockets are already open from your address` });
+    if (sockets.isFull()) return err({ status: 503, error: `${MAX_SOCKETS} sockets are already open` });
     return ok({ events: found.events, filter, viewer });
   };
 
@@ -86,7 +91,8 @@ export function createEventsDoor({ clusters, hosts, access }: EventsDoorDeps): E
     },
     register(app) {
       app.server.on('upgrade', (request, socket, head) => {
-        // Nobody else listens any more, and an error that nobody hears of would end the process.
+        // Node.js removes its error listener after an upgrade, and an unhandled error would crash the
+        // process.
         socket.on('error', () => socket.destroy());
         const admission = admit(request);
         if (admission.ok) {

@@ -1,6 +1,6 @@
 /**
- * The websockets of `/1.0/events`: any number of them, for which each event is redacted once. Whatever a client sends is ignored;
- * one that does not read, or does not answer, is dropped: nothing waits for it.
+ * Manages the WebSockets of `/1.0/events`. Each event is redacted once for all clients. Incoming messages are
+ * ignored, and clients that stop reading or responding to pings are disconnected.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -11,11 +11,10 @@ import type { EventFrames } from '../../cluster/event-frames.ts';
 
 export type EventSocketsOptions = {
   maxSockets: number;
-  /** How often each client is pinged. */
   pingEveryMs: number;
-  /** A client for which more than this waits to be sent is dropped. */
+  /** A client whose send buffer exceeds this size is disconnected. */
   maxWaitingBytes: number;
-  /** A handshake that is none: the place to answer it, and to end its socket. */
+  /** Called for an invalid handshake. Must send a response and close the socket. */
   onBadHandshake(socket: Duplex): void;
 };
 
@@ -23,16 +22,19 @@ export type Upgrade = { request: IncomingMessage; socket: Duplex; head: Buffer }
 
 export type EventSockets = {
   isFull(): boolean;
-  /** Completes the handshake and sends what passes `filter` from now on. Returns the way to end it, for whoever may listen no longer. */
+  /**
+   * Completes the handshake and starts sending the events that match `filter`. Returns a function that closes
+   * the socket when the client loses access.
+   */
   accept(upgrade: Upgrade, events: EventFrames, filter: EventFilter): () => void;
-  /** Says good-bye to all; those who don't answer that within a second are cut off. */
+  /** Sends a close frame to all clients, and terminates those still connected after a second. */
   close(): void;
 };
 
-/** Clients have nothing to say: a message that is longer ends the connection. */
+/** Clients are not expected to send messages. A larger message closes the connection. */
 const MAX_MESSAGE_BYTES = 1024;
 const CLOSING_GRACE_MS = 1000;
-/** As many as LXD lets go unanswered. */
+/** Matches LXD's limit. */
 const MAX_UNANSWERED_PINGS = 2;
 const GOING_AWAY = 1001;
 const POLICY_VIOLATION = 1008;
@@ -110,13 +112,13 @@ export function createEventSockets(options: EventSocketsOptions): EventSockets {
         const client: Client = { socket, filter, unansweredPings: 0 };
         clients.add(client);
         audienceOf(events).clients.add(client);
-        // Every end comes as a close; an error before it, such as of a message that is too long, says nothing more.
+        // Errors, such as an oversized message, are always followed by a close event, which cleans up.
         socket.on('error', () => {});
         socket.on('close', () => leave(events, client));
         socket.on('pong', () => {
           client.unansweredPings = 0;
         });
-        // Who pings and reads no pong would have them wait here.
+        // A client that sends pings without reading the pongs would fill the send buffer.
         socket.on('ping', () => dropIfStuck(client));
         ping(client);
       });
@@ -137,7 +139,7 @@ function sayGoodbye(clients: ReadonlySet<Client>): void {
   setTimeout(cutOff, CLOSING_GRACE_MS).unref();
 }
 
-/** LXD's own rule: what is of no project is for everybody. */
+/** As in LXD, events without a project pass every project filter. */
 function passes({ type, project }: RedactedFrame, filter: EventFilter): boolean {
   if (!filter.types.has(type)) return false;
   return filter.project === null || project === undefined || project === '' || project === filter.project;

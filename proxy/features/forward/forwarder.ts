@@ -1,4 +1,4 @@
-/** Answers a forwarded question from one cluster, in LXD's own envelope and status codes. */
+/** Forwards requests to one cluster. Responses use LXD's envelope and status codes. */
 import { errorEnvelope } from '../../lxd/envelope.ts';
 import { areGroupsFresh, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
@@ -7,17 +7,19 @@ import { createAnswerCache } from './cache.ts';
 import { REDACTIONS, redactBody } from './redact/answer.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-/** What goes back to the client. */
 export type ForwardAnswer = { status: number; body: Buffer; etag: string | null };
 
 export type Forwarder = { answer(request: ForwardRequest): Promise<ForwardAnswer> };
 
 export type ForwarderDeps = { cluster: Pick<Cluster, 'view' | 'get'>; now(): number };
 
-/** Names are checked against the roll call, so the number is reached only while there is none; the size by filters. */
+/**
+ * Names are validated against the member list, so the entry limit matters only while that list is
+ * unavailable. The size limit bounds requests with many different filters.
+ */
 const CACHE_LIMITS = { maxEntries: 512, maxBytes: 64 * 1024 * 1024 };
 const MAX_UNDER_WAY = 16;
-/** What hardware there is hardly changes, and is collected anew for each question, which takes a member 20 ms. */
+/** Hardware rarely changes, and a member spends 20 ms collecting it for each request. */
 const RESOURCES_TTL_MS = 60_000;
 
 export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
@@ -30,14 +32,14 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
       const { kind, message } = answer.error;
       return kind === 'garbage'
         ? envelope(502, message)
-        : envelope(503, `no member of the cluster answers: ${message}`);
+        : envelope(503, `no member of the cluster is responding: ${message}`);
     }
     const { status, body, etag } = answer.value;
     const redaction = REDACTIONS[resource.kind];
     if (redaction === undefined) return { status, body, etag };
     const redacted = redactBody(body, redaction);
     return redacted === null
-      ? envelope(502, `the server answered something else than ${path} gives`)
+      ? envelope(502, `the server returned an unexpected response for ${path}`)
       : { status, body: redacted, etag: null };
   };
 
@@ -48,7 +50,7 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
       const unknown = unknownName(request, snapshot, now());
       if (unknown !== null) return envelope(404, unknown);
       if (underWay >= MAX_UNDER_WAY && !cache.holds(request.key)) {
-        return envelope(503, 'too many different questions under way, try again');
+        return envelope(503, 'too many concurrent requests, try again');
       }
       const isHardware = request.resource.kind === 'resources';
       return cache.get(request.key, {
@@ -66,11 +68,14 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
   };
 }
 
-/** The one member that can answer; null: any can. */
+/** The member that must serve the request, or null if any member can. */
 const memberAsked = ({ kind, name }: Resource): string | null =>
   kind === 'state' || kind === 'resources' ? name : null;
 
-/** Names that a fresh list does not hold cost the cluster nothing, however many are tried. */
+/**
+ * Returns an error if the name is missing from an up-to-date list, so unknown names cause no upstream
+ * requests.
+ */
 function unknownName({ resource }: ForwardRequest, snapshot: ClusterSnapshot, nowMs: number): string | null {
   if (resource.kind === 'group') {
     const known = snapshot.groups.some(({ name }) => name === resource.name);
@@ -83,7 +88,7 @@ function unknownName({ resource }: ForwardRequest, snapshot: ClusterSnapshot, no
   return known || !isFresh(snapshot.parts.members, snapshot, nowMs) ? null : 'Cluster member not found';
 }
 
-/** An answer of our own, in LXD's error envelope. */
+/** Builds an error response in LXD's format. */
 export const envelope = (status: number, error: string): ForwardAnswer => ({
   status,
   body: Buffer.from(`${JSON.stringify(errorEnvelope(status, error))}\n`),

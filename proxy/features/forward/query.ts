@@ -1,26 +1,30 @@
-/** Which parameters each forwarded endpoint takes, and what of them is recognised. */
+/** Validates and normalizes the query parameters of forwarded requests. */
 import { isName } from '../../lxd/names.ts';
 import { type Result, err, ok } from '../../result.ts';
 
 export type Parameter = 'recursion' | 'filter' | 'all-projects' | 'target' | 'type' | 'project';
 
-/** One `key=value` of a query: the key literal, as fixed segments are; the value as RFC 3986 has it, without a second `?`. */
+/**
+ * One `key=value` pair. The key must not be percent-encoded. The value follows RFC 3986, except that `?` is
+ * not allowed.
+ */
 const PLAIN_PAIR = /^[^=%?#]+=(?:[A-Za-z0-9._~!$'()*+,;:@/=-]|%[0-9A-Fa-f]{2})*$/;
 const MAX_FILTER = 512;
 
 const EVENT_TYPES = ['lifecycle', 'operation'];
 
-/** What a value means, in one form for all that mean the same; empty: as if it were not given. */
+/** Normalizes each parameter's value. An empty result means that the parameter is omitted. */
 const READ: Record<Parameter, (value: string) => Result<string, string>> = {
-  // 2 goes deeper into instances, which are not forwarded. LXD's own web interface asks for members by it.
+  // Level 2 only adds instance details, which are not forwarded. It is accepted because the LXD UI uses it to
+  // list members.
   recursion: (value) =>
     /^[012]$/.test(value) ? ok(value === '0' ? '' : '1') : err('recursion must be 0, 1 or 2'),
   filter: (value) =>
     value.length > MAX_FILTER ? err(`filter is longer than ${MAX_FILTER} characters`) : ok(value),
-  // As LXD reads it: all that is none of these is no.
+  // As in LXD, any other value means false.
   'all-projects': (value) => ok(/^(?:true|1|yes|on)$/i.test(value) ? 'true' : ''),
-  target: (value) => nameOrNone(value, 'target is no name of a member'),
-  project: (value) => nameOrNone(value, 'project is no name of a project'),
+  target: (value) => nameOrNone(value, 'target is not a valid member name'),
+  project: (value) => nameOrNone(value, 'project is not a valid project name'),
   type(value) {
     const types = value === '' ? [] : value.split(',');
     const unknown = types.find((type) => !EVENT_TYPES.includes(type));
@@ -32,10 +36,10 @@ const READ: Record<Parameter, (value: string) => Result<string, string>> = {
 const nameOrNone = (value: string, error: string): Result<string, string> =>
   value === '' || isName(value) ? ok(value) : err(error);
 
-/** Clients add their project to every question, and LXD passes over it where it means nothing. */
+/** Clients add their project to every request, and LXD ignores it where it does not apply. */
 const PASSED_OVER: ReadonlySet<string> = new Set<Parameter>(['project']);
 
-/** The given ones of `allowed`, in its order, without those that change nothing; or why they are refused. */
+/** Returns the parameters in the order of `allowed`, omitting default values, or a validation error. */
 export function parametersOf(
   rawQuery: string,
   allowed: readonly Parameter[],
@@ -58,6 +62,6 @@ export function parametersOf(
   return ok(recognised);
 }
 
-/** With its mark; empty for none. */
+/** Includes the leading `?`. Returns an empty string if there are no parameters. */
 export const formatQuery = (parameters: ReadonlyMap<Parameter, string>): string =>
   parameters.size === 0 ? '' : `?${new URLSearchParams([...parameters]).toString()}`;

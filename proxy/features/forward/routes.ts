@@ -1,4 +1,7 @@
-/** LXD's own endpoints under their own paths: `/1.0...` of the first cluster, `/lxd/:cluster/1.0...` of any. */
+/**
+ * Serves LXD endpoints at their original paths: `/1.0...` for the first cluster and `/lxd/:cluster/1.0...`
+ * for any cluster.
+ */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { parseForward } from './allow-list.ts';
 import { type ForwardAnswer, type Forwarder, envelope, createForwarder } from './forwarder.ts';
@@ -26,7 +29,7 @@ export function registerForward(app: FastifyInstance, { clusters, events, now }:
     return forwarder;
   };
 
-  // Any method there is, and before a body is looked at.
+  // A hook rejects all other methods before the body is parsed.
   app.addHook('onRequest', async (request, reply) => {
     const { method, url = '' } = request.raw;
     if (method === 'GET' || method === 'HEAD' || !isLxdPath(url)) return;

@@ -1,4 +1,4 @@
-/** `/api/changes`: what became different in any cluster, the newest first. */
+/** `/api/changes`: the changes in all clusters, newest first. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
@@ -24,10 +24,10 @@ export function registerAllChanges(app: FastifyInstance, { clusters, now }: Past
       config: { access: 'viewer' },
       schema: {
         tags: ['history'],
-        summary: 'Changes of all clusters within a range of time, the newest first',
+        summary: 'List the changes in all clusters within a time range, newest first',
         description:
-          'As those of one cluster, with cluster, the key of each. cluster: of these alone. label: of those that have it, as site:vienna. ' +
-          `level: what brought a cluster to it, ${Level.options.join(', ')}.`,
+          'Like the changes of one cluster, but each includes its cluster key. Filter clusters with cluster, or with label (such as site:vienna). ' +
+          `level selects changes to that cluster status: ${Level.options.join(', ')}.`,
         querystring: Query,
         response: { 200: csvOr(AllChangesAnswer), ...LIST_REFUSALS },
       },
@@ -77,7 +77,7 @@ export function registerAllChanges(app: FastifyInstance, { clusters, now }: Past
   );
 }
 
-/** Null: whatever the level. */
+/** Returns null if there is no level filter. */
 function levelAsked(text: string | undefined): Asked<Level | null> {
   if (text === undefined) return ok(null);
   const level = Level.options.find((known) => known === text);
@@ -87,11 +87,13 @@ function levelAsked(text: string | undefined): Asked<Level | null> {
   );
 }
 
-/** Which clusters have the label. */
+/** Returns a predicate that matches clusters with the label. */
 function labelAsked(text: string | undefined): Asked<(cluster: Cluster) => boolean> {
   if (text === undefined) return ok(() => true);
   const [, name, value] = /^([^:]+):(.+)$/s.exec(text) ?? [];
   if (name !== undefined)
     return ok(({ labels }) => new Map(Object.entries(labels() ?? {})).get(name) === value);
-  return err(apiError('bad-label', `${quoted(text)} is not a valid label.`, 'Write it like site:vienna.'));
+  return err(
+    apiError('bad-label', `${quoted(text)} is not a valid label.`, 'Use NAME:VALUE, such as site:vienna.'),
+  );
 }

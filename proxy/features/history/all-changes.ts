@@ -1,4 +1,4 @@
-/** The changes of many clusters as one list, a page at a time. */
+/** Merges the changes of several clusters into one paginated list. */
 import type { Cluster } from '../../cluster/cluster.ts';
 import { type Position, formatCursor, parseCursor } from '../../history/sql/cursor.ts';
 import type { StoreFailure } from '../../history/store.ts';
@@ -10,10 +10,10 @@ import type { Level } from '../../wire/verdict.ts';
 type ChangesQuery = Parameters<Past['changes']>[0];
 type Page = { changes: ClusterChange[]; next: string | null; unreadable: number };
 
-/** The newest first; numbers of changes are those of all clusters together. */
+/** Newest first. Change IDs are unique across clusters. */
 const compare = (a: Position, b: Position): number => b.atMs - a.atMs || b.id - a.id;
 
-/** `level`: only what brought a cluster to it. */
+/** If `level` is set, returns only verdict changes to that level. */
 export async function allChanges(
   clusters: readonly Pick<Cluster, 'key' | 'past'>[],
   query: ChangesQuery,
@@ -25,7 +25,10 @@ export async function allChanges(
     clusters.map(async ({ key, past }) => ({ cluster: key, found: await past.changes(asked) })),
   );
   const known: ClusterChange[] = [];
-  /** Where the page of a cluster ends that has more: older ones of others may come after what is missing here. */
+  /**
+   * The last position of each cluster that has more pages. The merged page must stop at the newest of these,
+   * or it could skip changes.
+   */
   const ends: Position[] = [];
   let unreadable = 0;
   for (const { cluster, found } of pages) {

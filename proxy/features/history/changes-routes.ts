@@ -1,4 +1,4 @@
-/** `/api/clusters/:cluster/changes`: what became different, the newest first. */
+/** `/api/clusters/:cluster/changes`: the changes in a cluster, newest first. */
 import type { FastifyInstance } from 'fastify';
 import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
 import { ChangesAnswer } from '../../wire/history.ts';
@@ -13,10 +13,10 @@ export function registerChanges(app: FastifyInstance, deps: PastRoutesDeps): voi
       config: { access: 'viewer' },
       schema: {
         tags: ['history'],
-        summary: 'Changes within a range of time, the newest first',
+        summary: 'List the changes within a time range, newest first',
         description:
-          `Of the last day, or from and to (RFC 3339), at most 400 days. kind: ${ChangeKind.options.join(', ')}. ` +
-          'text: found in what is shown of a change. limit: 1 to 1000.',
+          `from and to (RFC 3339) select up to 400 days; the default is the last day. Values for kind: ${ChangeKind.options.join(', ')}. ` +
+          'text searches the displayed text of each change. limit is 1 to 1000.',
         querystring: ListQuery,
         response: { 200: csvOr(ChangesAnswer), ...LIST_REFUSALS },
       },

@@ -1,4 +1,7 @@
-/** `/api/clusters/:cluster/events`: what the cluster itself told of: events, operations that ended, warnings that came and went; and what operators had it do. */
+/**
+ * `/api/clusters/:cluster/events`: lifecycle events, finished operations, raised and cleared warnings, and
+ * operator actions.
+ */
 import type { FastifyInstance } from 'fastify';
 import { describeAction } from '../../domain/action.ts';
 import { EventsAnswer } from '../../wire/history.ts';
@@ -15,10 +18,10 @@ export function registerEvents(app: FastifyInstance, deps: PastRoutesDeps): void
       schema: {
         tags: ['history'],
         summary:
-          'Lifecycle events, ends of operations and of actions, and beginnings and ends of warnings within a range of time, the newest first',
+          'List lifecycle events, finished operations and actions, and raised and cleared warnings within a time range, newest first',
         description:
-          `Of the last day, or from and to (RFC 3339), at most 400 days. kind: ${OCCURRENCE_KINDS.join(', ')}. ` +
-          'text: found in what is shown of one. limit: 1 to 1000.',
+          `from and to (RFC 3339) select up to 400 days; the default is the last day. Values for kind: ${OCCURRENCE_KINDS.join(', ')}. ` +
+          'text searches the displayed text of each event. limit is 1 to 1000.',
         querystring: ListQuery,
         response: { 200: csvOr(EventsAnswer), ...LIST_REFUSALS },
       },
@@ -33,7 +36,7 @@ export function registerEvents(app: FastifyInstance, deps: PastRoutesDeps): void
   );
 }
 
-/** Columns that all have, and what is more as JSON, so that nothing is lost. */
+/** Common fields get their own columns. The `data` column contains the full record as JSON. */
 const csvOfEvents = (events: readonly Occurrence[]): Csv => ({
   header: ['id', 'at', 'kind', 'member', 'what', 'state', 'data'],
   rows: events.map((event) => [event.id, timeCell(event.atMs), event.kind, event.member, ...cellsOf(event)]),

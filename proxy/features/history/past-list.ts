@@ -1,4 +1,4 @@
-/** Answers with a page of what was recorded of a cluster. */
+/** The shared handler for paginated lists of a cluster's history. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Page, Rows, Stored } from '../../history/store.ts';
 import type { Csv } from '../../domain/csv.ts';
@@ -9,7 +9,7 @@ import type { Clusters } from '../../cluster/clusters.ts';
 
 export type PastRoutesDeps = { clusters: Clusters; now(): number };
 
-/** What of the past is listed, and in which forms. */
+/** Defines how to read a list and format it as JSON or CSV. */
 type PastList<Kind, T> = {
   kinds: readonly Kind[];
   read(past: Past, query: RangeQuery & { kinds: Kind[] | undefined }): Stored<Page<T> & Rows<T>>;

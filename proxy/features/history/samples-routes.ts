@@ -1,4 +1,4 @@
-/** `/api/clusters/:cluster/samples`: the numbers of members over time, in steps, forward in time. */
+/** `/api/clusters/:cluster/samples`: member metrics aggregated into fixed steps, oldest first. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { SampleRow } from '../../history/store.ts';
@@ -33,11 +33,13 @@ const STEPS = {
   '1h': 60 * MINUTE_MS,
   '1d': 1440 * MINUTE_MS,
 } as const;
-/** Of a range, where the step is ours to choose. */
+/** The maximum number of steps in a range with `step=auto`. */
 const MAX_STEPS = 1000;
-/** Steps of all series of a page together. */
+/** The maximum number of data points per page, across all series. */
 const MAX_CELLS = 100_000;
-/** What is to be expected where metrics are not named: those of every member, and some pools. */
+/**
+ * The estimated number of series per member without a metric filter: the standard metrics plus a few pools.
+ */
 const USUAL_METRICS = Object.keys(METRICS).length + 4;
 
 export function registerSamples(app: FastifyInstance, { clusters, now }: PastRoutesDeps): void {
@@ -47,11 +49,11 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: PastRou
       config: { access: 'viewer' },
       schema: {
         tags: ['history'],
-        summary: 'Numbers of members within a range of time, in steps',
+        summary: 'Get member metrics within a time range, aggregated by step',
         description:
-          'Of the last day, or from and to (RFC 3339), at most 400 days. metric: ' +
-          `${Object.keys(METRICS).join(', ')}, pool:NAME. step: ${Object.keys(STEPS).join(', ')}, or auto: the ` +
-          `finest that gives at most ${MAX_STEPS} steps.`,
+          'from and to (RFC 3339) select up to 400 days; the default is the last day. Values for metric: ' +
+          `${Object.keys(METRICS).join(', ')}, pool:NAME. Values for step: ${Object.keys(STEPS).join(', ')}, or auto, which selects the ` +
+          `smallest step that gives at most ${MAX_STEPS} steps.`,
         querystring: SamplesQuery,
         response: { 200: csvOr(SamplesAnswer), ...LIST_REFUSALS },
       },
@@ -95,13 +97,13 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: PastRou
 
 type SamplesAsked = Range & {
   stepMs: number;
-  /** Where the page begins. */
+  /** The start of the current page. */
   startMs: number;
   members: string[] | undefined;
   metrics: string[] | undefined;
 };
 
-/** Steps begin at whole multiples since 1970, so the range is widened to the steps that its ends lie in. */
+/** Steps are aligned to the Unix epoch, so the range is widened to whole steps. */
 function samplesAsked(query: z.infer<typeof SamplesQuery>, nowMs: number): Asked<SamplesAsked> {
   const range = rangeAsked(query, nowMs);
   if (!range.ok) return range;
@@ -144,7 +146,7 @@ function stepAsked(step: string | undefined, { fromMs, toMs }: Range): Asked<num
 
 type SamplesPage = Range & { series: SampleColumns[] };
 
-/** Cut shorter where there are more series than were expected. */
+/** Shortens the page if there are more series than estimated. */
 function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: number): SamplesPage {
   const byMember = Map.groupBy(rows, ({ member }) => member);
   const groups = [...byMember].flatMap(([member, own]) =>
@@ -175,7 +177,7 @@ function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: num
   return { fromMs, toMs: fromMs + steps * stepMs, series };
 }
 
-/** A row for each step of each series in which anything was measured. */
+/** One row per series and step, omitting steps without samples. */
 const csvOfSamples = ({ fromMs, series }: SamplesPage, stepMs: number): Csv => ({
   header: ['at', 'member', 'metric', 'count', 'min', 'mean', 'max'],
   rows: series.flatMap(({ member, metric, count, min, mean, max }) =>

@@ -1,4 +1,7 @@
-/** `/api/clusters/:cluster/trails`: what both witnesses said of every member over time, who led, the verdict, and when nobody looked. */
+/**
+ * `/api/clusters/:cluster/trails`: the history of each member's reported status and probe result, the leader,
+ * the verdict and data gaps.
+ */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { Trails } from '../../wire/series.ts';
@@ -21,9 +24,8 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: PastRout
       config: { access: 'viewer' },
       schema: {
         tags: ['history'],
-        summary:
-          'The states of every member, or of one, within a range of time, each with its beginning and end',
-        description: 'Of the last day, or from and to (RFC 3339), at most 400 days.',
+        summary: 'Get the status history of all members, or of one, within a time range',
+        description: 'from and to (RFC 3339) select up to 400 days; the default is the last day.',
         querystring: TrailsQuery,
         response: { 200: csvOr(Trails), ...LIST_REFUSALS },
       },
@@ -55,7 +57,7 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: PastRout
   );
 }
 
-/** A row for each stretch; `to` is where it ends or, at the last, where the answer does. */
+/** One row per interval. The last interval of each series ends at the end of the response's range. */
 const csvOfTrails = (trails: Trails): Csv => ({
   header: ['trail', 'member', 'from', 'to', 'status', 'ours'],
   rows: [

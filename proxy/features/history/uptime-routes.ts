@@ -1,4 +1,4 @@
-/** `/api/clusters/:cluster/uptime`: for how much of the last day, 30 and 90 days the cluster was available. */
+/** `/api/clusters/:cluster/uptime`: the cluster's availability over the last 1, 30 and 90 days. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -14,7 +14,10 @@ import { DAY_MS } from '../../domain/time.ts';
 
 const DAYS = [1, 30, 90];
 const LONGEST_DAYS = 90;
-/** Ninety days are much to read, and every page of a cluster asks for them. In a short record shares change quickly. */
+/**
+ * Reading 90 days is expensive and every cluster page requests it, so cache the result. The TTL is also
+ * limited to a fraction of the recorded time, because percentages change quickly in a short history.
+ */
 const GOOD_FOR_MS = 60_000;
 const GOOD_FOR_PART = 0.01;
 
@@ -27,7 +30,7 @@ export function registerUptime(app: FastifyInstance, { clusters, now }: PastRout
     const known = made.get(cluster);
     if (known !== undefined && isGood(known.atMs, cluster, nowMs)) return known.found;
     const found = uptimeAt(cluster, nowMs, nowMs).then((uptime) => {
-      // What can't be read now may be readable in a moment.
+      // Do not cache failures.
       if (!uptime.ok) made.delete(cluster);
       return uptime;
     });
@@ -42,8 +45,9 @@ export function registerUptime(app: FastifyInstance, { clusters, now }: PastRout
       schema: {
         tags: ['history'],
         summary:
-          'For how much of the last day, 30 and 90 days the cluster was available and each member answered, now or at an earlier time',
-        description: 'Of the time that was recorded; how much that was stands beside it.',
+          'Get the uptime of the cluster and each member over 1, 30 and 90 days, now or at an earlier time',
+        description:
+          'up is a fraction of the recorded time. recorded is the fraction of the range that has data.',
         querystring: AtQuery,
         response: { 200: Uptime, 304: z.null(), 503: ApiError },
       },

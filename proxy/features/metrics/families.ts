@@ -1,10 +1,12 @@
-/** What programs are told of a cluster as numbers. What is not known now is left out, for an old number would pass for a new one. Pure. */
+/**
+ * Defines the Prometheus metrics of a cluster. Unknown and stale values are omitted, because a scraper would
+ * treat them as current.
+ */
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
 import { lxdWord, ourWord } from '../../domain/witness.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { Level, type Verdict } from '../../wire/verdict.ts';
 
-/** A cluster as it is judged now. */
 export type Scene = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
 
 export type Sample = { labels?: Readonly<Record<string, string>>; value: number };
@@ -12,12 +14,12 @@ export type Sample = { labels?: Readonly<Record<string, string>>; value: number 
 export type Family = {
   name: string;
   help: string;
-  /** Beside `cluster`, which all have. */
+  /** Labels in addition to `cluster`, which every metric has. */
   labels: readonly string[];
   of(scene: Scene): readonly Sample[];
 };
 
-/** None, where it is not known. */
+/** Returns no sample if the value is unknown. */
 const known = (value: number | null | undefined, labels?: Sample['labels']): Sample[] =>
   value === null || value === undefined ? [] : [{ value, ...(labels && { labels }) }];
 
@@ -62,7 +64,7 @@ const STATUSES = ['running', 'stopped', 'frozen', 'error', 'other'] as const;
 export const FAMILIES: readonly Family[] = [
   {
     name: 'rollcall_cluster_level',
-    help: 'Status of the cluster: 1 for its level, 0 for the others.',
+    help: 'Cluster status: 1 for the current level, 0 for the others.',
     labels: ['level'],
     of: ({ verdict }) =>
       Level.options.map((level) => ({ labels: { level }, value: Number(verdict.level === level) })),
@@ -76,16 +78,16 @@ export const FAMILIES: readonly Family[] = [
       return observedAtMs === null ? [] : [{ value: Math.max(0, nowMs - observedAtMs) / 1000 }];
     },
   },
-  voters('rollcall_cluster_voters', 'Members that vote in the cluster database.', 'voters'),
-  voters('rollcall_cluster_voters_present', 'Voters that are up.', 'present'),
+  voters('rollcall_cluster_voters', 'Number of voters in the cluster database.', 'voters'),
+  voters('rollcall_cluster_voters_present', 'Number of voters that are up.', 'present'),
   voters(
     'rollcall_cluster_voters_headroom',
-    'How many more voters the cluster can lose before its database stops.',
+    'Number of additional voters that can fail without losing quorum.',
     'headroom',
   ),
   {
     name: 'rollcall_cluster_warnings',
-    help: 'Unresolved warnings of the cluster.',
+    help: 'Number of unresolved cluster warnings.',
     labels: [],
     of: ({ snapshot: { rings, warnings }, nowMs }) =>
       isReadingFresh(rings.warnings.observedAtMs, rings.warnings, nowMs) ? [{ value: warnings.length }] : [],
@@ -98,7 +100,7 @@ export const FAMILIES: readonly Family[] = [
   },
   {
     name: 'rollcall_cluster_certificate_expiry_timestamp_seconds',
-    help: 'When a certificate expires: of Rollcall (client), of the cluster (server).',
+    help: 'Expiry time of the Rollcall (client) or cluster (server) certificate.',
     labels: ['certificate'],
     of: ({ snapshot: { certificates } }) =>
       (['client', 'server'] as const).flatMap((certificate) => {
@@ -106,11 +108,11 @@ export const FAMILIES: readonly Family[] = [
         return endMs === null ? [] : known(endMs / 1000, { certificate });
       }),
   },
-  pools('rollcall_pool_used_bytes', 'Used space of a storage pool, on all members together.', 'usedBytes'),
-  pools('rollcall_pool_size_bytes', 'Space of a storage pool, on all members together.', 'totalBytes'),
+  pools('rollcall_pool_used_bytes', 'Used space in a storage pool across all members.', 'usedBytes'),
+  pools('rollcall_pool_size_bytes', 'Total size of a storage pool across all members.', 'totalBytes'),
   {
     name: 'rollcall_member_status',
-    help: 'Status of a member in the cluster: 1 for its status.',
+    help: 'Member status reported by the cluster, in the status label. Always 1.',
     labels: ['member', 'status'],
     of: ({ snapshot, nowMs }) =>
       snapshot.members.flatMap((member) => {
@@ -120,7 +122,7 @@ export const FAMILIES: readonly Family[] = [
   },
   ofMembers(
     'rollcall_member_online',
-    'Whether a member is Online in the cluster.',
+    'Whether the cluster reports the member as Online.',
     (member, { snapshot, nowMs }) => {
       const { shape, stale } = lxdWord(member, snapshot, nowMs);
       return stale ? null : Number(shape === 'online');
@@ -128,7 +130,7 @@ export const FAMILIES: readonly Family[] = [
   ),
   ofMembers(
     'rollcall_member_reachable',
-    'Whether Rollcall can reach a member, and gets the right answer.',
+    'Whether the member returns a valid response to Rollcall probes.',
     (member, { snapshot, nowMs }) => {
       const { state } = ourWord(member.probe, snapshot, nowMs);
       return state === 'unknown' || state === 'pending' ? null : Number(state === 'answering');
@@ -136,19 +138,19 @@ export const FAMILIES: readonly Family[] = [
   ),
   ofMembers(
     'rollcall_member_response_seconds',
-    'Latency of the last answer of a member.',
+    'Latency of the last probe response from the member.',
     (member, { snapshot, nowMs }) => {
       const isAnswering = ourWord(member.probe, snapshot, nowMs).state === 'answering';
       return isAnswering && member.probe.latencyMs !== null ? member.probe.latencyMs / 1000 : null;
     },
   ),
-  ofMembers('rollcall_member_leader', 'Whether a member leads the cluster database.', (member, scene) => {
+  ofMembers('rollcall_member_leader', 'Whether the member is the database leader.', (member, scene) => {
     const leader = scene.snapshot.leadership?.member;
     return hasList(scene) && leader !== undefined ? Number(leader === member.server_name) : null;
   }),
   {
     name: 'rollcall_member_role',
-    help: 'The roles of a member: 1 for each.',
+    help: 'Member roles, one series per role. Always 1.',
     labels: ['member', 'role'],
     of: (scene) =>
       hasList(scene)
@@ -157,21 +159,25 @@ export const FAMILIES: readonly Family[] = [
           )
         : [],
   },
-  ofMembers('rollcall_member_load1', 'Load of a member over one minute.', (member, scene) =>
+  ofMembers('rollcall_member_load1', 'One-minute load average of the member.', (member, scene) =>
     hasState(member, scene) ? member.vitals.load?.[0] : null,
   ),
-  ofMembers('rollcall_member_cpus', 'Logical CPUs of a member.', ({ vitals }) => vitals.cpuThreads),
+  ofMembers(
+    'rollcall_member_cpus',
+    'Number of logical CPUs of the member.',
+    ({ vitals }) => vitals.cpuThreads,
+  ),
   ofMembers(
     'rollcall_member_memory_used_bytes',
-    'Used memory of a member, without the page cache.',
+    'Used memory of the member, excluding the page cache.',
     (member, scene) => (hasResources(member, scene) ? member.vitals.memory?.usedBytes : null),
   ),
-  ofMembers('rollcall_member_memory_size_bytes', 'Memory of a member.', (member, scene) =>
+  ofMembers('rollcall_member_memory_size_bytes', 'Total memory of the member.', (member, scene) =>
     hasResources(member, scene) ? member.vitals.memory?.totalBytes : null,
   ),
   {
     name: 'rollcall_member_instances',
-    help: 'Instances of a member by status.',
+    help: 'Number of instances on the member, by status.',
     labels: ['member', 'status'],
     of: ({ snapshot: { members, rings }, nowMs }) =>
       isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs)

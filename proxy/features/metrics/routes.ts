@@ -1,4 +1,4 @@
-/** `/metrics`: the numbers of all clusters for Prometheus, and for whatever reads its format. */
+/** `/metrics`: the metrics of all clusters in the Prometheus text format. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
@@ -7,7 +7,7 @@ import { clustersSeen } from '../../auth/viewer.ts';
 import { writeMetrics } from './write.ts';
 
 const TEXT = {
-  description: 'The numbers',
+  description: 'The metrics',
   content: { 'text/plain': { schema: z.string() }, 'application/openmetrics-text': { schema: z.string() } },
 };
 
@@ -21,9 +21,9 @@ export function registerMetrics(
       config: { access: 'viewer' },
       schema: {
         tags: ['health'],
-        summary: 'The numbers of all clusters, for Prometheus',
+        summary: 'Get the Prometheus metrics of all clusters',
         description:
-          'In the format of Prometheus, or of OpenMetrics where that is asked for. What is not known now is left out.',
+          'Uses the Prometheus text format, or OpenMetrics if the Accept header requests it. Unknown and stale values are omitted.',
         response: { 200: TEXT },
       },
     },

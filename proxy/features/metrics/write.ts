@@ -1,4 +1,4 @@
-/** The numbers of clusters and of Rollcall itself, written as Prometheus or OpenMetrics has them. */
+/** Serializes cluster and process metrics in the Prometheus or OpenMetrics format. */
 import type * as Prometheus from 'prom-client';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { assess } from '../../domain/assess.ts';
@@ -7,7 +7,7 @@ import { FAMILIES, type Scene } from './families.ts';
 type Format = Prometheus.PrometheusContentType | Prometheus.OpenMetricsContentType;
 type Registry = Prometheus.Registry<Format>;
 
-/** Loaded when somebody asks: most have no Prometheus. */
+/** Loaded on the first scrape, because most installations do not use Prometheus. */
 type Library = typeof Prometheus;
 
 export type Written = { type: Format; text: string };
@@ -38,7 +38,7 @@ function tellClusters(
   });
   const requests = new Counter({
     name: 'rollcall_cluster_requests_total',
-    help: 'Requests of Rollcall to the cluster, by what came of them.',
+    help: 'Number of requests from Rollcall to the cluster, by result.',
     labelNames: ['cluster', 'result'],
     registers: [registry],
   });
@@ -51,22 +51,26 @@ function tellClusters(
   }
 }
 
-/** Rollcall's own process, by the names that all have for it. */
+/** Uses the standard Prometheus names for process metrics. */
 function tellProcess({ Counter, Gauge }: Library, registry: Registry, version: string): void {
   const registers = [registry];
   const { user, system } = process.cpuUsage();
-  new Counter({ name: 'process_cpu_seconds_total', help: 'CPU time of Rollcall.', registers }).inc(
-    (user + system) / 1_000_000,
-  );
-  new Gauge({ name: 'process_resident_memory_bytes', help: 'Memory of Rollcall.', registers }).set(
+  new Counter({
+    name: 'process_cpu_seconds_total',
+    help: 'Total user and system CPU time in seconds.',
+    registers,
+  }).inc((user + system) / 1_000_000);
+  new Gauge({ name: 'process_resident_memory_bytes', help: 'Resident memory size in bytes.', registers }).set(
     process.memoryUsage.rss(),
   );
-  new Gauge({ name: 'process_start_time_seconds', help: 'When Rollcall started.', registers }).set(
-    Date.now() / 1000 - process.uptime(),
-  );
+  new Gauge({
+    name: 'process_start_time_seconds',
+    help: 'Process start time as a Unix timestamp.',
+    registers,
+  }).set(Date.now() / 1000 - process.uptime());
   new Gauge({
     name: 'rollcall_build_info',
-    help: 'Which Rollcall this is.',
+    help: 'Rollcall version, in the version label. Always 1.',
     labelNames: ['version'],
     registers,
   }).set({ version }, 1);

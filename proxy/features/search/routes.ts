@@ -1,4 +1,4 @@
-/** `/api/search`: members and instances of all clusters. No cluster is asked anything for it. */
+/** `/api/search`: searches the members and instances of all clusters, without sending requests to them. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
@@ -19,10 +19,10 @@ export function registerSearch(app: FastifyInstance, clusters: Clusters): void {
       config: { access: 'viewer' },
       schema: {
         tags: ['clusters'],
-        summary: 'Members and instances of all clusters by name, as they were listed last',
+        summary: 'Search the most recently polled members and instances of all clusters',
         description:
-          'text: words that are all in the name, or begin a word around it: of the cluster, the member or the project. ' +
-          'except: clusters that are left out. The 50 best, and how many more there are.',
+          'Each word in text must occur in the name, or be a prefix of a word in the cluster, member or project name. ' +
+          'except lists clusters to exclude. Returns the 50 best matches and the number of remaining matches.',
         querystring: Query,
         response: { 200: SearchAnswer, 400: ApiError },
       },

@@ -1,9 +1,8 @@
-/** Finds members and instances by their names, and by what stands around these, in what is known of the clusters. */
+/** Searches cached members and instances by name, and by their cluster, member and project. */
 import type { Cluster } from '../../cluster/cluster.ts';
 import { rankingBy, toTarget } from '../../domain/rank.ts';
 import type { SearchAnswer } from '../../wire/search.ts';
 
-/** Nobody looks through more. */
 const MOST_FOUND = 50;
 
 type Searched = Pick<Cluster, 'view'> & {
@@ -14,7 +13,7 @@ type Put = (answer: SearchAnswer) => void;
 
 export function search(clusters: readonly Searched[], text: string): SearchAnswer {
   const rankOf = rankingBy(text);
-  /** By rank, each in the order of the clusters: to order thousands by name would keep everybody waiting. */
+  /** Bucketed by rank, in cluster order. Sorting thousands of matches by name would block the event loop. */
   const found: Put[][] = [];
   const consider = (name: string, around: string, put: Put): void => {
     const rank = rankOf(toTarget(name, around));

@@ -1,8 +1,9 @@
 import { Cron } from 'croner';
 
 /**
- * Whether something that was due twice since `lastRunAtMs` has not run. Twice, since nobody says in which zone the schedule is.
- * `schedule`: as LXD takes it, cron or `@daily`, several with commas; one that says no time is never overdue.
+ * Whether two scheduled runs have been missed since `lastRunAtMs`. One is not enough, because the schedule's
+ * time zone is unknown. `schedule` is a comma-separated list of cron expressions or aliases such as `@daily`.
+ * A schedule without run times is never overdue.
  */
 export function isOverdue(schedule: string, lastRunAtMs: number, nowMs: number): boolean {
   return schedule.split(/,\s*/).some((each) => {
@@ -16,7 +17,7 @@ function runsAfter(schedule: string, afterMs: number): Date[] {
     const cron = new Cron(schedule === '@midnight' ? '@daily' : schedule, { timezone: 'UTC', paused: true });
     return cron.nextRuns(2, new Date(afterMs));
   } catch {
-    // `@startup`, `@never`, and what a later server may know.
+    // `@startup`, `@never`, or syntax added by a later server version.
     return [];
   }
 }

@@ -1,9 +1,9 @@
-/** Whether instances are where their placement group wants them. Pure. */
+/** Checks instances against the policy of their placement group. */
 import type { Instance } from '../../wire/instance.ts';
 
 const PATH = /^\/1\.0\/instances\/([^/?]+)(?:\?project=([^&]+))?$/;
 
-/** `usedBy`: as LXD lists what is in a group, as paths. */
+/** `usedBy` contains the API paths from the group's `used_by` field. */
 export function instancesIn(usedBy: readonly string[], all: readonly Instance[]): Instance[] {
   return usedBy.flatMap((path) => {
     const [, name, project = 'default'] = PATH.exec(path) ?? [];
@@ -14,14 +14,14 @@ export function instancesIn(usedBy: readonly string[], all: readonly Instance[])
 }
 
 /**
- * How the instances of a group break its policy; null: they do not. `spread` puts up with two on one member where there are more
- * instances than members. `members`: how many there are.
+ * Describes the policy violation, or returns null if there is none. `spread` allows instances to share a
+ * member if they outnumber the members.
  */
 export function brokenBy(policy: string, instances: readonly Instance[], members: number): string | null {
   const byMember = Map.groupBy(instances, ({ location }) => location);
   if (policy === 'compact')
     return byMember.size > 1
-      ? `They are on ${byMember.size} members: ${[...byMember.keys()].join(', ')}.`
+      ? `The instances are on ${byMember.size} members: ${[...byMember.keys()].join(', ')}.`
       : null;
   if (policy !== 'spread') return null;
   const most = Math.ceil(instances.length / Math.max(1, members));

@@ -1,4 +1,7 @@
-/** Asks a cluster for its links, placement groups, replicators and rebalancing, as far as its server has them. */
+/**
+ * Fetches a cluster's links, placement groups, replicators and rebalancing settings, where the server
+ * supports them.
+ */
 import { z } from 'zod';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { parseEnvelope } from '../../lxd/envelope.ts';
@@ -35,7 +38,7 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
     ),
   );
   const { product, serverVersion } = snapshot.cluster;
-  // Placement groups came in the course of LXD 6; one that is older answers 404.
+  // Placement groups were added during the LXD 6 series. Earlier releases return 404.
   const isNewLxd = product === 'lxd' && Number.parseInt(serverVersion ?? '', 10) >= 6;
   const isRestricted =
     snapshot.trust.grant?.kind === 'restricted' || snapshot.rings.instances.status === 'refused';
@@ -45,7 +48,7 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
     const { body, status } = answer.value;
     return parseEnvelope(body.toString('utf8'), status, schema, `GET ${path}`);
   };
-  /** One that may see little is given an empty list of what there is, as if there were nothing. */
+  /** A restricted client receives an empty list instead of an error, so report that as denied. */
   const list = async <T, Item>(
     path: string,
     schema: z.core.$ZodType<T>,
@@ -98,7 +101,7 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
       }),
     ),
     where('cluster_rebalance', async (): Promise<Part<Rebalancing>> => {
-      // Who may change nothing is told nothing of the configuration.
+      // The server returns its configuration only to clients with write access.
       if (snapshot.trust.grant?.kind !== 'unrestricted') return { state: 'refused', value: [] };
       const server = await read('/1.0', ServerConfig);
       if (!server.ok) return { state: stateOf(server.error), value: [] };

@@ -7,7 +7,7 @@ import { ApiError } from '../../wire/api.ts';
 import { Services } from '../../wire/services.ts';
 import { readServices } from './read-services.ts';
 
-/** A link's state is asked of the other cluster, so many viewers must not ask it each for themselves. */
+/** Reading a link's state sends a request to the linked cluster, so all viewers share a cached result. */
 const GOOD_FOR_MS = 30_000;
 
 export function registerServices(
@@ -21,9 +21,8 @@ export function registerServices(
       config: { access: 'viewer' },
       schema: {
         tags: ['clusters'],
-        summary:
-          'Links to other clusters, placement groups, replicators and rebalancing, where the server has them',
-        description: 'As they are now: they are not recorded. Asked of the cluster at most each 30 s.',
+        summary: 'Get cluster links, placement groups, replicators and rebalancing settings, where supported',
+        description: 'Returns the current state; there is no history. Results are cached for 30 s.',
         response: { 200: Services, 404: ApiError },
       },
     },

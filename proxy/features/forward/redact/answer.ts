@@ -1,19 +1,22 @@
-/** Answers as a viewer may see them: an envelope made anew around what is kept of its metadata. */
+/** Redacts forwarded responses by rebuilding the envelope from allowed fields. */
 import { z } from 'zod';
 import { UUID, redactOperation } from './operation.ts';
 import type { Resource } from '../allow-list.ts';
 
-/** What is kept of an answer's metadata; null: it is not what the endpoint gives. */
+/** Returns the redacted metadata, or null if it does not have the shape expected for the endpoint. */
 type Redaction = (metadata: unknown) => object | null;
 
-/** By endpoint; what is not here is forwarded as it is. */
+/** Responses from endpoints that are not listed are forwarded unchanged. */
 export const REDACTIONS: Partial<Record<Resource['kind'], Redaction>> = {
   server: keptOfServer,
   operations: keptOfOperations,
   operation: redactOperation,
 };
 
-/** Of `GET /1.0`. Anything else, the server's `config` above all, and whatever newer servers add, stays here. */
+/**
+ * The allowed fields of `GET /1.0`. All others are dropped, including the server's `config` and fields added
+ * by newer servers.
+ */
 const KEPT_OF_SERVER = [
   'api_extensions',
   'api_status',
@@ -35,7 +38,10 @@ const Envelope = z.object({
 const Metadata = z.object({ metadata: z.unknown() });
 const Fields = z.record(z.string(), z.unknown());
 
-/** The body with its metadata redacted; of an error, without any. Null if it is no envelope, or not around what it should be. */
+/**
+ * Redacts the body's metadata, or removes it from an error response. Returns null if the envelope or metadata
+ * is invalid.
+ */
 export function redactBody(body: Buffer, redaction: Redaction): Buffer | null {
   let json: unknown;
   try {
@@ -51,7 +57,7 @@ export function redactBody(body: Buffer, redaction: Redaction): Buffer | null {
   return Buffer.from(`${JSON.stringify({ ...envelope.data, metadata })}\n`);
 }
 
-/** With an empty `config`, as LXD gives it to the untrusted. */
+/** Returns an empty `config`, as LXD does for untrusted clients. */
 function keptOfServer(metadata: unknown): object | null {
   const fields = Fields.safeParse(metadata);
   if (!fields.success) return null;
@@ -65,7 +71,9 @@ const Lists = z.record(z.string(), z.array(z.unknown())).nullable();
 const STATUS = /^[a-z][a-z ]{0,39}$/;
 const OPERATION_PATH = new RegExp(`^/1\\.0/operations/${UUID.source.slice(1)}`);
 
-/** Lists by status in small letters: of operations, or of their paths. Of what is neither nothing is left. */
+/**
+ * The metadata maps lowercase statuses to lists of operations or operation paths. Other items are dropped.
+ */
 function keptOfOperations(metadata: unknown): object | null {
   const lists = Lists.safeParse(metadata);
   if (!lists.success) return null;

@@ -1,6 +1,6 @@
 /**
- * Events of LXD without what could be a secret, rebuilt from the fields that are known to hold none. Of the context of a
- * lifecycle event only names are kept: it also holds the commands that are run in instances, and the paths of files.
+ * Redacts LXD events by rebuilding them from fields known to contain no secrets. Only names are copied from a
+ * lifecycle event's context, because it can also contain file paths and commands run in instances.
  */
 import { z } from 'zod';
 import { type RedactedOperation, redactOperation } from './operation.ts';
@@ -8,10 +8,10 @@ import { MAX_NAME, clip, toApiPath } from './text.ts';
 
 type Requestor = { username: string; protocol: string; address: string };
 
-/** With LXD's names. `name` and `project` came with the extension `event_lifecycle_name_and_project`. */
+/** Uses LXD's field names. `name` and `project` require the `event_lifecycle_name_and_project` extension. */
 export type RedactedLifecycle = {
   action: string;
-  /** Empty where the server gives no path of the API. */
+  /** Empty if the server's value is not an API path. */
   source: string;
   context?: Record<string, string>;
   requestor?: Requestor;
@@ -19,7 +19,10 @@ export type RedactedLifecycle = {
   project?: string;
 };
 
-/** A frame of `GET /1.0/events`. `location` is absent where nothing is clustered, `project` where none is concerned. */
+/**
+ * A frame of `GET /1.0/events`. `location` is absent on standalone servers, and `project` for events outside
+ * any project.
+ */
 export type RedactedFrame = { timestamp: string; location?: string; project?: string } & (
   | { type: 'lifecycle'; metadata: RedactedLifecycle }
   | { type: 'operation'; metadata: RedactedOperation }
@@ -48,12 +51,15 @@ const Lifecycle = z.object({
   project: maybeName,
 });
 
-/** Names of things, and kinds of them. Source: doc/events.md of LXD 5.0, and what LXD and Incus have added since. */
+/**
+ * Context keys that contain only names or types. Source: doc/events.md of LXD 5.0, plus later additions in
+ * LXD and Incus.
+ */
 const KEPT_CONTEXT = ['location', 'new_name', 'old_name', 'snapshot', 'storage-pool', 'target', 'type'];
-/** Not an address: a `target` may be the server that an image was sent to. */
+/** Excludes URLs, because `target` can be the server that an image was sent to. */
 const PLAIN_NAME = /^[\p{L}\p{N}._-]{1,255}$/u;
 
-/** A frame as the socket brings it, parsed from JSON; null for any other type, and for what is no event. */
+/** Takes a parsed WebSocket frame. Returns null unless it is a valid lifecycle or operation event. */
 export function redactFrame(raw: unknown): RedactedFrame | null {
   const parsed = Frame.safeParse(raw);
   if (!parsed.success) return null;

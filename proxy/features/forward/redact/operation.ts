@@ -1,17 +1,20 @@
 /**
- * An operation without what could be a secret. Rebuilt from the fields that are known to hold none, so that whatever
- * else a server sends, now or in a later version, stays here. `metadata` is where LXD keeps secrets: of join tokens,
- * trust tokens and image downloads (class `token`), and of the websockets of consoles, commands and migrations.
+ * Redacts an operation by rebuilding it from fields known to contain no secrets, so fields added by later
+ * servers are dropped too. LXD puts secrets in `metadata`: for join tokens, trust tokens and image downloads
+ * (class `token`), and for console, exec and migration WebSockets.
  */
 import { z } from 'zod';
 import { MAX_NAME, clip, toApiPath } from './text.ts';
 
 export const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
-/** Progress as LXD words it, by keys such as `download_progress`, and its parts, all of them texts. */
+/**
+ * LXD's progress strings, under keys such as `download_progress`, and the parts of the structured `progress`
+ * field.
+ */
 export type Progress = Record<string, string | Record<string, string>>;
 
-/** With LXD's names and shape. `err_code` and `requestor` only where the server has them. */
+/** Uses LXD's field names. `err_code` and `requestor` are present only if the server sends them. */
 export type RedactedOperation = {
   id: string;
   class: string;
@@ -20,9 +23,9 @@ export type RedactedOperation = {
   updated_at: string;
   status: string;
   status_code: number;
-  /** Paths by kind; LXD says null for no resources, and also for a kind without paths. */
+  /** Paths by resource type. LXD returns null if there are no resources, and for a type without paths. */
   resources: Record<string, string[] | null> | null;
-  /** What is left of it; null when that is nothing. */
+  /** Only the progress fields, or null if there are none. */
   metadata: Progress | null;
   may_cancel: boolean;
   err: string;
@@ -66,7 +69,7 @@ const PROGRESS_KEY = /^[a-z0-9_]{0,60}_progress$/;
 /** Source: shared/ioprogress and `SetProgressMetadata` of LXD and Incus. */
 const PROGRESS_PARTS = ['percent', 'speed', 'processed', 'stage'];
 
-/** An operation as any answer or event of LXD has it; null if it is none. */
+/** Takes an operation from an LXD response or event. Returns null if it is invalid. */
 export function redactOperation(raw: unknown): RedactedOperation | null {
   const parsed = Raw.safeParse(raw);
   if (!parsed.success) return null;

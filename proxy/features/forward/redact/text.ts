@@ -1,21 +1,23 @@
-/** What may leave of the texts in operations and events: bounded ones, and paths of the API without what is none of them. */
+/** Truncates text and sanitizes API paths in forwarded operations and events. */
 
-/** LXD's own texts are a sentence or two, but an error may hold the whole output of a program. */
+/** LXD's messages are short, but an error can contain a program's entire output. */
 const MAX_TEXT = 1000;
-/** Of a name: LXD's own limit is 63 for most, and 255 for what is a file. */
+/** LXD limits most names to 63 characters, and file names to 255. */
 export const MAX_NAME = 255;
 
-/** The beginning of a text that is longer than allowed, with an ellipsis in place of the rest. */
+/** Truncates text to `max` characters, including an ellipsis. */
 export const clip = (text: string, max = MAX_TEXT): string =>
   text.length <= max ? text : `${text.slice(0, max - 1).toWellFormed()}…`;
 
 const MAX_PATH = 1024;
-// oxlint-disable-next-line no-control-regex -- control characters are what is looked for
+// oxlint-disable-next-line no-control-regex -- control characters are rejected on purpose
 const API_PATH = /^\/1\.0(?:\/[^?#\\\u0000-\u0020\u007f]*)?$/;
-/** Parameters that tell which thing is meant. Any other may be a key to it, as `secret` is to an image's export. */
+/**
+ * Parameters that identify a resource. Others may be credentials, such as `secret` in an image export URL.
+ */
 const MEANING = ['project', 'target'];
 
-/** A path below `/1.0` with only those parameters that say which thing it is; null if it is none. */
+/** Removes all but the identifying parameters from a path under `/1.0`. Returns null for any other path. */
 export function toApiPath(raw: string): string | null {
   if (raw.length > MAX_PATH) return null;
   const mark = raw.indexOf('?');
