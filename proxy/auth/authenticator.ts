@@ -1,4 +1,4 @@
-/** Finds out who asks: what the HTTP side knows of it. How somebody proves who they are is the business of features. */
+/** Identifies the user behind a request and manages session cookies. Login routes are in `features/auth`. */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { LogInWay, VouchingRefusal } from '../wire/log-in.ts';
 import { type ClientOf, createClientOf } from './client-address.ts';
@@ -7,40 +7,48 @@ import type { Identity } from './session.ts';
 import { OPEN_VIEWER, type Viewer } from './viewer.ts';
 
 export type Access = {
-  /** How somebody can log in; none: nobody has to. */
+  /** The available login methods. Empty if login is not required. */
   ways: readonly LogInWay[];
   clientOf: ClientOf;
-  /** The path of their host below which browsers find us; mostly nothing. */
+  /** The base path of the public URL, usually empty. */
   root: string;
-  /** Null: nobody who is known. Costs no waiting: it is asked at every request, and before each websocket. */
+  /**
+   * Returns null for an unauthenticated request. Synchronous, because it runs on every request and WebSocket
+   * upgrade.
+   */
   viewerOf(request: IncomingMessage): Viewer | null;
-  /** Why somebody whom a reverse proxy named is nobody who is known; null: nobody was named, or they are. */
+  /**
+   * Why the user named in a trusted header was rejected. Null if there is no such header or the user was
+   * accepted.
+   */
   refusalOf(request: IncomingMessage): VouchingRefusal | null;
-  /** A header `Set-Cookie` that has the viewer stay known for longer; null: there is no need yet. */
+  /** Returns a `Set-Cookie` value that extends the session, or null if renewal is not due yet. */
   renewal(request: IncomingMessage, viewer: Viewer): string | null;
-  /** Tells once when what made the viewer known holds no longer. Returns the way to stop listening. */
+  /**
+   * Calls the listener once when the viewer's session or token becomes invalid. Returns an unsubscribe
+   * function.
+   */
   whenEnded(viewer: Viewer, listener: () => void): () => void;
-  /** Of a request by nobody who is known: whether it is that of a wall, and why it is no longer. */
+  /** Why the display link of an unauthenticated request is no longer valid. Null if it did not use one. */
   lapsedDisplay(request: IncomingMessage): 'revoked' | 'unreadable' | null;
-  /** What the provider is called by which somebody can log in; null: there is none. */
+  /** Display name of the OIDC provider, or null if none is configured. */
   provider: string | null;
-  /** Begins a session; gives the header `Set-Cookie` for it. */
+  /** Starts a session. `cookie` is the `Set-Cookie` value. */
   begin(request: IncomingMessage, identity: Identity): { viewer: Viewer; cookie: string };
-  /** Ends the viewer's session, or all of the same person; gives the header `Set-Cookie` that forgets it. */
+  /** Ends this session or all of the user's sessions. Returns a `Set-Cookie` value that clears the cookie. */
   end(request: IncomingMessage, viewer: Viewer | null, which: 'this' | 'all'): string;
-  /** Looks at once whether anything has ended that goes on; otherwise that is done from time to time. */
+  /** Checks for ended sessions now, without waiting for the periodic check. */
   look(): void;
   close(): void;
 };
 
-/** By which a program's token is told from other Bearer tokens, such as those that a reverse proxy passes on. */
+/** Distinguishes API tokens from other Bearer tokens, such as those forwarded by a reverse proxy. */
 export const PROGRAM_PREFIX = 'rollcall_';
 
-/** What a program sends to be known by; null: none of our tokens. */
 export const programTokenIn = ({ authorization = '' }: IncomingHttpHeaders): string | null =>
   new RegExp(`^Bearer +(${PROGRAM_PREFIX}.*)$`, 'i').exec(authorization)?.[1] ?? null;
 
-/** Where nobody has to log in. `trustedProxies`: whose word is taken for where a request comes from. */
+/** The authenticator used when login is disabled. */
 export const openAccess = (trustedProxies: readonly string[] = [], root = ''): Access => {
   const clientOf = createClientOf(trustedProxies, null);
   return {
@@ -54,7 +62,7 @@ export const openAccess = (trustedProxies: readonly string[] = [], root = ''): A
     lapsedDisplay: () => null,
     provider: null,
     begin() {
-      throw new Error('nobody has to log in');
+      throw new Error('cannot start a session: login is disabled');
     },
     end: (request) => clearCookie({ secure: clientOf(request).secure, root }),
     look: () => {},

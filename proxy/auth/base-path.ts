@@ -1,10 +1,8 @@
-/** Where on its host Rollcall is found: at its very beginning, or below a path that it shares the host by. */
-
-/** The path of a public URL, without a slash at its end: `/rollcall`, and mostly nothing. */
+/** Returns the path of the public URL without a trailing slash, such as `/rollcall`. Usually empty. */
 export const rootOf = (publicUrl: string | null): string =>
   publicUrl === null ? '' : new URL(publicUrl).pathname.replace(/\/$/, '');
 
-/** What a request asks for, as the routes have it: some reverse proxies leave the path before it, others take it away. */
+/** Removes the base path from a URL if it is present. Some reverse proxies strip it and others do not. */
 export function belowRoot(root: string, url: string): string {
   const rest = url.slice(root.length);
   if (root === '' || !url.startsWith(root) || !/^(?:[/?]|$)/.test(rest)) return url;

@@ -1,23 +1,21 @@
-/** Where a request comes from, as far as that can be believed. */
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP, isIPv6 } from 'node:net';
 import { createNets, plainAddress } from './networks.ts';
 
 export type Client = {
-  /** Of the browser, an IP address; what a proxy of ours said of it, else whoever is at the other end of the connection. */
+  /** The client's IP address as reported by a trusted proxy, or else the socket's remote address. */
   address: string;
-  /** Whether the browser speaks https, to us or to what is in front of us. */
+  /** Whether the client uses HTTPS, either directly or through a reverse proxy. */
   secure: boolean;
 };
 
-/** Of a request what tells of that; a socket with TLS is `encrypted`. */
 export type Asking = {
   headers: IncomingHttpHeaders;
   socket: { remoteAddress?: string | undefined; encrypted?: unknown };
 };
 export type ClientOf = (request: Asking) => Client;
 
-/** `trusted`: addresses and nets whose word is taken. `publicUrl`: where browsers find us. */
+/** Forwarding headers are accepted only from the addresses and CIDR ranges in `trusted`. */
 export function createClientOf(trusted: readonly string[], publicUrl: string | null): ClientOf {
   const isTrusted = createNets(trusted);
   const secureHost = publicUrl?.startsWith('https:') === true ? new URL(publicUrl).host : null;
@@ -34,7 +32,7 @@ export function createClientOf(trusted: readonly string[], publicUrl: string | n
   };
 }
 
-/** Each proxy adds whom it was asked by to the end: the last that is none of ours is who asked. */
+/** Each proxy appends its peer to `X-Forwarded-For`, so the last untrusted address is the client. */
 function furthest(peer: string, chain: readonly string[], isTrusted: (address: string) => boolean): string {
   let address = peer;
   for (const said of chain.toReversed()) {
@@ -46,7 +44,7 @@ function furthest(peer: string, chain: readonly string[], isTrusted: (address: s
   return address;
 }
 
-/** Some add the port: `10.0.0.1:1234`, `[::1]:1234`. */
+/** Some proxies include the port: `10.0.0.1:1234`, `[::1]:1234`. */
 function addressIn(text: string): string | null {
   const [, bracketed, bare] = /^(?:\[([^\]]+)\]|([^:]+))(?::\d+)?$/.exec(text) ?? [];
   const address = plainAddress(isIPv6(text) ? text : (bracketed ?? bare ?? ''));
@@ -61,7 +59,7 @@ const listOf = (header: string | string[] | undefined): string[] =>
 
 const lastOf = (header: string | string[] | undefined): string | undefined => listOf(header).at(-1);
 
-/** What one client can have many of counts as one: of IPv6, the net of a customer. */
+/** Reduces an IPv6 address to its /64 prefix, because one client can use any address in that range. */
 export function netOf(address: string): string {
   if (!isIPv6(address)) return address;
   const [head = '', tail] = address.split('::');

@@ -1,17 +1,20 @@
-/** The cookies that a session, and the beginning of one, are in. */
 import type { IncomingHttpHeaders } from 'node:http';
 
 export type Cookie = { name: string; sameSite: 'Strict' | 'Lax' };
 const SESSION_COOKIE: Cookie = { name: 'rollcall', sameSite: 'Strict' };
-/** Of a log-in by a provider: that sends the browser back from another site, and the cookie has to come with it. */
+/**
+ * Stores the state of an OIDC login in progress. It must be `Lax` because the provider's redirect is
+ * cross-site.
+ */
 export const PENDING_COOKIE: Cookie = { name: 'rollcall-log-in', sameSite: 'Lax' };
 
-/** `secure`: the browser speaks https. `root`: the path of its host below which it finds us. */
+/** `secure` is true if the browser uses HTTPS, and `root` is the base path. */
 export type Place = { secure: boolean; root: string };
 
 /**
- * Over https the name has a browser take it from us alone, and send it nowhere else. Below a path it is for that path, as others have
- * theirs on the same host, and the name vouches for https alone. Source: RFC 6265bis, 4.1.3.
+ * Over HTTPS, the `__Host-` prefix binds the cookie to this host. That prefix requires `Path=/`, so under a
+ * base path, where other apps share the host, we use `__Secure-`, which only guarantees HTTPS. Source: RFC
+ * 6265bis, 4.1.3.
  */
 function nameOf({ name }: Cookie, { secure, root }: Place): string {
   if (!secure) return name;
@@ -34,7 +37,7 @@ export function readCookie(
 const attributes = ({ sameSite }: Cookie, { secure, root }: Place): string =>
   `Path=${root || '/'}; HttpOnly; SameSite=${sameSite}${secure ? '; Secure' : ''}`;
 
-/** The value of a header `Set-Cookie`. */
+/** Returns a `Set-Cookie` value. */
 export const writeCookie = (value: string, forMs: number, place: Place, kind = SESSION_COOKIE): string =>
   `${nameOf(kind, place)}=${value}; Max-Age=${Math.max(1, Math.ceil(forMs / 1000))}; ${attributes(kind, place)}`;
 

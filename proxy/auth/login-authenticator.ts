@@ -1,4 +1,6 @@
-/** Knows people by what they logged in with. */
+/**
+ * The authenticator used when login is enabled. It accepts API tokens, trusted headers and session cookies.
+ */
 import type { IncomingMessage } from 'node:http';
 import type { Ending } from '../history/store.ts';
 import type { Account } from './account.ts';
@@ -15,23 +17,22 @@ import { type Viewer } from './viewer.ts';
 import type { Vouching } from './trusted-header.ts';
 import { type Access, programTokenIn } from './authenticator.ts';
 
-/** What is to be known of display links and of programs' tokens here. */
 export type KnownTokens = {
-  /** Whose token a program sends; null: it is none that holds. */
+  /** Returns null if the API token is not valid. */
   programOf(secret: string): Identity | null;
   standing(claims: Claims): Standing | null;
-  /** Why a session by a link holds no longer; null: not because of the link. */
+  /** Why a display link's session ended. Null if the link itself is still valid. */
   whyEnded(claims: Claims): 'revoked' | 'unreadable' | null;
-  /** Called from time to time. */
+  /** Reloads the tokens. Called periodically. */
   look(): void;
 };
 
-/** Who is known, and the ways to become so; null: there is no such way. */
+/** The authenticator and the login methods. A method is null unless it is configured. */
 export type LogIns = {
   access: Access;
   passwords: Passwords | null;
   oidc: Oidc | null;
-  /** Others have ended these sessions. */
+  /** Applies session revocations made by other Rollcall processes. */
   learn(endings: readonly Ending[]): void;
 };
 
@@ -39,21 +40,24 @@ export type AccessDeps = {
   limits: SessionLimits;
   accounts: readonly Account[];
   tokens: KnownTokens;
-  /** Null: nobody's word is taken for who somebody is. */
+  /** Null if trusted header authentication is disabled. */
   vouching: Vouching | null;
-  /** Null: nobody logs in by a provider. */
   oidc: Oidc | null;
   publicUrl: string | null;
   trustedProxies: readonly string[];
   keys: SessionKeys;
-  /** Sessions that were ended before their time; null: that could not be read, so what began before now holds no longer. */
+  /**
+   * Revoked sessions. Null if they could not be read, which invalidates all sessions from before this start.
+   */
   endings: readonly Ending[] | null;
-  /** Keeps one over a restart. */
+  /** Persists a revocation so that it survives a restart. */
   keep(ending: Ending): void;
-  /** How often it is looked whether a session has ended by itself, ms. */
   lookEveryMs: number;
   now(): number;
-  /** By which sessions end, where that is not the same: they outlast a clock that is wrong for a while. */
+  /**
+   * The clock for session expiry, if it differs from `now`. It lets sessions survive a temporarily wrong
+   * system clock.
+   */
   sessionsEndBy?: (() => number) | undefined;
 };
 
@@ -64,7 +68,7 @@ export function startAccess(deps: AccessDeps): LogIns {
   const placeOf = (request: IncomingMessage): Place => ({ secure: clientOf(request).secure, root });
   const passwords = accounts.length === 0 ? null : createPasswords(accounts, limits, now);
   const startedAtMs = now();
-  /** Where it could not be read what was ended, what began before counts for nothing. */
+  /** If the revocations could not be read, reject every session that predates this start. */
   const unlessUnread =
     (standing: (claims: Claims) => Standing | null) =>
     (claims: Claims): Standing | null =>
@@ -72,7 +76,7 @@ export function startAccess(deps: AccessDeps): LogIns {
   const standings: Standings = {
     ...(passwords !== null && { account: unlessUnread(passwords.standing) }),
     ...(oidc !== null && { oidc: unlessUnread(oidc.standing) }),
-    // What was ended of these is in no other place than which of them there are.
+    // These need no such guard, because a token's revocation is stored with the token itself.
     display: tokens.standing,
     token: tokens.standing,
   };
@@ -106,7 +110,8 @@ export function startAccess(deps: AccessDeps): LogIns {
       const vouched = vouching?.(request) ?? null;
       if (vouched === null) return sessionIn(request);
       if (vouched.ok) return vouched.value;
-      // Whoever may nothing by that may have logged in otherwise; what nobody can make sense of is nobody's.
+      // A user with no role may still have a session from another login method. A malformed header is always
+      // rejected.
       return vouched.error === 'no-role' ? sessionIn(request) : null;
     },
     refusalOf(request) {

@@ -1,7 +1,6 @@
-/** Addresses, and nets of them, as the settings name them. */
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net';
 
-/** Whether an address is one of `nets`, or within one (CIDR). A text that is no address is in none. */
+/** Returns a function that matches an IP against addresses and CIDR ranges. Invalid input never matches. */
 export function createNets(nets: readonly string[]): (address: string) => boolean {
   const list = new BlockList();
   for (const net of nets) {
@@ -13,7 +12,7 @@ export function createNets(nets: readonly string[]): (address: string) => boolea
   return (address) => isIP(address) !== 0 && list.check(address, isIPv6(address) ? 'ipv6' : 'ipv4');
 }
 
-/** An address as it is told of a socket: of IPv4 as an IPv6 socket shows it, and without the name of the interface. */
+/** Normalizes a socket address by unwrapping IPv4-mapped IPv6 and removing the zone ID. */
 export function plainAddress(address: string): string {
   const [, inner = ''] = /^::ffff:([0-9.]+)$/i.exec(address) ?? [];
   return isIPv4(inner) ? inner : address.replace(/%.*$/, '');

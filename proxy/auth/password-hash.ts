@@ -1,12 +1,12 @@
-/** Passwords as the settings hold them: scrypt (RFC 7914) in a PHC string, `$scrypt$ln=17,r=8,p=1$SALT$HASH`. */
+/** Password hashes use scrypt (RFC 7914) in PHC string format: `$scrypt$ln=17,r=8,p=1$SALT$HASH`. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { type Result, err, ok } from '../result.ts';
 
-/** What OWASP asks of scrypt (2023): 128 MiB and some tenths of a second for each try. */
+/** The OWASP recommendation (2023). Each attempt takes 128 MiB and a few hundred milliseconds. */
 const COST = { log2N: 17, r: 8, p: 1 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
-/** Whatever stands in the settings must not cost much more than ours, nor so little that it is soon guessed. */
+/** Bounds on configured hashes, so that they are neither too expensive to verify nor too easy to crack. */
 const MOST_BYTES = 256 * 2 ** 20;
 const LEAST_LOG2_N = 14;
 
@@ -14,7 +14,7 @@ export type PasswordHash = { log2N: number; r: number; p: number; salt: Buffer; 
 
 const PHC = /^\$scrypt\$ln=(\d{1,2}),r=(\d{1,2}),p=(\d)\$([A-Za-z0-9+/]{11,86})\$([A-Za-z0-9+/]{22,86})$/;
 
-/** The hash of no password, as costly to try as the costliest of these. */
+/** Returns a hash that matches no password and costs as much to verify as the most expensive of `hashes`. */
 export function decoyOf(hashes: readonly PasswordHash[]): PasswordHash {
   const [costliest = { ...COST, salt: Buffer.alloc(SALT_BYTES) }] = hashes.toSorted(
     (one, other) => memoryOf(other) * other.p - memoryOf(one) * one.p,
@@ -22,7 +22,7 @@ export function decoyOf(hashes: readonly PasswordHash[]): PasswordHash {
   return { ...costliest, hash: randomBytes(HASH_BYTES) };
 }
 
-/** Null: it is no such string, or one that is too cheap or too costly to try. */
+/** Returns null if the string is malformed or its cost is out of bounds. */
 export function parsePasswordHash(text: string): PasswordHash | null {
   const [, log2N, r, p, salt = '', hash = ''] = PHC.exec(text) ?? [];
   const cost = { log2N: Number(log2N), r: Number(r), p: Number(p) };
@@ -33,7 +33,6 @@ export function parsePasswordHash(text: string): PasswordHash | null {
 
 const memoryOf = ({ log2N, r }: Pick<PasswordHash, 'log2N' | 'r'>): number => 128 * r * 2 ** log2N;
 
-/** What the settings hold for this password, with a salt of its own. */
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(SALT_BYTES);
   const hash = await derive(password, { ...COST, salt }, HASH_BYTES);
@@ -50,7 +49,7 @@ function derive(
 ): Promise<Buffer> {
   const options = { N: 2 ** cost.log2N, r: cost.r, p: cost.p, maxmem: memoryOf(cost) + 2 ** 20 };
   return new Promise((resolve, reject) => {
-    // The same letters can be typed in several ways.
+    // The same characters can have several Unicode representations.
     scrypt(password.normalize('NFC'), salt, length, options, (error, key) => {
       if (error === null) resolve(key);
       else reject(error);
@@ -59,11 +58,11 @@ function derive(
 }
 
 export type Verifier = {
-  /** Whether it is the password, which takes the same time whatever is wrong. `busy`: too many are waiting already. */
+  /** Compares in constant time. Fails with `busy` if the queue is full. */
   verify(password: string, expected: PasswordHash): Promise<Result<boolean, 'busy'>>;
 };
 
-/** One try at a time: each takes a thread and 128 MiB from everybody else. */
+/** Verifies one password at a time, because each attempt uses a worker thread and 128 MiB. */
 export function createVerifier({ maxWaiting }: { maxWaiting: number }): Verifier {
   let waiting = 0;
   let last: Promise<unknown> = Promise.resolve();

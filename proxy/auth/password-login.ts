@@ -1,4 +1,3 @@
-/** Logs in by a name and a password of the settings. */
 import { createHash } from 'node:crypto';
 import { type Result, err, ok } from '../result.ts';
 import type { LogInDraft } from '../wire/log-in.ts';
@@ -14,7 +13,7 @@ import {
 import type { Claims, Identity, Standing } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
 
-/** `why` is for the operators, and never told to whoever tries. */
+/** `why` is for the audit log only. Never send it to the client. */
 export type LogInRefusal =
   | { kind: 'wrong'; why: 'no such account' | 'wrong password' }
   | { kind: 'throttled'; waitMs: number }
@@ -22,11 +21,13 @@ export type LogInRefusal =
 
 export type Passwords = {
   logIn(given: LogInDraft, address: string): Promise<Result<Identity, LogInRefusal>>;
-  /** What a session that began so is worth now: nothing once the account is gone, or its password is another. */
+  /**
+   * Returns the session's current permissions, or null if the account was removed or its password changed.
+   */
   standing(claims: Claims): Standing | null;
 };
 
-/** Each try takes some tenths of a second. */
+/** Each attempt takes a few hundred milliseconds. */
 const MAX_WAITING = 8;
 
 export function createPasswords(
@@ -65,7 +66,7 @@ export function createPasswords(
 
 function hashOf({ name, password }: Account): PasswordHash {
   const hash = parsePasswordHash(password);
-  if (hash === null) throw new Error(`the password of ${name} was not looked at`);
+  if (hash === null) throw new Error(`the password hash of ${name} was not validated`);
   return hash;
 }
 

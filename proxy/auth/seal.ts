@@ -1,19 +1,19 @@
 /**
- * What a cookie holds, so that nobody else can read it or make one: JWE in its compact form, `dir` and `A256GCM` (RFC 7516,
- * 7518). Written out here and not taken from a library, since those work in the thread pool: a session is looked up at every request
- * and before each websocket, where nothing can be waited for, and must not stand in line behind passwords.
+ * Encrypts and authenticates cookie contents as compact JWE with `dir` and `A256GCM` (RFC 7516, 7518). JOSE
+ * libraries run asynchronously in the thread pool. Sessions are checked synchronously on every request and
+ * WebSocket upgrade, and must not queue behind password hashing.
  */
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import * as z from 'zod/mini';
 
-/** `id` stands in what it sealed, so that it is found again. */
+/** `id` is written to the JWE header to identify the key for decryption. */
 export type SealKey = { id: string; key: Buffer };
 
 const IV_BYTES = 12;
 const TAG_BYTES = 16;
 export const KEY_BYTES = 32;
 const CIPHER = 'aes-256-gcm';
-/** Of a browser's limit for one cookie. */
+/** The browser's size limit for one cookie. */
 const MAX_LENGTH = 4096;
 
 const Header = z.strictObject({ alg: z.literal('dir'), enc: z.literal('A256GCM'), kid: z.string() });
@@ -27,7 +27,7 @@ export function seal(value: object, { id, key }: SealKey): string {
   return [header, '', ...parts].join('.');
 }
 
-/** What `seal` was given; undefined: none of these keys sealed it, or it is not whole. */
+/** Decrypts the output of `seal`. Returns undefined if no key matches or the text is corrupt. */
 export function open(text: string, keys: readonly SealKey[]): unknown {
   if (text.length > MAX_LENGTH) return undefined;
   const [header = '', wrappedKey, iv = '', sealed = '', tag = '', ...more] = text.split('.');

@@ -1,4 +1,4 @@
-/** The keys that seal sessions, in a file of their own, so that a restart logs nobody out. */
+/** Session encryption keys are stored in a file so that sessions survive a restart. */
 import { randomBytes } from 'node:crypto';
 import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -6,7 +6,6 @@ import * as z from 'zod/mini';
 import { KEY_BYTES, type SealKey } from './seal.ts';
 import { DAY_MS } from '../domain/time.ts';
 
-/** A new one is made after so long. */
 export const KEY_LASTS_MS = 30 * DAY_MS;
 const KEY_ID_BYTES = 6;
 
@@ -17,23 +16,26 @@ const File = z.object({
 type Made = SealKey & { madeAtMs: number };
 
 export type SessionKeys = {
-  /** With which to seal now. */
+  /** Returns the key for new cookies, rotating it if necessary. */
   current(nowMs: number): SealKey;
-  /** All that may have sealed what still holds, the newest first. */
+  /** All keys that a valid session may use, newest first. */
   all(): readonly SealKey[];
 };
 
 export type SessionKeysOptions = {
-  /** Null: they are kept nowhere. */
+  /** Null keeps the keys in memory only. */
   path: string | null;
-  /** As long as what they sealed can hold, they are kept. */
+  /** The maximum session lifetime. Old keys are retained for this long. */
   longestMs: number;
   nowMs: number;
-  /** Is told when the keys of before could not be read, or those of now not be kept: everybody has to log in again, now or later. */
+  /**
+   * Called if the key file cannot be read or written. Users then have to log in again, now or after a
+   * restart.
+   */
   onTrouble(what: string, error: unknown): void;
 };
 
-/** Reads the keys, or makes the first. */
+/** Loads the keys, or generates the first one. */
 export function openSessionKeys({ path, longestMs, nowMs, onTrouble }: SessionKeysOptions): SessionKeys {
   let keys = path === null ? [] : readKeys(path, onTrouble);
 
@@ -57,14 +59,14 @@ export function openSessionKeys({ path, longestMs, nowMs, onTrouble }: SessionKe
 
 function readKeys(path: string, onTrouble: SessionKeysOptions['onTrouble']): Made[] {
   try {
-    // What others could read may be known to them.
+    // Treat the keys as compromised if other users can access the file.
     if (process.platform !== 'win32' && (statSync(path).mode & 0o077) !== 0)
-      throw new Error('others may read the file');
+      throw new Error('the file is accessible to other users');
     const { keys } = File.parse(JSON.parse(readFileSync(path, 'utf8')));
     return keys.map(({ key, ...rest }) => ({ ...rest, key: Buffer.from(key, 'base64url') }));
   } catch (error) {
     const missing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
-    if (!missing) onTrouble('the keys of sessions are made anew, and everybody has to log in again', error);
+    if (!missing) onTrouble('generating new session keys; all users must log in again', error);
     return [];
   }
 }
@@ -81,6 +83,6 @@ function writeKeys(path: string, keys: readonly Made[], onTrouble: SessionKeysOp
     chmodSync(scratch, 0o600);
     renameSync(scratch, path);
   } catch (error) {
-    onTrouble('the keys of sessions could not be kept; after a restart everybody has to log in again', error);
+    onTrouble('could not save the session keys; all users must log in again after a restart', error);
   }
 }

@@ -1,33 +1,30 @@
-/** What a session says, and what it is worth, whichever way somebody logged in. */
 import * as z from 'zod/mini';
 import { Role } from '../wire/session.ts';
 import type { VisibleClusters } from './viewer.ts';
 
-/** What is sealed. */
+/** The contents of the encrypted session cookie. */
 export const Claims = z.object({
   id: z.string(),
   by: z.enum(['account', 'oidc', 'display', 'token']),
   name: z.string(),
   role: Role,
   clusters: z.union([z.literal('all'), z.array(z.string())]),
-  /** Of the log-in. */
   startedAtMs: z.int(),
-  /** Of this cookie: of the last use, as far as that is told apart. */
+  /** Approximate time of last use. It is updated only when the cookie is renewed. */
   usedAtMs: z.int(),
-  /** Of what it rests on, such as a password: where that has changed, the session holds no longer. */
+  /** A fingerprint of the credential, such as the password hash. The session is invalid once it changes. */
   mark: z.nullable(z.string()),
 });
 export type Claims = z.infer<typeof Claims>;
 
-/** What somebody who just became known is told to be. */
 export type Identity = Pick<Claims, 'by' | 'name' | 'role' | 'clusters' | 'mark'>;
 
-/** What a session is worth now, by whatever it rests on. */
+/** A session's current permissions, derived from its account, provider or token. */
 export type Standing = { role: Role; clusters: VisibleClusters; limits: SessionLimits };
 
 export type SessionLimits = {
-  /** Without use, ms. */
+  /** The session expires after this long without use. */
   idleMs: number;
-  /** With use, ms. */
+  /** The maximum lifetime, regardless of use. */
   longestMs: number;
 };

@@ -1,6 +1,6 @@
 /**
- * Sessions, which nothing is kept of here: a cookie says whose it is and since when. What is kept is which of them have
- * been ended before their time.
+ * Sessions are stateless: the cookie contains the user and the start time. The server stores only
+ * revocations.
  */
 import { randomUUID } from 'node:crypto';
 import type { Ending } from '../history/store.ts';
@@ -10,44 +10,53 @@ import { open, seal } from './seal.ts';
 import type { SessionKeys } from './session-keys.ts';
 import type { Viewer } from './viewer.ts';
 
-/** For each way to log in; null: such a session holds no longer. What has no entry is never known. */
+/**
+ * One validator per login method. A session is invalid if its method has no validator or the validator
+ * returns null.
+ */
 export type Standings = Partial<Record<Claims['by'], (claims: Claims) => Standing | null>>;
 
 export type SessionsDeps = {
   keys: SessionKeys;
   standings: Standings;
-  /** Those of before that have not been forgotten. */
+  /** Stored revocations that have not expired yet. */
   endings: readonly Ending[];
-  /** Keeps one over a restart. */
+  /** Persists a revocation so that it survives a restart. */
   keep(ending: Ending): void;
   now(): number;
-  /** By which sessions end and are renewed, where that is not the same. */
+  /** The clock for expiry and renewal. Defaults to `now`. */
   endsBy?: (() => number) | undefined;
 };
 
 export type Sessions = {
-  /** A new session, and the sealed text that stands for it. */
+  /** Starts a session. `sealed` is the encrypted cookie value. */
   begin(identity: Identity): { viewer: Viewer; sealed: string };
-  /** Of somebody who proves who they are with each request, and therefore has no session; null: they are nobody who is known. */
+  /**
+   * For clients that authenticate on every request and have no session. Returns null if the identity is not
+   * valid.
+   */
   viewerOf(identity: Identity): Viewer | null;
-  /** Null: the text stands for no session that holds. */
+  /** Returns null unless the cookie belongs to a valid session. */
   find(sealed: string): Viewer | null;
-  /** What the text says, whether or not that still holds; null: it is none of ours. */
+  /** Decrypts a cookie without checking that the session is still valid. Returns null if decryption fails. */
   read(sealed: string): Claims | null;
-  /** The text that has it hold on from now; null: there is no need yet, or it is no session of ours. */
+  /**
+   * Returns a cookie that extends the session, or null if renewal is not due or the viewer has no valid
+   * session.
+   */
   renew(viewer: Viewer): { sealed: string; forMs: number } | null;
   end(viewer: Viewer): void;
-  /** All sessions of the same person. */
+  /** Ends all sessions of the same user. */
   endAll(viewer: Viewer): void;
-  /** Others have ended these. */
+  /** Applies revocations made by other Rollcall processes. */
   learn(endings: readonly Ending[]): void;
-  /** Tells once when the session holds no longer. Returns the way to stop listening. */
+  /** Calls the listener once when the session becomes invalid. Returns an unsubscribe function. */
   whenEnded(viewer: Viewer, listener: () => void): () => void;
-  /** Looks whether any has ended that is listened for; to be called from time to time. */
+  /** Notifies the listeners of sessions that have ended. Call it periodically. */
   look(): void;
 };
 
-/** Of the time without use, the part after which a cookie is renewed. */
+/** The fraction of the idle timeout after which a cookie is renewed. */
 const RENEWED_AFTER = 0.1;
 
 export function createSessions({
@@ -60,7 +69,6 @@ export function createSessions({
 }: SessionsDeps): Sessions {
   const ended = new Map(endings.map((ending) => [keyOf(ending), ending]));
   const listeners = new Set<{ claims: Claims; listener: () => void }>();
-  /** What of a viewer was sealed, and of sessions that are listened for, when they were last used. */
   const claimsOf = new WeakMap<Viewer, Claims>();
 
   const wasEnded = ({ id, by, name, startedAtMs }: Claims): boolean => {
@@ -115,11 +123,13 @@ export function createSessions({
       const everywhere = ended.get(
         keyOf({ kind: 'everywhere', subject: personOf(identity.by, identity.name) }),
       );
-      // Also within the same ms, or where the clock was put back, a new session is none of those that were ended.
+      // Start after the user's last "log out everywhere", even within the same millisecond or if the clock
+      // was set back.
       const startedAtMs = Math.max(now(), (everywhere?.atMs ?? -1) + 1);
       const claims: Claims = { ...identity, id: randomUUID(), startedAtMs, usedAtMs: startedAtMs };
       const standing = standingOf(claims);
-      if (standing === null) throw new Error(`nobody is known by ${identity.by}`);
+      if (standing === null)
+        throw new Error(`cannot start a session: the ${identity.by} identity is not valid`);
       return { viewer: viewerOf(claims, standing), sealed: seal(claims, keys.current(now())) };
     },
     viewerOf(identity) {
@@ -140,7 +150,7 @@ export function createSessions({
       const nowMs = endsBy();
       if (nowMs - claims.usedAtMs < standing.limits.idleMs * RENEWED_AFTER) return null;
       const used = { ...claims, usedAtMs: nowMs };
-      // A stream that was opened before goes on for as long as the session does.
+      // Update the listeners too, so that open streams last as long as the renewed session.
       for (const entry of listeners) if (entry.claims.id === used.id) entry.claims = used;
       return { sealed: seal(used, keys.current(now())), forMs: endOf(used, standing.limits) - nowMs };
     },
@@ -168,7 +178,7 @@ export function createSessions({
   };
 }
 
-/** The same name may mean somebody else elsewhere. */
+/** The same name can refer to different users under different login methods. */
 const personOf = (by: Way, name: string): string => `${by} ${name}`;
 
 const keyOf = ({ kind, subject }: Pick<Ending, 'kind' | 'subject'>): string => `${kind} ${subject}`;

@@ -1,33 +1,36 @@
 /**
- * Makes guessing slow: who has failed often waits, twice as long each time. Of an address for long; of an account only a
- * little, since whoever knows a name could otherwise keep its owner out.
+ * Slows password guessing with exponential backoff per address and per account. The account delay stays
+ * short, because an attacker who knows a user name could otherwise lock that user out.
  */
 import { type Result, err, ok } from '../result.ts';
 import { netOf } from './client-address.ts';
 
-/** Failures that cost nothing. */
+/** The number of failures before delays start. */
 const FREE = 5;
 const FIRST_WAIT_MS = 1000;
 const LONGEST_WAIT_MS = { address: 15 * 60_000, account: 30_000 } as const;
-/** After so long without a failure it is as if there had been none. */
+/** The count resets after this long without a failure. */
 const FORGOTTEN_AFTER_MS = 60 * 60_000;
-/** Addresses, and accounts, that are remembered; beyond that the longest untouched is forgotten. */
+/** Maximum number of tracked addresses, and of accounts. The least recently used entry is evicted. */
 const MOST_KEPT = 10_000;
-/** Names of one address of which failures can be taken back. */
+/** Maximum number of user names per address whose failures a successful login can clear. */
 const MOST_NAMES = 64;
 
 type Bucket = { failures: number; lastAtMs: number; byName: Map<string, number> };
 type Kind = keyof typeof LONGEST_WAIT_MS;
 
 export type Attempt = {
-  /** It was the right password: what failed with this name counts no longer. */
+  /** Clears the failures recorded for this user name. */
   succeeded(): void;
-  /** Nothing was tried, after all. */
+  /** Cancels an attempt whose password was never checked. */
   withdrawn(): void;
 };
 
 export type Throttle = {
-  /** Counts as a failure until something else is known, so that many at once get no further. The error: how long to wait, ms. */
+  /**
+   * Counts the attempt as a failure up front, so parallel requests cannot bypass the limit. The error is the
+   * delay in ms.
+   */
   admit(name: string, address: string): Result<Attempt, number>;
 };
 
@@ -37,7 +40,7 @@ export function createThrottle(now: () => number): Throttle {
   const bucketOf = (kind: Kind, key: string): Bucket => {
     const buckets = kept[kind];
     const held = buckets.get(key);
-    // After the clock was set back it would have to wait until the time that was wrong.
+    // Clamp to now, so that a clock that was set back does not extend the delay.
     if (held !== undefined) held.lastAtMs = Math.min(held.lastAtMs, now());
     const isStale = held === undefined || now() - held.lastAtMs > FORGOTTEN_AFTER_MS;
     return isStale ? { failures: 0, lastAtMs: 0, byName: new Map() } : held;
@@ -49,7 +52,7 @@ export function createThrottle(now: () => number): Throttle {
   };
   const put = (kind: Kind, key: string, bucket: Bucket): void => {
     const buckets = kept[kind];
-    // The order of a map is that of putting in: the first is the longest untouched.
+    // A Map preserves insertion order, so reinserting keeps the least recently used entry first.
     buckets.delete(key);
     if (bucket.failures > 0) buckets.set(key, bucket);
     if (buckets.size <= MOST_KEPT) return;

@@ -1,6 +1,7 @@
 /**
- * Tokens: whoever has that of a display link reads the walls of its clusters, and a program with one of its own does what its role allows,
- * for as long as it is not revoked. Tokens are random and long, so that only their digests need to be known here, and nothing is gained by guessing.
+ * Manages display links and API tokens. A display link can read the walls of its clusters, and an API token
+ * has a role. Tokens are long and random, so storing only their SHA-256 digests is safe and guessing is
+ * impractical.
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import type { KeptToken, StoreFailure, Stored } from '../history/store.ts';
@@ -14,19 +15,21 @@ import type { Claims, Identity, Standing } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
 import { DAY_MS } from '../domain/time.ts';
 
-/** As long as browsers keep a cookie at most; it is renewed while it is used. Source: RFC 6265bis, 5.5. */
+/**
+ * The longest cookie lifetime that browsers allow. The cookie is renewed on use. Source: RFC 6265bis, 5.5.
+ */
 const IDLE_MS = 400 * DAY_MS;
-/** A wall never logs out: what ends it is that it is revoked, or that nobody looks for all of that time. */
+/** A display session ends only when its link is revoked or it reaches the idle timeout. */
 export const DISPLAY_LIMITS: SessionLimits = { idleMs: IDLE_MS, longestMs: 1000 * IDLE_MS };
-/** For how long a cookie of one that was revoked may turn up. */
+/** Revoked tokens are retained for as long as their cookies can still appear. */
 const REMEMBERED_MS = IDLE_MS;
 const TOKEN_BYTES = 32;
-/** That hold, of display links and of programs' tokens. */
+/** Maximum number of valid display links and API tokens combined. */
 export const MOST_TOKENS = 500;
-/** What is written of when a token was last used is as coarse as this. */
+/** The last-used time is saved at most this often. */
 const SEEN_EVERY_MS = 3_600_000;
 
-/** `unreadable`: it cannot be known now which links there are. */
+/** `unreadable` means that the tokens could not be loaded from the store. */
 export type EntryRefusal =
   | { kind: 'unknown' }
   | { kind: 'revoked' }
@@ -35,33 +38,36 @@ export type EntryRefusal =
 
 export type MakeRefusal =
   | { kind: 'too-many' }
-  /** Another program's token has that name, and holds. */
+  /** A valid API token already has this name. */
   | { kind: 'name-taken' }
   | { kind: 'unreadable' }
   | { kind: 'not-kept'; message: string };
 
-/** What is known of a token. `role`: of the program that has it; null: it is that of a display link. */
+/** Token metadata. `role` is null for a display link. */
 export type Issued = Omit<KeptToken, 'tokenSha256'>;
 
 export type Tokens = {
-  /** The newest first; null: that cannot be known now. */
+  /** Newest first. Null if the tokens could not be loaded. */
   list(): readonly Issued[] | null;
-  /** Resolves once it is kept. `secret`: the token itself, which is told here and nowhere else. */
+  /** Resolves once the token is stored. This is the only time that the secret is available. */
   make(
     draft: { name: string; clusters: DisplayClusters; role: Role | null; expiresAtMs: number | null },
     by: string | null,
   ): Promise<Result<{ issued: Issued; secret: string }, MakeRefusal>>;
-  /** Holds at once. One that was revoked before is left as it is. The error: that could not be kept, so it holds again after the next start. */
+  /**
+   * Takes effect immediately and is idempotent. On an error the revocation was not saved, so it is lost on
+   * restart.
+   */
   revoke(issued: Issued): Promise<Result<Issued, { message: string }>>;
-  /** Whose token a program sends; null: it is none that holds. */
+  /** Returns null if the API token is not valid. */
   programOf(secret: string): Identity | null;
-  /** `first`: nobody did so before. */
+  /** Authenticates a display link. `first` is true on its first use. */
   enter(token: string, address: string): Result<{ identity: Identity; first: boolean }, EntryRefusal>;
-  /** What a session by a link is worth now. Whoever has one is seen by that. */
+  /** Returns the token's current permissions, or null if it is invalid. Also updates its last-used time. */
   standing(claims: Claims): Standing | null;
-  /** Why such a session holds no longer; null: not because of the link. */
+  /** Why a display link's session ended. Null if the link itself is still valid. */
   whyEnded(claims: Claims): 'revoked' | 'unreadable' | null;
-  /** Reads again which there are: commands make and revoke them, too. */
+  /** Reloads the tokens, because CLI commands can also create and revoke them. */
   look(): void;
 };
 
@@ -70,12 +76,11 @@ export type TokensDeps = {
     tokens(): Stored<KeptToken[]>;
     putToken(token: KeptToken, forgetBeforeMs: number): Stored<void>;
   };
-  /** Is told that something could not be read, or not be kept. */
   onTrouble(what: string, failure: StoreFailure): void;
   now(): number;
 };
 
-/** Resolves once it is known which there are, or that this cannot be read. */
+/** Resolves after the first attempt to load the tokens, even if it fails. */
 export async function openTokens(deps: TokensDeps): Promise<Tokens> {
   const { store, onTrouble, now } = deps;
   const throttle: Throttle = createThrottle(now);
@@ -97,10 +102,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       }
     } else if (kept === null && !told) {
       told = true;
-      onTrouble(
-        'which display links and tokens there are could not be read, so that none holds',
-        found.error,
-      );
+      onTrouble('could not load the display links and tokens; all of them will be rejected', found.error);
     }
   };
   const put = (token: KeptToken): Stored<void> => store.putToken(token, now() - REMEMBERED_MS);
@@ -109,11 +111,11 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
     kept?.set(token.id, changed);
     return changed;
   };
-  /** That somebody is there is not worth holding them up. */
+  /** Saves the last-used time in the background, so that the request is not delayed. */
   const see = (token: KeptToken): void => {
     const seen = change(token, { firstUsedAtMs: token.firstUsedAtMs ?? now(), lastSeenAtMs: now() });
     void put(seen).then((written) => {
-      if (!written.ok) onTrouble('when a token was last used could not be kept', written.error);
+      if (!written.ok) onTrouble('could not save the last-used time of a token', written.error);
     });
   };
   const holds = ({ revokedAtMs, expiresAtMs }: KeptToken): boolean =>
@@ -151,8 +153,8 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
     },
     async revoke({ id }) {
       const token = kept?.get(id);
-      if (token === undefined) return err({ message: 'it is no longer there' });
-      // Also one that is revoked already: that may not have been kept.
+      if (token === undefined) return err({ message: 'the token no longer exists' });
+      // Save even if the token is already revoked, because the earlier write may have failed.
       const revoked = change(token, { revokedAtMs: token.revokedAtMs ?? now() });
       const written = await put(revoked);
       return written.ok ? ok(shown(revoked)) : written;
@@ -166,14 +168,15 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       if (kept === null) return err({ kind: 'unreadable' });
       const display = find(secret);
       if (display === undefined || display.role !== null) {
-        // Only tokens that are none are slowed: a right one is not to wait for what its neighbours try.
+        // Throttle only invalid tokens, so that a valid one is not delayed by other clients at the same
+        // address.
         const admitted = throttle.admit(netOf(address), address);
         return err(admitted.ok ? { kind: 'unknown' } : { kind: 'throttled', waitMs: admitted.error });
       }
       const { id, name, firstUsedAtMs } = display;
       if (!holds(display)) return err({ kind: 'revoked' });
       see(display);
-      // Which clusters is looked up each time: all of their names would be too much for a cookie.
+      // Clusters are looked up on each request, because the full list may not fit in a cookie.
       const identity: Identity = { by: 'display', name, role: 'viewer', clusters: [], mark: id };
       return ok({ identity, first: firstUsedAtMs === null });
     },

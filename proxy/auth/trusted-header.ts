@@ -1,6 +1,6 @@
 /**
- * Somebody for whom a reverse proxy vouches: it has them log in, and names them in a header. Each request proves itself so,
- * and there is no session. Whoever else could send that header could be anybody, so it is believed of listed addresses alone.
+ * Trusted header authentication: a reverse proxy logs users in and sends their name with every request, so
+ * there is no session. The header is easy to forge and is therefore accepted only from configured addresses.
  */
 import type { IncomingMessage } from 'node:http';
 import { type Result, err, ok } from '../result.ts';
@@ -10,29 +10,29 @@ import { createNets, plainAddress } from './networks.ts';
 import type { Viewer } from './viewer.ts';
 
 export type VouchingSettings = {
-  /** Of the header that names the person, in lower case. */
+  /** Lowercase name of the header that contains the user name. */
   name: string;
-  /** Of the header that names their groups, with commas between them, in lower case; null: groups count for nothing. */
+  /** Lowercase name of the header that contains comma-separated groups. Null ignores groups. */
   groups: string | null;
-  /** Addresses, and nets as CIDR. Not of the browser: of whoever is at the other end of the connection. */
+  /** Addresses and CIDR ranges, matched against the socket's remote address rather than the browser's. */
   from: readonly string[];
   operators: readonly string[];
   operatorGroups: readonly string[];
   viewers: readonly string[];
   viewerGroups: readonly string[];
-  /** Whether whoever is named is a viewer at least. */
+  /** Grants at least the viewer role to every authenticated user. */
   everyone: boolean;
 };
 
-/** What a request tells by these headers; null: nothing that could be believed. */
+/** Returns null if the request has no user header or comes from an untrusted address. */
 export type Vouching = (
   request: Pick<IncomingMessage, 'rawHeaders' | 'socket'>,
 ) => Result<Viewer, VouchingRefusal> | null;
 
-/** Beyond so many addresses, which are then no mistake of a setting any more, nothing more is told of them. */
+/** Stop reporting after this many addresses, which no longer suggest a configuration mistake. */
 const MOST_TOLD = 1000;
 
-/** `onUnbelieved`: is told once of each address that sends the header and is not listed. */
+/** `onUntrusted` is called once for each untrusted address that sends the header. */
 export function createVouching(
   { name, groups, from, everyone, ...listed }: VouchingSettings,
   onUnbelieved: (address: string) => void,
@@ -63,10 +63,10 @@ export function createVouching(
       tell(address);
       return null;
     }
-    // One may be what the browser sent and the proxy let pass: there is no telling which.
+    // One of the duplicates may have come from the browser, and there is no way to know which.
     if (sent.length > 1 || sentGroups.length > 1) return err('doubled-header');
     const [text = ''] = sent;
-    // How some proxies say that nobody is logged in.
+    // Some proxies send an empty header for anonymous users.
     if (text.trim() === '') return null;
     const person = nameIn(text);
     if (person === null) return err('garbled-header');
@@ -79,11 +79,11 @@ export function createVouching(
   };
 }
 
-/** Each by itself: elsewhere Node has made one of those of the same name. */
+/** Uses the raw headers, because Node.js merges duplicates in `request.headers`. */
 const valuesOf = (rawHeaders: readonly string[], name: string): string[] =>
   rawHeaders.filter((_, index) => index % 2 === 1 && rawHeaders[index - 1]?.toLowerCase() === name);
 
-/** Two headers of one name, which somebody made into one on the way, have a comma between them. */
+/** Rejects commas, because an intermediary may have merged two headers into one. */
 function nameIn(header: string): string | null {
   const text = textIn(header);
   return text === null || text.includes(',') ? null : readName(text);
@@ -94,7 +94,7 @@ function groupsIn(header: string): string[] | null {
   return parts?.map((part) => part.trim().normalize('NFC')).filter((group) => group !== '') ?? null;
 }
 
-/** Node takes each byte for a character, and proxies send UTF-8; null: it is not. */
+/** Node.js decodes headers as Latin-1, but proxies send UTF-8. Returns null for invalid UTF-8. */
 function textIn(header: string): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(Buffer.from(header, 'latin1'));

@@ -1,27 +1,25 @@
-/** Who asks, and what that person may see and do. */
 import type { Role, SessionViewer, Way } from '../wire/session.ts';
 
-/** Which clusters somebody may see: all of them, or those with these keys. */
 export type VisibleClusters = 'all' | readonly string[];
 
 export type Viewer = {
-  /** As it is told to others; null: nobody in particular. Text from outside. */
+  /** The display name, which is untrusted text. Null for an anonymous user. */
   name: string | null;
   role: Role;
   by: Way;
   clusters: VisibleClusters;
-  /** What can be ended; null: there is nothing to log out from. */
+  /** Null if the authentication method has no session to log out of. */
   session: Session | null;
 };
 
 export type Session = {
-  /** Names this log-in, and nothing of it can be guessed from another. */
+  /** A random, unguessable ID. */
   id: string;
-  /** When it ends unless it is used before, ms. */
+  /** The expiry time, unless the session is renewed first. */
   endsAtMs: number;
 };
 
-/** Everybody, where nobody has to log in. */
+/** The viewer of every request when login is disabled. */
 export const OPEN_VIEWER: Viewer = {
   name: null,
   role: 'operator',
@@ -30,14 +28,10 @@ export const OPEN_VIEWER: Viewer = {
   session: null,
 };
 
-/**
- * What a route asks of whoever calls it. `display`: a wall may read it, too, and of people those who are known; `public`:
- * anybody at all.
- */
+/** The access level that a route requires. `display` admits display links and all authenticated users. */
 export const ROUTE_ACCESS = ['public', 'display', 'viewer', 'operator'] as const;
 export type RouteAccess = (typeof ROUTE_ACCESS)[number];
 
-/** Whether a known viewer may call a route. */
 export function allows(access: RouteAccess, { role, by }: Pick<Viewer, 'role' | 'by'>): boolean {
   if (access === 'public' || access === 'display') return true;
   if (by === 'display') return false;
@@ -54,12 +48,12 @@ export const clustersSeen = <T extends { key: string }>(
   sight: VisibleClusters,
 ): T[] => clusters.all().filter(({ key }) => sees(sight, key));
 
-/** The cluster of this key, or, where none is named, the first, as far as it may be seen. */
+/** Finds a visible cluster by key. A null key selects the first visible cluster. */
 export const inSight = <T extends { key: string }>(
   clusters: ClusterList<T>,
   key: string | null,
   sight: VisibleClusters,
 ): T | undefined => clustersSeen(clusters, sight).find((each) => key === null || each.key === key);
 
-/** As it is told to the viewer's own page. */
+/** Returns the fields that are sent to the browser. */
 export const shown = ({ name, role, by }: Viewer): SessionViewer => ({ name, role, by });

@@ -1,4 +1,4 @@
-/** Writes down who did what. That it could not be written is told in the log, and holds up nobody. */
+/** Writes audit log entries in the background. A failed write is logged and does not fail the request. */
 import type { IncomingMessage } from 'node:http';
 import type { HistoryStore, StoreFailure } from '../history/store.ts';
 import type { AuditKind } from '../wire/audit.ts';
@@ -6,7 +6,7 @@ import type { ClientOf } from '../auth/client-address.ts';
 import type { Viewer } from '../auth/viewer.ts';
 
 export type Audit = {
-  /** `from`: the request, or the address that it came from. */
+  /** `from` is the request or the client's address. */
   add(
     kind: AuditKind,
     who: Pick<Viewer, 'name' | 'by'>,
@@ -43,6 +43,6 @@ export function createAudit({ store, clientOf, onTrouble, now }: AuditDeps): Aud
   };
 }
 
-/** Texts from outside, without halves of characters, which can be kept nowhere. */
+/** Truncates untrusted text and replaces lone surrogates, which cannot be stored. */
 const cut = (text: string, length: number): string =>
   (text.length > length ? `${text.slice(0, length - 1)}…` : text).toWellFormed();

@@ -1,12 +1,11 @@
-/** How many of something that stays open one client may have, so that none takes it all from the others. */
+/** Limits open connections or streams per client, so that one client cannot exhaust them. */
 import { BlockList, isIPv6 } from 'node:net';
 import { netOf } from '../auth/client-address.ts';
 
 export type Quota = {
   readonly most: number;
-  /** `address`: of the client, as `clientOf` has it. */
   isFull(address: string): boolean;
-  /** Counts one more. Returns the way to give it back, which counts once. */
+  /** Takes one slot and returns an idempotent function that releases it. */
   take(address: string): () => void;
 };
 
@@ -16,8 +15,8 @@ loopback.addAddress('::1', 'ipv6');
 const isLoopback = (address: string): boolean => loopback.check(address, isIPv6(address) ? 'ipv6' : 'ipv4');
 
 /**
- * `most`: for each address, and of IPv6 for each net of a customer. This machine is bound by no quota: there is the operator,
- * or a reverse proxy that was not named in `trustedProxies`, behind which everybody has the same address.
+ * The limit applies per IPv4 address or IPv6 /64 prefix. Loopback is exempt, because it is either the
+ * operator or a reverse proxy missing from `trustedProxies`, in which case all users share that address.
  */
 export function createQuota(most: number): Quota {
   const taken = new Map<string, number>();

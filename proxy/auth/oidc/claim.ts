@@ -1,9 +1,8 @@
-/** Where a provider says something of somebody. */
 import type { PersonClaims } from './user.ts';
 
 /**
- * The claim of that name; where there is none, a name with dots leads into claims within others, as Keycloak's
- * `realm_access.roles` does. Names of claims may be URLs, so the whole name comes first. Undefined: it says nothing.
+ * Looks up a claim by its full name first, because names can be URLs that contain dots. Otherwise treats the
+ * name as a dotted path, such as Keycloak's `realm_access.roles`. Returns undefined if the claim is missing.
  */
 export function claimIn(claims: PersonClaims, name: string): unknown {
   if (Object.hasOwn(claims, name)) return claims[name];

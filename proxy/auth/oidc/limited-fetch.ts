@@ -1,11 +1,12 @@
-/** Asks a provider, which may be slow, away, or send far too much. */
 import type { CustomFetch } from 'openid-client';
 import { Unreachable } from './errors.ts';
 
-/** Keys and claims take some thousands. */
+/** Key sets and claims are normally a few kilobytes. */
 const MAX_BYTES = 1024 * 1024;
 
-/** Fails with `Unreachable` alone. All that is asked with it has to be over before `deadline` aborts. */
+/**
+ * A fetch with a response size limit and one deadline shared by all its requests. Throws only `Unreachable`.
+ */
 export function carefulFetch(deadline: AbortSignal): CustomFetch {
   return async (url, { body, method, headers, redirect }) => {
     try {
@@ -31,15 +32,15 @@ async function readText(response: Response): Promise<Buffer> {
   for await (const part of response.body ?? []) {
     parts.push(part);
     bytes += part.length;
-    if (bytes > MAX_BYTES) throw new Unreachable('its answer is too long');
+    if (bytes > MAX_BYTES) throw new Unreachable('the response is too large');
   }
   return Buffer.concat(parts);
 }
 
-/** Codes of the system and of TLS (`ECONNREFUSED`, `SELF_SIGNED_CERT_IN_CHAIN`). */
+/** Prefers a system or TLS error code, such as `ECONNREFUSED` or `SELF_SIGNED_CERT_IN_CHAIN`. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown';
-  if (error.name === 'TimeoutError') return 'no answer in time';
+  if (error.name === 'TimeoutError') return 'the request timed out';
   const { cause } = error;
   return cause instanceof Error && 'code' in cause ? String(cause.code) : error.name;
 }

@@ -1,4 +1,3 @@
-/** Logs in by a provider of OpenID Connect. */
 import { createHash } from 'node:crypto';
 import { randomNonce, randomPKCECodeVerifier, randomState } from 'openid-client';
 import * as z from 'zod/mini';
@@ -13,22 +12,27 @@ import { createProvider } from './provider.ts';
 import { OIDC_CALLBACK_PATH, type OidcSettings, PENDING_MS } from './settings.ts';
 import type { Trouble } from './errors.ts';
 
-/** `name`: of somebody whom the provider named, and who may nothing here; null: nobody was named. */
+/** `name` is the user who was denied access, or null if the provider did not identify a user. */
 export type Refusal = Trouble & { name: string | null };
 
 export type Oidc = {
-  /** What to call the provider. */
   label: string;
-  /** Where browsers find us, to which it leads back: an origin, and a path where there is one. */
+  /** Rollcall's public URL, including any base path. The provider redirects back to it. */
   home: string;
-  /** Where to send a browser, and a text that it has to bring back; that holds for `PENDING_MS`. `next`: where to go afterwards. `anew`: as
-   *  somebody else than is logged in there, maybe. */
+  /**
+   * Returns the authorization URL and the encrypted login state, which is valid for `PENDING_MS`. `next` is
+   * the page to open after login. `forceLogin` makes the provider prompt even if the user is already logged
+   * in there.
+   */
   begin(next: string, anew: boolean): Promise<Result<{ url: string; sealed: string }, Trouble>>;
-  /** Where a log-in that was begun is to lead; null: none was, or too long ago. */
+  /** Returns the page to open after login, or null if the login state is missing or expired. */
   nextOf(sealed: string | null): string | null;
-  /** `sealed`: what the browser brought back. `answer`: the query with which the provider sent it. */
+  /** Completes a login from the state cookie and the query parameters of the provider's callback. */
   finish(sealed: string | null, answer: URLSearchParams): Promise<Result<Identity, Refusal>>;
-  /** What a session that began so is worth now: nothing once what made somebody so has changed. */
+  /**
+   * Returns the session's current permissions, or null if the configuration that granted its role has
+   * changed.
+   */
   standing(claims: Claims): Standing | null;
 };
 
@@ -36,18 +40,21 @@ export type OidcDeps = {
   settings: OidcSettings;
   limits: SessionLimits;
   keys: SessionKeys;
-  /** Of all that is asked of the provider at one time. */
+  /** Total timeout for the requests of one login step. */
   deadlineMs?: number;
   now(): number;
 };
 
 const DEADLINE_MS = 10_000;
-/** Answers of the provider that are looked at at the same time. */
+/** Maximum number of callbacks processed concurrently. */
 const MOST_AT_ONCE = 16;
-/** Log-ins that are remembered as used; each costs a request with an answer to our own state. */
+/** Limits the replay cache. Adding an entry requires a callback with a state that we issued. */
 const MOST_USED = 10_000;
 
-/** What is sealed. Nothing of a session has a `log-in`, and nothing of this what makes a session. */
+/**
+ * Contents of the state cookie. It shares keys with session cookies, but neither schema accepts the other's
+ * data.
+ */
 const Pending = z.object({
   kind: z.literal('log-in'),
   state: z.string(),
@@ -67,7 +74,7 @@ export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, n
     const parsed = Pending.safeParse(sealed === null ? undefined : open(sealed, keys.all()));
     return parsed.success && now() < parsed.data.untilMs ? parsed.data : null;
   };
-  /** Whether it is the first time. */
+  /** Marks the state as used. Returns false on a replay. */
   const use = ({ state, untilMs }: Pending): boolean => {
     for (const [each, endsMs] of used) if (endsMs <= now() || used.size >= MOST_USED) used.delete(each);
     if (used.has(state)) return false;
@@ -89,12 +96,12 @@ export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, n
     nextOf: (sealed) => pendingIn(sealed)?.next ?? null,
     async finish(sealed, answer) {
       const pending = pendingIn(sealed);
-      if (pending === null) return refuse({ problem: 'expired', reason: 'no log-in was begun' });
-      // Before anybody else is bothered with it.
+      if (pending === null) return refuse({ problem: 'expired', reason: 'no login is in progress' });
+      // Check the state before contacting the provider.
       if (answer.getAll('state').join() !== pending.state)
-        return refuse({ problem: 'expired', reason: 'the state is of another log-in' });
-      if (atOnce >= MOST_AT_ONCE) return refuse({ problem: 'busy', reason: 'too many at once' });
-      if (!use(pending)) return refuse({ problem: 'expired', reason: 'the answer was used before' });
+        return refuse({ problem: 'expired', reason: 'the state belongs to a different login' });
+      if (atOnce >= MOST_AT_ONCE) return refuse({ problem: 'busy', reason: 'too many concurrent logins' });
+      if (!use(pending)) return refuse({ problem: 'expired', reason: 'the callback was already used' });
       atOnce += 1;
       const claims = await provider.claimsOf(answer, pending).finally(() => (atOnce -= 1));
       if (!claims.ok) return refuse(claims.error);
@@ -111,7 +118,7 @@ export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, n
   };
 }
 
-/** Of what makes somebody so: the provider, what we are to it, and the values of the claim. */
+/** Hashes the configuration that grants a role, so that changing it invalidates existing sessions. */
 function markOf({ issuer, clientId, nameClaim, rolesClaim, roles }: OidcSettings, role: Role): string {
   const text = JSON.stringify([issuer, clientId, nameClaim, rolesClaim, role, roles[role].toSorted()]);
   return createHash('sha256').update(text).digest('base64url').slice(0, 16);

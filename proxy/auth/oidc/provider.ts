@@ -1,4 +1,3 @@
-/** Talks with a provider of OpenID Connect: where it sends people, and whom it then says that they are. */
 import {
   ClientError,
   ClientSecretBasic,
@@ -22,28 +21,32 @@ import { type PersonClaims, joined, tellsEnough } from './user.ts';
 import type { OidcSettings } from './settings.ts';
 import { OtherIssuer, type Trouble, troubleOf } from './errors.ts';
 
-/** What binds an answer to the log-in that asked for it, and to the browser that began it. Random texts. */
+/** Random values that bind a callback to the login and browser that started it. */
 export type Binding = { state: string; nonce: string; verifier: string };
 
 export type Provider = {
-  /** What it says of itself, fetched as for a log-in. That it is the one of the settings was checked, and nothing else: hostile. */
+  /**
+   * Fetches the discovery document as a login would. Only its issuer is verified, so treat the rest as
+   * untrusted.
+   */
   describe(): Promise<Result<Readonly<Record<string, unknown>>, Trouble>>;
-  /** Where to send a browser. `anew`: whoever is logged in there is to be asked who they are all the same. */
+  /**
+   * Returns the authorization URL. `forceLogin` makes the provider prompt a user who is already logged in.
+   */
   urlFor(binding: Binding, anew: boolean): Promise<Result<string, Trouble>>;
-  /** Whom it names. `answer`: the query with which it sent the browser back. */
+  /** Exchanges the authorization code from the callback for the user's claims. */
   claimsOf(answer: URLSearchParams, binding: Binding): Promise<Result<PersonClaims, Trouble>>;
 };
 
 export type ProviderOptions = {
   settings: OidcSettings;
-  /** How long it may take for all that is asked of it, ms. */
+  /** Total timeout for the requests of one operation. */
   deadlineMs: number;
   now(): number;
 };
 
-/** What it says of itself is asked again after so long. */
 const KNOWN_FOR_MS = 3_600_000;
-/** By how much its clock and ours may differ. */
+/** Allowed clock skew between the provider and Rollcall. */
 const TOLERANCE_S = 60;
 
 export function createProvider({ settings, deadlineMs, now }: ProviderOptions): Provider {
@@ -60,11 +63,12 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
       throw isOtherIssuer(error) ? new OtherIssuer() : error;
     });
     const server = config.serverMetadata();
-    // The library lets some go by another name, who speak for people of anybody's.
+    // The library allows an issuer mismatch for some multi-tenant providers, which would admit users of any
+    // tenant.
     if (new URL(server.issuer).href !== new URL(issuer).href) throw new OtherIssuer();
     return server;
   };
-  /** Once for all who ask meanwhile. What failed is tried again by the next. */
+  /** Concurrent callers share one request. Failures are not cached. */
   const metadata = (): Promise<ServerMetadata> => {
     if (known !== null && Math.abs(now() - known.atMs) < KNOWN_FOR_MS) return known.metadata;
     const asked = { metadata: discover(), atMs: now() };
@@ -74,13 +78,13 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
     });
     return asked.metadata;
   };
-  /** One for each log-in: keys are fetched anew with it, so that it matters not when the provider changes them. */
+  /** Each login gets a new configuration and so refetches the signing keys, which makes key rotation safe. */
   const connect = async (deadline: AbortSignal): Promise<Configuration> => {
     const server = await metadata();
     const config = new Configuration(server, clientId, client, authentication(server, clientSecret));
     config[customFetch] = carefulFetch(deadline);
     if (isPlain) allowInsecureRequests(config);
-    // Not on the word of TLS alone: an ID token has to be signed by a key of the provider's.
+    // Verify the ID token's signature instead of relying only on TLS.
     enableNonRepudiationChecks(config);
     return config;
   };
@@ -89,7 +93,7 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
       return ok(await what(await connect(AbortSignal.timeout(deadlineMs))));
     } catch (error) {
       const trouble = troubleOf(error);
-      // It may have moved.
+      // Clear the cached metadata, because the provider's endpoints may have changed.
       if (trouble.problem !== 'cancelled') known = null;
       return err(trouble);
     }
@@ -121,20 +125,23 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
           idTokenExpected: true,
         });
         const claims = tokens.claims();
-        if (claims === undefined) throw new Error('the library let an answer without an ID token pass');
+        if (claims === undefined) throw new Error('openid-client accepted a response without an ID token');
         if (tellsEnough(claims, settings) || config.serverMetadata().userinfo_endpoint === undefined)
           return claims;
-        // Many say little in the token, and the rest only when asked.
+        // Many providers omit claims from the ID token and return them only from the UserInfo endpoint.
         return joined(claims, await fetchUserInfo(config, tokens.access_token, claims.sub), settings);
       }),
   };
 }
 
-/** The only thing that is compared when it says what it is. */
+/** The issuer is the only attribute that the library compares during discovery. */
 const isOtherIssuer = (error: unknown): boolean =>
   error instanceof ClientError && error.code === 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED';
 
-/** As the provider wants it; the first is what holds where it says nothing (OpenID Connect Discovery 1.0, 3). */
+/**
+ * Selects the client authentication method. The default is `client_secret_basic` (OpenID Connect Discovery
+ * 1.0, 3).
+ */
 function authentication(
   { token_endpoint_auth_methods_supported: methods = ['client_secret_basic'] }: ServerMetadata,
   secret: string | null,

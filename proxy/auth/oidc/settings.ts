@@ -1,22 +1,20 @@
-/** Which provider people log in by (OpenID Connect), and what that makes of them. */
 import type { Role } from '../../wire/session.ts';
 
 export type OidcSettings = {
-  /** Of the provider, as it names itself. */
+  /** Must match the issuer in the provider's discovery document. */
   issuer: string;
-  /** What the page calls it. */
+  /** The provider's name on the login page. */
   label: string;
   clientId: string;
-  /** Never log it. Null: of a public client, which proves itself by PKCE alone. */
+  /** Never log it. Null for a public client, which relies only on PKCE. */
   clientSecret: string | null;
-  /** `openid` among them. */
+  /** Always includes `openid`. */
   scopes: readonly string[];
-  /** The claims that say what to call somebody, and what they are; within another one with a dot, such as `realm_access.roles`. */
+  /** Both claim names can be dotted paths, such as `realm_access.roles`. */
   nameClaim: string;
   rolesClaim: string;
-  /** The values of that claim that make somebody so. */
+  /** The values of `rolesClaim` that grant each role. */
   roles: Readonly<Record<Role, readonly string[]>>;
-  /** Where the provider sends browsers back to. */
   redirectUri: string;
 };
 
@@ -27,8 +25,7 @@ export const OIDC_DEFAULTS = {
   rolesClaim: 'groups',
 } as const;
 
-/** Where a log-in begins, and where the provider sends browsers back to. */
 export const OIDC_PATH = '/api/login/oidc';
 export const OIDC_CALLBACK_PATH = `${OIDC_PATH}/callback`;
-/** From leaving for the provider to coming back. */
+/** How long the user has to complete the login at the provider. */
 export const PENDING_MS = 10 * 60_000;

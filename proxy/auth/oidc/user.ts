@@ -1,15 +1,14 @@
-/** Who somebody is, by what a provider says of them. */
 import { type Result, err, ok } from '../../result.ts';
 import type { Role } from '../../wire/session.ts';
 import { readName } from '../../domain/user-name.ts';
 import { claimIn } from './claim.ts';
 import type { OidcSettings } from './settings.ts';
 
-/** What the provider says of somebody: hostile text, but that it is the provider's was checked. */
+/** Claims about a user. Their origin is verified, but their content is untrusted. */
 export type PersonClaims = { sub: string; [claim: string]: unknown };
 
 export type Person = { name: string; role: Role };
-/** `name`: for the audit log. `reason`: for the log, where whoever set this up looks. */
+/** `name` goes to the audit log and `reason` to the server log. */
 export type NoPerson = { problem: 'no-role' | 'no-name'; name: string; reason: string };
 
 export function personIn(
@@ -21,7 +20,7 @@ export function personIn(
   );
   const name = texts.map(readName).find((fit) => fit !== null) ?? null;
   if (name === null) {
-    const reason = `neither ${nameClaim} nor email nor sub is fit for a name`;
+    const reason = `none of the claims ${nameClaim}, email and sub is a valid user name`;
     return err({ problem: 'no-name', name: claims.sub, reason });
   }
   const theirs = valuesIn(claimIn(claims, rolesClaim));
@@ -36,29 +35,29 @@ export function personIn(
 const MOST_NAMES = 20;
 
 function whyNoRole(claims: PersonClaims, rolesClaim: string): string {
-  // Where a token would become too long, the values are said to be elsewhere (OpenID Connect Core 1.0, 5.6.2), or only to exist.
+  // If the token would be too large, providers send a reference (OpenID Connect Core 1.0, 5.6.2) or a flag
+  // instead.
   if (claimIn(claims, '_claim_names') !== undefined || claims['hasgroups'] !== undefined) {
     return (
-      `the provider left ${rolesClaim} out, as it does for somebody who is in very many groups: have it send only the groups ` +
-      'that are assigned to Rollcall, or roles of the application, and name their claim in rolesClaim'
+      `the provider omitted ${rolesClaim} because the user is in too many groups: configure it to send only the groups ` +
+      'assigned to Rollcall, or application roles, and set rolesClaim to that claim'
     );
   }
   if (claimIn(claims, rolesClaim) !== undefined)
-    return `no value of ${rolesClaim} is one of those that the settings name in roles`;
+    return `no value of ${rolesClaim} matches the configured roles`;
   const names = Object.keys(claims).slice(0, MOST_NAMES);
-  return `the provider says no ${rolesClaim}, only ${names.map((name) => name.slice(0, 60)).join(', ')}`;
+  return `the provider sent no ${rolesClaim} claim, only ${names.map((name) => name.slice(0, 60)).join(', ')}`;
 }
 
-/** A list, or one value alone. */
 const valuesIn = (claim: unknown): unknown[] => (Array.isArray(claim) ? claim : [claim]);
 
-/** Whether what is needed of somebody is among what was said; else the provider may say more when it is asked. */
+/** If a required claim is missing, the UserInfo endpoint may still provide it. */
 export const tellsEnough = (claims: PersonClaims, { nameClaim, rolesClaim }: OidcSettings): boolean =>
   [nameClaim, rolesClaim].every((claim) => claimIn(claims, claim) !== undefined);
 
 /**
- * What the token says and what was said when asked, as one. What the token says of the name and the roles holds, also where
- * it is within a claim of which both have a part.
+ * Merges ID token and UserInfo claims. The token's name and roles take precedence, even if they are nested in
+ * a claim that both sources contain.
  */
 export function joined(
   token: PersonClaims,

@@ -1,4 +1,3 @@
-/** `/api/audit`: who logged in and out, and who wrote what. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { HistoryStore } from '../../history/store.ts';
@@ -21,18 +20,18 @@ export function registerAudit(
       config: { access: 'operator' },
       schema: {
         tags: ['session'],
-        summary: 'Who logged in and out, and who wrote what, within a range of time, the newest first',
+        summary: 'List audit log entries in a time range, newest first',
         description:
-          'For operators of all clusters. Of the last day, or from and to (RFC 3339), at most 400 days. limit: 1 to 1000.',
+          'Requires the operator role and access to all clusters. from and to (RFC 3339) default to the last 24 hours and can span up to 400 days. limit is 1 to 1000.',
         querystring: AuditQuery,
         response: { 200: AuditAnswer, 400: ApiError, 403: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
-      // What was done is not told apart by cluster.
+      // Audit entries cannot be filtered by cluster, so the user needs access to all clusters.
       if (viewerOf(request).clusters !== 'all') return reply.code(403).send(NOT_ALLOWED);
       const { limit, cursor, ...ends } = AuditQuery.parse(request.query);
-      // What happened this very moment is to be seen, too.
+      // The end of the range is exclusive. Add 1 ms to include entries written just now.
       const range = rangeAsked(ends, now() + 1);
       if (!range.ok) return reply.code(400).send(range.error);
       const items = limitAsked(limit);

@@ -1,4 +1,7 @@
-/** `/api/displays`: links by which a screen reads the walls of some clusters, and nothing else. */
+/**
+ * `/api/displays` manages display links, which give a screen read-only access to the walls of selected
+ * clusters.
+ */
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Access } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
@@ -12,7 +15,7 @@ import { Display, DisplayDraft, DisplayLogIn, DisplayMade, DisplaysAnswer } from
 import { SessionAnswer } from '../../wire/log-in.ts';
 import { sendSession, setCookie } from './session-response.ts';
 
-/** `tokens` null: nobody has to log in, walls neither. */
+/** `tokens` is null if login is disabled. */
 export type DisplayRoutesDeps = {
   access: Access;
   tokens: Tokens | null;
@@ -20,10 +23,9 @@ export type DisplayRoutesDeps = {
   clusters(): readonly string[];
 };
 
-/** Room for the keys of many clusters. */
+/** Large enough for a long list of cluster keys. */
 const BODY_LIMIT = 32 * 1024;
-const WRITES =
-  ' Pages of Rollcall prove themselves by their Origin; a program sends the header X-Rollcall: 1.';
+const WRITES = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerDisplays(
   app: FastifyInstance,
@@ -35,9 +37,9 @@ export function registerDisplays(
       config: { access: 'operator' },
       schema: {
         tags: ['displays'],
-        summary: 'Which links for walls there are, the newest first',
+        summary: 'List display links, newest first',
         description:
-          'For operators. Also those that were revoked, of the last 400 days. Tokens are never told.',
+          'Requires the operator role. Includes links revoked in the last 400 days. Tokens are never returned.',
         response: { 200: DisplaysAnswer, 404: ApiError, 503: ApiError },
       },
     },
@@ -59,8 +61,8 @@ export function registerDisplays(
       config: { access: 'operator' },
       schema: {
         tags: ['displays'],
-        summary: 'Makes a link for a wall',
-        description: `For operators. clusters: "all", or keys. The token is in this answer and never told again; the link is /wall#display=TOKEN.${WRITES}`,
+        summary: 'Create a display link',
+        description: `Requires the operator role. clusters is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN.${WRITES}`,
         body: DisplayDraft,
         response: { 201: DisplayMade, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
       },
@@ -85,8 +87,8 @@ export function registerDisplays(
       config: { access: 'operator' },
       schema: {
         tags: ['displays'],
-        summary: 'Revokes a link for a wall',
-        description: `For operators. Whatever was opened by it ends at once.${WRITES}`,
+        summary: 'Revoke a display link',
+        description: `Requires the operator role. Sessions and streams that use the link end immediately.${WRITES}`,
         response: { 200: Display, 404: ApiError, 503: ApiError },
       },
     },
@@ -103,8 +105,8 @@ export function registerDisplays(
       config: { access: 'public' },
       schema: {
         tags: ['displays'],
-        summary: 'Begins the session of a wall',
-        description: `By the token of a link; the session is in a cookie, and takes the place of any other. Tokens that are none are slowed by address: retry-after says how many seconds to wait after 429.${WRITES}`,
+        summary: 'Log in with a display link',
+        description: `Exchanges the token of a display link for a session cookie, which replaces any existing session. Invalid tokens are rate limited by IP address. On 429, Retry-After gives the delay in seconds.${WRITES}`,
         body: DisplayLogIn,
         response: { 200: SessionAnswer, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
       },
@@ -119,7 +121,8 @@ export function registerDisplays(
         }
         return refuseEntry(reply, entered.error);
       }
-      // The session of a person ends here; that of a wall has only been forgotten, as with each start of a kiosk.
+      // Revoke a user's existing session. A display session is only replaced, which happens each time a kiosk
+      // starts.
       if (request.viewer !== null && request.viewer.by !== 'display') {
         access.end(request.raw, request.viewer, 'this');
       }
@@ -133,7 +136,7 @@ export function registerDisplays(
 
 const NO_LOG_IN = apiError(
   'no-log-in',
-  'There is no log-in here, so walls need no display link.',
+  'Login is disabled, so walls do not need a display link.',
   'See access in rollcall.yaml.',
 );
 
@@ -142,7 +145,7 @@ const isLink = ({ role }: Issued): boolean => role === null;
 const UNKNOWN_LINK = apiError(
   'unknown-display',
   'This display link is not valid.',
-  'Copy all of it, or have an operator make a new one at /help/wall.',
+  'Check that you copied the whole link. An operator can create a new one at /help/wall.',
 );
 
 function refuseEntry(reply: FastifyReply, refusal: EntryRefusal): FastifyReply {

@@ -1,4 +1,7 @@
-/** `/api/login/oidc`: logging in by a provider. Browsers come here as to pages, so what fails leads to a page that says so. */
+/**
+ * OIDC login routes. Browsers navigate to them directly, so failures redirect to the login page with an error
+ * code.
+ */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Access } from '../../auth/authenticator.ts';
@@ -11,16 +14,16 @@ import { ApiError } from '../../wire/api.ts';
 import { nextIn } from '../../domain/next.ts';
 import type { LogInProblem } from '../../wire/log-in.ts';
 
-/** `oidc` null: nobody logs in by a provider. */
+/** `oidc` is null if no provider is configured. */
 export type LogInRoutesDeps = { access: Access; oidc: Oidc | null; audit: Audit };
 
-const NO_PROVIDER = apiError('no-log-in', 'There is no log-in by a provider here.');
+const NO_PROVIDER = apiError('no-log-in', 'OpenID Connect login is not configured.');
 const Given = z.optional(z.unknown());
 const Query = z.object({ next: Given, anew: Given, moved: Given });
 const RESPONSES = { 303: z.null(), 404: ApiError };
 
 export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: LogInRoutesDeps): void {
-  /** No log of a proxy in front, no cache and no other site gets to know where this leads. */
+  /** The target can contain login state, so the redirect must not be cached. */
   const leadTo = (reply: FastifyReply, url: string): FastifyReply =>
     reply.header('cache-control', 'no-store').redirect(url, 303);
   const { root } = access;
@@ -34,9 +37,9 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
       exposeHeadRoute: false,
       schema: {
         tags: ['session'],
-        summary: 'Begins a log-in by the provider of OpenID Connect, to which it leads a browser',
+        summary: 'Start an OpenID Connect login and redirect to the provider',
         description:
-          'next: path of the page to show afterwards. anew: the provider is to ask also whoever is logged in there. What goes wrong leads to /login?problem=CODE. By another name than publicUrl has, it leads there first (moved).',
+          'next is the path to open after login. anew makes the provider prompt even if the user is already logged in there. Errors redirect to /login?problem=CODE. If the host differs from publicUrl, the request is first redirected there with moved=1.',
         querystring: Query,
         response: RESPONSES,
       },
@@ -45,8 +48,8 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
       if (oidc === null) return reply.code(404).send(NO_PROVIDER);
       const { next: asked, anew, moved } = Query.parse(request.query);
       const next = nextIn(asked);
-      // The provider leads back to that name alone, and what is left in the browser here would be missing there. Once: what is in
-      // front of us may call us by another name.
+      // The provider returns to the public URL, so the state cookie must be set on that host. Redirect only
+      // once, because a reverse proxy may rewrite the Host header.
       if (moved === undefined && request.headers.host !== new URL(oidc.home).host)
         return leadTo(
           reply,
@@ -73,9 +76,9 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
       exposeHeadRoute: false,
       schema: {
         tags: ['session'],
-        summary: 'Where the provider leads a browser back to',
+        summary: 'Handle the OpenID Connect callback',
         description:
-          'Logs in, if the browser is the one that began it, and leads to the page that was asked for then.',
+          'Completes the login if this browser started it, then redirects to the originally requested page.',
         response: RESPONSES,
       },
     },
@@ -85,7 +88,8 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
       const sealed = readCookie(request.headers, place, PENDING_COOKIE);
       const next = oidc.nextOf(sealed) ?? '/';
       const identity = await oidc.finish(sealed, new URLSearchParams(request.raw.url?.split('?')[1] ?? ''));
-      // It is for one answer, whatever that is; an answer to none of ours, which anybody can have a browser bring, takes nothing away.
+      // The state cookie is single-use. Keep it if the state does not match, so a forged callback cannot
+      // cancel a login.
       if (identity.ok || identity.error.problem !== 'expired')
         void reply.header('set-cookie', clearCookie(place, PENDING_COOKIE));
       if (!identity.ok) {
@@ -103,8 +107,8 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
   );
 }
 
-/** Who is at fault is not known; those who merely gave up, or whom a browser brought twice, are not told of. */
+/** Canceled, expired and replayed logins are routine and are not logged. */
 function tell({ log }: FastifyRequest, { problem, reason }: { problem: LogInProblem; reason: string }): void {
   if (problem === 'cancelled' || problem === 'expired') return;
-  log.warn({ problem, reason }, 'a log-in by the provider failed');
+  log.warn({ problem, reason }, 'OpenID Connect login failed');
 }

@@ -1,10 +1,8 @@
-/** How whoever logs in or out is answered. */
 import type { FastifyReply } from 'fastify';
 import type { SessionAnswer } from '../../wire/log-in.ts';
 import type { Access } from '../../auth/authenticator.ts';
 import { type Viewer, shown } from '../../auth/viewer.ts';
 
-/** Who is logged in now. */
 export const sendSession = (reply: FastifyReply, access: Access, viewer: Viewer | null): FastifyReply =>
   reply.header('cache-control', 'no-store').send({
     viewer: viewer === null ? null : shown(viewer),
@@ -14,7 +12,7 @@ export const sendSession = (reply: FastifyReply, access: Access, viewer: Viewer 
     refused: viewer === null ? access.refusalOf(reply.request.raw) : null,
   } satisfies SessionAnswer);
 
-/** In the place of what may have been set to renew the session. */
+/** Replaces any session renewal cookie that is already set on the reply. */
 export const setCookie = (reply: FastifyReply, cookie: string): void => {
   void reply.removeHeader('set-cookie').header('set-cookie', cookie);
 };

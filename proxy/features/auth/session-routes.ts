@@ -1,4 +1,3 @@
-/** `/api/session`: who is logged in, logging in and logging out. */
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Access } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
@@ -12,10 +11,9 @@ import { sendSession, setCookie } from './session-response.ts';
 
 export type SessionRoutesDeps = { access: Access; passwords: Passwords | null; audit: Audit };
 
-/** Room for the longest name and password in any script. */
+/** Large enough for the longest name and password in multibyte characters. */
 const BODY_LIMIT = 8 * 1024;
-const WRITES =
-  ' Pages of Rollcall prove themselves by their Origin; a program sends the header X-Rollcall: 1.';
+const WRITES = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerSession(app: FastifyInstance, { access, passwords, audit }: SessionRoutesDeps): void {
   const send = (reply: FastifyReply, viewer: Viewer | null): FastifyReply =>
@@ -27,8 +25,8 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       config: { access: 'public' },
       schema: {
         tags: ['session'],
-        summary: 'Who is logged in, and how that can be done',
-        description: 'viewer: null where nobody is. ways: empty where nobody has to log in.',
+        summary: 'Get the current user and the available login methods',
+        description: 'viewer is null if the client is not logged in. ways is empty if login is disabled.',
         response: { 200: SessionAnswer },
       },
     },
@@ -41,8 +39,8 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       config: { access: 'public' },
       schema: {
         tags: ['session'],
-        summary: 'Logs in',
-        description: `With a name and a password; the session is in a cookie. retry-after says how many seconds to wait after 429 and 503.${WRITES}`,
+        summary: 'Log in',
+        description: `Exchanges a user name and password for a session cookie. On 429 and 503, Retry-After gives the delay in seconds.${WRITES}`,
         body: LogInDraft,
         response: { 200: SessionAnswer, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
       },
@@ -73,15 +71,15 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       config: { access: 'public' },
       schema: {
         tags: ['session'],
-        summary: 'Logs out',
-        description: `Streams and websockets of the session end, too.${WRITES}`,
+        summary: 'Log out',
+        description: `Also closes the streams and WebSockets of the session.${WRITES}`,
         response: { 200: SessionAnswer },
       },
     },
     (request, reply) => {
       const { viewer } = request;
       setCookie(reply, access.end(request.raw, viewer, 'this'));
-      // Nobody, or somebody who has nothing to log out from.
+      // There is no session to log out of, so skip the audit entry.
       if (viewer === null || viewer.session === null) return send(reply, viewer);
       audit.add('log-out', viewer, request.raw);
       return send(reply, null);
@@ -94,7 +92,7 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       config: { access: 'viewer' },
       schema: {
         tags: ['session'],
-        summary: 'Logs out everywhere: ends all sessions of whoever asks',
+        summary: 'Log out of all sessions of the current user',
         description: WRITES.trim(),
         response: { 200: SessionAnswer, 409: ApiError },
       },
@@ -109,7 +107,7 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
   );
 }
 
-const NO_PASSWORDS = apiError('no-log-in', 'There is no log-in by password here.');
+const NO_PASSWORDS = apiError('no-log-in', 'Password login is not configured.');
 const NO_SESSION = apiError('no-session', 'There is no session to log out from.');
 const WRONG = apiError('wrong-credentials', 'The name or the password is wrong.', 'Both are case-sensitive.');
 const BUSY_S = 5;
@@ -121,6 +119,6 @@ function refuseLogIn(reply: FastifyReply, refusal: LogInRefusal): FastifyReply {
   void reply.header('retry-after', String(waitS));
   const remedy = `Try again in ${waitS} s.`;
   return refusal.kind === 'busy'
-    ? reply.code(503).send(apiError('busy', 'Too many log-ins at once.', remedy))
-    : reply.code(429).send(apiError('too-many-attempts', 'Too many failed log-ins.', remedy));
+    ? reply.code(503).send(apiError('busy', 'Too many concurrent logins.', remedy))
+    : reply.code(429).send(apiError('too-many-attempts', 'Too many failed logins.', remedy));
 }

@@ -1,4 +1,4 @@
-/** What is the same whether an operator decides about a display link or about the token of a program. */
+/** Route logic shared by display links and API tokens. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Access } from '../../auth/authenticator.ts';
@@ -11,31 +11,30 @@ import { type Issued, type MakeRefusal, MOST_TOKENS, type Tokens } from '../../a
 
 const Params = z.object({ id: z.string() });
 
-/** Whether somebody may decide about a token for these clusters. */
+/** A user can manage a token only if they have access to all of its clusters. */
 export const covers = (sight: VisibleClusters, { clusters }: Issued): boolean =>
   sight === 'all' || (clusters !== 'all' && clusters.every((key) => sees(sight, key)));
 
-/** For the audit log. */
 export const detailOf = ({ name, clusters }: DisplayDraft): string =>
   `${name}, for ${clusters === 'all' ? 'all clusters' : clusters.join(', ')}`;
 
 export function refuseMaking(reply: FastifyReply, refusal: MakeRefusal): FastifyReply {
   if (refusal.kind === 'unreadable') return reply.code(503).send(DISPLAYS_UNREADABLE);
   if (refusal.kind === 'not-kept') {
-    const message = `It could not be kept: ${refusal.message}`;
+    const message = `The token could not be saved: ${refusal.message}`;
     return reply.code(503).send(apiError('history-unavailable', message, 'Try again later.'));
   }
   if (refusal.kind === 'name-taken') {
-    const message = 'There is a token of this name already.';
+    const message = 'A token with this name already exists.';
     return reply
       .code(409)
       .send(apiError('name-taken', message, 'Choose another name, or revoke that one first.'));
   }
-  const message = `There are ${MOST_TOKENS} display links and tokens already.`;
-  return reply.code(409).send(apiError('too-many-displays', message, 'Revoke one that nobody uses.'));
+  const message = `The limit of ${MOST_TOKENS} display links and tokens has been reached.`;
+  return reply.code(409).send(apiError('too-many-displays', message, 'Revoke an unused one.'));
 }
 
-/** Revokes one for whoever asks for it, by the id in the path; null: that was refused. */
+/** Revokes the token with the ID in the path. Returns null if an error response was sent. */
 export async function revoke(
   { tokens, access, audit }: { tokens: Tokens; access: Access; audit: Audit },
   request: FastifyRequest,
@@ -55,7 +54,7 @@ export async function revoke(
     return null;
   }
   const revoked = await tokens.revoke(found);
-  // Also what could not be kept was done.
+  // The revocation takes effect even if it could not be saved.
   access.look();
   if (found.revokedAtMs === null) {
     audit.add(
@@ -66,8 +65,8 @@ export async function revoke(
     );
   }
   if (revoked.ok) return revoked.value;
-  const message = `It is revoked, but that could not be kept: ${revoked.error.message}`;
-  const remedy = 'Revoke it again later: after the next start of Rollcall it would hold again.';
+  const message = `The token was revoked, but the change could not be saved: ${revoked.error.message}`;
+  const remedy = 'Revoke it again later, or it will become valid again when Rollcall restarts.';
   reply.code(503).send(apiError('history-unavailable', message, remedy));
   return null;
 }

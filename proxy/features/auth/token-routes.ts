@@ -1,4 +1,4 @@
-/** `/api/tokens`: by which programs are known that can't log in. */
+/** `/api/tokens` manages API tokens for clients that cannot log in interactively. */
 import type { FastifyInstance } from 'fastify';
 import type { Access } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
@@ -10,7 +10,7 @@ import { covers, detailOf, refuseMaking, revoke } from './token-management.ts';
 import { TOKEN_LASTS, draftOf } from './token-draft.ts';
 import type { Issued, Tokens } from '../../auth/tokens.ts';
 
-/** `tokens` null: nobody has to log in, programs neither. */
+/** `tokens` is null if login is disabled. */
 export type TokenRoutesDeps = {
   access: Access;
   tokens: Tokens | null;
@@ -19,10 +19,10 @@ export type TokenRoutesDeps = {
   now(): number;
 };
 
-/** Room for the keys of many clusters. */
+/** Large enough for a long list of cluster keys. */
 const BODY_LIMIT = 32 * 1024;
 const WRITES =
-  ' Not for programs that have a token themselves. A page of ours proves itself by its Origin; a program sends the header X-Rollcall: 1.';
+  ' Cannot be called with an API token. Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerTokens(
   app: FastifyInstance,
@@ -34,8 +34,8 @@ export function registerTokens(
       config: { access: 'operator' },
       schema: {
         tags: ['tokens'],
-        summary: 'Which tokens of programs there are, the newest first',
-        description: 'For operators. The tokens themselves are never told.',
+        summary: 'List API tokens, newest first',
+        description: 'Requires the operator role. Secrets are never returned.',
         response: { 200: TokensAnswer, 404: ApiError, 503: ApiError },
       },
     },
@@ -59,8 +59,8 @@ export function registerTokens(
       config: { access: 'operator' },
       schema: {
         tags: ['tokens'],
-        summary: 'Makes a token for a program',
-        description: `For operators. clusters: "all", or keys. The token is in this answer and never told again; it is sent as "Authorization: Bearer TOKEN".${WRITES}`,
+        summary: 'Create an API token',
+        description: `Requires the operator role. clusters is "all" or a list of cluster keys. The secret is returned only in this response. Send it as "Authorization: Bearer TOKEN".${WRITES}`,
         body: TokenDraft,
         response: {
           201: TokenMade,
@@ -76,7 +76,7 @@ export function registerTokens(
     async (request, reply) => {
       if (tokens === null) return reply.code(404).send(NO_LOG_IN);
       const viewer = viewerOf(request);
-      // One that leaked could otherwise outlive that it is revoked.
+      // Otherwise, a leaked token could create another one that survives its revocation.
       if (viewer.by === 'token') return reply.code(403).send(NOT_ALLOWED);
       const { role, forMs, ...rest } = TokenDraft.parse(request.body);
       const draft = draftOf(rest, allKeys(), viewer.clusters);
@@ -102,8 +102,8 @@ export function registerTokens(
       config: { access: 'operator' },
       schema: {
         tags: ['tokens'],
-        summary: 'Revokes the token of a program',
-        description: `For operators. What the program has open ends at once.${WRITES}`,
+        summary: 'Revoke an API token',
+        description: `Requires the operator role. Streams and WebSockets that use the token close immediately.${WRITES}`,
         response: { 200: Token, 403: ApiError, 404: ApiError, 503: ApiError },
       },
     },
@@ -118,16 +118,16 @@ export function registerTokens(
 
 const NO_LOG_IN = apiError(
   'no-log-in',
-  'There is no log-in here, so programs need no token.',
+  'Login is disabled, so API clients do not need a token.',
   'See access in rollcall.yaml.',
 );
 
 const BAD_TIME = apiError(
   'bad-time',
-  'A token holds from a second to 3650 days.',
-  'forMs: null is until it is revoked.',
+  'The token lifetime must be between 1 second and 3650 days.',
+  'Set forMs to null for a token that never expires.',
 );
 
-/** Null: it is that of a display link. */
+/** Returns null for a display link. */
 const toToken = ({ role, lastSeenAtMs, ...issued }: Issued): Token | null =>
   role === null ? null : { ...issued, role, lastUsedAtMs: lastSeenAtMs };

@@ -1,4 +1,4 @@
-/** `/api/clusters/:cluster/notes`: what people write about moments and stretches of time. The API changes nothing else but sessions. */
+/** Routes for notes, which users attach to a point in time or a time range of a cluster. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Audit } from '../../http/audit.ts';
@@ -21,26 +21,24 @@ const NoteParams = z.object({ cluster: z.string(), id: z.string() });
 const NotesQuery = z.object({ from: One, to: One, deleted: z.optional(z.enum(['true', 'false'])) });
 const DeleteQuery = z.object({ revision: One });
 
-/** Room for the longest text in any script. */
+/** Large enough for the longest note in multibyte characters. */
 const BODY_LIMIT = 64 * 1024;
 const REFUSED = { 400: ApiError, 404: ApiError, 503: ApiError };
 const WRITES =
-  ' Body: JSON. Pages of Rollcall prove themselves by their Origin; a program sends the header X-Rollcall: 1.';
+  ' The body is JSON. Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export type NotesRoutesDeps = { clusters: Clusters; store: HistoryStore; audit: Audit; now(): number };
 
 export function registerNotes(app: FastifyInstance, { clusters, store, audit, now }: NotesRoutesDeps): void {
   const base = '/api/clusters/:cluster/notes';
 
-  /** The cluster of a request; it is refused where there is none. */
   const clusterOf = (request: FastifyRequest): Asked<string> => {
     const cluster = clusterAsked(request, clusters);
     return cluster.ok ? ok(cluster.value.key) : cluster;
   };
-  /** Writes down who wrote it. */
   const tell = (request: FastifyRequest, kind: AuditKind, cluster: string, { id }: Note): void =>
     audit.add(kind, viewerOf(request), request.raw, `note ${id} of ${cluster}`);
-  /** What the store made of a write, or the note that was in its way. */
+  /** Sends the result of a write. A conflict response includes the latest revision of the note. */
   const answerWrite = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -69,8 +67,9 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       config: { access: 'viewer' },
       schema: {
         tags: ['notes'],
-        summary: 'Notes that touch a range of time, by when they begin',
-        description: 'Of the last day, or from and to (RFC 3339). Deleted ones too with deleted=true.',
+        summary: 'List notes that overlap a time range, ordered by start time',
+        description:
+          'from and to (RFC 3339) default to the last 24 hours. Set deleted=true to include deleted notes.',
         querystring: NotesQuery,
         response: { 200: NotesAnswer, 304: z.null(), ...REFUSED },
       },
@@ -94,7 +93,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       config: { access: 'viewer' },
       schema: {
         tags: ['notes'],
-        summary: 'All that a note ever said, the newest first',
+        summary: 'List the revisions of a note, newest first',
         response: { 200: RevisionsAnswer, 304: z.null(), 404: ApiError, 503: ApiError },
       },
     },
@@ -117,8 +116,8 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       config: { access: 'operator' },
       schema: {
         tags: ['notes'],
-        summary: 'Writes a note',
-        description: `About a moment (toMs null) or a stretch of time, in Markdown.${WRITES}`,
+        summary: 'Create a note',
+        description: `The text is Markdown. The note covers a time range, or a point in time if toMs is null.${WRITES}`,
         body: NoteDraft,
         response: { 201: Note, ...REFUSED },
       },
@@ -144,8 +143,8 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       config: { access: 'operator' },
       schema: {
         tags: ['notes'],
-        summary: 'Writes a note anew',
-        description: `revision: the one that it is based on; 409 where that is no longer the last. A note that was deleted is there again.${WRITES}`,
+        summary: 'Update a note',
+        description: `revision is the revision being edited. Returns 409 if it is not the latest. Updating a deleted note restores it.${WRITES}`,
         body: NoteEdit,
         response: { 200: Note, 409: NoteConflict, ...REFUSED },
       },
@@ -175,8 +174,8 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       config: { access: 'operator' },
       schema: {
         tags: ['notes'],
-        summary: 'Deletes a note; what it said is kept among its revisions',
-        description: `revision: the last one; 409 where it is not.${WRITES}`,
+        summary: 'Delete a note and keep its revisions',
+        description: `Returns 409 unless revision is the latest revision.${WRITES}`,
         querystring: DeleteQuery,
         response: { 200: Note, 409: NoteConflict, 413: ApiError, 415: ApiError, ...REFUSED },
       },
@@ -205,15 +204,15 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
 
 const CONFLICT = apiError(
   'conflict',
-  'Somebody else has changed this note in the meantime.',
-  'See "note", and base the edit on its revision.',
+  'Another user changed this note in the meantime.',
+  'Retry with the latest revision, which is in "note".',
 );
 
 const unknownNote = (id: number): ApiError =>
-  apiError('unknown-note', id === NO_NOTE ? 'There is no such note here.' : `There is no note ${id} here.`);
+  apiError('unknown-note', id === NO_NOTE ? 'There is no such note.' : `There is no note ${id}.`);
 
 const notWritten = (failure: StoreFailure): ApiError =>
-  apiError('history-unavailable', `The note could not be written: ${failure.message}`, 'Try again later.');
+  apiError('history-unavailable', `The note could not be saved: ${failure.message}`, 'Try again later.');
 
 /** Notes are numbered from 1. */
 const NO_NOTE = 0;
@@ -226,26 +225,30 @@ function idOf(request: FastifyRequest): number {
 function revisionAsked(revision: string | undefined): Asked<number> {
   if (revision !== undefined && /^\d{1,15}$/.test(revision)) return ok(Number(revision));
   const given =
-    revision === undefined ? 'No revision is named.' : `${quoted(revision)} is not a valid revision.`;
-  return err(apiError('bad-revision', given, "Name the note's last one: ?revision=1."));
+    revision === undefined ? 'The revision is missing.' : `${quoted(revision)} is not a valid revision.`;
+  return err(apiError('bad-revision', given, 'Specify the latest revision, such as ?revision=1.'));
 }
 
-/** The last moment of the year 9999. */
+/** The last millisecond of the year 9999. */
 const MAX_MS = 253_402_300_799_999;
 const isMoment = (ms: number): boolean => Number.isInteger(ms) && ms >= 0 && ms <= MAX_MS;
 
 function draftOf({ fromMs, toMs, text }: NoteDraft): Asked<NoteDraft> {
   if (!isMoment(fromMs) || (toMs !== null && !isMoment(toMs))) {
     return err(
-      apiError('bad-range', 'The time of the note is not valid.', 'Times are whole ms since 1970 UTC.'),
+      apiError(
+        'bad-range',
+        'The time of the note is not valid.',
+        'Use integer Unix timestamps in milliseconds.',
+      ),
     );
   }
   if (toMs !== null && toMs <= fromMs) {
     return err(
-      apiError('bad-range', 'The note ends before it begins.', '"toMs" has to be after "fromMs", or null.'),
+      apiError('bad-range', 'The note ends before it begins.', '"toMs" must be after "fromMs", or null.'),
     );
   }
-  if (text.trim() === '') return err(apiError('bad-text', 'The note is empty.', 'Write something.'));
-  // Halves of characters can be kept nowhere.
+  if (text.trim() === '') return err(apiError('bad-text', 'The note is empty.', 'Enter some text.'));
+  // Replace lone surrogates, which cannot be stored.
   return ok({ fromMs, toMs, text: text.toWellFormed() });
 }

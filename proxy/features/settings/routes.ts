@@ -1,10 +1,8 @@
-/** `/api/settings`: how this Rollcall is set up, for operators. */
 import type { FastifyInstance } from 'fastify';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { sees } from '../../auth/viewer.ts';
 import { SettingsAnswer } from '../../wire/settings.ts';
 
-/** `tell`: what the proxy runs with at present. */
 export function registerSettings(app: FastifyInstance, tell: () => SettingsAnswer): void {
   app.get(
     '/api/settings',
@@ -12,8 +10,8 @@ export function registerSettings(app: FastifyInstance, tell: () => SettingsAnswe
       config: { access: 'operator' },
       schema: {
         tags: ['settings'],
-        summary: 'The settings of this Rollcall: clusters, access, history, program',
-        description: 'For operators. What it runs with, and no secret of it.',
+        summary: 'Get the configuration of clusters, access, history and the service',
+        description: 'Requires the operator role. Returns the active configuration without secrets.',
         response: { 200: SettingsAnswer },
       },
     },

@@ -1,22 +1,25 @@
-/** What the proxy runs with, as operators may see it. Pure: each field is named here, so that what is added to `Config` is told nobody. */
+/**
+ * Builds the `/api/settings` response. Fields are listed explicitly so that new `Config` fields are never
+ * exposed by accident.
+ */
 import { toFingerprint } from '../../config/certificates.ts';
 import type { AccessConfig, ClusterConfig, Config, TlsPair } from '../../config/config.ts';
 import { formatListen, isLoopback } from '../../config/values.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { ClusterSettings, LogInSettings, SettingsAnswer } from '../../wire/settings.ts';
 
-/** What became of the settings since the start. */
+/** Runtime state that can differ from the configuration at startup. */
 export type Running = {
   version: string;
   startedAtMs: number;
   nowMs: number;
-  /** As they are asked at present, with what was seen of each last. */
+  /** The clusters being polled, each with its latest snapshot. */
   clusters: readonly { cluster: ClusterConfig; snapshot: ClusterSnapshot }[];
-  /** The certificate that is presented at present; null: plain HTTP is served. */
+  /** The certificate in use, or null for plain HTTP. */
   pair: TlsPair | null;
-  /** Where the system chose one; null: it does not listen yet. */
+  /** The bound port, which the OS may have chosen. Null until the server is listening. */
   port: number | null;
-  /** Of the history, or the URL of its database, which has no size here; null: it is in memory. */
+  /** The path of the history file, or the database URL with a null size. Null for an in-memory store. */
   file: { path: string; bytes: number | null } | null;
 };
 
@@ -70,7 +73,7 @@ function clusterOf(cluster: ClusterConfig, snapshot: ClusterSnapshot): ClusterSe
     endpoints,
     pin: serverFingerprint,
     grant: trust.grant,
-    // That of the demo never ends.
+    // The demo's certificate never expires.
     clientNotAfterMs: Number.isFinite(clientCertNotAfterMs) ? clientCertNotAfterMs : null,
     serverNotAfterMs: certificates.serverNotAfterMs ?? cluster.serverCertNotAfterMs,
     recording,

@@ -1,13 +1,13 @@
-/** One compressed stream for any number of readers: each frame is compressed once, however many it goes to. */
+/** Gzip for SSE streams. Each frame is compressed once and shared by all clients. */
 import { constants, deflateRawSync } from 'node:zlib';
 import type { Sink } from './hub.ts';
 
-/** How gzip begins; its end never comes. Source: RFC 1952, 2.3. */
+/** The gzip header. The trailer is never sent. Source: RFC 1952, 2.3. */
 const HEAD = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff]);
 
 const compressed = new WeakMap<Buffer, Buffer>();
 
-/** Refers to nothing before it and ends with a whole byte, so that it can stand in any reader's stream. */
+/** A full flush makes each frame self-contained and byte-aligned, so it fits into any client's stream. */
 function compress(frame: Buffer): Buffer {
   const known = compressed.get(frame);
   if (known !== undefined) return known;

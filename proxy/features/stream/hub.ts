@@ -1,6 +1,6 @@
 /**
- * Tells any number of readers what is known of the clusters. Every frame is made once and shared. A reader that can't keep up is sent
- * nothing until its socket has drained, and then the latest of what it missed: what waits for it never grows.
+ * Broadcasts cluster state to SSE clients. Each frame is serialized once and shared. A slow client receives
+ * no frames until its socket drains and then gets only the latest state, so its backlog is bounded.
  */
 import { type VisibleClusters, clustersSeen } from '../../auth/viewer.ts';
 import type { SessionViewer } from '../../wire/session.ts';
@@ -11,7 +11,10 @@ import type { Clusters } from '../../cluster/clusters.ts';
 
 /** The part of a response that the hub needs. */
 export type Sink = {
-  /** False: the frame was taken, and no more should be given until `drain`. Any frame above the buffer's size says so. */
+  /**
+   * Returns false if the frame was accepted but the caller must wait for `drain`, as with any frame larger
+   * than the buffer.
+   */
   write(frame: Buffer): boolean;
   on(event: 'drain' | 'close', listener: () => void): unknown;
   end(): unknown;
@@ -20,10 +23,10 @@ export type Sink = {
 
 export type HubDeps = {
   clusters: Clusters;
-  /** Of this run of the proxy: positions of another one mean nothing here. */
+  /** The ID of this server run. Positions from other runs are ignored. */
   run: string;
   version: string;
-  /** Of the page that is served; null: none. */
+  /** The build ID of the web app, or null if it is not served. */
   build: string | null;
   beatMs: number;
   now(): number;
@@ -31,36 +34,38 @@ export type HubDeps = {
 
 export type Wanted = {
   keys: readonly string[];
-  /** The clusters that the list holds. */
+  /** The clusters to include in the cluster list. */
   sight: VisibleClusters;
-  /** Who reads; undefined: it does not matter who. */
+  /** Undefined if login is disabled. */
   viewer?: SessionViewer | undefined;
-  /** Of the connection before. */
   lastEventId: string | undefined;
 };
 
 export type Hub = {
   /**
-   * Sends `hello`, the list, and each of the clusters that are wanted from where the reader left off; then what comes.
-   * Returns the way to end that, for whoever may read no longer.
+   * Sends `hello`, the cluster list and the subscribed clusters, resuming from the client's position if
+   * possible, and then streams updates. Returns a function that disconnects the client.
    */
   join(sink: Sink, wanted: Wanted): () => void;
-  /** The same frames up to now, for who can't keep a stream open and asks again and again. */
+  /** Returns the initial frames of `join` in one buffer, for clients that poll instead of streaming. */
   framesNow(wanted: Wanted): Buffer;
   readers(): number;
   close(): void;
 };
 
-/** Steps kept for readers that come back: a minute at the default interval. */
+/** Deltas retained for reconnecting clients. This covers one minute at the default interval. */
 const KEPT_DELTAS = 60;
-/** A reader that drains nothing for this long is gone, whatever its socket says. */
+/** A client whose socket does not drain for this long is disconnected. */
 const STUCK_MS = 60_000;
-/** Something comes at least so often, whatever the interval: reverse proxies find out by that where we hang. */
+/**
+ * Send a heartbeat at least this often, regardless of the poll interval, so reverse proxies can detect a hung
+ * server.
+ */
 const MOST_SILENT_MS = 2000;
-/** The list of clusters follows every snapshot of any of them, at most this often. */
+/** Throttles updates of the cluster list, which changes with every snapshot of any cluster. */
 const LIST_EVERY_MS = 1000;
 
-/** What a reader missed: a cluster's key, or the list. */
+/** Marks a missed cluster list. Missed views are marked by their cluster key. */
 const LIST = Symbol('list');
 type Missable = string | typeof LIST;
 
@@ -68,9 +73,9 @@ type Reader = {
   sink: Sink;
   keys: ReadonlySet<string>;
   sight: VisibleClusters;
-  /** Since when its socket is full; null while it is not. */
+  /** When the socket's buffer filled up, or null if it is writable. */
   fullSinceMs: number | null;
-  /** Only while its socket is full; the longest missed first. */
+  /** Updates skipped while the buffer was full, oldest first. */
   missedWhileFull: Set<Missable>;
 };
 type Step = { from: number; frame: Buffer };
@@ -81,7 +86,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   const steps = new Map<string, Step[]>();
   const wholes = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
   let listTimer: NodeJS.Timeout | undefined;
-  /** By cluster, when somebody was last known to read it. */
+  /** When each cluster last had a subscriber. */
   const readAtMs = new Map<string, number>();
 
   const idOf = (key: string, seq: number): string => formatPosition({ run, key, seq });
@@ -91,7 +96,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
     if (view === undefined) return null;
     const made = wholes.get(key);
     const madeAtMs = now();
-    // A frame says what time it is, so an old one must not be sent, even where nothing is new.
+    // Frames include the server time, so a cached frame expires even if the view has not changed.
     if (made?.seq === view.seq && madeAtMs - made.madeAtMs < beatMs) return made.frame;
     const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, view }, idOf(key, view.seq));
     wholes.set(key, { seq: view.seq, madeAtMs, frame });
@@ -101,14 +106,14 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   const listFrame = (sight: VisibleClusters): Buffer =>
     sseFrame('clusters', { nowMs: now(), clusters: summariesOf(clustersSeen(clusters, sight), now()) });
 
-  /** Returns whether it was sent. */
+  /** Returns false if the frame was skipped because the buffer is full. */
   const send = (reader: Reader, frame: Buffer): boolean => {
     if (reader.fullSinceMs !== null) return false;
     if (!reader.sink.write(frame)) reader.fullSinceMs = now();
     return true;
   };
 
-  /** Sends a frame about `what`, or remembers that the reader has to be told of it as a whole. */
+  /** Sends a frame, or marks its topic to be resent in full after the socket drains. */
   const tell = (reader: Reader, what: Missable, frame: Buffer): void => {
     if (!send(reader, frame)) reader.missedWhileFull.add(what);
   };
@@ -121,7 +126,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
     }
   };
 
-  /** The steps of one cluster from where `lastEventId` left off; null: not known, the whole is needed. */
+  /** Returns the deltas since `lastEventId`, or null if the client needs a full view. */
   const missedSince = (keys: ReadonlySet<string>, lastEventId: string | undefined): Missed | null => {
     const position = parsePosition(lastEventId);
     if (position === null || position.run !== run || keys.size !== 1 || !keys.has(position.key)) return null;
@@ -152,7 +157,8 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       return;
     }
     if ([...readers].some(({ keys }) => keys.has(key))) readAtMs.set(key, now());
-    // Whoever left before the first of the steps that are kept is sent the whole: there is nobody to make them for.
+    // Skip deltas if the cluster has had no subscriber for the whole retention window. A returning client
+    // gets a full view.
     if (now() - (readAtMs.get(key) ?? -Infinity) > KEPT_DELTAS * beatMs) {
       steps.delete(key);
       return;
@@ -164,7 +170,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
     }
   };
 
-  /** Its readers are sent away: when they come back they hear that there is no such cluster. */
+  /** Disconnects the cluster's subscribers. They get a 404 when they reconnect. */
   const onRemoved = (key: string): void => {
     steps.delete(key);
     wholes.delete(key);
@@ -181,7 +187,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   };
 
   const end = (reader: Reader): void => {
-    // What waits for a full socket may wait for ever.
+    // A graceful close could wait forever on a full socket.
     if (reader.fullSinceMs !== null) drop(reader);
     else {
       readers.delete(reader);

@@ -20,7 +20,7 @@ export type StreamRoutesDeps = {
   quota: Quota;
 };
 
-/** More clusters than this on one page are a list, and the list comes with every stream. */
+/** Pages that show more clusters use the cluster list, which every stream includes. */
 const MAX_KEYS = 16;
 
 const HEADERS = {
@@ -49,12 +49,12 @@ export function registerStream(
       config: { access: 'display', anyQuery: true },
       schema: {
         tags: ['stream'],
-        summary: 'Server-sent events: the list of clusters, and whole views and steps of the clusters named',
+        summary: 'Stream the cluster list and updates of selected clusters as server-sent events',
         description:
-          'Events: hello, clusters, view, delta, beat. A reader that misses three beats has lost Rollcall. ' +
-          'Last-Event-ID resumes where a broken connection left off, or begins with whole views. ' +
-          'With once=1 the answer ends with the events up to now, as text/plain, for who can keep no stream open. ' +
-          'With compress=1 it is compressed for readers that accept gzip.',
+          'Events: hello, clusters, view, delta, beat. Treat the connection as lost after three missed beats. ' +
+          'Send Last-Event-ID to resume after a disconnect. If that is not possible, the stream starts with full views. ' +
+          'For polling clients, once=1 returns the current events as text/plain and ends the response. ' +
+          'compress=1 enables gzip if the client accepts it.',
         querystring: Query,
         response: { 200: EVENTS, 400: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
       },
@@ -82,7 +82,7 @@ export function registerStream(
       if (hub.readers() >= maxReaders) {
         const error = apiError(
           'too-many-readers',
-          `${maxReaders} streams are open already.`,
+          `The limit of ${maxReaders} open streams has been reached.`,
           'Try again later.',
         );
         return reply.code(503).header('retry-after', '10').send(error);
@@ -91,14 +91,15 @@ export function registerStream(
       if (quota.isFull(address)) {
         const error = apiError(
           'too-many-streams',
-          `${quota.most} streams of your address are open already.`,
-          'Close some of the pages.',
+          `Your IP address already has ${quota.most} open streams.`,
+          'Close some Rollcall tabs.',
         );
         return reply.code(429).header('retry-after', '10').send(error);
       }
       if (request.method === 'HEAD') return reply.headers(HEADERS).send();
       if (reply.raw.socket === null) {
-        // It would wait for an answer before it that may never end, and not even hear of the end of the connection.
+        // A pipelined request would wait behind a response that may never end, and would miss the
+        // connection's close event.
         return reply.code(400).send(apiError('pipelined', 'A stream needs a connection of its own.'));
       }
       reply.hijack();

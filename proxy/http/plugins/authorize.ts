@@ -1,4 +1,4 @@
-/** Nobody gets at anything but by what its route declares. What declares nothing keeps the proxy from starting. */
+/** Enforces the access level that each route declares. The server fails to start if a route declares none. */
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { type Access, programTokenIn } from '../../auth/authenticator.ts';
@@ -9,20 +9,20 @@ import { apiError, isPagePath, refuse, unknownCluster } from './errors.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** Who may call this route. */
     access?: RouteAccess;
   }
   interface FastifyRequest {
-    /** Null where nobody is known, which only a public route gets to see. */
+    /** Null for an unauthenticated request, which can only reach public routes. */
     viewer: Viewer | null;
-    /** Whether the browser is known to ask by https. */
+    /** Whether the client is known to use HTTPS. */
     secure: boolean;
   }
 }
 
-/** Whoever calls a route that is not public. */
+/** Returns the authenticated user. Use it only in routes that are not public. */
 export function viewerOf({ viewer }: FastifyRequest): Viewer {
-  if (viewer === null) throw new Error('a route that is public asked for its viewer');
+  if (viewer === null)
+    throw new Error('viewerOf() was called for an unauthenticated request on a public route');
   return viewer;
 }
 
@@ -30,47 +30,47 @@ const NOT_LOGGED_IN = apiError('not-logged-in', 'You are not logged in.', 'Log i
 const TOKEN_REFUSED = apiError(
   'token-refused',
   'This token is not valid: it is unknown, revoked or expired.',
-  'Have an operator make a new one: rollcall token create, or the page /settings.',
+  'An operator can create a new one with rollcall token create or at /settings.',
 );
 export const NOT_ALLOWED = apiError(
   'not-allowed',
   'Your role does not allow this.',
-  'It is for operators: see access in rollcall.yaml.',
+  'The operator role is required. See access in rollcall.yaml.',
 );
 
 export const DISPLAY_REVOKED = apiError(
   'display-revoked',
   'This display link was revoked.',
-  'An operator can make a new one at /help/wall.',
+  'An operator can create a new one at /help/wall.',
 );
 export const DISPLAYS_UNREADABLE = apiError(
   'displays-unreadable',
   'Rollcall cannot read its list of display links and tokens.',
-  'The log says why. It tries again by itself.',
+  'See the log for details. Rollcall retries automatically.',
 );
-const PRESENT_ONLY = apiError('not-allowed', 'A display can only see the clusters as they are now.');
+const PRESENT_ONLY = apiError('not-allowed', 'A display link can only access live data.');
 
-/** What a wall asks with: of which clusters the stream is to be, and how it is to come. */
+/** The only query parameters that a display link may use. */
 const DISPLAY_ASKS: ReadonlySet<string> = new Set(['cluster', 'compress', 'once']);
 const VOUCHING_REFUSALS: Record<VouchingRefusal, ApiError> = {
   'no-role': apiError(
     'no-role',
-    'The reverse proxy knows you, but you have no role in Rollcall.',
-    'An operator can give you or your group one: see access in rollcall.yaml.',
+    'The reverse proxy authenticated you, but you have no role in Rollcall.',
+    'An operator can assign a role to you or your group. See access in rollcall.yaml.',
   ),
   'doubled-header': apiError(
     'doubled-header',
-    'The reverse proxy named more than one user, or groups twice.',
-    'It has to replace the header that browsers send, not add to it.',
+    'The reverse proxy sent the user or groups header more than once.',
+    'Configure it to replace the header instead of appending to it.',
   ),
   'garbled-header': apiError(
     'garbled-header',
     'The reverse proxy sent a user name that is not valid.',
-    'It has to be one name of up to 64 visible characters, in UTF-8, without commas.',
+    'The header must contain one name of up to 64 visible characters, in UTF-8, without commas.',
   ),
 };
 
-/** What is said to somebody who is not known. */
+/** Returns the status and error for an unauthenticated request. */
 export function unknownTo(access: Access, request: IncomingMessage): { status: 401 | 403; error: ApiError } {
   if (programTokenIn(request.headers) !== null) return { status: 401, error: TOKEN_REFUSED };
   const refusal = access.refusalOf(request);
@@ -79,7 +79,7 @@ export function unknownTo(access: Access, request: IncomingMessage): { status: 4
     : { status: 403, error: VOUCHING_REFUSALS[refusal] };
 }
 
-/** `clusters`: the keys of all there are. */
+/** `clusters` returns the keys of all clusters. */
 export function registerAccess(
   app: FastifyInstance,
   { access, clusters }: { access: Access; clusters(): readonly string[] },
@@ -97,7 +97,7 @@ export function registerAccess(
     if (named.length > 0) throw new Error(`no access is declared for ${named.join(', ')}`);
   });
 
-  // What a browser has kept is for the session that it was kept in: going back after a log-out must not show it again.
+  // Vary on the cookie so that the Back button cannot show cached data after logout.
   app.addHook('onSend', async ({ viewer }, reply) => {
     if (viewer === null || viewer.session === null) return;
     const vary = reply.getHeader('vary');
@@ -123,7 +123,7 @@ export function registerAccess(
   });
 }
 
-/** A wall is told why it is none any more: nobody may be there to find out. */
+/** Display links get a specific error, because a wall is often unattended and must show the cause itself. */
 function refuseStranger(request: FastifyRequest, reply: FastifyReply, access: Access): FastifyReply {
   const lapsed = access.lapsedDisplay(request.raw);
   if (lapsed === 'unreadable') return refuse(request, reply, 503, DISPLAYS_UNREADABLE);
@@ -132,7 +132,7 @@ function refuseStranger(request: FastifyRequest, reply: FastifyReply, access: Ac
   return refuse(request, reply, status, error);
 }
 
-/** What is published of a route says how it refuses those who may not call it. */
+/** Adds the 401 and 403 responses to the route's OpenAPI schema. */
 function publishRefusals(route: RouteOptions): void {
   const { config, schema } = route;
   if (config?.access === undefined || config.access === 'public') return;
@@ -140,14 +140,14 @@ function publishRefusals(route: RouteOptions): void {
   route.schema = { ...schema, response: { 401: ApiError, 403: ApiError, ...schema.response } };
 }
 
-/** Where there is no route, there may still be a page that says so; everything else is told to those who are known. */
+/** Unknown page URLs are public so that the app can show its 404 page. Other unknown URLs require login. */
 function accessOf(request: FastifyRequest): RouteAccess {
   const { config } = request.routeOptions;
   if (!request.is404) return config.access ?? 'operator';
   return isPagePath(request) ? 'public' : 'viewer';
 }
 
-/** To whoever may not see a cluster, it is none that there is. */
+/** Responds as if the cluster did not exist when the user has no access to it. */
 function refuseUnseen(
   request: FastifyRequest,
   reply: FastifyReply,

@@ -1,18 +1,17 @@
-/** Connections are few, and whoever opens many and says nothing on them would leave none to the others. */
+/** Limits connections per client, so that one client cannot exhaust them with idle sockets. */
 import type { Server, Socket } from 'node:net';
 import type { ClientOf } from '../../auth/client-address.ts';
 import type { Quota } from '../quota.ts';
 
-/** Of the nets for documentation (RFC 5737): nobody has it. */
+/** An address reserved for documentation (RFC 5737), so no real client has it. */
 const NOBODY = '192.0.2.1';
 
-/** Null: many clients come by this one address, since it is that of a proxy of ours. */
+/** Returns null for a trusted proxy, whose address is shared by many clients. */
 function countedAddress(socket: Socket, clientOf: ClientOf): string | null {
   const isProxy = clientOf({ socket, headers: { 'x-forwarded-for': NOBODY } }).address === NOBODY;
   return isProxy ? null : clientOf({ socket, headers: {} }).address;
 }
 
-/** Ends each connection at once that an address has beyond its quota. */
 export function limitConnections(server: Server, quota: Quota, clientOf: ClientOf): void {
   server.on('connection', (socket) => {
     const address = countedAddress(socket, clientOf);

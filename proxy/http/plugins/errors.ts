@@ -1,4 +1,4 @@
-/** Every refusal and failure in a documented shape: LXD's envelope under its paths, `ApiError` elsewhere. Never a stack trace. */
+/** Formats errors as LXD's envelope on LXD paths and as `ApiError` elsewhere. Stack traces are never sent. */
 import type * as http from 'node:http';
 import { createRequire } from 'node:module';
 import type { Socket } from 'node:net';
@@ -8,7 +8,6 @@ import { errorEnvelope } from '../../lxd/envelope.ts';
 import type { ApiError } from '../../wire/api.ts';
 import { SECURITY_HEADERS } from './headers.ts';
 
-/** Whether a raw URL lies where LXD's own endpoints are. */
 export const isLxdPath = (rawUrl: string): boolean => /^\/+(?:1\.0|lxd)(?:[/?#;%\\]|$)/.test(rawUrl);
 
 export const apiError = (code: string, message: string, remedy: string | null = null): ApiError => ({
@@ -17,7 +16,7 @@ export const apiError = (code: string, message: string, remedy: string | null = 
   remedy,
 });
 
-/** Whether the page itself is asked for, of whichever address: it may be one of its own. */
+/** Whether the request could be for a page of the web app, as opposed to an API endpoint or an asset. */
 export function isPagePath({ method, raw }: FastifyRequest): boolean {
   const path = (raw.url ?? '').split('?', 1)[0] ?? '';
   const reads = method === 'GET' || method === 'HEAD';
@@ -38,7 +37,7 @@ export const unknownCluster = (key: string, known: readonly string[]): ApiError 
     `Configured: ${known.join(', ')}.`,
   );
 
-/** Answers a request that went wrong before or beside its route. */
+/** Sends an error from a hook or error handler, in the format that matches the path. */
 export function refuse(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -49,7 +48,7 @@ export function refuse(
   return reply.code(status).headers(SECURITY_HEADERS).header('cache-control', 'no-store').send(body);
 }
 
-/** To import it would have Node load its client of websockets, too, which takes 3 MB. */
+/** An ESM import of `node:http` also loads Node's WebSocket client, which uses 3 MB. */
 const { STATUS_CODES }: typeof http = createRequire(import.meta.url)('node:http');
 
 const STATUS_OF_CODE: ReadonlyMap<string | undefined, number> = new Map([
@@ -57,9 +56,11 @@ const STATUS_OF_CODE: ReadonlyMap<string | undefined, number> = new Map([
   ['ERR_HTTP_REQUEST_TIMEOUT', 408],
 ]);
 
-/** Answers what is no HTTP request, and ends its connection. Nothing was understood of it, not even the path. */
+/**
+ * Responds to a request that could not be parsed as HTTP, and closes the connection. The path is not known.
+ */
 export function refuseConnection(error: { code?: string }, socket: Socket): void {
-  // After the first answer another one may be under way, and this would end up in the middle of it.
+  // If the socket has already sent data, a response may be in progress and this error would corrupt it.
   if (!socket.writable || socket.bytesWritten > 0) {
     socket.destroy();
     return;
@@ -68,18 +69,23 @@ export function refuseConnection(error: { code?: string }, socket: Socket): void
   answerOnSocket(socket, status, apiError('bad-request', STATUS_CODES[status] ?? ''));
 }
 
-/** Answers a request that came without TLS to where nothing else is spoken. */
+/** Responds to a plain HTTP request on the HTTPS port. */
 export function refusePlainHttp(socket: Socket): void {
-  // What is left of the request is read and dropped: an unread rest would take the answer away with it.
+  // Drain the request. Closing with unread data resets the connection, and the client could lose the
+  // response.
   socket.resume();
   answerOnSocket(
     socket,
     400,
-    apiError('plain-http', 'This port needs https, but was asked by http.', 'Write https:// in the address.'),
+    apiError(
+      'plain-http',
+      'This port requires HTTPS, but the request used HTTP.',
+      'Use https:// in the URL.',
+    ),
   );
 }
 
-/** Answers where there is no response object, and ends the connection. */
+/** Writes an HTTP response directly to the socket and closes it. */
 export function answerOnSocket(socket: Duplex, status: number, error: object): void {
   const body = JSON.stringify(error);
   const headers = {
@@ -90,7 +96,7 @@ export function answerOnSocket(socket: Duplex, status: number, error: object): v
     connection: 'close',
   };
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
-  // Not `end` alone: that would leave the other half open for as long as the client likes.
+  // `end` only half-closes the socket, so the client could keep it open indefinitely.
   socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n${lines.join('')}\r\n${body}`, () =>
     socket.destroy(),
   );
@@ -113,7 +119,7 @@ export function registerErrors(app: FastifyInstance): void {
       apiError(
         'internal',
         'Something went wrong in Rollcall.',
-        `The log has more under request ${request.id}.`,
+        `For details, search the log for request ${request.id}.`,
       ),
     );
   });

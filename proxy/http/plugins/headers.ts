@@ -1,4 +1,4 @@
-/** Headers that every answer carries. A constant table: they are on the hot path of each cached read. */
+/** Security headers for every response. They are precomputed because cached reads are a hot path. */
 import { createHash } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 
@@ -13,7 +13,8 @@ const CONTENT_SECURITY_POLICY = [
   "base-uri 'none'",
   "form-action 'none'",
   "frame-ancestors 'none'",
-  // No text becomes code or markup, whichever library tries: none may even make a policy that would allow it.
+  // Blocks DOM injection sinks, and prevents libraries from creating a Trusted Types policy that would allow
+  // them.
   "require-trusted-types-for 'script'",
   "trusted-types 'none'",
 ].join('; ');
@@ -21,14 +22,14 @@ const CONTENT_SECURITY_POLICY = [
 const hashesOf = (texts: readonly string[]): string =>
   texts.map((text) => ` 'sha256-${createHash('sha256').update(text).digest('base64')}'`).join('');
 
-/** The policy of a page that has scripts and styles in itself: these are allowed, and no others. */
+/** Returns a policy that also allows exactly these inline scripts and styles. */
 export const policyWith = (scripts: readonly string[], styles: readonly string[]): string =>
   CONTENT_SECURITY_POLICY.replace("script-src 'self'", (sources) => sources + hashesOf(scripts)).replace(
     "style-src 'self'",
     (sources) => sources + hashesOf(styles),
   );
 
-/** The same, allowing styles that bear this `nonce`, too: for what is not known yet when an answer begins. */
+/** Also allows styles with this nonce, for styles that are not yet known when the headers are sent. */
 export const withNonce = (policy: string, nonce: string): string =>
   policy.replace("style-src 'self'", (sources) => `${sources} 'nonce-${nonce}'`);
 
@@ -41,7 +42,10 @@ export const SECURITY_HEADERS = {
   'x-frame-options': 'DENY',
 } as const;
 
-/** What a page could ask a browser for, by names that have long been known: Chromium complains of any other. */
+/**
+ * Browser features to disable. Only long-established names are listed, because Chromium warns about unknown
+ * ones.
+ */
 const UNUSED = [
   'accelerometer',
   'autoplay',
@@ -65,27 +69,30 @@ const UNUSED = [
   'usb',
   'xr-spatial-tracking',
 ];
-/** A wall fills the screen and keeps it on, and links are copied. */
+/** Needed to copy links, and for the wall to go full screen and keep the screen on. */
 const USED = ['clipboard-write', 'fullscreen', 'screen-wake-lock'];
 
-/** Beside those of every answer: what only a document can use, and would make each cached read longer. */
+/**
+ * Sent only with HTML documents. These headers have no effect on API responses and would only make them
+ * larger.
+ */
 export const PAGE_HEADERS = {
   'permissions-policy': [...UNUSED.map((name) => `${name}=()`), ...USED.map((name) => `${name}=(self)`)].join(
     ', ',
   ),
 } as const;
 
-/** For a year from now on, browsers ask for this host by https alone (RFC 6797). */
+/** Makes browsers use only HTTPS for this host for one year (RFC 6797). */
 const STRICT_TRANSPORT = `max-age=${365 * 86_400}`;
 
-/** What is asked for by this name concerns every server on the viewer's machine, whatever its port. */
+/** HSTS on localhost would affect every server on the user's machine, regardless of port. */
 const isLocal = (hostname: string): boolean => /(?:^|\.)localhost\.?$/i.test(hostname);
 
-/** `https`: we speak TLS ourselves. What a reverse proxy in front of us speaks is for it to say. */
+/** `https` is true if Rollcall terminates TLS itself. Otherwise, HSTS is up to the reverse proxy. */
 export function registerHeaders(app: FastifyInstance, { https } = { https: false }): void {
   app.addHook('onRequest', async (request, reply) => {
     void reply.headers(SECURITY_HEADERS);
-    // To the raw one: the stream writes a head of its own, into which this goes, too.
+    // Set it on the raw response so that the SSE stream, which writes its own headers, includes it.
     if (https && !isLocal(request.hostname))
       reply.raw.setHeader('strict-transport-security', STRICT_TRANSPORT);
   });

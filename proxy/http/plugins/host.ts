@@ -1,10 +1,10 @@
-/** Who a request is meant for: one host (RFC 9112, 3.2), and one of ours. */
+/** Requires exactly one Host header (RFC 9112, 3.2) that names this server. */
 import { isIPv4, isIPv6 } from 'node:net';
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import { apiError, refuse } from './errors.ts';
 
-/** A proxy in front of this one might go by another of two. */
+/** With duplicate Host headers, a reverse proxy and Rollcall could each use a different one. */
 export function namesOneHost({ rawHeaders, httpVersion }: IncomingMessage): boolean {
   let hosts = 0;
   for (let index = 0; index < rawHeaders.length; index += 2) {
@@ -13,35 +13,40 @@ export function namesOneHost({ rawHeaders, httpVersion }: IncomingMessage): bool
   return hosts === 1 || (hosts === 0 && httpVersion === '1.0');
 }
 
-/** A name, or an address with an IPv6 one in brackets, and a port or none. */
+/** Matches a host name, an IPv4 address or a bracketed IPv6 address, with an optional port. */
 const HOST = /^(?:\[([0-9a-f:.]+)\]|([a-z0-9._-]+))(?::\d{1,5})?$/;
 
-/** Whether a Host header is ours; `names` are those of the configuration, in lower case. */
+/** `names` contains the configured host names in lowercase. */
 export function isOurs(host: string, names: ReadonlySet<string>): boolean {
   const [, address, word = ''] = HOST.exec(host.toLowerCase()) ?? [];
   if (address !== undefined) return isIPv6(address);
   const name = word.replace(/\.$/, '');
-  // Browsers look these up nowhere (RFC 6761, 6.3), and an address can't be made to mean another.
+  // Safe from DNS rebinding: browsers do not use DNS for localhost names (RFC 6761, 6.3) or IP addresses.
   return isIPv4(name) || name === 'localhost' || name.endsWith('.localhost') || names.has(name);
 }
 
-/** The status of a request that came to the wrong server (RFC 9110, 15.5.20). */
+/** 421 Misdirected Request (RFC 9110, 15.5.20). */
 export const MISDIRECTED = 421;
-const REMEDY = 'If it is, add it to hosts in rollcall.yaml, or to ROLLCALL_HOSTS.';
+const REMEDY = 'To allow it, add it to hosts in rollcall.yaml or to ROLLCALL_HOSTS.';
 const LONGEST_SHOWN = 80;
 
-/** What is said to whoever asks for such a host: of a text from outside, as much as helps to recognise it. */
+/** The host is untrusted input, so the message truncates and escapes it. */
 export const foreignHost = (host: string): string =>
-  `${JSON.stringify(host.length > LONGEST_SHOWN ? `${host.slice(0, LONGEST_SHOWN)}…` : host)} is not a name of this Rollcall.`;
+  `${JSON.stringify(host.length > LONGEST_SHOWN ? `${host.slice(0, LONGEST_SHOWN)}…` : host)} is not an allowed host name.`;
 
 /**
- * Refuses what is meant for another host. A site could have its own name point to our address (DNS rebinding): its page
- * would then be of the same origin as ours, and read all that a viewer may. What it can't do is to send another name.
+ * Rejects requests for unknown hosts to prevent DNS rebinding. A malicious site can point its name at our
+ * address and become same-origin, but it cannot change the Host header.
  */
 export function registerHost(app: FastifyInstance, names: ReadonlySet<string>): void {
   app.addHook('onRequest', async (request, reply) => {
     if (!namesOneHost(request.raw)) {
-      return refuse(request, reply, 400, apiError('bad-host', 'a request has to name one host'));
+      return refuse(
+        request,
+        reply,
+        400,
+        apiError('bad-host', 'the request must have exactly one Host header'),
+      );
     }
     const { host } = request.headers;
     if (host === undefined || isOurs(host, names)) return undefined;

@@ -1,4 +1,7 @@
-/** What every route has without saying so, as it follows from its address, its method and what it takes: none that writes can lack its guards. */
+/**
+ * Derives default guards and error schemas from each route's URL, method and inputs, so that a write route
+ * cannot omit its CSRF check.
+ */
 import type { FastifyInstance, RouteOptions } from 'fastify';
 import * as z from 'zod/mini';
 import { ApiError } from '../../wire/api.ts';
@@ -8,7 +11,7 @@ import { requireOwnOrigin } from './same-origin.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** Parameters that the route does not have are passed over: others may add some. */
+    /** Ignores unknown query parameters, for routes where third parties may add their own. */
     anyQuery?: true;
   }
 }
@@ -19,7 +22,7 @@ export function registerRules(app: FastifyInstance): void {
 
 function complete(route: RouteOptions): void {
   const { schema, config } = route;
-  // Pages, and what is forwarded, have rules of their own.
+  // Pages and forwarded LXD requests have their own rules.
   if (typeof schema?.response !== 'object' || schema.response === null) return;
   const names = [...route.url.matchAll(/:(\w+)/g)].flatMap(([, name]) => name ?? []);
   const writes = [route.method].flat().some((method) => method !== 'GET' && method !== 'HEAD');

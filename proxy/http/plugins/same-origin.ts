@@ -1,9 +1,9 @@
-/** Who may open a socket and who may write: pages of our own, and programs. A page of another site's may do neither. */
+/** CSRF protection: only same-origin pages and non-browser clients may write or open a WebSocket. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { apiError, refuse } from './errors.ts';
 
-/** pylxd names the scheme of the socket. */
+/** pylxd sends an Origin with a WebSocket scheme. */
 const SCHEME_OF: ReadonlyMap<string, string> = new Map([
   ['http:', 'http:'],
   ['https:', 'https:'],
@@ -12,9 +12,9 @@ const SCHEME_OF: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * `origin`, `host`: the headers. Without an origin it is no page of a browser that asks. `secure`: the browser is known to ask
- * by https; then a page that came by http is another site's, as anybody on the way could have made it. Where a reverse
- * proxy does not say by what it is asked, that is not known.
+ * A request without an Origin header is not from a web page and is allowed. If the client is known to use
+ * HTTPS (`secure`), an HTTP origin is rejected, because a network attacker could have forged that page.
+ * Behind a reverse proxy that does not forward the scheme, this check is not possible.
  */
 export function isSameOrigin(origin: string | undefined, host: string | undefined, secure: boolean): boolean {
   if (origin === undefined) return true;
@@ -22,18 +22,17 @@ export function isSameOrigin(origin: string | undefined, host: string | undefine
   const scheme = SCHEME_OF.get(page?.protocol ?? '');
   if (page === null || host === undefined || scheme === undefined) return false;
   if (secure && scheme !== 'https:') return false;
-  // An origin is a scheme, a host and a port, and nothing else.
+  // An origin contains only a scheme, a host and a port.
   if (page.origin !== origin.toLowerCase()) return false;
   return URL.parse(`${scheme}//${host}`)?.host === page.host;
 }
 
-/** What a browser says of where a request comes from: of these, ours and the viewer's own. Source: W3C Fetch Metadata. */
+/** `Sec-Fetch-Site` values for same-origin and user-initiated requests. Source: W3C Fetch Metadata. */
 const OWN_SITES: readonly (string | undefined)[] = [undefined, 'same-origin', 'none'];
 
 /**
- * Whether a request proves that no page of another site's made it. Such a page can't send `X-Rollcall` without asking
- * first, and is never allowed to; its browser says whose page it is by `Origin` and `Sec-Fetch-Site`. One of the proofs has to be there, and
- * nothing may speak against it.
+ * Requires a matching `Origin` or the `X-Rollcall` header, and no conflicting `Origin` or `Sec-Fetch-Site`. A
+ * cross-site page cannot send `X-Rollcall`, because Rollcall never approves a CORS preflight.
  */
 export function provesOwnOrigin(headers: IncomingHttpHeaders, secure: boolean): boolean {
   const { origin, host } = headers;
@@ -43,7 +42,7 @@ export function provesOwnOrigin(headers: IncomingHttpHeaders, secure: boolean): 
   return origin !== undefined || headers['x-rollcall'] === '1';
 }
 
-/** Before a route that writes has read anything of the body. */
+/** Runs on write routes before the body is read. */
 export async function requireOwnOrigin(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
   if (provesOwnOrigin(request.headers, request.secure)) return undefined;
   return refuse(
@@ -52,8 +51,8 @@ export async function requireOwnOrigin(request: FastifyRequest, reply: FastifyRe
     403,
     apiError(
       'other-origin',
-      'Only pages of this Rollcall, and programs, may write.',
-      'A program sends the header "X-Rollcall: 1".',
+      'Write requests must come from the Rollcall UI or an API client.',
+      'API clients must send the header "X-Rollcall: 1".',
     ),
   );
 }

@@ -1,4 +1,4 @@
-/** `?at=`: the moment that an answer is asked for, and what holds of all answers about the past. */
+/** Parses `?at=` and defines caching and errors for history responses. */
 import { apiError } from '../plugins/errors.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../result.ts';
@@ -7,10 +7,10 @@ import type { BlindSpot } from '../../wire/moment.ts';
 import { type Asked, quoted } from './query.ts';
 import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
 
-/** Clocks of browsers that run ahead of ours by less are right enough. */
+/** Tolerance for browser clocks that run ahead of the server. */
 const SKEW_MS = 1000;
 
-/** Ms; null: the present. A moment that our clock has not quite reached is now. */
+/** Returns a timestamp in ms, or null for live data. A time slightly in the future is clamped to now. */
 export function momentAsked(at: string | undefined, nowMs: number): Asked<number | null> {
   if (at === undefined) return ok(null);
   const atMs = parseRfc3339(at);
@@ -19,7 +19,7 @@ export function momentAsked(at: string | undefined, nowMs: number): Asked<number
       apiError(
         'bad-moment',
         `${quoted(at)} is not a valid time.`,
-        'Write it like 2026-11-20T03:12:07Z, with its time zone.',
+        'Use RFC 3339 with a time zone, such as 2026-11-20T03:12:07Z.',
       ),
     );
   }
@@ -28,19 +28,19 @@ export function momentAsked(at: string | undefined, nowMs: number): Asked<number
       apiError(
         'bad-moment',
         `${quoted(at)} is in the future.`,
-        `Now is ${formatRfc3339(nowMs)}. Leave out "at" for live data.`,
+        `The current time is ${formatRfc3339(nowMs)}. Omit "at" for live data.`,
       ),
     );
   }
   return ok(Math.min(atMs, nowMs));
 }
 
-/** What happened is written at once, and numbers once a minute: after this, an answer stays as it is. */
+/** Events are stored immediately and metrics once a minute, so data older than this no longer changes. */
 const SETTLED_AFTER_MS = 120_000;
 
 /**
- * Not for ever: what has become too old is deleted. Nobody but the one who asks may keep it. Nor what is not known to this day:
- * while nothing can be written down, it may still be, late.
+ * Returns the `Cache-Control` value. The lifetime is limited because old history is deleted. A response with
+ * an ongoing data gap is not cached, because delayed writes may still fill the gap.
  */
 export const cachingOf = (toMs: number, nowMs: number, blind: readonly BlindSpot[] = []): string =>
   nowMs - toMs > SETTLED_AFTER_MS && blind.every((spot) => spot.toMs !== null)
@@ -54,5 +54,5 @@ export const historyUnavailable = (failure: StoreFailure): ApiError =>
     'Live data are still available.',
   );
 
-/** Of a cluster that is known and of which nothing is kept. */
+/** The failure for a configured cluster that has no history. */
 export const NOT_KEPT: StoreFailure = { kind: 'failed', message: 'there is no data from this cluster' };

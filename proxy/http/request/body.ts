@@ -1,8 +1,7 @@
-/** What a body has to be before anything of it is read. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { apiError, refuse } from '../plugins/errors.ts';
 
-/** What else a form of another site could send is never read. */
+/** Rejects non-JSON bodies, so a cross-site form cannot post here. */
 export async function requireJson(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
   const type = request.headers['content-type']?.split(';', 1)[0]?.trim().toLowerCase();
   if (type === 'application/json') return undefined;
@@ -10,6 +9,6 @@ export async function requireJson(request: FastifyRequest, reply: FastifyReply):
     request,
     reply,
     415,
-    apiError('not-json', 'The body has to be JSON.', 'Send "Content-Type: application/json".'),
+    apiError('not-json', 'The request body must be JSON.', 'Send "Content-Type: application/json".'),
   );
 }

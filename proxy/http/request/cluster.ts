@@ -1,4 +1,3 @@
-/** The cluster that a path names. */
 import type { FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';

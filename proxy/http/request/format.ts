@@ -1,21 +1,20 @@
-/** Whether an answer is to be a table, as CSV. */
 import type { FastifyRequest } from 'fastify';
 import { apiError } from '../plugins/errors.ts';
 import { err, ok } from '../../result.ts';
 import { type Asked, quoted } from './query.ts';
 
-/** What an answer is asked for in: by `format`, or by what the client would rather have. */
+/** Selects the response format from the `format` parameter, or else from the `Accept` header. */
 export function formatAsked(request: FastifyRequest, format: string | undefined): Asked<'json' | 'csv'> {
   if (format === 'json' || format === 'csv') return ok(format);
   if (format !== undefined) {
-    return err(apiError('bad-format', `There is no format ${quoted(format)} here.`, 'Use json or csv.'));
+    return err(apiError('bad-format', `Unknown format ${quoted(format)}.`, 'Use json or csv.'));
   }
   const accepted = request.headers.accept ?? '';
   const csv = weightOf(accepted, 'text/csv');
   return ok(csv > 0 && csv > weightOf(accepted, 'application/json') ? 'csv' : 'json');
 }
 
-/** How much a media type is wanted that is named in `Accept`, 0 to 1. */
+/** Returns the quality value of a media type in an `Accept` header, from 0 to 1. */
 function weightOf(accept: string, type: string): number {
   for (const part of accept.split(',')) {
     const [name = '', ...parameters] = part.split(';').map((piece) => piece.trim().toLowerCase());

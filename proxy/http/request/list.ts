@@ -1,4 +1,4 @@
-/** The query that lists of the past have in common, and the pages that they come in. */
+/** Query parsing and pagination shared by the history list endpoints. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import { apiError } from '../plugins/errors.ts';
@@ -31,7 +31,7 @@ const MAX_TEXT = 200;
 
 export type ListAsked<Kind> = Range & {
   member: string | undefined;
-  /** Undefined: all. */
+  /** Undefined matches all kinds. */
   kinds: Kind[] | undefined;
   text: string | undefined;
   limit: number;
@@ -66,11 +66,11 @@ export function listAsked<Kind extends string>(
   });
 }
 
-/** What is searched for; an empty text where nothing is. */
+/** Validates the search text, which defaults to an empty string. */
 export function textAsked(text = ''): Asked<string> {
   if (text.length <= MAX_TEXT && !/\p{Cc}/u.test(text)) return ok(text);
   const remedy = `Use at most ${MAX_TEXT} characters, and no control characters.`;
-  return err(apiError('bad-text', 'This text cannot be searched for.', remedy));
+  return err(apiError('bad-text', 'The search text is not valid.', remedy));
 }
 
 function kindsAsked<Kind extends string>(given: readonly string[], known: readonly Kind[]): Asked<Kind[]> {
@@ -78,7 +78,7 @@ function kindsAsked<Kind extends string>(given: readonly string[], known: readon
   for (const name of given) {
     const kind = known.find((each) => each === name);
     if (kind === undefined) {
-      const error = apiError('unknown-kind', `There is no kind ${quoted(name)}.`, `Use ${known.join(', ')}.`);
+      const error = apiError('unknown-kind', `Unknown kind ${quoted(name)}.`, `Use ${known.join(', ')}.`);
       return err(error);
     }
     kinds.push(kind);
@@ -95,20 +95,19 @@ export function limitAsked(limit: string | undefined): Asked<number> {
   );
 }
 
-/** The store could not be read, or it knows nothing of the cursor, the one thing that a client could get wrong. */
+/** Sends 400 for an unknown cursor, the only store failure that a client can cause, and 503 otherwise. */
 export function refuseRead(reply: FastifyReply, failure: StoreFailure): FastifyReply {
   if (failure.kind !== 'not-found') return reply.code(503).send(historyUnavailable(failure));
   return reply.code(400).send(badCursor());
 }
 
 export const badCursor = () =>
-  apiError(
-    'bad-cursor',
-    'There is no page at this cursor.',
-    'Use the cursor that came with the page before.',
-  );
+  apiError('bad-cursor', 'The cursor is not valid.', 'Use the cursor from the previous page.');
 
-/** Where the next page is, for a client that knows nothing of our JSON: the same question, its range said, and the cursor. Source: RFC 8288. */
+/**
+ * Builds the `Link` header for the next page: the same query with an explicit range and the cursor. Source:
+ * RFC 8288.
+ */
 function linkNext(request: FastifyRequest, { fromMs, toMs }: Range, next: string | null): string | undefined {
   if (next === null) return undefined;
   const { search } = new URL(request.url, 'http://localhost');
@@ -126,7 +125,6 @@ type PageAsked = Range & {
   blind?: readonly BlindSpot[];
 };
 
-/** A page of what was recorded, in the form that is asked for. */
 export function sendPage(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -144,12 +142,11 @@ export function sendPage(
   return sendTagged(request, reply, body);
 }
 
-/** What `csv` stands for in the OpenAPI document. */
+/** The OpenAPI response definition for an endpoint that returns JSON or CSV. */
 export const csvOr = <T extends z.ZodMiniType>(json: T) => ({
   description:
-    'As JSON; as CSV with format=csv, or where text/csv is accepted rather. A header "link" leads to the next page.',
+    'JSON by default. CSV if format=csv is set or the Accept header prefers text/csv. The Link header points to the next page.',
   content: { 'application/json': { schema: json }, 'text/csv': { schema: z.string() } },
 });
 
-/** The answers that every list has beside its own. */
 export const LIST_REFUSALS = { 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError };

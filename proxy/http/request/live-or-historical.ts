@@ -1,4 +1,4 @@
-/** What is known of a cluster, as it is or as it was at the moment of `?at=`. */
+/** Serves live cluster data, or historical data if the request has `?at=`. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -13,12 +13,12 @@ import { One } from './query.ts';
 
 export const AtQuery = z.object({ at: One });
 
-/** Undefined: there is no such thing, then or now. */
+/** Each reader returns undefined if the resource does not exist. */
 export type Readers<T> = {
-  /** Null: it is not held in memory, so that the present is asked of the past, too. */
+  /** Returns null if the data is not in memory. The current state is then read from history. */
   live(cluster: Cluster, nowMs: number): T | undefined | null | Promise<T | undefined | null>;
   past(cluster: Cluster, atMs: number, nowMs: number): Promise<Result<T | undefined, StoreFailure>>;
-  /** What is said where there is none. */
+  /** The error for a 404 response. */
   unknown?(cluster: Cluster): ApiError;
 };
 

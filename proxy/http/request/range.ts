@@ -1,4 +1,3 @@
-/** `?from=&to=`: the stretch of time that an answer is asked for. */
 import { apiError } from '../plugins/errors.ts';
 import { err, ok } from '../../result.ts';
 import { type Asked, quoted } from './query.ts';
@@ -7,10 +6,10 @@ import { DAY_MS } from '../../domain/time.ts';
 
 const MAX_RANGE_MS = 400 * DAY_MS;
 
-/** `toMs` is not within. */
+/** `toMs` is exclusive. */
 export type Range = { fromMs: number; toMs: number };
 
-/** The last day, where neither end is said; else up to now, or from a day before. */
+/** `to` defaults to now, and `from` defaults to one day before `to`. */
 export function rangeAsked(
   { from, to }: { from?: string | undefined; to?: string | undefined },
   nowMs: number,
@@ -22,7 +21,7 @@ export function rangeAsked(
         apiError(
           'bad-range',
           `${name} is ${quoted(text)}, which is not a valid time.`,
-          'Write it like 2026-11-20T03:12:07Z, with its time zone.',
+          'Use RFC 3339 with a time zone, such as 2026-11-20T03:12:07Z.',
         ),
       );
     }
@@ -30,10 +29,12 @@ export function rangeAsked(
   const toMs = ends.to ?? nowMs;
   const fromMs = ends.from ?? toMs - DAY_MS;
   if (fromMs >= toMs) {
-    return err(apiError('bad-range', 'The range ends before it begins.', '"from" has to be before "to".'));
+    return err(apiError('bad-range', 'The range ends before it begins.', '"from" must be before "to".'));
   }
   if (toMs - fromMs > MAX_RANGE_MS) {
-    return err(apiError('bad-range', 'The range is longer than 400 days.', 'Ask for it in parts.'));
+    return err(
+      apiError('bad-range', 'The range is longer than 400 days.', 'Split it into several requests.'),
+    );
   }
   return ok({ fromMs, toMs });
 }

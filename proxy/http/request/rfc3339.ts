@@ -1,10 +1,13 @@
-/** Moments as they stand in addresses. Source: RFC 3339, 5.6; times without a zone are none. */
+/** Timestamps in URLs. A time zone is required. Source: RFC 3339, 5.6. */
 
-/** In an address a `+` that is not escaped is read as a space. */
+/** Accepts a space as the offset sign, because an unescaped `+` in a URL decodes to a space. */
 const INSTANT =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?(?:[Zz]|([+ -])(\d\d):(\d\d))$/;
 
-/** Ms since 1970 UTC, what is shorter cut off; null: it is no moment. Seconds may be left out. A leap second is the next one. */
+/**
+ * Returns Unix time truncated to ms, or null if the text is invalid. Seconds are optional, and a leap second
+ * maps to the following second.
+ */
 export function parseRfc3339(text: string): number | null {
   const found = INSTANT.exec(text);
   if (found === null) return null;
@@ -15,7 +18,7 @@ export function parseRfc3339(text: string): number | null {
   if (hour > 23 || minute > 59 || second > 60 || aheadHours > 23 || aheadMinutes > 59) return null;
   const midnightMs = Date.UTC(year, month - 1, day);
   const date = new Date(midnightMs);
-  // Date.UTC takes the 31st of a month that has 30 days for the 1st of the next, and the year 26 for 1926.
+  // Date.UTC rolls invalid days into the next month and treats the year 26 as 1926.
   if (date.getUTCFullYear() !== year || date.getUTCMonth() !== month - 1 || date.getUTCDate() !== day) {
     return null;
   }
@@ -24,5 +27,5 @@ export function parseRfc3339(text: string): number | null {
   return midnightMs + ((hour * 60 + minute - ahead) * 60 + second) * 1000 + ms;
 }
 
-/** In UTC, with no more digits than it needs: `2026-11-20T03:12:07Z`. */
+/** Formats in UTC and omits zero milliseconds: `2026-11-20T03:12:07Z`. */
 export const formatRfc3339 = (atMs: number): string => new Date(atMs).toISOString().replace('.000Z', 'Z');

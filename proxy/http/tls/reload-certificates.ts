@@ -1,4 +1,4 @@
-/** Keeps the certificate that is presented the one that is in the files, and watches its end. */
+/** Reloads the TLS certificate when its files change, and warns before it expires. */
 import type { FastifyBaseLogger } from 'fastify';
 import { toDay, toFingerprint } from '../../config/certificates.ts';
 import type { TlsConfig, TlsPair, WrittenTls } from '../../config/config.ts';
@@ -10,10 +10,8 @@ import { DAY_MS } from '../../domain/time.ts';
 export type PairKeeperDeps = {
   tls: TlsConfig;
   files: Files;
-  /** Has it presented from now on. */
   present(pair: TlsPair): void;
   log: FastifyBaseLogger;
-  /** How often the files are looked at. */
   everyMs: number;
   now(): number;
 };
@@ -21,8 +19,8 @@ export type PairKeeperDeps = {
 export type PairKeeper = { stop(): void };
 
 /**
- * Reads both files again and again, and does not wait to be told of a change: certbot changes where links point to,
- * Kubernetes a directory above them, an editor the file itself, and a network's file system tells of nothing.
+ * Polls the files because file watching is unreliable: certbot replaces symlinks, Kubernetes swaps a parent
+ * directory, editors replace the file, and network file systems emit no events.
  */
 export function keepPair({ tls, files, present, log, everyMs, now }: PairKeeperDeps): PairKeeper {
   let { pair } = tls;
@@ -33,7 +31,7 @@ export function keepPair({ tls, files, present, log, everyMs, now }: PairKeeperD
     const found = readPair(tls.written, pair, files, now());
     if (found.kind === 'trouble') {
       trouble = { what: found.what, seen: trouble.what === found.what ? trouble.seen + 1 : 1 };
-      // The first time it may be that the files are just being written.
+      // Ignore the first failure, because the files may be partly written.
       if (trouble.seen === 2) log.warn({ reason: found.what }, STILL_THE_OLD);
       return;
     }
@@ -43,7 +41,7 @@ export function keepPair({ tls, files, present, log, everyMs, now }: PairKeeperD
     present(pair);
     warnedAtMs = null;
     const sha256 = toFingerprint(pair.certificate);
-    log.info({ sha256, validUntil: toDay(pair.notAfterMs) }, 'tls: a new certificate is presented');
+    log.info({ sha256, validUntil: toDay(pair.notAfterMs) }, 'tls: loaded a new certificate');
   };
 
   const warnOfItsEnd = (): void => {
@@ -52,7 +50,7 @@ export function keepPair({ tls, files, present, log, everyMs, now }: PairKeeperD
     warnedAtMs = now();
     log.warn(
       { file: tls.written.cert },
-      `tls: the certificate ${soon}; renew it, browsers refuse it from then on`,
+      `tls: the certificate ${soon}; renew it, because browsers reject expired certificates`,
     );
   };
 
@@ -66,11 +64,11 @@ export function keepPair({ tls, files, present, log, everyMs, now }: PairKeeperD
 
 const NO_TROUBLE: { what: string | null; seen: number } = { what: null, seen: 0 };
 const STILL_THE_OLD =
-  'tls: what the files hold now can not be used; the certificate from before is presented until they are right';
+  'tls: the certificate or key file is invalid; using the previous certificate until it is fixed';
 
 type Found = { kind: 'same' } | { kind: 'new'; pair: TlsPair } | { kind: 'trouble'; what: string };
 
-/** What the files hold now, beside what is presented. */
+/** Reads the files and compares them with the certificate in use. */
 function readPair(written: WrittenTls, presented: TlsPair, files: Files, nowMs: number): Found {
   const findings = new Findings();
   const texts = readTexts(written, files, findings);

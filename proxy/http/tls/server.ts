@@ -1,4 +1,4 @@
-/** The server that speaks TLS: which certificate it presents, and what becomes of those who speak none. */
+/** An HTTPS server with a replaceable certificate. It also detects plain HTTP requests on its port. */
 import type { RequestListener } from 'node:http';
 import { Server, type ServerOptions } from 'node:https';
 import type { Socket } from 'node:net';
@@ -6,17 +6,16 @@ import type { SecureContextOptions } from 'node:tls';
 import type { TlsPair } from '../../config/config.ts';
 
 export type TlsFront = {
-  /** Makes the server, for the option `serverFactory` of fastify. Once. */
+  /** Creates the server for Fastify's `serverFactory` option. Call it only once. */
   serve(handler: RequestListener, options: ServerOptions): Server;
-  /** From the next handshake on; connections that are open go on as they are. */
+  /** Applies to new handshakes. Open connections are not affected. */
   present(pair: TlsPair): void;
-  /** The one that is. */
   presented(): TlsPair;
-  /** Ends every connection, those included whose handshake is not done, which the HTTP side does not know of yet. */
+  /** Closes all connections, including those still in the handshake, which the HTTP server does not track. */
   closeAll(): void;
 };
 
-/** From the first byte to the last of a handshake, and before the first. */
+/** Applies both to the wait for the first byte and to the handshake itself. */
 const LONGEST_HANDSHAKE_MS = 10_000;
 
 const secured = ({ certPem, keyPem }: TlsPair): SecureContextOptions => ({
@@ -25,7 +24,7 @@ const secured = ({ certPem, keyPem }: TlsPair): SecureContextOptions => ({
   minVersion: 'TLSv1.2',
 });
 
-/** `answerPlain` gets the connection of somebody who speaks HTTP without TLS, and ends it. */
+/** `onPlainHttp` receives connections that send HTTP without TLS, and must close them. */
 export function createTlsFront(first: TlsPair, answerPlain: (socket: Socket) => void): TlsFront {
   const sockets = new Set<Socket>();
   let pair = first;
@@ -55,14 +54,16 @@ export function createTlsFront(first: TlsPair, answerPlain: (socket: Socket) => 
   };
 }
 
-/** Looks at the first byte of each connection before TLS does, which would end plain HTTP without a word. */
+/**
+ * Inspects the first byte before the TLS layer does, because TLS would drop plain HTTP without a response.
+ */
 function sortConnections(server: Server, sockets: Set<Socket>, answerPlain: (socket: Socket) => void): void {
   const speakTls = server.listeners('connection');
   server.removeAllListeners('connection');
   server.on('connection', (socket: Socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
-    // Until TLS takes over nobody else would hear of it.
+    // The socket has no other error handler until TLS takes over.
     const gone = (): void => void socket.destroy();
     socket.on('error', gone);
     socket.setTimeout(LONGEST_HANDSHAKE_MS, gone);
@@ -81,5 +82,5 @@ function sortConnections(server: Server, sockets: Set<Socket>, answerPlain: (soc
   });
 }
 
-/** A request begins with a method in capitals; the handshake of TLS with the byte 22. */
+/** An HTTP request starts with an uppercase method, and a TLS handshake starts with byte 22. */
 const isPlainHttp = (bytes: Buffer): boolean => /^[A-Z]/.test(bytes.toString('latin1', 0, 1));

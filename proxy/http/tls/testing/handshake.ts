@@ -1,15 +1,15 @@
-/** Handshakes as any client makes them, with no trust: what is looked at is which certificate is presented. */
+/** TLS client helpers that skip verification, so that tests can inspect the server's certificate. */
 import { once } from 'node:events';
 import { type ConnectionOptions, type TLSSocket, connect } from 'node:tls';
 
-/** A connection whose handshake is done; rejects when there is none. */
+/** Resolves after the handshake, and rejects if it fails. */
 export async function shakeHands(port: number, options: ConnectionOptions = {}): Promise<TLSSocket> {
   const socket = connect({ port, host: '127.0.0.1', rejectUnauthorized: false, ...options });
   await once(socket, 'secureConnect');
   return socket;
 }
 
-/** SHA-256 of the certificate that is presented in a handshake of its own. */
+/** Opens a new connection and returns the SHA-256 fingerprint of the server's certificate. */
 export async function presentedAt(port: number, options: ConnectionOptions = {}): Promise<string> {
   const socket = await shakeHands(port, options);
   const { fingerprint256 } = socket.getPeerCertificate();
