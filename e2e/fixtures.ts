@@ -1,4 +1,7 @@
-/** `test` with a world of its own for each: simulated clusters, a real proxy that shows only them, and a page of it. */
+/**
+ * Playwright fixtures. Each test gets its own simulated clusters, a real proxy configured for them, and a
+ * page.
+ */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -55,19 +58,22 @@ export {
 } from './fixtures/timeline.ts';
 export { fingersOn } from './fixtures/touch.ts';
 
-/** What `test.use()` takes. */
+/** Options for `test.use()`. */
 type Options = {
-  /** The clusters to simulate by name; one of three members, called prod, unless told. None: the demo. */
+  /**
+   * The clusters to simulate, by name. Defaults to a three-member cluster named prod. If empty, the proxy
+   * runs the demo.
+   */
   plans: ClusterPlans;
-  /** From one roll call to the next. */
+  /** The interval between member polls. */
   beatMs: number;
-  /** What the proxy may see of the clusters: what Rollcall asks for unless told. */
+  /** The proxy's client certificate. Defaults to `restricted`. */
   certificate: Certificate;
-  /** Whether whoever looks may have the clusters do something. */
+  /** Enables cluster actions. */
   acting: boolean;
-  /** What else the proxy is set to. */
+  /** Additional proxy configuration. */
   settings: Readonly<Record<string, unknown>>;
-  /** For tests in which requests of the page must fail. */
+  /** Ignores console errors for failed requests. */
   failedRequestsExpected: boolean;
 };
 
@@ -77,14 +83,14 @@ type Fixtures = {
   sim: Sim;
   rollcall: Rollcall;
   board: Board;
-  /** Another browser, as it were: nothing in common with the first but the proxy. */
+  /** Opens a page in a separate browser context. */
   newVisitor(options?: BrowserContextOptions): Promise<Board>;
   allClosed: void;
 };
 
 export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
   proxySeat: [
-    // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture depends on
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
     async ({}, use) => {
       const seat = await makeProxySeat();
       await use(seat);
@@ -93,7 +99,7 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
     { scope: 'worker' },
   ],
 
-  /** The browser goes on to the next test, and with it all pages that a test opened and did not close. */
+  /** The browser is reused by the next test, so close any pages that this test left open. */
   allClosed: [
     async ({ browser }, use) => {
       await use();
@@ -117,7 +123,7 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
 
   async sim({ clusters }, use) {
     const [first] = clusters.values();
-    if (first === undefined) throw new Error('The demo has a cluster that nobody else can control.');
+    if (first === undefined) throw new Error('The sim fixture is not available in demo mode.');
     await use(first);
   },
 
@@ -152,9 +158,9 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
   },
 });
 
-/** `test` in which people log in by a provider, at `publicUrl`. */
+/** A `test` with single sign-on. Open Rollcall at `publicUrl`. */
 export const singleSignOnTest = test.extend<{ singleSignOn: SingleSignOn; publicUrl: string }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture depends on
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async singleSignOn({}, use) {
     const singleSignOn = await startSingleSignOn();
     await use(singleSignOn);
@@ -171,17 +177,17 @@ export const singleSignOnTest = test.extend<{ singleSignOn: SingleSignOn; public
   },
 });
 
-/** For so long before the test, nobody looked. */
+/** The data gap between the generated history and the start of the test. */
 const NOT_RUNNING_MS = 10 * 60_000;
 
-/** The least that LXD takes: heartbeats come twice as often as by default. */
+/** The minimum that LXD accepts. Heartbeats are then twice as frequent as by default. */
 const OFFLINE_THRESHOLD_S = 11;
 
-/** `test` on a cluster of three real LXD daemons, called prod. */
+/** A `test` with a real three-member LXD cluster named prod. */
 export const realTest = test.extend<{ real: TestCluster }>({
   beatMs: 2000,
 
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture depends on
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async real({}, use) {
     const cluster = await startLxd({ offlineThresholdS: OFFLINE_THRESHOLD_S });
     await use(cluster);
@@ -194,9 +200,9 @@ export const realTest = test.extend<{ real: TestCluster }>({
   },
 });
 
-/** `test` with a proxy that keeps what it remembers on a disk of its own, which can be filled. */
+/** A `test` whose proxy stores its history on a small disk that the test can fill. */
 export const diskTest = test.extend<{ disk: SmallDisk }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture depends on
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async disk({}, use) {
     const disk = await mountSmallDisk();
     await use(disk);
@@ -204,14 +210,14 @@ export const diskTest = test.extend<{ disk: SmallDisk }>({
   },
 
   async rollcall({ clusters, disk, beatMs, certificate }, use, testInfo) {
-    // A process that goes on would keep the disk from being taken away.
+    // A reused proxy process would prevent unmounting the disk.
     const seat = await makeProxySeat();
     await withRollcall(seat, { clusters, beatMs, certificate, more: { data: disk.path } }, use, testInfo);
     await seat.close();
   },
 });
 
-/** `test` with a proxy that remembers what others have lived through. */
+/** A `test` whose proxy starts with generated history. */
 export const pastTest = test.extend<{ past: PastPlan; dataDir: string }>({
   past: [{ members: 60, days: 30 }, { option: true }],
 

@@ -1,7 +1,7 @@
 import { LOOKS, WALL_DARK, WIDE_DARK, dress, exposeInMotion, photograph } from './camera.ts';
 import type { Scenery } from './scenery.ts';
 
-/** The pages as they are while members fail and return. Ends with the quorum lost. */
+/** Takes screenshots while members fail and recover. Leaves the cluster without quorum. */
 export async function takeBoard({ cluster, page, url, watch }: Scenery): Promise<void> {
   const says = (sentence: RegExp) =>
     page.getByRole('heading', { level: 1 }).filter({ hasText: sentence }).waitFor();
@@ -26,7 +26,7 @@ export async function takeBoard({ cluster, page, url, watch }: Scenery): Promise
   await photograph(page, 'offline', LOOKS);
   await row(follower).click();
   await says(new RegExp(`^${follower}$`));
-  // Charts come after the page.
+  // Charts are lazy-loaded.
   await page.locator('canvas').nth(2).waitFor();
   await photograph(page, 'member', [WIDE_DARK]);
   await page.goBack();
@@ -37,12 +37,12 @@ export async function takeBoard({ cluster, page, url, watch }: Scenery): Promise
   await cluster.kill(other);
   await cluster.kill(leader);
   await says(/^Quorum is lost: 1 of 3 voters reachable/);
-  // By then LXD's word is too old to stand, and only our own is left.
+  // Wait until the status reported by LXD is stale and only the probe result remains.
   await row(leader).filter({ hasText: 'Unknown' }).waitFor();
   await photograph(page, 'quorum-lost', LOOKS);
 }
 
-/** The wall while one member is offline, and once the proxy hangs. */
+/** Captures the wall with one member offline, and again with the proxy frozen. */
 async function photographWall({ page, url, watch }: Scenery): Promise<void> {
   const before = page.url();
   const says = (sentence: RegExp) => page.getByRole('heading', { level: 1 }).filter({ hasText: sentence });

@@ -1,4 +1,4 @@
-/** Takes pictures of pages into docs/screenshots. */
+/** Saves screenshots to docs/screenshots. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -14,7 +14,7 @@ export const LOOKS: readonly Look[] = [
   { colorScheme: 'dark', width: 390, height: 844 },
 ];
 
-/** Of the whole page, once in each look: `SUBJECT-dark-1440.png`. */
+/** Captures the full page in each variant, as `SUBJECT-dark-1440.png` and so on. */
 export async function photograph(page: Page, subject: string, looks: readonly Look[]): Promise<void> {
   await mkdir(PICTURES, { recursive: true });
   for (const look of looks) {
@@ -28,12 +28,11 @@ export async function dress(page: Page, { colorScheme, width, height }: Look): P
   await page.setViewportSize({ width, height });
 }
 
-/** Of what is seen of the page as it stands, or of all of it. */
 export async function expose(page: Page, file: string, fullPage: boolean): Promise<void> {
   const path = join(PICTURES, file);
   const size = page.viewportSize();
   if (fullPage && size !== null) {
-    // What stands at the edge of the window, such as the menu of a phone, is to be at the edge of the picture.
+    // Resize the viewport so that fixed elements, such as the mobile menu, appear at the edge of the image.
     const height = await page.evaluate<number>('document.documentElement.scrollHeight');
     await page.setViewportSize({ ...size, height });
   }
@@ -42,7 +41,7 @@ export async function expose(page: Page, file: string, fullPage: boolean): Promi
   process.stdout.write(`${path}\n`);
 }
 
-/** Of what moves to tell something, such as the bar of a wall: at the end of its way it would tell something else. */
+/** Captures without finishing animations, whose end state would be misleading for the wall's data age bar. */
 export async function exposeInMotion(page: Page, file: string): Promise<void> {
   const path = join(PICTURES, file);
   await page.screenshot({ path });

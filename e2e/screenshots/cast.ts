@@ -6,7 +6,7 @@ const CAST = [
   { name: 'cedar', failureDomain: 'hall-c', description: 'Rack C4, two graphics cards', groups: ['gpu'] },
 ];
 
-/** Gives the members names and places that tell more than numbers. LXD 5.0 goes by the old name until it is started again. */
+/** Gives the members realistic names and locations. LXD 5.0 uses the old name until it is restarted. */
 export async function cast(cluster: TestCluster): Promise<void> {
   for (const [index, name] of [...cluster.memberNames].entries()) {
     const part = CAST[index];

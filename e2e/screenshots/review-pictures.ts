@@ -3,20 +3,20 @@ import type { Happening } from '../clusters/incident.ts';
 import { dress, expose, type Look, WIDE_DARK } from './camera.ts';
 import { CLUSTER } from './scenery.ts';
 
-/** What is quiet before it, in the pictures of the whole. */
+/** The quiet period shown before the incident. */
 const QUIET_MS = 60_000;
-/** An A4 page at 96 pixels to the inch, as a printer is given it. */
+/** An A4 page at 96 dpi. */
 const A4: Look = { colorScheme: 'light', width: 794, height: 1123 };
 
 export type Incident = { beganAtMs: number; endedAtMs: number; happenings: readonly Happening[] };
 
-/** The pictures themselves, of a past that is there. */
+/** Takes the review screenshots of an incident that is already recorded. */
 export async function takePast(page: Page, url: string, incident: Incident): Promise<void> {
   const { beganAtMs, endedAtMs, happenings } = incident;
   const home = `${url}/clusters/${CLUSTER}`;
   const find = (word: string, nth = 0): Happening => {
     const found = happenings.filter((each) => each.word === word)[nth];
-    if (found === undefined) throw new Error(`there was no ${word}`);
+    if (found === undefined) throw new Error(`the incident has no ${word} event`);
     return found;
   };
   const hangs = find('silent');
@@ -24,7 +24,7 @@ export async function takePast(page: Page, url: string, incident: Incident): Pro
   const crashSeen = happenings.find(
     ({ kind, member, word }) => kind === 'status' && member === crash.member && word === 'Offline',
   );
-  if (crashSeen === undefined) throw new Error('the leader never read Offline');
+  if (crashSeen === undefined) throw new Error('the leader was never reported Offline');
   const all = { from: isoOf(beganAtMs - QUIET_MS), to: isoOf(endedAtMs) };
   const marked = `${isoOf(hangs.atMs - 5000)}..${isoOf(find('Online', 1).atMs + 5000)}`;
   const timeline = `${home}/timeline?${query(all)}`;
@@ -66,7 +66,7 @@ export async function takePast(page: Page, url: string, incident: Incident): Pro
 
   await dress(page, A4);
   await page.emulateMedia({ media: 'print' });
-  // A printer adds the margins; and it begins with the first page, wherever the screen was scrolled to.
+  // Simulate the printer's margins, and scroll to the first page.
   await page.getByRole('article').evaluate((report: { style: { padding: string } }) => {
     report.style.padding = '14mm 13mm';
   });

@@ -4,12 +4,12 @@ import { listenToLxd } from '../system/lxd-truth.ts';
 import { takePast } from './review-pictures.ts';
 import { CLUSTER, type Scenery } from './scenery.ts';
 
-/** How long each trouble goes on after the cluster has noticed it: long enough to be seen on a lane. */
+/** How long each failure lasts after the cluster detects it, so that it is visible on the timeline. */
 const LINGER_MS = 20_000;
-/** What is quiet before and after, in the pictures of the whole of it. */
+/** The quiet period before and after the incident. */
 const QUIET_MS = 40_000;
 
-/** Makes an incident, lets it become the past, and takes the pictures of its review, in the order of docs/incident-review.md. */
+/** Causes an incident, then takes the screenshots for docs/incident-review.md. */
 export async function takeReview({ cluster, watch, page, url }: Scenery): Promise<void> {
   const isWell = (): Promise<void> =>
     page.getByRole('heading', { level: 1, name: 'All 3 members are online and reachable.' }).waitFor();

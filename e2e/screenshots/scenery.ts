@@ -1,4 +1,6 @@
-/** What a photographer finds: a real three-member LXD cluster, a Rollcall that watches it, and a browser. */
+/**
+ * The screenshot environment: a real three-member LXD cluster, a Rollcall that monitors it, and a browser.
+ */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,16 +13,14 @@ import { startWatch, type Watcher } from '../system/watch.ts';
 import { cast } from './cast.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
-/** The cluster's key and name. */
 export const CLUSTER = 'prod-eu';
 
 export type Scenery = { cluster: TestCluster; watch: Watcher; page: Page; url: string };
 
 const STARTED_MS = 12_000;
-/** Longer than LXD takes to notice anything, or to mend it. */
+/** Longer than LXD needs to detect a failure or recover from it. */
 const NOTICED_WITHIN_MS = 90_000;
 
-/** Sets it all up, has `work` done there, and takes it down. */
 export async function withScenery(work: (scenery: Scenery) => Promise<void>): Promise<void> {
   const undo: (() => Promise<unknown>)[] = [];
   try {
@@ -29,7 +29,7 @@ export async function withScenery(work: (scenery: Scenery) => Promise<void>): Pr
     const cluster = await startLxd();
     undo.push(() => cluster.close());
     await cast(cluster);
-    // LXD lists for some seconds what its daemons did as they started, which is of no interest here.
+    // Wait for LXD's startup operations to drop out of the operation list.
     await sleep(STARTED_MS);
     const env = { LXD_CLUSTER_NAME: CLUSTER, ...environmentOf(cluster) };
     const watch = await startWatch({ key: CLUSTER, cwd, env });

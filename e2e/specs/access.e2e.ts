@@ -1,4 +1,4 @@
-/** Who gets to see the boards, and who gets to write. */
+/** Login, logout and role permissions. */
 import {
   accessSettings,
   expect,
@@ -24,7 +24,7 @@ async function leave(page: Page, how: 'Log out' | 'Log out everywhere'): Promise
 }
 
 test.describe('with accounts', () => {
-  // A page that asks before anybody is logged in is refused.
+  // API requests made before login are rejected.
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
   test('a log-in leads back to where one was', async ({ page, board }) => {
@@ -73,9 +73,9 @@ test.describe('with accounts', () => {
     await form.fill('ana', 'wrong');
     await expect(form.problem).toContainText('The name or the password is wrong.');
     await expectAccessible(page, 'a wrong password');
-    // The next one is typed in its place.
+    // Focus returns to the password field for the next attempt.
     await expect(form.password).toBeFocused();
-    // Each failure from the fifth on makes the wait longer than it was, and in the end longer than a try takes.
+    // From the fifth failure on, the lockout grows until it outlasts one attempt.
     let told = '';
     while (!told.includes('Too many')) {
       await form.fill('ana', 'wrong');
@@ -104,7 +104,7 @@ test.describe('with accounts', () => {
 
   test('a log-in leads to no other site', { tag: '@slow' }, async ({ page }) => {
     for (const next of ['https://evil.example/', '//evil.example/', '/\\evil.example', '/..//evil.example']) {
-      // A board that is still open would lead to the log-in by itself, and get in the way.
+      // An open dashboard would redirect to the login page and interfere with the navigation.
       await page.goto('about:blank');
       await page.context().clearCookies();
       await page.goto(`/login?next=${encodeURIComponent(next)}`);
@@ -126,7 +126,8 @@ test.describe('with accounts', () => {
       await leave(page, 'Log out');
       const form = logInPageOf(page);
       await expect(form.title).toBeVisible();
-      // To one of the two boards: the one that was left may have been faster to lead to the log-in by itself.
+      // Either dashboard URL is possible, because the previous page may have redirected to the login page
+      // first.
       await page.goBack();
       await expect(page).toHaveURL(/\/login\?next=%2Fclusters%2Fprod/);
       await expect(form.title).toBeVisible();
@@ -159,8 +160,8 @@ test.describe('with accounts', () => {
   }) => {
     await openAs(page, 'ana', '/clusters/prod/timeline?range=all');
     const panel = page.getByRole('region', { name: 'Notes', exact: true });
-    await panel.getByRole('button', { name: 'Write a note' }).click();
-    await panel.getByRole('textbox', { name: 'Text in Markdown' }).fill('the cable');
+    await panel.getByRole('button', { name: 'Add note' }).click();
+    await panel.getByRole('textbox', { name: 'Note text (Markdown)' }).fill('the cable');
     await panel.getByRole('button', { name: 'Save' }).click();
     await expect(panel.getByRole('listitem')).toContainText('ana');
     const ben = await newVisitor();
@@ -168,7 +169,7 @@ test.describe('with accounts', () => {
     await expect(sessionOf(ben.page).button).toContainText('ben');
     const theirs = ben.page.getByRole('region', { name: 'Notes', exact: true });
     await expect(theirs.getByRole('listitem')).toContainText('the cable');
-    await expect(theirs.getByRole('button', { name: 'Write a note' })).toBeDisabled();
+    await expect(theirs.getByRole('button', { name: 'Add note' })).toBeDisabled();
     await expect(theirs.getByRole('button', { name: /^(Edit|Delete)$/ })).toHaveCount(0);
     const refused = await ben.page.request.post('/api/clusters/prod/notes', {
       headers: { 'X-Rollcall': '1' },
@@ -185,7 +186,7 @@ test.describe('with accounts', () => {
       const title = page.getByRole('heading', { name: 'Not logged in' });
       await expect(title).toBeVisible();
       const box = await title.boundingBox();
-      // To be read from some metres away.
+      // The title must be readable from several meters.
       expect(box?.height).toBeGreaterThan(50);
       await expectAccessible(page, 'a wall without a log-in');
       await page.getByRole('link', { name: 'Log in' }).click();

@@ -1,4 +1,4 @@
-/** What operators have a cluster do from the page: what it says before, who sees it meanwhile, and what is left of it. */
+/** Cluster actions in the UI: previews, progress and the audit log. */
 import { randomUUID } from 'node:crypto';
 import {
   type Board,
@@ -123,7 +123,7 @@ test(
   async ({ board, page, sim }) => {
     await sim.control.kill('node-3');
     await page.goto('/clusters/prod/members/node-3');
-    // Force is proposed only once LXD says so, too.
+    // Force removal is preselected only after LXD reports the member offline.
     await expect(board.verdict).toContainText('node-3 has been offline');
     await page.getByRole('button', { name: 'Actions on node-3' }).click();
     const menu = page.getByRole('group', { name: 'Actions on node-3' });
@@ -169,7 +169,7 @@ test(
     const operation = page.getByRole('region', { name: 'Operations' }).getByRole('listitem');
     await operation.filter({ hasText: 'Copying it' }).getByRole('button', { name: 'Cancel' }).click();
     await carryOut('Cancel Copying it');
-    await expect(told).toContainText('An operator cancelled an operation');
+    await expect(told).toContainText('An operator canceled an operation');
 
     await page.getByRole('button', { name: 'Actions on the cluster' }).click();
     await expect(page.getByRole('link', { name: /^Open the LXD UI/ })).toHaveAttribute(
@@ -197,8 +197,8 @@ test(
     await expect(told).toContainText('An operator acknowledged a warning');
 
     await page.goto('/clusters/prod/instances?q=db-1+node-2');
-    await page.getByRole('checkbox', { name: 'Choose db-1' }).click();
-    await page.getByRole('button', { name: 'Actions on what is chosen' }).click();
+    await page.getByRole('checkbox', { name: 'Select db-1' }).click();
+    await page.getByRole('button', { name: 'Actions on selected instances' }).click();
     await page.getByRole('button', { name: 'Stop …' }).click();
     await actionDialog(page, 'Stop db-1').typed.fill('db-1');
     await carryOut('Stop db-1');
@@ -220,7 +220,7 @@ test(
     await edit.getByRole('textbox', { name: 'Description' }).fill('Rack 7');
     await edit.getByRole('button', { name: 'Save' }).click();
     await expect(edit).toBeHidden();
-    await expect(page.getByRole('region', { name: 'Facts' })).toContainText('Rack 7');
+    await expect(page.getByRole('region', { name: 'Details' })).toContainText('Rack 7');
   },
 );
 
@@ -258,7 +258,7 @@ test.describe('two operators', () => {
       await Promise.all([asked.ana.submit.click(), asked.ben.submit.click()]);
 
       const toldOn = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
-      // Whoever gets it has no dialog any more.
+      // The dialog closes for the operator whose request is accepted.
       const haveIt = async (): Promise<boolean[]> =>
         Promise.all([asked.ana.dialog.isHidden(), asked.ben.dialog.isHidden()]);
       await expect.poll(async () => (await haveIt()).filter(Boolean)).toHaveLength(1);
@@ -268,7 +268,7 @@ test.describe('two operators', () => {
       await expect(asked[second].dialog).toContainText(`${first} is evacuating node-2.`);
       await boards[second].page.keyboard.press('Escape');
 
-      // Whoever comes anew finds no button, but who is at it.
+      // After a reload, the menu shows the running action instead of buttons.
       await boards[second].page.reload();
       const menu = await menuOf(boards[second], 'node-2');
       await expect(menu).toContainText(`${first} is evacuating node-2.`);
@@ -297,7 +297,7 @@ test.describe('an answer that is lost', () => {
     await page.route('**/api/clusters/prod/actions', async (route) => {
       if (route.request().method() !== 'POST') return route.continue();
       ids.push(route.request().postDataJSON().id);
-      // The first is carried out, and nobody hears of it.
+      // The first request reaches the proxy, but its response is dropped.
       const answer = await route.fetch();
       return ids.length === 1 ? route.abort() : route.fulfill({ response: answer });
     });
@@ -329,7 +329,7 @@ test.describe('where nobody may act', () => {
     await page.keyboard.press('Enter');
     const commands = page.getByRole('region', { name: 'Commands' });
     await expect(commands).toContainText('lxc cluster evacuate node-2');
-    await expect(commands).toContainText(/docs\/actions\.md|settings/);
+    await expect(commands).toContainText(/docs\/actions\.md|configuration/);
     await expect(page.getByRole('button', { name: /^Actions/ })).toHaveCount(0);
   });
 });
@@ -339,9 +339,9 @@ test.describe('with accounts', () => {
 
   test('the audit log has who did what, filtered and as a file', async ({ page }) => {
     await openAs(page, 'ana', '/settings');
-    await page.getByRole('link', { name: 'Who did what' }).click();
+    await page.getByRole('link', { name: 'View audit log' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Audit log');
-    const rows = page.getByRole('region', { name: 'Who did what' }).getByRole('row');
+    const rows = page.getByRole('region', { name: 'Events' }).getByRole('row');
     await expect(rows.filter({ hasText: 'logged in' })).toContainText('ana');
     await expectAccessible(page, 'the audit log');
 
@@ -352,21 +352,21 @@ test.describe('with accounts', () => {
     });
     await page.reload();
     await rows
-      .filter({ hasText: 'began an action' })
-      .getByRole('button', { name: 'this action alone' })
+      .filter({ hasText: 'started an action' })
+      .getByRole('button', { name: 'Show only this action' })
       .click();
     await expect(rows.filter({ hasText: 'create the group gpu' })).toHaveCount(2);
     await expect(rows.filter({ hasText: 'logged in' })).toHaveCount(0);
-    await expect(page.getByRole('link', { name: 'What happened in prod meanwhile' })).toHaveAttribute(
+    await expect(page.getByRole('link', { name: 'View the prod timeline for this action' })).toHaveAttribute(
       'href',
       /timeline\?from=/,
     );
-    await page.getByRole('button', { name: 'Show everything again' }).click();
+    await page.getByRole('button', { name: 'Show all events' }).click();
 
-    await page.getByRole('searchbox', { name: 'Filter by person' }).fill('ben');
+    await page.getByRole('searchbox', { name: 'Filter by user' }).fill('ben');
     await expect(page).toHaveURL(/name=ben/);
-    await expect(page.getByText('Nothing was done.')).toBeVisible();
-    await page.getByRole('searchbox', { name: 'Filter by person' }).fill('');
+    await expect(page.getByText('No matching events.')).toBeVisible();
+    await page.getByRole('searchbox', { name: 'Filter by user' }).fill('');
     const [file] = await Promise.all([
       page.waitForEvent('download'),
       page.getByRole('button', { name: 'Export as CSV' }).click(),

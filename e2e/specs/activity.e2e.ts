@@ -21,7 +21,7 @@ test(
     await expect(board.activity).toContainText('description none → seen by us');
     await expectAccessible(page, 'events');
 
-    const kinds = page.getByRole('group', { name: 'Kinds of activity' });
+    const kinds = page.getByRole('group', { name: 'Activity type' });
     await kinds.getByRole('button', { name: 'Changes' }).click();
     await expect(page).toHaveURL(/[?&]activity=changes\b/);
     await expect(board.activity).not.toContainText('started b');
@@ -62,7 +62,7 @@ test('shows what is being done, and how it ended', async ({ board, sim }) => {
   const operation = panel.getByRole('listitem').filter({ hasText: 'Copying instance' });
   await expect(operation).toContainText('web-1');
   await expect(operation).toContainText(/\d+%/);
-  await expect(operation).toContainText('may be cancelled');
+  await expect(operation).toContainText(/(?<!not )cancelable/);
   await expect(operation).toContainText(/since \d\d:\d\d:\d\d UTC/);
   const failed = panel.getByRole('listitem').filter({ hasText: 'Creating snapshot' });
   await expect(failed).toContainText('Failure');
@@ -78,7 +78,7 @@ test('shows what is being done, and how it ended', async ({ board, sim }) => {
 });
 
 const warnedTest = test.extend({
-  // Warnings are read seldom, and at once of a cluster that Rollcall has not known.
+  // Warnings are polled infrequently, so raise them before the proxy's first poll.
   async clusters({ clusters }, use) {
     for (const { control, endpoints } of clusters.values()) {
       await control.raiseWarning({
@@ -107,7 +107,7 @@ warnedTest('shows what the cluster warns of', { tag: '@slow' }, async ({ board }
   await expect(panel.getByRole('listitem').first()).toContainText('high');
   const offline = panel.getByRole('listitem').filter({ hasText: 'Offline cluster member' });
   await expect(offline.getByRole('paragraph').first()).toContainText('Offline cluster membernode-3');
-  await expect(offline).toContainText('noticed by node-1');
+  await expect(offline).toContainText('reported by node-1');
   await expectAccessible(board.page, 'warnings');
   await warning.getByRole('link', { name: 'node-2' }).click();
   await expect(board.title).toHaveText('node-2');

@@ -1,11 +1,11 @@
-/** Alerts on the page: a test, what was told of a member that stopped, and a silence; in the timeline, and by the browser itself. */
+/** Alerts in the UI: test messages, silences, the timeline and browser notifications. */
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectNoSidewaysScroll, test as base } from '../fixtures.ts';
 import { untilAlert } from '../fixtures/alerts.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
 
 const test = base.extend<{ chat: Receiver }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture depends on
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async chat({}, use) {
     const chat = await startChat();
     await use(chat);
@@ -16,10 +16,13 @@ const test = base.extend<{ chat: Receiver }>({
   },
 });
 
-/** A page asks for alerts at least this often. */
+/** The longest interval at which the page polls for alerts. */
 const ASKED_EVERY_MS = 10_000;
 
-/** The headless shell notifies of nothing, so this stands in the place of what does. `made`: what it does with a notification. */
+/**
+ * Stubs `Notification`, which the headless shell does not support. `onCreate` is the code that its
+ * constructor runs.
+ */
 const notifyBy = (page: Page, made: string): Promise<unknown> =>
   page.addInitScript(`
     window.told = [];
@@ -44,26 +47,26 @@ test('an operator sends a test, reads what was told, and has nobody told for a w
   await page.goto('/settings');
   const panel = page.getByRole('region', { name: 'Alerts' });
   await page.getByLabel('Notify me in this browser').click();
-  await expect(panel, 'a browser that notifies of no page says so').toContainText('not on Android');
-  await panel.getByRole('button', { name: 'Send a test to all' }).click();
-  await expect(panel.getByRole('status')).toHaveText('the test was sent');
+  await expect(panel, 'a browser that notifies of no page says so').toContainText('not supported on Android');
+  await panel.getByRole('button', { name: 'Test all channels' }).click();
+  await expect(panel.getByRole('status')).toHaveText('test sent');
   expect(chat.told.join()).toContain('alerts of Rollcall arrive here');
 
   await sim.control.freeze('node-2');
-  await untilAlert(rollcall, 'goes on');
+  await untilAlert(rollcall, 'ongoing');
   await page.clock.fastForward(ASKED_EVERY_MS);
   const alert = panel.getByRole('list', { name: 'Alerts', exact: true }).getByRole('listitem');
-  await expect(alert.first()).toContainText(/prod: .*node-2.*goes on/);
+  await expect(alert.first()).toContainText(/prod: .*node-2.*ongoing/);
   await expect.poll(() => chat.told.join()).toContain('prod is degraded');
 
   const silences = panel.getByRole('region', { name: 'Silences' });
   await silences.getByLabel('Member').fill('node-3');
-  await silences.getByLabel('Why').fill('new disk');
+  await silences.getByLabel('Reason').fill('new disk');
   await silences.getByRole('button', { name: 'Silence' }).click();
   await expect(silences.getByRole('listitem')).toContainText('node-3: new disk');
   await expectAccessible(page, 'alerts');
   await expectNoSidewaysScroll(page, 'alerts');
-  await silences.getByRole('button', { name: 'End it' }).click();
+  await silences.getByRole('button', { name: 'End silence' }).click();
   await expect(silences.getByRole('listitem')).toHaveCount(0);
 });
 
@@ -75,25 +78,25 @@ test(
     await notifyBy(page, `told.push(title + ': ' + body)`);
     const told = () => page.evaluate<string[]>('told');
     await page.goto('/settings');
-    // It is on once the browser has said that it may.
+    // The checkbox is checked only after the browser grants permission.
     await page.getByLabel('Notify me in this browser').click();
     await expect(page.getByLabel('Notify me in this browser')).toBeChecked();
 
-    // Only what begins from then on is told.
+    // Only alerts that start after the first response trigger a notification.
     const answered = page.waitForResponse('**/api/alerts');
     await page.goto('/clusters/prod/timeline?as=table');
     await expect(page.getByRole('table', { name: 'Timeline' })).toBeVisible();
     await answered;
     await sim.control.freeze('node-2');
-    await untilAlert(rollcall, 'goes on');
+    await untilAlert(rollcall, 'ongoing');
     await page.clock.fastForward(ASKED_EVERY_MS);
     await expect.poll(told).toEqual([expect.stringMatching(/^prod: Degraded: .*node-2/)]);
     await sim.control.thaw('node-2');
-    await untilAlert(rollcall, 'is over');
+    await untilAlert(rollcall, 'resolved');
     await page.clock.fastForward(ASKED_EVERY_MS);
     await expect
       .poll(told)
-      .toEqual([expect.any(String), expect.stringMatching(/^prod: over after .*node-2/)]);
+      .toEqual([expect.any(String), expect.stringMatching(/^prod: resolved after .*node-2/)]);
     await page.goto('/clusters/prod/timeline?as=table&kind=alerts');
     const row = page.getByRole('table', { name: 'Timeline' }).getByRole('row').nth(1);
     await expect(row).toContainText(/node-2/);

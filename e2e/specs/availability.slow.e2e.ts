@@ -19,14 +19,14 @@ test('is told of each member by both witnesses, and day by day by the keys', asy
   await board.open();
   await sim.control.freeze('node-3');
   await expect(board.lxdSays('node-3')).toContainText('Offline');
-  await expect(board.weSee('node-3')).toContainText('no answer');
+  await expect(board.weSee('node-3')).toContainText('no response');
   await sim.control.thaw('node-3');
   await expect(board.title).toHaveText('All 3 members are online and reachable.');
   await page.goto('/clusters/prod/timeline?range=all');
   const { panel, names, row, head, days, day } = availabilityOf(page);
   await expect(panel).toContainText(/The cluster was available \d+(\.\d\d)?% of the recorded time/);
   await expect(row('node-3')).toContainText(/\d\d?\.\d\d%/);
-  // Who missed the most first, until another order is asked for.
+  // By default, the least available member comes first.
   await expect(names.first()).toHaveText('node-3');
   await head('Member').click();
   await expect(page).toHaveURL(/[?&]by=name\b/);
@@ -41,7 +41,7 @@ test('is told of each member by both witnesses, and day by day by the keys', asy
   await expect(page).toHaveURL(/[?&]availability=calendar\b/);
   await days.focus();
   await page.keyboard.press('ArrowDown');
-  await expect(day).toContainText('the cluster');
+  await expect(day).toContainText('Cluster');
   for (let down = 0; down < 3; down += 1) await page.keyboard.press('ArrowDown');
   await expect(day).toContainText('node-3');
   await expect(day).toContainText(/reachable .+ · unreachable .*\d+ (?:s|min)/);
@@ -59,7 +59,7 @@ pastTest.describe('of a time that was recorded in part', () => {
   pastTest('has the share that was not beside it', async ({ page }) => {
     await page.goto('/clusters/prod/timeline?range=24h');
     const { panel, row } = availabilityOf(page);
-    // Rollcall was stopped for ten minutes of twelve hours.
+    // Rollcall was stopped for 10 minutes out of 12 hours.
     await expect(panel).toContainText(/available [\d.]+% of the recorded time\s*no data for 1\.\d\d%/);
     await expect(row('node-1')).toContainText(/1\d min( \d+ s)? \(1\.\d\d%\)/);
   });

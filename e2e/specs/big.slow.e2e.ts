@@ -15,7 +15,7 @@ test('a thousand members', async ({ board, page, sim }) => {
     await board.open('/clusters/prod?sort=name');
     await page.waitForLoadState('load');
     expect(responses.length).toBeLessThanOrEqual(8);
-    // What is asked for once there is something to show is no part of the way to it.
+    // Count only the entry bundle, not the chunks that load after the first render.
     const code = responses.filter((response) => /\/(?:index|style)-[^/]*$/.test(response.url()));
     const bodies = await Promise.all(code.map((response) => response.body()));
     const bytes = bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);

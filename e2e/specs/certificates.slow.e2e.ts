@@ -5,9 +5,9 @@ test('the overview says what our certificate may, once what it lacks, and until 
   sim,
 }) => {
   await board.open();
-  const said = board.page.getByText("No access to warnings: Rollcall's certificate lacks the right.");
+  const said = board.page.getByText("No access to warnings: Rollcall's certificate lacks permission.");
   await expect(said).toHaveCount(1);
-  await expect(said).toContainText('An identity that may only view has access, and can change nothing.');
+  await expect(said).toContainText('Use a view-only identity for read-only access.');
   await expect(board.page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
 
   const button = board.totals.getByRole('button', { name: 'restricted' });
@@ -15,7 +15,7 @@ test('the overview says what our certificate may, once what it lacks, and until 
   await expect(button.locator('svg')).toHaveCount(0);
   await button.click();
   const dialog = board.page.getByRole('dialog', { name: 'Certificates' });
-  await expect(dialog).toContainText('change nothing in it');
+  await expect(dialog).toContainText('read-only access to the cluster');
   await expect(dialog).toContainText(sim.serverFingerprint);
   await expect(dialog).toContainText('npx rollcall enroll --renew prod');
   await expect(dialog.getByText(/^Valid until \d/)).toHaveCount(2);
@@ -34,7 +34,7 @@ test.describe('with an unrestricted certificate', () => {
     await expect(button.locator('svg')).toHaveCount(1);
     await button.click();
     await expect(board.page.getByRole('dialog', { name: 'Certificates' })).toContainText(
-      'Anyone with its key can change everything in the cluster.',
+      'anyone with its key can change anything in the cluster.',
     );
   });
 });
@@ -45,30 +45,30 @@ test('a changed certificate of the cluster is told with both fingerprints and th
   sim,
 }) => {
   const before = sim.serverFingerprint;
-  // The next run has to know the members by the record.
+  // After the restart, the proxy must load the members from its history.
   const recorded = async () =>
     (await rollcall.cluster(`prod?at=${new Date().toISOString()}`)).snapshot.members.length;
   await expect.poll(recorded).toBe(3);
-  // One that it saw come it would take over.
+  // A running proxy would accept the new certificate automatically.
   await rollcall.kill();
   const after = await sim.control.updateCertificate();
   await rollcall.start();
   await board.open();
-  const panel = board.page.getByRole('region', { name: 'Another certificate' });
+  const panel = board.page.getByRole('region', { name: 'Certificate changed' });
   await expect(panel).toContainText('presented by 3 of 3');
   await expect(panel).toContainText(after);
   await expect(panel).toContainText(before);
   await expect(panel).toContainText(`npx rollcall enroll --accept ${after} --name prod`);
   await expect(panel).toContainText('lxc info | grep certificate_fingerprint');
   await expect(board.verdict).toContainText(
-    `another certificate (${after.slice(0, 12)}) than the pinned one (${before.slice(0, 12)})`,
+    `a different certificate (${after.slice(0, 12)}) than the pinned one (${before.slice(0, 12)})`,
   );
   for (const viewport of [
     { width: 1440, height: 900 },
     { width: 390, height: 844 },
   ]) {
     await board.page.setViewportSize(viewport);
-    await expect(board.page.getByText('presents another certificate:').first()).toBeVisible();
+    await expect(board.page.getByText('presents a different certificate:').first()).toBeVisible();
     await expectNoSidewaysScroll(board.page, 'a changed certificate');
     await expectAccessible(board.page, 'a changed certificate');
   }

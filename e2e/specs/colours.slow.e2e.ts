@@ -1,4 +1,7 @@
-/** Colours and forms as they are drawn, for any eyes. All boards are made up and stand still, so that one picture tells. */
+/**
+ * Checks rendered colors and shapes for all vision types. The clusters are static, so one screenshot is
+ * enough.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { type Board, expect, expectAccessible } from '../fixtures.ts';
 import { fullBrowserTest, fullContext } from '../fixtures/full-browser.ts';
@@ -29,31 +32,31 @@ import {
 } from '../fixtures/sight.ts';
 import { expectWhole, wallOf } from '../fixtures/wall.ts';
 
-/** L*: so much lighter is each than the next, for any eyes. */
+/** The minimum difference in L* between two status icons. */
 const APART = 5;
-/** The ground of the worst, than any other ground. */
+/** The minimum difference in L* between the worst status's background and any other. */
 const GROUND_APART = 12;
-/** Of the pixels of two forms. */
+/** The minimum share of pixels in which two shapes differ. */
 const FORM_APART = 0.3;
 
 const WIDE = { width: 1920, height: 1080 };
 const THEMES = ['dark', 'light'] as const;
 
-/** The headless shell draws other colours. */
+/** The headless shell renders colors differently. */
 const test = boardsTest.extend({ context: fullContext });
 
 test.use({
   viewport: WIDE,
-  // Nothing is recorded of made-up clusters, and pages ask for that.
+  // Fake clusters have no history, so history requests fail.
   failedRequestsExpected: true,
 });
 
-/** By name, the member of each status in prod. */
+/** The member of prod that has each status. */
 const MEMBERS = { online: 'node-1', attention: 'node-3', evacuated: 'node-4', offline: 'node-5' } as const;
 
-/** All of them vote, and the first one leads. */
+/** All members are voters, and the first is the leader. */
 const rolesOf = (number: number): string[] => (number === 1 ? ['database-leader', 'database'] : ['database']);
-/** Lost: two of three voters are gone, and with them the cluster database. */
+/** Two of three voters are unreachable, so quorum is lost. */
 const lostRow = memberRow(3, (name, number) =>
   online(name, rolesOf(number), number === 1 ? {} : { probe: silent() }),
 );
@@ -66,7 +69,7 @@ const prodRow = memberRow(5, (name, number) => {
 });
 const nobody = failed('timeout', TOO_OLD_MS);
 
-/** A cluster of each level, and in prod a member of each status. */
+/** Serves one cluster for each level. prod has one member for each status. */
 const serveEach = (serve: Serve): Promise<MadeBoards> =>
   serve([
     { key: 'calm', members: memberRow(3, (name, number) => online(name, rolesOf(number))) },
@@ -83,7 +86,7 @@ const shapeIn = (place: Locator): Locator => place.locator('svg').first();
 const shapesIn = <Name extends string>(places: Readonly<Record<Name, Locator>>): Record<string, Locator> =>
   Object.fromEntries(Object.entries<Locator>(places).map(([name, place]) => [name, shapeIn(place)]));
 
-/** Opens the wall of prod; where its members are. */
+/** Opens the wall of prod and returns a tile for each status. */
 async function openProdWall(page: Page, url: string): Promise<Record<keyof typeof MEMBERS, Locator>> {
   await page.goto(url);
   const { tiles, age } = wallOf(page);
@@ -100,7 +103,7 @@ async function openProdWall(page: Page, url: string): Promise<Record<keyof typeo
   };
 }
 
-/** Opens the wall of a cluster of which nobody answers; where one of its members is. */
+/** Opens the wall of the unreachable cluster and returns one tile. */
 async function openSilentWall(page: Page, url: string): Promise<Locator> {
   await page.goto(url);
   const { tiles, verdict } = wallOf(page);
@@ -109,7 +112,7 @@ async function openSilentWall(page: Page, url: string): Promise<Locator> {
   return tiles.first();
 }
 
-/** Opens the table of prod; where it says what its members are. */
+/** Opens the overview of prod and returns a cell for each status. */
 async function openProdTable({ page, lxdSays }: Board, url: string): Promise<Record<string, Locator>> {
   await page.goto(url);
   await expect(lxdSays(MEMBERS.offline)).toContainText('Offline');
@@ -125,7 +128,7 @@ async function openSilentTable({ page, lxdSays }: Board, url: string): Promise<L
   return lxdSays('node-1');
 }
 
-/** Opens the wall of all clusters; where each level is. */
+/** Opens the wall of all clusters and returns an element for each level. */
 async function openLevels(page: Page, url: string): Promise<Record<string, Locator>> {
   await page.goto(url);
   const { verdict } = wallOf(page);
@@ -143,7 +146,6 @@ async function openLevels(page: Page, url: string): Promise<Record<string, Locat
   return places;
 }
 
-/** The least difference in lightness between two of these. */
 const leastApart = (drawn: ReadonlyMap<string, Drawn>, of: 'ground' | 'mark'): number =>
   Math.min(...pairs(drawn).map(({ a, b }) => Math.abs(lightness(a[of]) - lightness(b[of]))));
 
@@ -174,7 +176,7 @@ function expectGround(drawn: ReadonlyMap<string, Drawn>, worst: string, where: s
 
 type Seen = Awaited<ReturnType<typeof drawnForEyes>>;
 
-/** Each status, of two pages that have them all together. */
+/** Checks all five statuses, which are spread over two pages. */
 function expectStatusesApart(seen: Seen, others: Seen, where: string): void {
   for (const [eyes, drawn] of seen) {
     const all = new Map([...drawn, ...(others.get(eyes) ?? [])]);
@@ -182,7 +184,7 @@ function expectStatusesApart(seen: Seen, others: Seen, where: string): void {
     expectMarksApart(all, `${where}, ${eyes}`);
     expectFormsApart(all, `${where}, ${eyes}`);
   }
-  // It is another picture that these eyes see: none of its colours is left to those who see none.
+  // Verify that the simulation is active: achromatopsia must produce gray.
   const grey = seen.get('achromatopsia')?.get('offline')?.mark ?? [0, 1, 2];
   expect(Math.max(...grey) - Math.min(...grey)).toBeLessThanOrEqual(2);
 }
@@ -214,7 +216,7 @@ test('each status and level differs by lightness and form, and the worst by its 
     const cells = shapesIn(await openProdTable(board, `${boards.url}/clusters/prod`));
     expectStatusesApart(await drawnForEyes(page, cells), unknownCell, `in a table, ${theme}`);
 
-    // Two that are made alike are found to be alike.
+    // Verify that the check can fail, by giving two statuses the same color.
     await page
       .locator('html')
       .evaluate((root: { style: { setProperty(name: string, value: string): void } }) =>
@@ -224,7 +226,7 @@ test('each status and level differs by lightness and form, and the worst by its 
   }
 });
 
-/** WCAG's level AAA. */
+/** WCAG level AAA. */
 const HIGH_CONTRAST = 7;
 
 async function expectHighContrast(page: Page, where: string): Promise<void> {
@@ -252,7 +254,7 @@ test('high contrast is 7:1 on plain grounds: of a wall by its address, of other 
     await expectAccessible(page, `a wall, ${theme}, high contrast`);
     await expect(tiles.online).toHaveCSS('border-top-width', '2px');
     await expectWhole(page, WIDE, `high contrast, ${theme}`);
-    // What it is without.
+    // Verify that the default theme is below this ratio.
     await openProdWall(page, `${boards.url}/wall/prod${wall}`);
     const usual = (await textsOf(page)).map(({ ground, ink }) => contrast(ground, ink));
     expect(Math.min(...usual)).toBeLessThan(HIGH_CONTRAST);
@@ -297,7 +299,7 @@ fullBrowserTest(
   },
 );
 
-/** All five, on grounds from which they stand out as far as they can. */
+/** Checks that all five statuses have distinct shapes and high contrast. */
 function expectFormsLeft(drawn: ReadonlyMap<string, Drawn>, where: string): void {
   expect([...drawn.keys()]).toHaveLength(5);
   expectFormsApart(drawn, where);
@@ -314,7 +316,7 @@ test('forms and borders are left where the system takes the colours away', async
     const tiles = await openProdWall(page, `${boards.url}/wall/prod?shift=off`);
     const onWall = await drawnIn(page, shapesIn(tiles));
     expectFormsLeft(new Map([...unknown, ...onWall]), `on a wall, ${colorScheme}`);
-    // The worst is the page turned inside out; the others are told from the page by their borders.
+    // The worst status uses inverted colors. The others are set off by their borders.
     const { offline: worst, online: well } = tiles;
     expect(leastApart(await drawnIn(page, { worst, well }), 'ground')).toBeGreaterThan(80);
     await expect(tiles.online).toHaveCSS('border-top-style', 'solid');

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 const compareOf = (page: Page) => {
-  const differs = page.getByRole('region', { name: 'What differs' });
+  const differs = page.getByRole('region', { name: 'Differences' });
   return {
     differs,
     row: (member: string, what: string) =>
@@ -29,9 +29,9 @@ test('two moments are told apart field by field, and what lies between them is s
   const before = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   await sim.control.freeze('node-3');
   await expect(board.lxdSays('node-3')).toContainText('Offline');
-  await expect(board.weSee('node-3')).toContainText('no answer');
+  await expect(board.weSee('node-3')).toContainText('no response');
   const seen = (await rollcall.cluster('prod')).snapshot.observedAtMs;
-  // For a while, so that there is something to sum up.
+  // Let the outage last long enough to appear in the summary.
   await expect
     .poll(async () => (await rollcall.cluster('prod')).snapshot.observedAtMs)
     .toBeGreaterThan(seen + 1000);
@@ -51,14 +51,14 @@ test('two moments are told apart field by field, and what lies between them is s
   await expectNoSidewaysScroll(page, 'two moments');
   await expectAccessible(page, 'two moments, narrow');
 
-  // The other way round it is the same: the earlier comes first.
+  // Swapping the two times gives the same result, with the earlier time first.
   await page.goto(`/clusters/prod/compare?from=${iso(after)}&to=${iso(before)}`);
   await expect(row('node-3', 'status')).toContainText(/Online\s*→\s*Offline/);
 
-  await page.getByRole('link', { name: 'What happened in between' }).click();
+  await page.getByRole('link', { name: 'View timeline for this range' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Timeline');
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText('of the visible range');
-  const lines = page.getByRole('list', { name: 'What happened' });
+  const lines = page.getByRole('list', { name: 'Summary of events' });
   await expect(lines).toContainText(/node-3 offline once, /);
   await expect(lines).toContainText(/node-3 unreachable once, /);
   await expect(lines).toContainText(/cluster degraded/);
@@ -76,7 +76,7 @@ test(
 
     await checkedStep(page, 'a moment is compared with itself, and nothing differs', async () => {
       await page.goto(`/clusters/prod/compare?from=${iso(atMs)}&to=${iso(atMs)}`);
-      await expect(compareOf(page).differs).toContainText('No difference, apart from load');
+      await expect(compareOf(page).differs).toContainText('No differences.');
     });
 
     await checkedStep(page, 'a moment is compared with now, from where it is looked at', async () => {
@@ -108,7 +108,7 @@ test(
 
     await checkedStep(page, 'both ends of what is in view are compared', async () => {
       await page.goto('/clusters/prod/timeline?range=all');
-      await page.getByRole('link', { name: 'Compare both ends' }).click();
+      await page.getByRole('link', { name: 'Compare start and end' }).click();
       await expect(page.getByRole('heading', { level: 1 })).toHaveText('Compare two times');
     });
   },

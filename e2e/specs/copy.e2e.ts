@@ -8,7 +8,7 @@ import {
   test,
 } from '../fixtures.ts';
 
-/** As over plain http on another machine's address: there is no clipboard proper. */
+/** Simulates plain HTTP on a remote host, where the Clipboard API is unavailable. */
 const NO_CLIPBOARD = `Object.defineProperty(navigator, 'clipboard', { value: undefined })`;
 const NO_COPYING = `${NO_CLIPBOARD}; document.execCommand = () => false;`;
 
@@ -26,13 +26,15 @@ test.describe('names that a shell would act upon', () => {
     for (const [name, rest] of expected) {
       await page.goto(`/clusters/prod/members/${encodeURIComponent(name)}`);
       await expect(board.title).toHaveText(name);
-      await page.getByRole('button', { name: 'Copy command: Show it', exact: true }).click();
+      await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
       const command = await pasted(page);
       expect(await argumentsIn(command), command).toEqual(['cluster', 'show', ...rest]);
     }
     await page.goto(`/clusters/prod/members/${encodeURIComponent('new\nline')}`);
-    await expect(page.getByRole('button', { name: 'Copy command: Show it', exact: true })).toHaveCount(0);
+    await expect(
+      page.getByRole('button', { name: 'Copy command: Show member details', exact: true }),
+    ).toHaveCount(0);
     await expect(page.getByRole('region', { name: 'Commands' })).toContainText('control characters');
   });
 });
@@ -52,7 +54,7 @@ test('a button copies by what the browser offers', { tag: '@slow' }, async ({ bo
 
   await checkedStep(page, 'copies without a clipboard proper', async () => {
     await page.addInitScript(NO_CLIPBOARD);
-    // Another name than the one that is in the clipboard.
+    // Use a name that is not already in the clipboard.
     await page.goto('/clusters/prod/members/node-3');
     await expect(board.title).toHaveText('node-3');
     await awaitKeyboard(page);
@@ -70,7 +72,7 @@ test('a button copies by what the browser offers', { tag: '@slow' }, async ({ bo
     await page.goto('/clusters/prod/members/node-2');
     await expect(board.title).toHaveText('node-2');
     await page.getByRole('button', { name: 'Copy name' }).click();
-    const refusal = page.getByRole('status').filter({ hasText: 'The browser does not allow copying here' });
+    const refusal = page.getByRole('status').filter({ hasText: 'The browser blocked clipboard access' });
     await expect(refusal).toBeVisible();
   });
 });

@@ -1,9 +1,9 @@
 import { expect, expectAccessible, expectApart, recordText, test } from '../fixtures.ts';
 
-/** How long a probe took. */
+/** Matches a probe latency. */
 const ANSWERED = /^[\d.]+\sm?s/;
 
-// The list is blocked for 2.5 s after a leader's crash, and calls all members Offline for some more.
+// After the leader crashes, the member list blocks for 2.5 s and then briefly reports all members as Offline.
 test.use({ plans: { prod: { members: 4, speed: 2 } } });
 
 test('an election is called an election, and no outage', { tag: '@slow' }, async ({ board, sim }) => {
@@ -28,7 +28,7 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
   await sim.control.mend();
   await expect(board.title).toContainText('All 4 members are online and reachable.');
 
-  // Whatever LXD said meanwhile.
+  // The survivors must never appear offline, even while LXD reported them as Offline.
   for (const record of records) {
     for (const text of await record()) {
       expect(text).not.toContain('Offline');
@@ -54,7 +54,8 @@ test.describe('quicker', () => {
     await expect(board.voters).toContainText('QuorumLost');
     const help = board.page.getByRole('region', { name: 'What to do' });
     await expect(help).toContainText('2 of 3 voters');
-    // What to do if they are gone for good does harm while they are not: only the manual has it.
+    // Recovery is harmful unless the members are permanently lost, so the page only links to the
+    // documentation.
     await expect(help.getByRole('link', { name: /recover/ })).toHaveAttribute('href', /\/cluster_recover\/$/);
     for (const name of killed) await expect(help.getByRole('link', { name, exact: true })).toBeVisible();
     for (const { name, power } of await sim.control.members()) {

@@ -12,7 +12,7 @@ test(
       await expect(page).toHaveURL(/\/clusters\/demo$/);
       await expect(board.rows).toHaveCount(5);
       await expect(board.header).toContainText('DEMO');
-      await expect(board.header).toContainText('everything here is made up');
+      await expect(board.header).toContainText('simulated cluster with sample data');
       await expectAccessible(page, 'the demo');
 
       await board.row('birch').click();
@@ -40,7 +40,7 @@ test(
     await checkedStep(page, 'in what is taken along, and there is something to take', async () => {
       await page.context().grantPermissions(['clipboard-write']);
       await page.goto('/clusters/demo/timeline?range=all');
-      const summary = page.getByRole('list', { name: 'What happened' });
+      const summary = page.getByRole('list', { name: 'Summary of events' });
       await expect(summary.first()).toContainText('Quorum');
       await page.getByRole('button', { name: 'Copy summary as Markdown' }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();

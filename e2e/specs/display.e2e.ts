@@ -1,4 +1,4 @@
-/** A screen at which nobody logs in: its link is made, opened, and revoked. */
+/** Creating, opening and revoking display links. */
 import { type Page, chromium } from '@playwright/test';
 import {
   accessSettings,
@@ -15,19 +15,19 @@ import { wallOf } from '../fixtures/wall.ts';
 test.use({
   plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } },
   settings: accessSettings,
-  // What is asked for before anybody is known is refused.
+  // API requests made before authentication are rejected.
   failedRequestsExpected: true,
 });
 
 const WELL = /^(Both|All \d) members are online and reachable\.$/;
 
 const displaysOf = (page: Page) => {
-  const section = page.getByRole('region', { name: 'Displays' });
-  const made = section.getByRole('group', { name: 'The new link' });
+  const section = page.getByRole('region', { name: 'Display links' });
+  const made = section.getByRole('group', { name: 'New display link' });
   return {
     section,
-    name: section.getByLabel('Name of the display'),
-    make: section.getByRole('button', { name: 'Make a display link' }),
+    name: section.getByLabel('Display name'),
+    make: section.getByRole('button', { name: 'Create display link' }),
     made,
     link: made.locator('output'),
     rows: section.getByRole('list', { name: 'Display links', exact: true }).getByRole('listitem'),
@@ -35,7 +35,7 @@ const displaysOf = (page: Page) => {
   };
 };
 
-/** Makes one as ana, on a page that stays there. */
+/** Logs in as ana, creates a display link and leaves the page open. */
 async function makeLink(page: Page, path = '/help/wall', name = 'Hall, left'): Promise<string> {
   await openAs(page, 'ana', path);
   const displays = displaysOf(page);
@@ -79,21 +79,21 @@ test('a link made by an operator opens a wall that is live, leaves nothing of it
   expect(await screen.evaluate('location.hash + document.referrer + history.length')).toBe('2');
   expect(await screen.evaluate('JSON.stringify({ ...sessionStorage, ...localStorage })')).toBe('{}');
   expect(await screen.evaluate('document.cookie')).toBe('');
-  // It was let in before it asked for anything of the clusters.
+  // The display authenticates before it requests any cluster data.
   const data = asked.filter((each) => each.includes(' /api/'));
   expect(data.slice(0, 2)).toEqual(['POST /api/displays/session', 'GET /api/clusters']);
   expect(urls.join('\n')).not.toContain(token);
 
-  // It is the wall's own from now on, whatever becomes of the page or of the proxy.
+  // The session survives a page reload and a proxy restart.
   await screen.reload();
   await expect(wallOf(screen).title).toHaveText(WELL);
-  // What is loaded a little later, is there.
+  // Wait for lazy-loaded scripts before stopping the proxy.
   await awaitKeyboard(screen);
   await rollcall.kill();
   await expect(wallOf(screen).title).not.toHaveText(WELL);
   await rollcall.start();
   await expect(wallOf(screen).title).toHaveText(WELL);
-  // Nobody is led to where a display may not go.
+  // The wall shows no links, because a display cannot open other pages.
   await expect(screen.getByRole('main')).toHaveCSS('cursor', 'none');
   await screen.mouse.move(200, 200);
   await expect(screen.getByRole('main')).not.toHaveCSS('cursor', 'none');
@@ -102,14 +102,14 @@ test('a link made by an operator opens a wall that is live, leaves nothing of it
     await screen.goto(path);
     await expect(wallOf(screen).tiles.first()).toBeVisible();
   }
-  // Nothing else is.
+  // Pages other than the wall are denied.
   await screen.goto('/clusters/prod/members/node-1');
   await expect(screen.getByText('Your role does not allow this.').first()).toBeVisible();
   await screen.goto('/wall?theme=light');
   await expect(wallOf(screen).title).toHaveText(WELL);
 
   const { rows } = displaysOf(page);
-  await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen within the hour/]);
+  await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen in the last hour/]);
   await revoke(page);
   const refusal = screen.getByRole('heading', { name: 'This display link was revoked' });
   await expect(refusal).toBeVisible();
@@ -130,18 +130,18 @@ test(
     expect(link).toContain('/wall/lab#display=');
     await expect(displaysOf(page).rows).toHaveText([/Hall, left.*lab/]);
     const { page: screen } = await newVisitor();
-    // As somebody types it who has lost a part of it.
+    // Simulate a truncated link.
     await screen.goto(link.slice(0, -3));
     await expect(screen.getByRole('heading', { name: 'This display link is not valid' })).toBeVisible();
     await expectAccessible(screen, 'a wall without a right to be one');
     await screen.reload();
     await expect(screen.getByRole('heading', { name: 'This display link is not valid' })).toBeVisible();
-    // Only what is behind the # is another: the browser loads nothing by itself.
+    // Only the fragment changes, so the browser does not reload the page.
     await screen.goto(link);
     await expect(wallOf(screen).tiles).toHaveCount(2);
     await expect(screen).toHaveURL(/\/wall\/lab$/);
     await screen.goto('/wall/prod');
-    await expect(screen.getByText('There is no such cluster')).toBeVisible();
+    await expect(screen.getByText('Cluster not found')).toBeVisible();
     await expect(screen.getByText('prod', { exact: true })).toHaveCount(0);
   },
 );
@@ -153,14 +153,14 @@ test(
     await makeLink(page);
     const { made, link, rows, dialog, section, make } = displaysOf(page);
     await expect(made.getByRole('alert')).toContainText('Shown only once.');
-    await expect(made.getByRole('img', { name: 'QR code of the link for Hall, left' })).toBeVisible();
+    await expect(made.getByRole('img', { name: 'QR code for Hall, left' })).toBeVisible();
     await expectAccessible(page, 'a display link');
-    // The settings of the wall go into it.
+    // The link includes the wall settings.
     await page.getByRole('region', { name: 'Settings' }).getByLabel('Theme').selectOption('Light');
     await expect(link).toHaveText(/\/wall\?theme=light#display=/);
     await page.setViewportSize({ width: 390, height: 844 });
     await expectNoSidewaysScroll(page, 'a display link');
-    await made.getByRole('button', { name: 'Done, hide it' }).click();
+    await made.getByRole('button', { name: 'Hide link' }).click();
     await expect(made).toBeHidden();
     await expect(page.getByText('#display=')).toHaveCount(0);
     await expect(make).toBeDisabled();
@@ -168,7 +168,7 @@ test(
 
     await rows.getByRole('button', { name: 'Revoke Hall, left' }).click();
     await expectAccessible(page, 'asking before it is revoked');
-    await dialog.getByRole('button', { name: 'Keep it' }).click();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
     await expect(rows).toHaveCount(1);
     await revoke(page);
     await expect(rows).toHaveCount(0);

@@ -14,7 +14,7 @@ import {
 type StrangeCluster = Awaited<ReturnType<typeof startStrangeCluster>>;
 
 const test = base.extend<{ strange: StrangeCluster }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads from the pattern what a fixture depends on
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async strange({}, use) {
     const strange = await startStrangeCluster();
     await use(strange);
@@ -22,17 +22,17 @@ const test = base.extend<{ strange: StrangeCluster }>({
   },
 });
 
-const tokenField = (page: Page) => page.getByRole('textbox', { name: 'The token' });
+const tokenField = (page: Page) => page.getByRole('textbox', { name: 'Trust token' });
 const enrolButton = (page: Page) => page.getByRole('button', { name: 'Add cluster' });
 const outcomeOn = (page: Page) => page.getByRole('region', { name: 'Result' });
 
 async function enrol(page: Page, token: string, name = 'prod-eu'): Promise<void> {
   await tokenField(page).fill(token);
-  await page.getByRole('textbox', { name: 'Name of the cluster' }).fill(name);
+  await page.getByRole('textbox', { name: 'Cluster name' }).fill(name);
   await enrolButton(page).click();
 }
 
-/** Adds to the settings that Rollcall was started with; returns where they are. */
+/** Merges keys into the running proxy's configuration file and returns its path. */
 async function changeSettings(page: Page, more: object): Promise<string> {
   const path = await page
     .getByRole('main')
@@ -51,7 +51,7 @@ async function expectLiveBoard({ page, rows, verdict }: Board, key = 'prod-eu'):
 }
 
 test.describe('with no cluster configured', () => {
-  // What is refused is an answer with an error, which the browser's console tells of.
+  // The browser logs rejected requests as console errors.
   test.use({ plans: {}, failedRequestsExpected: true });
 
   test('tokens lead from the demo to the live boards of two clusters, without a restart', async ({
@@ -86,11 +86,11 @@ test.describe('with no cluster configured', () => {
     await expect(tokenField(page)).toBeFocused();
     await expectAccessible(page, 'a refusal');
 
-    // The name is no address, and the board has one all the same.
+    // The name is not URL-safe, so the cluster key is derived from it.
     await enrol(page, await strange.token([]), 'Büro Süd');
     await expectLiveBoard(board, 'buro-sud');
     await expect(board.header).toContainText('Büro Süd');
-    // Nobody does anything about the pages of the demo.
+    // Open demo pages switch to the new cluster automatically.
     await expectLiveBoard(other, 'buro-sud');
     await expect(wall.page).toHaveURL(/\/wall$/);
     await expect(wall.page.getByText('DEMO')).toHaveCount(0);
@@ -113,8 +113,8 @@ test.describe('with no cluster configured', () => {
       const secret = await strange.token(null);
       await enrol(page, secret);
       const outcome = outcomeOn(page);
-      await expect(outcome).toContainText('prod-eu is added: LXD 5.0.2, 3 members');
-      await expect(outcome).toContainText('guard its key');
+      await expect(outcome).toContainText('prod-eu added: LXD 5.0.2, 3 members');
+      await expect(outcome).toContainText('protect its key');
       await expect(outcome).toContainText('Rollcall is connected');
       await expect(page.getByText(secret)).toHaveCount(0);
       expect(page.url()).not.toContain(secret.slice(0, 20));
@@ -156,7 +156,7 @@ test.describe('with no cluster configured', () => {
       await expect(outcome).toContainText('Rollcall is connecting');
       await expect(outcome.getByRole('link')).toHaveCount(0);
       await page.clock.fastForward(21_000);
-      await expect(outcome).toContainText('The cluster does not appear');
+      await expect(outcome).toContainText('The cluster is not available yet');
       await expectAccessible(page, 'does not come back');
       await page.unroute('**/api/clusters');
       await expectLiveBoard(board);
@@ -173,7 +173,7 @@ test.describe('with no cluster configured', () => {
       await enrol(page, await strange.token([]));
       const outcome = outcomeOn(page);
       await expect(outcome).toContainText('Restart Rollcall');
-      await expect(outcome).toContainText("The settings can't be used: rollcall.yaml");
+      await expect(outcome).toContainText('The configuration is invalid: rollcall.yaml');
       await expect(outcome).toContainText('nowhere.crt');
       await expectNoSidewaysScroll(page, 'start again');
       await expectAccessible(page, 'start again');

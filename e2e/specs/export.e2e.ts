@@ -7,8 +7,8 @@ test('the range in view is exported in each form', async ({ board, page, sim }) 
   await expect(board.activity).toContainText('rack B2');
   await page.goto('/clusters/prod/timeline?range=all&zone=Europe/Berlin');
   const linkTo = (form: string) =>
-    page.getByRole('group', { name: 'Everything as' }).getByRole('link', { name: form, exact: true });
-  // The range moves on with the time, and the change has to be within.
+    page.getByRole('group', { name: 'Export all as' }).getByRole('link', { name: form, exact: true });
+  // Retry until the range, which advances with the clock, includes the change.
   await expect(async () => {
     const download = page.waitForEvent('download');
     await linkTo('Markdown').click();
@@ -19,7 +19,7 @@ test('the range in view is exported in each form', async ({ board, page, sim }) 
     expect(text).toContain('rack B2');
     expect(text).toContain('Europe/Berlin');
   }).toPass();
-  // The others are links of the same kind.
+  // The other formats use the same kind of link, so fetch them directly.
   for (const form of ['CSV', 'JSON']) {
     const answer = await page.request.get((await linkTo(form).getAttribute('href')) ?? '');
     const kind = form.toLowerCase();

@@ -1,4 +1,4 @@
-/** What the proxy has rendered: all there is without a script, and what the page begins from with one. */
+/** Server rendering: pages without JavaScript, and hydration. */
 import type { Page } from '@playwright/test';
 import { boardOf } from '../fixtures/board.ts';
 import { WELL, whenWell } from '../fixtures/well.ts';
@@ -7,12 +7,12 @@ import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } } });
 
 const AS_OF = /as of \d\d:\d\d:\d\d UTC/;
-/** How often a browser that can't run the page asks for it. */
+/** The refresh interval in browsers that cannot run the app. */
 const ASKED_EVERY_MS = 10_000;
 
 /**
- * What a browser showed in each frame: in how many the title was gone once it was there, and how far the members moved while the page
- * had the same to say, px.
+ * `gone` counts the frames in which the title was missing after it first appeared. `movedPx` is the largest
+ * shift of the member table while the content was unchanged.
  */
 type Takeover = { gone: number; movedPx: number };
 
@@ -26,7 +26,7 @@ async function watchTakeover(page: Page): Promise<() => Promise<Takeover>> {
       if (title !== null) seen = true;
       else if (seen) window.takeover.gone += 1;
       const top = document.querySelector('#root table')?.getBoundingClientRect().top;
-      // Letters of another font may take another line.
+      // A fallback font can wrap differently, so wait for the fonts to load.
       if (top !== undefined && document.readyState === 'complete' && document.fonts.status === 'loaded')
       {
         const said = title?.textContent + document.querySelectorAll('#root section').length;
@@ -56,7 +56,7 @@ test.describe('without JavaScript', () => {
 
     await board.row('node-2').getByRole('link').click();
     await expect(board.title).toHaveText('node-2');
-    await expect(board.verdict).toContainText('node-2 is online and answers');
+    await expect(board.verdict).toContainText('node-2 is online and responds');
 
     await page.goto('/wall/prod');
     await expect(board.title).toHaveText(WELL);
@@ -130,7 +130,7 @@ test(
 );
 
 test.describe('where one has to log in', () => {
-  // A page is refused what it asks for before anybody has logged in.
+  // API requests made before login are rejected.
   test.use({ settings: accessSettings, failedRequestsExpected: true });
 
   test('nobody finds another cluster than theirs in the HTML', async ({ page, rollcall }) => {
@@ -150,7 +150,7 @@ test.describe('where one has to log in', () => {
   });
 });
 
-// What the browser complains of is what this is about, so it has a page of its own.
+// This test expects browser errors, so it uses a page without the console check.
 test(
   'a browser that can not run the page has the board, and asks for it again',
   { tag: '@slow' },

@@ -1,4 +1,4 @@
-/** Many clusters: what one sees of all of them together. */
+/** The overview and timeline of all clusters. */
 import { awaitKeyboard, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 import { boardsTest } from '../fixtures/made-boards.ts';
 import { madeFleet } from '../fixtures/made-fleet.ts';
@@ -55,16 +55,16 @@ test.describe('two clusters', () => {
     await expect(lines.filter({ hasText: 'lab' }).filter({ hasText: 'a new one' })).toHaveCount(1);
     await expectAccessible(page, 'the timeline of all clusters');
 
-    await page.getByRole('combobox', { name: 'Changes' }).selectOption('Status became Degraded');
+    await page.getByRole('combobox', { name: 'Changes' }).selectOption('Status changed to Degraded');
     await expect(lines.filter({ hasText: 'lab' })).toHaveCount(0);
     await expect(lines.first()).toContainText(/prod.*ok → degraded/);
     await page.getByRole('combobox', { name: 'Cluster' }).selectOption('lab');
     await expect(page).toHaveURL(/\/timeline\?level=degraded&cluster=lab$/);
-    await expect(page.getByText('No changes were recorded in this time.')).toBeVisible();
+    await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
 
-    // Before anything had happened.
+    // A time before any changes were recorded.
     await page.goto(`/timeline?at=${new Date(Date.now() - 3_600_000).toISOString()}`);
-    await expect(page.getByRole('region', { name: 'Time shown' })).toBeVisible();
-    await expect(page.getByText('No changes were recorded in this time.')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
+    await expect(page.getByText('No changes were recorded in this time range.')).toBeVisible();
   });
 });

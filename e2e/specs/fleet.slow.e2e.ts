@@ -29,7 +29,7 @@ for (const count of [2, 5, 13]) {
     const boards = await serve(madeFleet(count, 1));
     await page.goto(`${boards.url}/?group=site`);
     const main = page.getByRole('main');
-    // A few have a card each.
+    // Up to 12 clusters each get a card.
     await expect(main.getByRole('article')).toHaveCount(count > 12 ? 1 : count);
     await expect(main.getByRole('listitem')).toHaveCount(count);
     for (const [width, colorScheme] of [

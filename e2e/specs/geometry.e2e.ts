@@ -12,14 +12,14 @@ import {
 test.use({ certificate: 'admin', beatMs: 2000 });
 
 const WIDE = { width: 1440, height: 900 };
-/** The last is that in which axe sees a page. */
+/** axe runs at the last size. */
 const SCREENS = [WIDE, { width: 1920, height: 1080 }, { width: 390, height: 844 }];
 
 type Place = {
   path: string;
-  /** Something that is there once the page has its contents. */
+  /** A selector that matches once the content has loaded. */
   contents: string;
-  /** What can be pressed: none of it may cover another. */
+  /** Controls that must not overlap. */
   controls(board: Board): Locator;
 };
 
@@ -36,7 +36,7 @@ const inMain = ({ page }: Board): Locator => {
 
 const CLUSTER = '/clusters/prod';
 
-/** Pages on which all members are. */
+/** Pages that list all members. */
 const OF_ALL: readonly Place[] = [
   { path: CLUSTER, contents: 'role=rowheader', controls: inTable },
   { path: `${CLUSTER}?view=domains`, contents: 'role=group[name="Failure domains"]', controls: inTable },
@@ -52,15 +52,14 @@ const OF_ALL: readonly Place[] = [
   { path: `${CLUSTER}/instances`, contents: 'role=rowheader', controls: inMain },
 ];
 
-/** The pages of one member. */
 const ofMember = (member: string): Place[] =>
   [
-    // One that broke before anybody asked has no charts, and no hardware, to show.
+    // A member that failed before its first poll has no charts or hardware data.
     ['', 'role=region[name="Status over time"]'],
     ['/hardware', 'text=/Network cards|Hardware(:| could) not/'],
     ['/instances', 'role=rowheader'],
     ['/storage', 'text=Space'],
-    ['/events', 'text=/(Watching|Recorded) since/'],
+    ['/events', 'text=/(Monitoring|Recorded) since/'],
     ['/raw', 'pre'],
   ].map(([tab = '', contents = '']) => ({
     path: `${CLUSTER}/members/${member}${tab}`,
@@ -68,7 +67,7 @@ const ofMember = (member: string): Place[] =>
     controls: inVerdict,
   }));
 
-/** Pages that are the same however a cluster is. */
+/** Pages that do not depend on the cluster's state. */
 const OF_NONE: readonly Place[] = [
   {
     path: '/help',
@@ -79,7 +78,6 @@ const OF_NONE: readonly Place[] = [
   { path: '/help/wall', contents: 'role=heading[level=1]', controls: inMain },
 ];
 
-/** Pages in every size. */
 async function expectToFit(
   board: Board,
   places: readonly Place[],
@@ -102,7 +100,7 @@ async function expectToFit(
   }
 }
 
-/** One of each trouble, as far as there are members. */
+/** Causes one problem of each kind, as far as the member count allows. */
 async function breakSome({ control }: Sim): Promise<void> {
   const [first, second, third, fourth, fifth] = (await control.members()).toReversed();
   if (first !== undefined) await control.freeze(first.name);
@@ -112,20 +110,20 @@ async function breakSome({ control }: Sim): Promise<void> {
   if (fifth !== undefined) await control.evacuate(fifth.name);
 }
 
-/** Opens the cluster while all is well, and breaks it then. */
+/** Opens the healthy cluster, then causes the problems. */
 async function openBroken(board: Board, sim: Sim, last: string): Promise<void> {
   await board.open(CLUSTER);
   await expect(board.page).toHaveTitle(/OK/);
   await breakSome(sim);
   await expect(board.page).toHaveTitle(last === 'node-1' ? /Unknown/ : /Degraded/);
-  await expect(board.row(last)).toContainText('no answer');
+  await expect(board.row(last)).toContainText('no response');
 }
 
 test.describe('5 members', () => {
   test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
   const ALL_PLACES = [...OF_ALL, ...ofMember('node-5'), ...OF_NONE];
 
-  // Axe, which takes longest, sees each page once in a state: dark where all is well, light where not.
+  // axe is the slowest step, so it runs once per page and state: dark when healthy and light when broken.
   test('every page fits every screen while all is well', { tag: '@slow' }, async ({ board, page }) => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await board.open();
@@ -149,7 +147,7 @@ for (const members of [1, 60]) {
       await expect(page).toHaveTitle(/OK/);
       await expectToFit(board, OF_ALL, 'well');
       await openBroken(board, sim, `node-${members}`);
-      // Of a cluster that is unknown as a whole, so is its member.
+      // When the whole cluster's status is unknown, its member's status is also unknown.
       const places = members === 1 ? [...OF_ALL, ...ofMember('node-1')] : OF_ALL;
       await expectToFit(board, places, 'broken');
     });

@@ -1,9 +1,9 @@
-/** Everything that a cluster can be called by, and everything that it can say, on every page. */
+/** Checks every page with hostile text in all names and messages from the cluster. */
 import type { Page } from '@playwright/test';
 import { awaitKeyboard, expect, expectNoMarkupOfOthers, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
-/** Never ended: what comes after it would be turned around, too. */
+/** An unterminated right-to-left override, which would also reverse the text that follows it. */
 const BACKWARDS = 'node\u202Eenilffo';
 const LONG = 'endless'.repeat(1500);
 const LINES = 'first line\r\n\n\n\tthird\u2028line\u0000\u001b[31mred\u200B';
@@ -16,7 +16,7 @@ test.use({
   certificate: 'admin',
 });
 
-/** Texts with a control of direction in them that could turn around what stands beside them: those that are not set apart. */
+/** Finds text with bidirectional control characters that is not isolated from adjacent text. */
 const notIsolated = (page: Page): Promise<string[]> =>
   page.evaluate(`(() => {
     const found = [];
@@ -31,7 +31,7 @@ const notIsolated = (page: Page): Promise<string[]> =>
         if (apart || !display.startsWith('inline') && display !== 'contents') break;
         element = element.parentElement;
       }
-      // In a block of its own it can turn around nothing else.
+      // Text in its own block cannot affect other text.
       if (!apart && element.textContent.trim() !== text.data.trim()) found.push(element.tagName + ': ' + element.textContent.slice(0, 120));
     }
     return found;
@@ -75,13 +75,13 @@ test('nothing that a cluster says breaks out of its place, on any page', async (
     '/settings',
   ];
   await board.open('/clusters/prod');
-  // Of the last ones: a later text may have come in the place of an earlier one within a beat.
+  // Check the last values only, because earlier ones may be overwritten within one poll.
   await expect(board.activity).toContainText('HYPERLINK');
   await expect(board.activity).toContainText('**bold**');
   for (const path of pages) {
     await page.goto(path);
     await expect(board.title).toBeVisible();
-    // What is looked for is there to be found.
+    // Verify that the hostile text is on the page.
     if (path === '/clusters/prod' || path === part(''))
       await expect(page.getByRole('main')).toContainText(BACKWARDS);
     await expect(page).toHaveTitle(/Rollcall|prod/);
@@ -94,7 +94,7 @@ test('nothing that a cluster says breaks out of its place, on any page', async (
       await expectNoSidewaysScroll(page, path);
       expect([path, await notIsolated(page)]).toEqual([path, []]);
     }
-    // A tab has one line for it, and the browser's own words beside it.
+    // The browser shows the title on one line next to its own text, so it must have no control characters.
     expect([path, await page.title()]).toEqual([
       path,
       expect.not.stringMatching(/[\p{Cc}\u2028\u202a-\u202e\u2066-\u2069]/u),

@@ -1,4 +1,7 @@
-/** What hostile-pages leaves out: hostile texts are shown whole, keep to their boxes, and can be read and operated. */
+/**
+ * Complements hostile-pages: hostile text is shown in full, stays inside its container and remains
+ * accessible.
+ */
 import {
   awaitKeyboard,
   type Board,
@@ -19,7 +22,7 @@ const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 const BACKWARDS = 'node\u202Eenilffo\u202C-rtl';
 const LONG_NAME = `n-${'x'.repeat(250)}`;
 const EMOJI = '👩‍👩‍👧‍👦 ٣ 文字 🏴󠁧󠁢󠁳󠁣󠁴󠁿';
-/** Every object has a property of this name. */
+/** Every object inherits a property with this name. */
 const INHERITED = 'constructor';
 const NAMES = [MARKUP, BACKWARDS, LONG_NAME, EMOJI, INHERITED];
 const LONG = 'endless'.repeat(1500);
@@ -29,7 +32,7 @@ const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 
 const test = base.extend({
-  // Warnings, groups and instances are read seldom: they are there before the proxy is.
+  // Warnings, groups and instances are polled infrequently, so create them before the proxy starts.
   async clusters({ clusters }, use) {
     for (const { control } of clusters.values()) {
       for (const [member, text] of [
@@ -58,7 +61,7 @@ const test = base.extend({
 
 test.use({ certificate: 'admin', plans: { prod: { speed: 10, memberNames: NAMES } } });
 
-/** What came from the cluster is text and nothing else, and stays where it belongs. */
+/** Asserts that text from the cluster is not parsed as markup and does not overflow the page. */
 async function expectOnlyText({ page }: Board, state: string): Promise<void> {
   await expectNoMarkupOfOthers(page);
   for (const size of [WIDE, PHONE]) {
@@ -109,7 +112,7 @@ async function lookAtFacts(board: Board): Promise<void> {
   ] as const) {
     await page.goto(`/clusters/prod/members/${encodeURIComponent(member)}`);
     await expect(board.title).toHaveText(member);
-    const facts = page.getByRole('region', { name: 'Facts' });
+    const facts = page.getByRole('region', { name: 'Details' });
     await expect(facts).toContainText(text);
     await expectInside(facts.getByRole('definition'), facts);
     await expectOnlyText(board, `the page of ${member}`);
@@ -153,7 +156,7 @@ async function lookAtTimeline(board: Board): Promise<void> {
   await expectAccessible(page, 'the timeline with hostile names');
 }
 
-/** Of the overview and the wall, while the member with the longest name is gone. */
+/** Checks the overview and the wall while the member with the longest name is down. */
 async function lookAtVerdicts(board: Board): Promise<void> {
   const { page } = board;
   await page.setViewportSize(WIDE);

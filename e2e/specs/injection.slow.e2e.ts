@@ -1,8 +1,8 @@
-/** Somebody got markup or code into the page in spite of all: the browser, told so by the proxy, does nothing with it. */
+/** Checks that the security headers neutralize markup and code that was injected into a page. */
 import type { Browser, Page } from '@playwright/test';
 import { expect, startOtherSite, test } from '../fixtures.ts';
 
-/** Markup, as a proxy that escaped nothing would send it. Whatever runs of it says so in the title. */
+/** Unescaped markup. Any script that runs changes the document title. */
 const MARKUP = `
   <base href="http://evil.example/">
   <script>document.title = 'ran: inline';</script>
@@ -22,7 +22,7 @@ const MARKUP = `
   <form action="http://evil.example/" id="form"><input name="a"></form>
   <a href="javascript:document.title = 'ran: link'" id="link">link</a>`;
 
-/** Code that got among our own, and tries each way from a text to more code. What it says is what each attempt came to. */
+/** A same-origin script that tries each DOM injection sink and records the results. */
 const SINKS = `
   const attempts = {
     eval: () => eval('1'),
@@ -48,7 +48,7 @@ const SINKS = `
   }
   window.came = came;`;
 
-/** A page without the fixtures' ear for complaints: here the browser has to complain. */
+/** Opens a page without the console error check, because these tests expect violations. */
 async function visit(browser: Browser, baseURL: string | undefined): Promise<Page> {
   const context = await browser.newContext(baseURL === undefined ? {} : { baseURL });
   return context.newPage();
@@ -56,7 +56,10 @@ async function visit(browser: Browser, baseURL: string | undefined): Promise<Pag
 
 test('markup in the page itself does nothing', async ({ browser, baseURL }) => {
   const page = await visit(browser, baseURL);
-  /** What gets as far as the network: a request that the policy stops is said to begin, too. */
+  /**
+   * Record requests in a route handler, because the request event also fires for requests that the CSP
+   * blocks.
+   */
   const reached: string[] = [];
   await page.route('http://evil.example/**', (route) => {
     reached.push(route.request().url());
@@ -65,12 +68,12 @@ test('markup in the page itself does nothing', async ({ browser, baseURL }) => {
   await page.route('**/clusters/prod', async (route) => {
     const response = await route.fetch();
     const body = (await response.text()).replace('<div id="root">', `${MARKUP}<div id="root">`);
-    // The headers stay as the proxy sent them, but for the length.
+    // Keep the proxy's headers, except for the length and encoding.
     const { 'content-length': _length, 'content-encoding': _encoding, ...headers } = response.headers();
     await route.fulfill({ status: 200, headers, body });
   });
   await page.goto('/clusters/prod');
-  // The page itself works beside it.
+  // The app still works.
   await expect(page.getByRole('row', { name: /node-1/ })).toBeVisible();
   await page.locator('#link').click();
   await expect(page.locator('#styled')).toHaveCSS('position', 'static');
@@ -128,7 +131,7 @@ test('another site can neither frame it, nor read from it, nor hold on to its wi
     '/api/clusters/prod/export',
   ]) {
     expect([path, await tried(`await fetch('${rollcall.url}${path}')`)]).toEqual([path, 'refused']);
-    // What a page may not read it may still ask for; not even that comes in.
+    // Opaque no-cors requests must be blocked too.
     expect([path, await tried(`await fetch('${rollcall.url}${path}', { mode: 'no-cors' })`)]).toEqual([
       path,
       'refused',
@@ -149,7 +152,7 @@ test('another site can neither frame it, nor read from it, nor hold on to its wi
     page.evaluate(`window.popup = window.open('${rollcall.url}/clusters/prod')`),
   ]);
   await expect(popup).toHaveTitle(/prod/);
-  // Severed from whoever opened it: to that one the window looks closed.
+  // Cross-Origin-Opener-Policy makes the popup appear closed to its opener.
   expect(await page.evaluate('window.popup.closed')).toBe(true);
   expect(await popup.evaluate('window.opener')).toBeNull();
   await page.context().close();

@@ -78,7 +78,7 @@ test('ten thousand instances', async ({ board, page, rollcall, sim }) => {
       `/clusters/prod/instances?q=${one.name}&status=Running&at=${new Date(wellMs).toISOString()}`,
     );
     await expect(found).toContainText(/node-5.*Running/);
-    await expect(board.header).toContainText(/past · .+ ago/);
+    await expect(board.header).toContainText(/history · .+ ago/);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(rows.first()).toBeVisible();
     await expectNoSidewaysScroll(page, 'the instances of then');

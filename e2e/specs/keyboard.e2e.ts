@@ -1,7 +1,10 @@
 import type { Page } from '@playwright/test';
 import { expect, hasOutline, holdableClock, test } from '../fixtures.ts';
 
-/** Goes through the page by Tab until the focus leaves it; what each stop is called, with the focus seen on all of them. */
+/**
+ * Presses Tab until focus leaves the page and returns the name of each stop. Asserts that focus is visible at
+ * each one.
+ */
 async function tabThrough(page: Page): Promise<string[]> {
   const stops: string[] = [];
   const focused = page.locator(':focus');
@@ -16,7 +19,7 @@ async function tabThrough(page: Page): Promise<string[]> {
   }
 }
 
-/** Names in quotes as they are, anything else by a part of it. */
+/** A string must match the whole accessible name. A regular expression can match part of it. */
 function expectStops(stops: readonly string[], expected: readonly (string | RegExp)[]): void {
   const due = expected.map((name) => expect.stringMatching(typeof name === 'string' ? `"${name}"` : name));
   expect(stops).toEqual(due);
@@ -35,7 +38,7 @@ test.describe('with a certificate that is told of operations', () => {
     await sim.control.setDescription('node-1', 'spare parts');
     await sim.control.stop('node-3');
     await expect(board.activity).toContainText('Offline');
-    // One that goes on is shown for as long as the walk takes.
+    // Hold the clock so that the operation stays visible during the test.
     clock.hold();
     const evacuated = sim.control.evacuate('node-2');
     await expect(page.getByRole('region', { name: 'Operations' })).toContainText('1 running');
@@ -43,7 +46,7 @@ test.describe('with a certificate that is told of operations', () => {
     await board.started();
     await expect(board.names).toHaveCount(3);
     const header = [
-      'Skip to the content',
+      'Skip to content',
       'Rollcall',
       /Cluster: prod/,
       'Go to time',
@@ -75,7 +78,7 @@ test.describe('with a certificate that is told of operations', () => {
     const below = [...voters, ...totals, ...tools, ...heads, ...rows, ...lists];
     const stops = await tabThrough(page);
     expectStops(stops.slice(0, header.length), header);
-    // How many members the verdict names is up to how they are, and how many lines of the activity lead on to what LXD told of.
+    // The number of links in the verdict and the activity list varies with member state and events.
     const first = stops.findIndex((stop) => stop.includes('node-1 leader'));
     const named = stops.slice(header.length, first);
     expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
@@ -100,7 +103,7 @@ test('the page of a member can be walked through', { tag: '@slow' }, async ({ bo
     /Copy URL/,
   ];
   const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
-  const past = [/Show as table: the status over time/, /Status over time/];
+  const past = [/Show as table: status over time/, /Status over time/];
   const charts = ['Load', 'Memory', 'Storage used', 'Latency'].flatMap((title) => [
     new RegExp(`Show as table: ${title}`),
     new RegExp(`${title} over time`),
@@ -109,7 +112,7 @@ test('the page of a member can be walked through', { tag: '@slow' }, async ({ bo
   const first = stops.findIndex((stop) => stop.includes('all members'));
   expectStops(stops.slice(first, first + own.length), own);
 
-  // The lists that are folded open by keys, too.
+  // Collapsed lists can also be expanded with the keyboard.
   await page.getByText(/\d+ API extensions/).focus();
   await page.keyboard.press('Enter');
   const filter = page.getByRole('searchbox', { name: 'Filter API extensions' });

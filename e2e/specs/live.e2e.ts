@@ -1,6 +1,6 @@
 import { expect, awaitKeyboard, holdableClock, recordRequests, test } from '../fixtures.ts';
 
-/** Of the cluster: LXD says nothing new of a member for as long as it is held. */
+/** While this clock is held, the simulated cluster does not update member statuses. */
 const clock = holdableClock();
 test.use({ plans: { prod: { members: 6, speed: 10, clock } } });
 
@@ -14,9 +14,9 @@ test('a member that hangs, and comes back, is seen without asking for anything',
 
   clock.hold();
   await sim.control.freeze('node-6');
-  // Before LXD says so, we do.
-  await expect(board.title).toHaveText(/^node-6 unreachable for \d+\ss; LXD says Online\.\s*$/);
-  await expect(board.row('node-6')).toContainText('LXD says Online; unreachable for');
+  // The probe detects the failure before LXD does.
+  await expect(board.title).toHaveText(/^node-6 unreachable for \d+\ss; LXD reports Online\.\s*$/);
+  await expect(board.row('node-6')).toContainText('LXD reports Online; unreachable for');
   clock.go();
   await expect(board.lxdSays('node-6')).toContainText('Offline');
   await expect(board.names.first()).toHaveText('node-6');
@@ -24,7 +24,7 @@ test('a member that hangs, and comes back, is seen without asking for anything',
   await expect(board.row('node-6')).toContainText('Last heartbeat');
   await expect(board.title).toHaveText(/^node-6 has been offline for \d+\ss\.\s*$/);
 
-  // And that it is back.
+  // The probe also detects the recovery first.
   clock.hold();
   await sim.control.thaw('node-6');
   await expect(board.weSee('node-6')).toContainText('ms');
@@ -42,6 +42,6 @@ test('a member that hangs, and comes back, is seen without asking for anything',
     /Online → Offline.*Last heartbeat/,
     /node-6 unreachable/,
   ]);
-  // But for what the record alone has: the instances that went down with it.
+  // The only request is for the instances that went down with the member, which come from history.
   expect(requests).toEqual([expect.stringMatching(/\/node-6\/instances\?at=/)]);
 });
