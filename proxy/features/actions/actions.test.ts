@@ -1,4 +1,4 @@
-// All of Rollcall on a simulated cluster; on real ones in e2e/contract.
+// Tests the full app against a simulated cluster. See e2e/contract for real clusters.
 import { randomUUID } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Config } from '../../config/config.ts';
@@ -33,7 +33,7 @@ import {
 
 const MOVE_ALL: Action = { ...EVACUATE, mode: 'migrate' };
 
-/** As a reverse proxy tells who it is. */
+/** Trusted header authentication, as behind a reverse proxy. */
 const NAMED: Config['access'] = {
   sessions: { idleMs: 3_600_000, longestMs: 3_600_000 },
   accounts: [],
@@ -128,7 +128,7 @@ it('tells a failure in the words of the server, and leaves it at that', async ()
 });
 
 describe('what happens meanwhile', () => {
-  /** So long an evacuation takes at this speed. It is held where something is to happen in the middle of it. */
+  /** The duration of an evacuation at this speed. Tests pause the clock to act in the middle of one. */
   const EVACUATION_MS = 300;
   let clock: HoldableClock;
   let held: SimOptions;
@@ -183,7 +183,7 @@ describe('what happens meanwhile', () => {
     expect(elsewhere).toBeLessThan(8);
     expect(run).toMatchObject({
       state: 'failed',
-      message: 'node-2 went down before it was done.',
+      message: 'node-2 went down before the operation completed.',
       instances: { moved: elsewhere, stopped: 0 },
       progress: { done: elsewhere, total: 8 },
     });
@@ -210,7 +210,7 @@ describe('what happens meanwhile', () => {
 
   it('it is counted soon, by asking for a few of those instances at a time', async () => {
     await startCluster(held);
-    // Sees all instances, and lists them seldom.
+    // This certificate can read all instances, but they are polled infrequently.
     await serve(undefined, null, sim.restrictedWithProjects);
     const many = Array.from({ length: 30 }, (_, index) => `many-${index}`);
     for (const name of many) await sim.control.createInstance({ name, member: 'node-2' });
@@ -258,7 +258,7 @@ describe('what happens meanwhile', () => {
       const { id } = (await begin(action)).json();
       await service.close();
       await waitFor(async () => expect(await isOver()).toBe(true));
-      // Of what has gone on there nothing is listed any more.
+      // A restarted member no longer lists its earlier operations.
       await sim.control.kill('node-2');
       await sim.control.start('node-2');
       await serve();
@@ -281,7 +281,7 @@ describe('what happens meanwhile', () => {
     await waitFor(async () => expect(await carryOut(moveBack)).toMatchObject({ state: 'done' }));
     expect(await unseen({ ...change, change: 'restart' }, async () => true)).toMatchObject({
       state: 'unknown',
-      message: 'The cluster no longer lists the operation, and nobody saw how it ended.',
+      message: 'The cluster no longer lists the operation, and its result was not observed.',
     });
   });
 
@@ -330,13 +330,13 @@ describe('what happens meanwhile', () => {
       state: 'failed',
       message: "LXD: 400 This operation can't be cancelled",
     });
-    // As by LXD's own client, on a member.
+    // Cancel directly on the cluster, as the LXD CLI would.
     await sim.control.cancelOperation(operation);
     await waitFor(async () => {
       const { actions = [] } = await snapshot();
       expect(actions.find((each: ActionRun) => each.id === id)).toMatchObject({
         state: 'failed',
-        message: 'It was cancelled.',
+        message: 'The operation was canceled.',
         progress: { done: 0, total: 2 },
       });
     });
@@ -346,11 +346,11 @@ describe('what happens meanwhile', () => {
 
 it('acts for nobody unless the settings say as whom, and without log-in only if they say that, too', async () => {
   await start({}, null);
-  expect((await listActions()).refusal).toMatch(/^Actions are off for this cluster/);
+  expect((await listActions()).refusal).toMatch(/^Actions are disabled for this cluster/);
   expect((await begin(EVACUATE)).statusCode).toBe(403);
   await service.close();
   await serve({});
-  expect((await listActions()).refusal).toMatch(/^Actions need a log-in/);
+  expect((await listActions()).refusal).toMatch(/^Actions require a login/);
   expect((await post('/preview', { action: EVACUATE })).statusCode).toBe(403);
   await service.close();
   await serve();
@@ -379,7 +379,7 @@ it('is for operators, whose names everybody sees', async () => {
   });
   const seen = await service.app.inject({ url: BASE, headers: { 'x-user': 'ben' } });
   expect(ActionsAnswer.parse(seen.json())).toMatchObject({
-    refusal: 'Actions are for operators, and your role is viewer.',
+    refusal: 'Actions require the operator role, and your role is viewer.',
     runs: [{ by: 'ana' }],
   });
 });
@@ -419,7 +419,7 @@ it.each([
     'Incus: 403 Certificate is restricted',
     'Incus: 403 Certificate is restricted',
   ],
-  ['lxd-6', 'viewer', expect.stringContaining('grants can_edit on the server'), 'LXD: 404 Not Found'],
+  ['lxd-6', 'viewer', expect.stringContaining('a group with can_edit on the server'), 'LXD: 404 Not Found'],
 ] as const)(
   'says before and after what %s does not allow a certificate',
   async (guise, who, before, after) => {

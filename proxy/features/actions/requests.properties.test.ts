@@ -27,13 +27,16 @@ const EVERYTHING = {
   ]),
 } as const;
 
-/** Wherever this is found, something was sent that no action has. */
+/** A marker for fields that no action has. It must never appear in a request. */
 const SMUGGLED = 'smuggled';
 
-/** One segment of a path or one value of a query: no separator in it, plain or encoded, and never a step up. */
+/** One path segment or query value: no separators, plain or encoded, and no dot segments. */
 const NAME = String.raw`(?!\.{1,2}(?![^/?&]))(?:[A-Za-z0-9._~!'()*-]|%(?!2F|5C|25|00|0A|0D)[0-9A-F]{2})+`;
 const UUID = '[0-9a-fA-F-]{36}';
-/** By kind, said here once more: method, path, and the fields that the body may have. */
+/**
+ * The expected method, path and allowed body fields for each action kind, written independently of the
+ * implementation.
+ */
 type Shape = [method: WriteRequest['method'], path: string, fields: string[]];
 const EXPECTED: Record<Exclude<ActionKind, 'move-back'>, Shape> = {
   evacuate: ['POST', `cluster/members/${NAME}/state`, ['action', 'mode']],
@@ -103,12 +106,12 @@ const TRUTHS = [true, true, false, false, 'true', 1, null];
 const MODES = ['auto', 'stop', 'migrate', 'live-migrate', 'heal', SMUGGLED];
 const CHANGES = ['start', 'stop', 'restart', 'freeze', 'unfreeze', 'delete'];
 
-/** What any action has, right or wrong, and what none has; the same with each run. */
+/** Generates valid, invalid and unknown action fields from a fixed seed. */
 const random = seededRandom(20_261_125);
 const any = <T>(of: readonly T[]) => pick(random, of);
 const name = (): string => any(NAMES) ?? '';
 const some = <T>(make: () => T): T[] => Array.from({ length: Math.floor(random() * 3) }, make);
-/** A field that is there now and then. */
+/** Includes the field half of the time. */
 const maybe = (field: string, value: () => unknown): object => (random() < 0.5 ? {} : { [field]: value() });
 
 const hostileAction = (): object => ({
@@ -130,7 +133,7 @@ const ROWS = Object.entries(ALLOWED).map(([title, row]) => {
   const path = row.path.replace('?', String.raw`\?`).replaceAll('*', NAME);
   return { ...row, title, path: new RegExp(`^/1\\.0/${path}$`) };
 });
-/** The rows of the table that a request is in. */
+/** The titles of the table rows that match a request. */
 const rowsOf = ({ method, path, json }: WriteRequest): string[] =>
   ROWS.flatMap((row) =>
     row.method === method && row.path.test(path) && row.body.safeParse(json).success ? [row.title] : [],
@@ -140,7 +143,7 @@ it('sends a cluster nothing but what the table has, whatever is asked for', () =
   const sent = new Set<string>();
   const used = new Set<string>();
   for (let asked = 0; asked < 100_000; asked += 1) {
-    // As it comes from a client.
+    // Round-trip through JSON, like a real request.
     const json = JSON.stringify({ id: ID, action: hostileAction() });
     const request = ActionRequest.safeParse(JSON.parse(json));
     if (!request.success || notOffered(request.data.action, EVERYTHING) !== null) continue;
@@ -158,7 +161,7 @@ it('sends a cluster nothing but what the table has, whatever is asked for', () =
             path.test(order.path) &&
             Object.keys(order.json ?? {}).every((field) => fields.includes(field)),
         ) === true &&
-        // No client or server reads it as another path.
+        // URL normalization must not change the path.
         pathname + search + hash === order.path &&
         !body.includes(SMUGGLED);
       if (!isRight) throw new Error(`${json} became ${order.method} ${order.path} ${body}`);

@@ -1,4 +1,4 @@
-/** Alerts from a cluster to real receivers on the loopback address, through everything that may come in between. */
+/** End-to-end alert delivery to real receivers on the loopback address, including failures and restarts. */
 import { once } from 'node:events';
 import { type ServerResponse, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -81,7 +81,7 @@ async function start(channels: Channel[], differs: Partial<AlertsDeps> = {}): Pr
   return alerts;
 }
 
-/** A receiver that answers as it is told, and then well. */
+/** Starts a webhook receiver that uses the given handlers for its first requests, then accepts all others. */
 async function receive(...answers: ((response: ServerResponse) => unknown)[]) {
   const messages: AlertMessage[] = [];
   const server = createServer((request, response) => {
@@ -115,7 +115,7 @@ it('tells a mailbox and a webhook what began and what is over', async () => {
       let mail = '';
       stream.on('data', (part: Buffer) => (mail += part.toString()));
       stream.on('end', () => {
-        // Lines are folded on the way.
+        // Undo quoted-printable line folding.
         mails.push(mail.replaceAll('=\r\n', ''));
         done();
       });
@@ -141,7 +141,7 @@ it('tells a mailbox and a webhook what began and what is over', async () => {
   );
   isDown = false;
   await expect.poll(() => told(hook.messages)).toEqual(['began', 'ended']);
-  await expect.poll(() => mails[1]).toMatch(/^Subject: prod: over after/m);
+  await expect.poll(() => mails[1]).toMatch(/^Subject: prod: resolved after/m);
   expect(alerts.state().alerts).toMatchObject([{ members: ['node-2'], endedAtMs: expect.any(Number) }]);
 });
 
@@ -170,14 +170,14 @@ it('says by the others what has not arrived for an hour', async () => {
     channel('third', away.url),
   ]);
   isDown = true;
-  await expect.poll(() => alerts.state().channels[0]?.problem).toBe("it can't be reached: ECONNREFUSED");
+  await expect.poll(() => alerts.state().channels[0]?.problem).toBe('connection failed: ECONNREFUSED');
   await expect
     .poll(() => alerts.state().channels)
     .toMatchObject([{ waiting: 1 }, { waiting: 0, problem: null }, {}]);
   skippedMs = HOUR;
   await expect
     .poll(() => hook.messages.find(({ kind }) => kind === 'undelivered')?.title)
-    .toBe('Alerts do not reach away');
+    .toBe('Alerts cannot be delivered to away');
 });
 
 it.each([0, 1, 2, 3, 4])('loses nothing when it is killed after step %i', async (steps) => {
@@ -187,7 +187,7 @@ it.each([0, 1, 2, 3, 4])('loses nothing when it is killed after step %i', async 
     return { ok: true, value: undefined };
   };
   let taken = 0;
-  /** From some step on nothing is done any more, as in a process that is gone. */
+  /** Simulates a killed process: after the given number of steps, no operation completes. */
   const unlessKilled = <T>(work: () => Promise<T>): Promise<T> =>
     taken++ < steps ? work() : new Promise(() => {});
   const channels = [channel('hook', 'http://127.0.0.1:1/')];
@@ -202,7 +202,7 @@ it.each([0, 1, 2, 3, 4])('loses nothing when it is killed after step %i', async 
   await expect.poll(() => received.length).toBeGreaterThan(0);
   isDown = false;
   await expect.poll(() => told(received).at(-1)).toBe('ended');
-  // A repeat has the same id.
+  // A redelivered message has the same ID.
   expect(new Set(received.map(({ id }) => id)).size).toBe(2);
 });
 
@@ -239,7 +239,7 @@ it('asks the address that waits for it each minute, while everybody can be told'
   await expect.poll(() => asked).toBe(1);
   skippedMs += 60_000;
   await expect.poll(() => asked).toBe(2);
-  // Also when the clock of the machine was a day ahead until now.
+  // Pings continue after the clock is set back by a day.
   skippedMs -= 24 * HOUR;
   await expect.poll(() => asked).toBe(3);
   isDown = true;
@@ -286,7 +286,7 @@ describe('of two Rollcalls on one database', () => {
     await expect.poll(() => told(hook.messages)).toEqual(['began']);
     await hear();
     expect(both.map((alerts) => alerts.state().alerts.length)).toEqual([1, 1]);
-    // What was sent and is not noted yet would be sent once more.
+    // Wait until delivery is recorded, or the message would be sent again.
     const waiting = async () => valueOf(await store.records()).filter(({ kind }) => kind === 'message');
     await expect.poll(waiting).toEqual([]);
     turn(1);

@@ -50,6 +50,7 @@ export type AlertsDeps = {
   looks?: boolean;
   /** The interval between checks of the clusters. */
   everyMs?: number;
+  /** The delay before the first retry of a failed delivery. */
   pauseMs?: number;
 };
 

@@ -11,7 +11,7 @@ import { valueOf } from '../../history/testing/store-suite.ts';
 import { Alert, AlertMessage } from '../../wire/alerts.ts';
 
 const KILLS = 50;
-/** Ends what hangs: on a busy machine each start takes seconds. */
+/** A generous timeout, because each start takes seconds on a busy machine. */
 const HANGS_MS = KILLS * 30_000;
 const PROCESS = fileURLToPath(new URL('../../testing/alerting-process.ts', import.meta.url));
 
@@ -46,7 +46,7 @@ test(
       const before = countBegun();
       const child = start('flapping');
       await expect.poll(countBegun).toBeGreaterThan(before);
-      // Anywhere within what comes next.
+      // Kill the process at a random point.
       await sleep(Math.random() * 100);
       await kill(child);
     }

@@ -19,7 +19,7 @@ const with2 = (member: Member): Member[] =>
   threeWell().map((each) => (each.server_name === 'node-2' ? member : each));
 const dead2 = offline('node-2', undefined, { ...VOTER, probe: silent() });
 
-/** What is told from second to second; the same scene until the next is given. */
+/** Advances the tracker one second at a time with a given cluster state, and collects the alerts. */
 function watching(open: KeptAlert[] = []) {
   const outages = createOutages('prod', 15_000, open, 0);
   let atS = 0;
@@ -41,7 +41,7 @@ it('tells of a member that stays away, and when it is back', () => {
   expect(more).toEqual([]);
   expect(began).toMatchObject({ level: 'degraded', members: ['node-2'], beganAtMs: 5000, endedAtMs: null });
   expect(began?.text).toBe('node-2 has been offline for 4 min.');
-  // A short return is none.
+  // A brief recovery does not resolve the alert.
   expect(pass(10, threeWell())).toEqual([]);
   expect(pass(10, with2(dead2))).toEqual([]);
   expect(pass(20, threeWell())).toMatchObject([{ id: began?.id, beganAtMs: 5000, endedAtMs: 139_000 }]);

@@ -44,7 +44,7 @@ describe('text', () => {
     fc.assert(
       fc.property(hostile, (text) => {
         const markdown = markdownText(text);
-        // What is left after every escape and piece of code of ours.
+        // Strip the escapes and code spans that `markdownText` added.
         const bare = markdown.replaceAll(/`[!-;=?-_a-{}~]+`|\\[*_[\]~!+.)=-]|&#\d+;/g, '');
         expect(bare).not.toMatch(/[|\\`*_[\]<>&@#$~!]|:\/\/|[\p{Cc}\u2028-\u202e]/u);
         expect(markdown).toBe(markdown.trim());

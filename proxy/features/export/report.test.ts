@@ -71,7 +71,7 @@ function incident(differs: Partial<Incident> = {}): Incident {
   };
 }
 
-/** With the worst of it, as the record of these trails, changes and operations tells it. */
+/** Renders the report, deriving the outage from the incident's status history, changes and operations. */
 async function reportOf(differs: Partial<Incident> = {}): Promise<string> {
   const whole = incident(differs);
   const { fromMs, toMs, happenings } = whole;
@@ -109,7 +109,7 @@ it('is a document that says what happened, when, and how that is known', async (
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 did not answer for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 3 instances were running there. Just before: 03:05:00 node-1: Migrating instance: Failure.
+**node-3 did not respond for 7 min**, from 2026-11-20 03:12:00 to 03:19:00 UTC. 3 instances were running there. Just before: 03:05:00 node-1: Migrating instance: Failure.
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
@@ -129,12 +129,12 @@ it('is a document that says what happened, when, and how that is known', async (
 
 ## Changes
 
-| UTC | Europe/Berlin | Member | What | Why |
+| UTC | Europe/Berlin | Member | Change | Details |
 | --- | --- | --- | --- | --- |
 | 2026-11-20 03:05:00.000 | 2026-11-20 04:05:00 +01:00 | node-1 | Migrating instance: Failure |  |
 | 2026-11-20 03:12:00.000 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 03:07:46 UTC |
 | 2026-11-20 03:25:00.000 | 2026-11-20 04:25:00 +01:00 | cluster | no data for 3 min | Rollcall was stopped |
-| 2026-11-20 03:28:00.000 | 2026-11-20 04:28:00 +01:00 | node-2 | is no longer database voter | noticed then; it happened after 2026-11-20 03:25:00.000 UTC |
+| 2026-11-20 03:28:00.000 | 2026-11-20 04:28:00 +01:00 | node-2 | is no longer database voter | detected at this time; occurred after 2026-11-20 03:25:00.000 UTC |
 
 ## Notes
 
@@ -142,9 +142,9 @@ it('is a document that says what happened, when, and how that is known', async (
 
 > Somebody pulled the wrong cable.
 
-## State at both ends
+## Status at start and end
 
-| UTC | Europe/Berlin | Cluster status | In words |
+| UTC | Europe/Berlin | Cluster status | Description |
 | --- | --- | --- | --- |
 | 2026-11-20 03:00:00.000 | 2026-11-20 04:00:00 +01:00 | ok | VERDICT-START |
 | 2026-11-20 03:30:00.000 | 2026-11-20 04:30:00 +01:00 | degraded | VERDICT-END |
@@ -153,16 +153,16 @@ it('is a document that says what happened, when, and how that is known', async (
 
 The cluster was available for 100% of the recorded time: degraded for 0 s, critical for 0 s, unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
 
-| Member | Reachable | Unreachable for | No data for | Online (by the cluster) |
+| Member | Reachable | Unreachable for | No data for | Reported online |
 | --- | --- | --- | --- | --- |
 | node-3 | 74.07% | 7 min | 3 min (10.00%) | 74.07% |
 
-## How it was observed
+## Data collection
 
-- Rollcall read the cluster's member list every 2 s, and probed each member every 2 s. Times are by the clock of Rollcall's machine.
+- Rollcall read the cluster's member list every 2 s, and probed each member every 2 s. Times are from the clock of the Rollcall host.
 - The history begins at 2026-11-20 02:59:00.000 UTC (2026-11-20 03:59:00 +01:00).
 - [Timeline](<https://board.example/clusters/prod/timeline?from=1&to=2>)
-- Made at 2026-11-20 03:30:00.000 UTC (2026-11-20 04:30:00 +01:00).
+- Generated at 2026-11-20 03:30:00.000 UTC (2026-11-20 04:30:00 +01:00).
 `
       .replace('VERDICT-START', said(well))
       .replace('VERDICT-END', said(troubled)),
@@ -216,13 +216,13 @@ describe('what operators did', () => {
     const failed = acted('evacuate', 5, 5, {
       by: null,
       state: 'failed',
-      message: 'node-3 went down before it was done.',
+      message: 'node-3 went down before the operation completed.',
       instances: { moved: 0, stopped: 3, started: 0 },
       stopped: ['db-1', 'mail'],
     });
     expect(paragraphOf([failed], { fromMs: FROM_MS - 1440 * MINUTE })).toBe(
       'At 2026-11-20 03:05:00 UTC an operator tried to evacuate node-3, which failed after 3 instances stopped ' +
-        '(db-1, mail and 1 more). Reason: node-3 went down before it was done.',
+        '(db-1, mail and 1 more). Reason: node-3 went down before the operation completed.',
     );
   });
 });
@@ -231,7 +231,7 @@ describe('a report', () => {
   it('has one column of times in UTC', () => {
     const report = incidentReport(incident({ zone: 'UTC' }));
     expect(report).toContain('- Time zone: UTC\n');
-    expect(report).toContain('| UTC | Member | What | Why |');
+    expect(report).toContain('| UTC | Member | Change | Details |');
   });
 
   it('says what it does not know, what is left out, and that a demo is one', () => {
@@ -245,11 +245,11 @@ describe('a report', () => {
         cluster: { ...well.cluster, demo: true, product: 'incus', serverVersion: null },
       }),
     );
-    expect(report).toContain('| none | no data: recording had not begun |');
-    expect(report).toContain('- no data for 30 min: recording had not begun');
+    expect(report).toContain('| none | no data: recording had not started |');
+    expect(report).toContain('- no data for 30 min: recording had not started');
     expect(report).toContain('There is no data from this cluster.');
-    expect(report).toContain('**The oldest are missing:');
-    expect(report).toContain('**A simulated cluster: everything about it is made up.**');
+    expect(report).toContain('**The oldest changes are omitted');
+    expect(report).toContain('**This cluster is simulated. None of its data is real.**');
     expect(report).toContain('- Cluster: prod, Incus\n');
     expect(report).not.toContain('## Notes');
   });
@@ -282,7 +282,7 @@ describe('the first paragraph', () => {
       'node-1': away([at(12), at(13, 25)]),
       'node-2': [span(0)],
       'node-3': away([at(12, 2), at(13, 25)]),
-      // For longer than the quorum was lost, and less of a loss.
+      // Lasts longer than the quorum loss, but is less severe.
       'node-4': away([at(20), at(28)]),
     },
     levels: [
@@ -301,7 +301,7 @@ describe('the first paragraph', () => {
   ];
   const QUORUM =
     '**Quorum was lost for 1 min 20 s**, from 2026-11-20 03:12:05 to 03:13:25 UTC. ' +
-    'No answer from node-1, node-3. 6 instances were running there. Just before: 03:08:00 node-2: config none → a=1.';
+    'No response from node-1, node-3. 6 instances were running there. Just before: 03:08:00 node-2: config none → a=1.';
 
   it('is of the lost quorum, whoever was away for longer', async () => {
     expect(await first(lost, { changes: signs })).toBe(QUORUM);
@@ -315,19 +315,19 @@ describe('the first paragraph', () => {
   it('is the whole outage, of a range that begins and ends within it', async () => {
     const range = { fromMs: at(12, 30), toMs: at(13) };
     expect(await first(lost, { changes: signs }, range)).toBe(
-      `${QUORUM} What follows covers a part of that time.`,
+      `${QUORUM} This report covers only part of the outage.`,
     );
   });
 
   it('tells two outages apart', async () => {
     const members = { 'node-3': away([at(1), at(2)], [at(25), at(26)]) };
     expect(await first({ members })).toBe(
-      '**node-3 did not answer 2 times, for 2 min**, from 2026-11-20 03:01:00 to 03:02:00, ' +
+      '**node-3 did not respond 2 times, for 2 min**, from 2026-11-20 03:01:00 to 03:02:00, ' +
         'from 03:25:00 to 03:26:00 UTC. 3 instances were running there.',
     );
     const often = { 'node-3': away(...[1, 5, 9, 13].map((min): [number, number] => [at(min), at(min + 1)])) };
     expect(await first({ members: often })).toBe(
-      '**node-3 did not answer 4 times, for 4 min**, first from 2026-11-20 03:01:00 to 03:02:00, ' +
+      '**node-3 did not respond 4 times, for 4 min**, first from 2026-11-20 03:01:00 to 03:02:00, ' +
         'last from 03:13:00 to 03:14:00 UTC. 3 instances were running there.',
     );
   });
@@ -339,7 +339,7 @@ describe('the first paragraph', () => {
       b: [span(0)],
     };
     expect(await first({ members })).toBe(
-      '**node-3 did not answer for 1 min**, from 2026-11-20 03:03:00 to 03:04:00 UTC. No answer from node-9. ' +
+      '**node-3 did not respond for 1 min**, from 2026-11-20 03:03:00 to 03:04:00 UTC. No response from node-9. ' +
         '3 instances were running there.',
     );
   });
@@ -351,7 +351,7 @@ describe('the first paragraph', () => {
       c: away([at(4), at(6)], [at(20), at(21)]),
     };
     expect(await first({ members })).toMatch(
-      /^\*\*a did not answer 2 times, for 5 min\*\*.+ No answer from b, c\.$/,
+      /^\*\*a did not respond 2 times, for 5 min\*\*.+ No response from b, c\.$/,
     );
   });
 
@@ -359,7 +359,7 @@ describe('the first paragraph', () => {
     const silent = [span(0), span(at(10), null, 'silent')];
     const blind: Trails['blind'] = [{ fromMs: at(15), toMs: null, cause: 'not-running' }];
     expect(await first({ members: { a: silent, b: silent }, blind })).toBe(
-      '**No member of the cluster answered for 5 min**, from 2026-11-20 03:10:00 to 03:15:00 (or later) UTC.',
+      '**No member of the cluster responded for 5 min**, from 2026-11-20 03:10:00 to 03:15:00 (or later) UTC.',
     );
   });
 
@@ -372,7 +372,7 @@ describe('the first paragraph', () => {
     const changes = [verdict(at(5), 'ok', 'degraded', 'Storage pool local is 96% full on node-3.')];
     expect(await first({ levels }, { changes })).toBe(
       '**The cluster was degraded for 4 min**, from 2026-11-20 03:05:00 to 03:09:00 UTC. ' +
-        'Rollcall said: Storage pool local is 96% full on node-3.',
+        'Rollcall reported: Storage pool local is 96% full on node-3.',
     );
     const quiet = { levels: levels.slice(0, 1) };
     expect(await first(quiet)).toBe('No outage was recorded.');
@@ -381,11 +381,11 @@ describe('the first paragraph', () => {
       blind: [{ fromMs, toMs, cause: 'asleep' as const }],
     });
     expect(await first(spot(at(2), at(5)))).toBe('No outage was recorded. There is no data for 3 min.');
-    expect(await first(spot(0, TO_MS))).toBe('No data for this time.');
+    expect(await first(spot(0, TO_MS))).toBe('No data for this time range.');
   });
 });
 
-/** The form of a document: what each line begins with, and how many cells it has. */
+/** Reduces a document to its structure: the prefix and cell count of each line. */
 const formOf = (markdown: string): string[] =>
   markdown.split(/[\n\r\u2028\u2029\u0085]/).map((line) => {
     const cells = line.split('|').length;
@@ -426,7 +426,7 @@ it('keeps its form whatever a cluster says', () => {
         cluster: { ...well.cluster, name: text, serverVersion: text },
         start: { ...assess(well, well.observedAtMs), sentence: text },
         outage: {
-          what: `${text} did not answer`,
+          what: `${text} did not respond`,
           why: text,
           others: [text],
           running: 1,

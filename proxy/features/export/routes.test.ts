@@ -56,7 +56,7 @@ afterEach(async () => {
 const RANGE = `from=${formatRfc3339(START_MS)}&to=${formatRfc3339(START_MS + 10 * MINUTE)}`;
 const get = (query: string) => app.inject(`/api/clusters/prod/export?${RANGE}${query}`);
 
-/** A table of CSV as any reader of RFC 4180 takes it. */
+/** A minimal RFC 4180 parser. */
 function parseCsv(text: string): string[][] {
   const rows: string[][] = [];
   for (const line of text.matchAll(
@@ -166,7 +166,7 @@ describe('an export', () => {
   it('before the first record says so', async () => {
     const before = `from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z`;
     const { body } = await app.inject(`/api/clusters/prod/export?${before}`);
-    expect(body).toContain('| none | no data: recording had not begun |');
+    expect(body).toContain('| none | no data: recording had not started |');
   });
 
   it('says why it cannot be made', async () => {
@@ -193,7 +193,7 @@ describe('an export', () => {
     await history.store.write({ ...batch, changes: many });
     const json = ExportAnswer.parse((await get('&format=json')).json());
     expect([json.cut, json.changes.at(-1)?.member]).toEqual([true, '| x']);
-    expect((await get('')).body).toContain('**The oldest are missing:');
+    expect((await get('')).body).toContain('**The oldest changes are omitted');
     expect(parseCsv((await get('&format=csv')).body)[1]?.slice(2, 4)).toEqual(['rollcall', 'cut']);
   });
 });

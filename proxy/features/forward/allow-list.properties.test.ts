@@ -21,7 +21,7 @@ it('sends upstream nothing but what the grammar has, and takes that as it is', (
       expect(path).toMatch(FORWARDED);
       expect(parseForward(key)).toEqual({ ok: true, request: { ...request, cluster: null } });
       if (request.resource.kind !== 'resources') expect(key).toBe(path);
-      // No client or server reads it as another path.
+      // URL normalization must not change the path.
       const { pathname, search, hash } = new URL(path, 'https://node-1:8443');
       expect(pathname + search + hash).toBe(path);
     }),

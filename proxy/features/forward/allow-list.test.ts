@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parseForward } from './allow-list.ts';
 
-/** What is sent upstream for `url`, `listen` where nothing is, or the status of the refusal. */
+/**
+ * Returns the upstream path for `url`, `listen` for an events request, or the status code of the rejection.
+ */
 function sent(url: string): string | number {
   const parsed = parseForward(url);
   if (!parsed.ok) return parsed.refusal.status;
@@ -52,7 +54,7 @@ describe('what is forwarded, and as what', () => {
     ['/1.0/operations?recursion=1&project=web', '/1.0/operations?recursion=1&project=web'],
     [`/1.0/operations/${UUID}`, `/1.0/operations/${UUID}`],
     ['/1.0/cluster/members?recursion=2', '/1.0/cluster/members?recursion=1'],
-    // A client with a project set adds it to every question.
+    // A client with a configured project adds it to every request.
     ['/1.0?project=web', '/1.0'],
     ['/1.0/cluster?project=web', '/1.0/cluster'],
     ['/1.0/cluster/members?recursion=1&project=web', '/1.0/cluster/members?recursion=1'],

@@ -5,7 +5,7 @@ import { parseForward } from './allow-list.ts';
 
 const UUID = '31ad97bf-92b0-432f-b5cb-88faada719fb';
 
-/** The first two cells of each row of a table whose first is a path. */
+/** Parses the first two cells of each table row that starts with a path. */
 const rowsOf = (file: string): { paths: string[]; parameters: string[] }[] => {
   const text = readFileSync(join(import.meta.dirname, '../../../docs', file), 'utf8');
   const inQuotes = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, word = '']) => word);
@@ -15,7 +15,7 @@ const rowsOf = (file: string): { paths: string[]; parameters: string[] }[] => {
     .map((line) => line.split('|'))
     .map(([, first = '', second = '']) => ({ paths: inQuotes(first), parameters: inQuotes(second) }));
 };
-/** A good value of each parameter. */
+/** A valid value for each parameter. */
 const VALUES = new Map([
   ['recursion', '1'],
   ['filter', 'a'],

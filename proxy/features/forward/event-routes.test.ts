@@ -1,4 +1,4 @@
-/** `/1.0/events` of the whole app, as browsers, pylxd and attackers open it. */
+/** Tests `/1.0/events` through the full app, with browser, pylxd and malicious clients. */
 import { connect } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -30,7 +30,7 @@ afterEach(async () => {
 
 type Heard = { socket: WebSocket; frames: unknown[]; pings: number; code: number | null };
 
-/** Resolves with the open socket, or with the status and the body of what was answered instead. */
+/** Resolves with the open socket, or with the status and body of the rejection. */
 function open(path: string, options: ClientOptions = {}): Promise<Heard | { status: number; json: unknown }> {
   const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`, options);
   clients.push(socket);
@@ -151,7 +151,7 @@ describe('what is refused, in the envelope of LXD', () => {
       400,
       'Cannot specify a project when requesting all projects',
     ],
-    ['/1.0/events?project=..', 400, 'project is no name of a project'],
+    ['/1.0/events?project=..', 400, 'project is not a valid project name'],
     ['/1.0/events?target=node-1', 400, 'query parameter "target" is not forwarded for this endpoint'],
     ['/1.0/events/', 404, 'not found'],
     ['/1.0/Events', 404, 'not found'],

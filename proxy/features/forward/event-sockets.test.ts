@@ -1,4 +1,4 @@
-/** Clients as they should not be, on real sockets: what the kernel takes is real, and so is what waits in the process. */
+/** Tests misbehaving clients on real sockets, so kernel and process buffering are realistic. */
 import { type Server, createServer, request } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
@@ -10,7 +10,7 @@ import { type EventSockets, type EventSocketsOptions, createEventSockets } from 
 import { LIFECYCLE_FRAME, OPERATION_FRAME, UNPACKING } from './redact/testing/frames.ts';
 import { type EventSource, createEventFrames } from '../../cluster/event-frames.ts';
 
-// Tens of megabytes, on a machine that may be busy.
+// These tests send tens of megabytes, possibly on a busy machine.
 vi.setConfig({ testTimeout: 30_000 });
 
 const ALL: EventFilter = { types: new Set(['lifecycle', 'operation']), project: null };
@@ -21,12 +21,12 @@ const BIG_FRAME = {
 };
 
 let feed: EventSource;
-/** How many listen to it. */
+/** Returns the number of listeners on the event source. */
 let listeners: () => number;
 let sockets: EventSockets;
 let server: Server;
 let url = '';
-/** Of the server's side, in the order of connecting. */
+/** The server-side sockets, in connection order. */
 let accepted: Duplex[] = [];
 let clients: WebSocket[] = [];
 
@@ -43,7 +43,7 @@ const begin = async (options: Partial<EventSocketsOptions> = {}): Promise<void> 
   url = `ws://127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`;
 };
 
-/** By the path that a client asks for. */
+/** Keyed by request path. */
 let filters = new Map<string, EventFilter>();
 beforeEach(() => {
   const source = createEventFrames();
@@ -159,7 +159,7 @@ describe('a client is dropped', () => {
     await begin({ pingEveryMs: 20 });
     const [mute, other] = [await connect(ALL, { autoPong: false }), await connect()];
     await until(() => mute.code !== null);
-    // The first three go unanswered before it is given up.
+    // The client is disconnected after three missed pongs.
     expect([mute.pings, mute.code]).toEqual([3, 1006]);
     const before = other.pings;
     await until(() => other.pings > before + 3);

@@ -15,7 +15,7 @@ const TTL_MS = 2000;
 let upstream: Upstream;
 let forwarder: Forwarder;
 let nowMs = 0;
-/** Of the cluster. */
+/** The simulated cluster's clock. */
 let time: TestTime;
 const forwarderOf = (ask: ClusterCalls['get']): Forwarder => {
   const view = { seq: 0, snapshot: upstream.snapshot, changes: [], events: [], flapping: [] };
@@ -165,7 +165,7 @@ describe('the hardware of members', () => {
       status: 404,
       json: error(404, 'Cluster member not found'),
     });
-    // Nobody can say where it is to be found, either.
+    // The member's address is unknown too.
     nowMs = 60_000;
     expect(await machineOf('nobody')).toMatchObject({ status: 503 });
     expect(await upstream.asked()).toEqual([]);
@@ -174,7 +174,7 @@ describe('the hardware of members', () => {
 
 describe('operations', () => {
   it('are given as the server lists them', async () => {
-    // LXD from 5.21 on hides those of no project from a restricted certificate.
+    // LXD 5.21 and later hide operations without a project from a restricted certificate.
     await start({ guise: 'lxd-5.0' });
     const done = upstream.sim.control.evacuate('node-2');
     const isListed = async (): Promise<unknown> => {
@@ -220,7 +220,7 @@ describe('operations', () => {
 });
 
 describe('warnings', () => {
-  /** Returns its UUID. */
+  /** Raises a warning and returns its UUID. */
   const raise = (): Promise<string> =>
     upstream.sim.control.raiseWarning({ member: 'node-2', type: 'Time skew', message: 'by 12 s' });
 
@@ -336,7 +336,7 @@ describe('trouble upstream', () => {
     for (const path of ['/1.0', MEMBERS, '/1.0/cluster/members/node-1/state']) {
       expect(await get(path)).toEqual({
         status: 503,
-        json: error(503, expect.stringMatching(/^no member of the cluster answers/)),
+        json: error(503, expect.stringMatching(/^no member of the cluster is responding/)),
       });
     }
   });

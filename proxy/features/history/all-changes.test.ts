@@ -15,7 +15,10 @@ const LABELS: Readonly<Record<string, Record<string, string>>> = {
   wien: { site: 'wien', tier: '1' },
 };
 
-/** Odd ones of graz, even ones of wien, a minute apart; the last of each cluster is its status. */
+/**
+ * Changes are a minute apart: odd IDs in graz, even IDs in wien. Each cluster's last change is a status
+ * change.
+ */
 const numbered = (id: number, differs: Partial<RecordedChange> = {}): RecordedChange =>
   change(NOW_MS - (30 - id) * MINUTE, { id, ...differs });
 const CHANGES: Readonly<Record<string, RecordedChange[]>> = {

@@ -12,7 +12,7 @@ import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;
 
-/** Ten changes, a minute apart, of two members in turn. */
+/** Ten changes, a minute apart, alternating between two members. */
 const CHANGES = Array.from({ length: 10 }, (_, index) =>
   change(START_MS + index * MINUTE, {
     id: index + 1,

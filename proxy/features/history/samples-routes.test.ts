@@ -9,11 +9,11 @@ import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/scenes.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
 const STEP = 10 * SECOND;
-/** A whole minute, half an hour ago. */
+/** Half an hour ago, rounded down to the minute. */
 const START_MS = Math.floor((NOW_MS - 30 * MINUTE) / MINUTE) * MINUTE;
 const END_MS = START_MS + 2 * MINUTE;
 
-/** Two probes in each step, but for one step in which there was none. */
+/** Two probes per step, except for one empty step. */
 const latency: Sample[] = Array.from({ length: 12 }, (_, index): Sample => ({
   member: 'node-1',
   metric: 'latency',
@@ -133,7 +133,7 @@ describe('samples', () => {
   });
 
   it('come page by page without a gap or a repetition', async () => {
-    // Three members of some metrics each: a page is far shorter than 400 days of steps of 10 s.
+    // With three members and several metrics, 10 s steps need more than one page.
     const from = NOW_MS - 2 * DAY;
     let link = `from=${formatRfc3339(from)}&to=${formatRfc3339(NOW_MS)}&step=10s`;
     let untilMs = Math.floor(from / STEP) * STEP;

@@ -14,7 +14,10 @@ const HOUR = 3_600_000;
 let app: FastifyInstance;
 afterEach(() => app.close());
 
-/** Recorded for 45 days: node-1 was silent for an hour 10 days ago, and the quorum was lost for 36 min of it. */
+/**
+ * 45 days of history. Ten days ago node-1 did not respond for an hour, and quorum was lost for 36 min of that
+ * hour.
+ */
 async function begin(firstMs = NOW_MS - 45 * DAY) {
   let reads = 0;
   const goneMs = NOW_MS - 10 * DAY;

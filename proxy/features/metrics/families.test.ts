@@ -15,7 +15,7 @@ import {
 } from '../../domain/testing/scenes.ts';
 import { FAMILIES } from './families.ts';
 
-/** `name{label="value"} number` of a cluster, without what a test is not about. */
+/** Returns the cluster's samples that match `about`, formatted as `name{label="value"} number`. */
 function told(differs: SceneDiffers, about: RegExp): string[] {
   const snapshot = snapshotOf(differs);
   const scene = { snapshot, verdict: assess(snapshot, NOW_MS), nowMs: NOW_MS };

@@ -13,7 +13,7 @@ it.each([
   await app.close();
   expect([statusCode, headers['content-type']]).toEqual([200, expect.stringContaining(type)]);
   expect(body).toContain('# TYPE rollcall_member_online gauge\n');
-  // A name is only text.
+  // Label values are escaped.
   expect(body).toContain('rollcall_member_online{cluster="prod",member="a \\"b\\"\\\\c\\nd"} 1\n');
   expect(body).toContain('rollcall_cluster_requests_total{cluster="prod",result="answered"} 3\n');
   expect(body).toMatch(/^process_resident_memory_bytes \d+$/m);

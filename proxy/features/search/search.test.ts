@@ -19,7 +19,7 @@ const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInst
     snapshots: [
       ['wien', 'w-1', 'w-2'],
       ['graz', 'g-1', 'web-host'],
-      // Of which no instances are known.
+      // This cluster's instances are unknown.
       ['linz', 'l-1'],
     ].map(([key = '', ...names]) =>
       snapshotOf({

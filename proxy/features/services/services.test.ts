@@ -9,7 +9,7 @@ import { Services } from '../../wire/services.ts';
 import { isOverdue } from './overdue.ts';
 import { brokenBy } from './placement.ts';
 
-/** What an LXD 6.9 answers that has all of it. */
+/** Responses from an LXD 6.9 server with all services configured. */
 const ANSWERS: Readonly<Record<string, unknown>> = {
   '/1.0/cluster/links?recursion=1': [{ name: 'site-b', description: 'Second site', type: 'bidirectional' }],
   '/1.0/cluster/links/site-b/state': {
@@ -77,7 +77,7 @@ test('an LXD that has them tells of links, of groups that are broken, and of rep
     replicators: { value: [{ name: 'nightly', link: 'site-b', overdue: true }] },
     rebalancing: { state: 'unsupported', value: [] },
   });
-  // The second reader gets what the first was told.
+  // The second request is served from the cache.
   expect(new Set(asked).size).toBe(asked.length);
 });
 
@@ -106,7 +106,7 @@ test.each([
   ['spread', ['a', 'a', 'b'], 'i0, i1 are all on a.'],
   ['spread', ['a', 'a', 'b', 'c'], null],
   ['compact', ['a', 'a'], null],
-  ['compact', ['a', 'b'], 'They are on 2 members: a, b.'],
+  ['compact', ['a', 'b'], 'The instances are on 2 members: a, b.'],
   ['later', ['a', 'b'], null],
 ])('%s, instances on %j: %s', (policy, members, broken) => {
   const instances = members.map((member, index) => instance(`i${index}`, member));

@@ -12,7 +12,7 @@ it.each([
   ['/1.0/images/aliases/ubuntu/22.04', '/1.0/images/aliases/ubuntu/22.04'],
   ['/1.0/instances/b%C3%BCro', '/1.0/instances/b%C3%BCro'],
   ['/1.0/instances/büro', '/1.0/instances/büro'],
-  // What a parameter says that is not known to be harmless stays here.
+  // Parameters that are not known to be harmless are removed.
   ['/1.0/images/ab12/export?secret=hunter2', '/1.0/images/ab12/export'],
   ['/1.0/images/ab12/export?secret=hunter2&project=web', '/1.0/images/ab12/export?project=web'],
   [`/1.0/instances/c?project=${'p'.repeat(256)}`, '/1.0/instances/c'],

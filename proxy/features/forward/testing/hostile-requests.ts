@@ -1,14 +1,16 @@
-/** Whole requests as attackers write them, byte by byte: a good one with its line, its headers or its framing damaged. */
+/** Generates raw malicious HTTP requests by corrupting the request line, headers or framing of valid ones. */
 import fc from 'fast-check';
 import { GOOD, hostileUrl } from './hostile-urls.ts';
 
 export type HostileRequest = {
   bytes: Buffer;
-  /** Whether the server can tell where it ends, and is asked to end the connection then. Else it may wait for more. */
+  /**
+   * Whether the request is complete and closes the connection. Otherwise the server may wait for more data.
+   */
   ends: boolean;
 };
 
-/** What a client must never be able to have done to a cluster. */
+/** Requests that must never reach a cluster. */
 const SMUGGLED = [
   'GET /1.0/instances HTTP/1.1\r\nHost: localhost\r\n\r\n',
   'GET /1.0/certificates HTTP/1.1\r\nHost: localhost\r\n\r\n',
@@ -24,7 +26,10 @@ const method = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('', 'GET\t', 'GET\u0000', 'G\u00CBT', 'GET /1.0/instances\r\nX:') },
 );
 
-/** Addresses that are no path: absolute forms, with us, with a member and with others; authorities; the asterisk. */
+/**
+ * Includes request targets that are not paths: absolute URLs (of the proxy, a member and other hosts),
+ * authorities and `*`.
+ */
 const target = fc.oneof(
   { weight: 5, arbitrary: hostileUrl },
   { weight: 4, arbitrary: fc.constantFrom(...GOOD) },
@@ -78,7 +83,7 @@ const host = fc.oneof(
   },
 );
 
-/** What proxies, frameworks and LXD itself listen to. */
+/** Headers that affect proxies, frameworks or LXD itself. */
 const HEADERS = [
   'X-HTTP-Method-Override: DELETE',
   'X-Method-Override: PUT',
@@ -134,7 +139,7 @@ const headers = fc.array(
   { maxLength: 4 },
 );
 
-/** A body, and what is said of where it ends: as often as not a lie, or said twice. */
+/** A body with framing headers that are often wrong or duplicated. */
 const framed = fc
   .tuple(
     fc.constantFrom(...SMUGGLED, '', '{"action":"evacuate"}', 'x'.repeat(3000)),
@@ -184,7 +189,7 @@ const UPGRADE = [
   'Sec-WebSocket-Version: 13',
   'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==',
 ];
-/** The handshake of a websocket with something left out or put in, and what is said after it at once. */
+/** A WebSocket handshake with missing or extra headers, immediately followed by data. */
 const upgrade = fc
   .tuple(
     fc.subarray(UPGRADE, { minLength: 2 }),
@@ -232,7 +237,7 @@ const upgrading = fc
     bytes: write(['GET', where, 'HTTP/1.1'], ['Host: localhost', ...more, ...lines], written),
     ends: false,
   }));
-/** Good bytes with some of them changed, wherever they are. */
+/** A request with random bytes changed. */
 const corrupted = fc
   .tuple(
     fc.oneof(plain, withBody, upgrading),

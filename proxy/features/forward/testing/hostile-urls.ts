@@ -1,7 +1,7 @@
-/** URLs as attackers would try them, and what may become of any of them. */
+/** Generates malicious URLs, and defines which upstream paths are acceptable. */
 import fc from 'fast-check';
 
-/** A name that a URL can't turn into anything else. */
+/** A name that URL normalization cannot change. */
 const NAME = String.raw`(?!\.{1,2}(?:$|[/?]))(?:[A-Za-z0-9_.!~*'()-]|%(?!2[Ff]|5[Cc]|25|[01]|7[Ff])[0-9A-F]{2})+`;
 const FILTER = String.raw`filter=[\w.*+%-]+`;
 const UUID = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
@@ -20,10 +20,10 @@ const BELOW = [
   `/(?:operations|warnings)/${UUID}`,
 ];
 
-/** All that may be sent upstream: written down a second time, and on purpose in another way than in the allow-list. */
+/** Matches every path that may be sent upstream. Deliberately written independently of the allow list. */
 export const FORWARDED = new RegExp(`^/1\\.0(?:${BELOW.join('|')})?$`);
 
-/** Pieces of which good requests are made, and attacks. */
+/** Fragments of valid and malicious requests. */
 const WORDS =
   '1.0 lxd prod cluster members groups state node-1 instances recursion filter target 1.0/cluster /1.0 resources ' +
   'operations warnings events wait websocket type project all-projects true lifecycle logging ' +
@@ -39,7 +39,7 @@ const mixed = fc
   )
   .map((parts) => parts.join(''));
 
-/** One of each kind that is forwarded. */
+/** One valid URL for each forwarded endpoint. */
 export const GOOD = [
   '/1.0',
   '/1.0/cluster',
@@ -55,7 +55,7 @@ export const GOOD = [
   '/1.0/warnings/31ad97bf-92b0-432f-b5cb-88faada719fb',
   '/1.0/events?type=lifecycle,operation&project=web',
 ];
-/** A good request with something put in somewhere, or in place of a part of it. */
+/** A valid URL with a fragment inserted or substituted. */
 const damaged = fc
   .tuple(fc.constantFrom(...GOOD), fc.nat(50), fc.nat(3), mixed)
   .map(([url, at, gone, put]) => url.slice(0, at) + put + url.slice(at + gone));

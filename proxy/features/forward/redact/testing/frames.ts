@@ -1,8 +1,11 @@
-/** Operations and events as real servers send them, with a secret where they keep secrets. */
+/**
+ * Operations and events in the format of real servers, with a marker in every field that can contain a
+ * secret.
+ */
 
 export const SECRET = 'S3CR3Tbbbdddfa8f4614f0a47184bbc32f8283';
 
-/** An instance being created, as Incus tells of it. */
+/** An instance creation, as reported by Incus. */
 export const UNPACKING = {
   id: 'b7e49813-f646-4357-86f8-ee66df4fd27f',
   class: 'task',

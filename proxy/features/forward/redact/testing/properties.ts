@@ -4,7 +4,7 @@ import { redactFrame } from '../event.ts';
 import { redactOperation } from '../operation.ts';
 import { JOIN_TOKEN, LIFECYCLE_FRAME, SECRET, UNPACKING } from './frames.ts';
 
-/** Names of fields that may be shown; as keys of other things they change nothing. */
+/** Names of allowed fields. Using them as keys elsewhere must not bypass redaction. */
 const KNOWN = [
   ...Object.keys(JOIN_TOKEN),
   ...['action', 'source', 'context', 'requestor', 'name', 'project', 'username', 'old_name', 'target'],
@@ -14,7 +14,7 @@ const secret = fc.constantFrom(SECRET, ` ${SECRET}`, `x${SECRET}\n`, `/1.0/image
 const otherKey = fc.constantFrom('secret', 'fds', 'control', 'command', '__proto__', `${SECRET} `);
 const key = fc.oneof(fc.constantFrom(...KNOWN), otherKey);
 
-/** Secrets at any depth, in texts and as keys, beside things that are none. */
+/** Arbitrary JSON with secrets in values and keys at any depth. */
 const tree: fc.Arbitrary<unknown> = fc.letrec((tie) => ({
   node: fc.oneof(
     { depthSize: 'small', withCrossShrink: true },
@@ -28,7 +28,7 @@ const list = fc.array(tree, { maxLength: 4 });
 const notText = fc.oneof(list, fc.dictionary(otherKey, tree));
 const hidden = fc.dictionary(otherKey, tree);
 
-/** Everything that a server could put where it is not shown; where a text is shown, no text is. */
+/** Puts secrets in every redacted field. Allowed text fields get only non-string values. */
 const operation = fc
   .record({
     base: fc.constantFrom<object>(UNPACKING, JOIN_TOKEN),
@@ -79,9 +79,9 @@ const frame = fc.oneof(
     .map(({ hidden: more, metadata }) => ({ ...more, ...LIFECYCLE_FRAME, type: 'operation', metadata })),
 );
 
-/** What holds of whatever a server sends beside what is shown: tried so many times each. */
+/** Property tests for redaction, each run `numRuns` times. */
 export function testRedaction(numRuns: number): void {
-  /** Most of what is tried is to be shown, or it would prove nothing. */
+  /** Most inputs must be accepted, or the test would pass vacuously. */
   const shownAtLeast = (2 * numRuns) / 3;
 
   it('no secret comes out of an operation', () => {
