@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { sendHostileRequests } from '../testing/hostile-run.ts';
 
-/** Always the same requests; app.hostile.fuzz.slow.test.ts sends many more, which differ each time. */
+/** A fixed seed. app.hostile.fuzz.slow.test.ts sends many more requests with a random seed. */
 const SEED = 1;
 
 it('hostile requests: nothing but the allow-list gets in, and no secret out', async () => {

@@ -1,4 +1,7 @@
-/** Some take all they can get, slowly or all at once: the clusters of the others stays live. Beats and steps are waited for, no times. */
+/**
+ * Checks that clients who exhaust resources do not interrupt the streams of other users. The tests wait for
+ * heartbeats and deltas, not for fixed times.
+ */
 import { EventEmitter, once } from 'node:events';
 import { Server, type Socket, connect } from 'node:net';
 import type { FastifyInstance } from 'fastify';
@@ -19,10 +22,10 @@ let app: FastifyInstance;
 let port = 0;
 let calm: StreamClient;
 const sockets: Socket[] = [];
-/** A clusters with one who looks at it calmly. */
+/** Starts the app with one well-behaved stream client. */
 async function begin(beatMs: number): Promise<void> {
   clusters = createTestClusters([snapshotOf()]);
-  // The tests are the reverse proxy, and say whom they are asked by.
+  // The tests act as the reverse proxy and set each client's address.
   app = await makeApp({ clusters, beatMs, access: openAccess(['127.0.0.1']) });
   port = await listen(app);
   calm = openStream(port, '?cluster=prod', ['X-Forwarded-For: 10.0.0.1']);
@@ -53,7 +56,7 @@ function open(bytes: string): Socket {
 }
 
 let scene = 0;
-/** The calm one sees what happens, and hears beats. */
+/** Asserts that the well-behaved client still receives updates and heartbeats. */
 async function expectLive(): Promise<void> {
   const beats = (): number => calm.events().filter(({ event }) => event === 'beat').length;
   const before = beats();
@@ -77,7 +80,7 @@ describe('streams', () => {
     await expectLive();
     const other = streamFrom('10.0.0.2');
     await until(() => viewAfter(other.events(), 'prod') !== null);
-    // What is closed is there again.
+    // Closing streams frees their quota.
     for (const { socket } of greedy) socket.destroy();
     const next = async (): Promise<string> => {
       const client = streamFrom('10.6.6.6');
@@ -89,7 +92,7 @@ describe('streams', () => {
 
   it('a thousand of them, half of which never read, keep nothing from the one that does', async () => {
     await end();
-    // So seldom that a busy machine has time for all of them.
+    // Use a long interval so that a busy machine can serve all clients.
     await begin(400);
     const many = Array.from({ length: 1000 }, (_, index) => streamFrom(`10.1.${index % 20}.1`));
     await until(() => many.every(({ head }) => head().startsWith('HTTP/1.1 200')));
@@ -131,7 +134,7 @@ it('websockets of one address come to an end, too', async () => {
 describe('requests that never end', () => {
   it('are cut off in their headers, in their body, and where nothing comes at all', async () => {
     expect([app.server.headersTimeout, app.server.requestTimeout]).toEqual([15_000, 30_000]);
-    // Looked after each 5 s: a test that waits for that need not wait for the rest, too.
+    // Node.js checks these timeouts every 5 s. Shorten them so that the test waits for only one check.
     app.server.headersTimeout = 300;
     app.server.requestTimeout = 600;
     const head = 'GET /api/clusters HTTP/1.1\r\nHost: localhost\r\n';
@@ -140,7 +143,7 @@ describe('requests that never end', () => {
     const slow = Array.from({ length: 300 }, (_, index) => open([head, post, 'G'][index % 3] ?? ''));
     let ended = 0;
     for (const socket of slow) {
-      // A byte now and then, which must not win it more time.
+      // Trickling bytes must not extend the timeout.
       const drip = setInterval(() => socket.write('x'), 100);
       socket.resume().on('close', () => {
         clearInterval(drip);

@@ -1,4 +1,4 @@
-/** Pages of other sites, in a browser that shows this one, too: they may read nothing of it, by whatever name they ask. */
+/** Checks that pages of other sites cannot read Rollcall's responses under any host name. */
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SECURITY_HEADERS } from '../http/plugins/headers.ts';
@@ -50,7 +50,7 @@ it('knows all routes', () => {
   expect(known.length).toBeGreaterThan(40);
 });
 
-/** On a socket, since a stream's answer has no end: it is cut off after its head. */
+/** Uses a raw socket and stops after the headers, because a stream's response never ends. */
 async function headOf({ method, url }: Route, headers: readonly string[]): Promise<string> {
   const isStream = url === '/api/stream' && method === 'GET';
   const bytes = [

@@ -1,4 +1,7 @@
-/** Questions about the past and notes as attackers write them: whatever comes, it is answered in a documented shape, and nothing is broken after it. */
+/**
+ * Sends malicious history and note requests. Every response must have a documented shape, and the app must
+ * keep working.
+ */
 import type { FastifyInstance } from 'fastify';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -111,13 +114,13 @@ const VALUES = [
   'Wy0xLDllOTldC',
 ];
 
-/** Either what was asked for, or a refusal that tells nothing of the inside. */
+/** Expects either success or an error that leaks no internal details. */
 function expectDocumented(status: number, body: string): void {
   if (status < 400) return;
   expect([200, 400, 403, 404, 409, 413, 415, 431, 503]).toContain(status);
   expect(body).not.toMatch(/\.ts\b|node_modules|\bat \w+.*:\d+|sqlite|select |stack/i);
   const json: unknown = JSON.parse(body);
-  // An edit that came too late is told what stands there now.
+  // A conflict response includes the latest revision.
   expect((status === 409 ? NoteConflict : ApiError).parse(json)).toEqual(json);
 }
 

@@ -10,7 +10,7 @@ it(
   { timeout: 60_000 },
   async () => {
     const upstream = await startUpstream({ members: 1 });
-    // Every question is asked anew, and no list is fresh: whatever is taken for a name reaches the cluster.
+    // Advance the clock on every call to expire all caches, so that every accepted name reaches the cluster.
     let nowMs = 0;
     const app = await makeForwardingApp({ prod: upstream }, { now: () => (nowMs += 3_600_000) });
     const port = await listen(app);
@@ -20,7 +20,7 @@ it(
         fc.constantFrom('GET', 'HEAD', 'POST', 'PROPFIND'),
         async (url, method) => {
           const bytes = `${method} ${url} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n`;
-          // 503 is for the state of a member that no list has: who it is could not be asked of anybody.
+          // 503 is expected for the state of an unlisted member, because there is no server to query.
           for (const { status } of await exchange(port, bytes))
             expect(status < 500 || status === 503).toBe(true);
         },

@@ -1,4 +1,4 @@
-/** Requests as attackers write them, byte by byte, against the app with a recording cluster behind it. */
+/** Sends raw malicious requests to the app, backed by a cluster that records its requests. */
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { SECURITY_HEADERS } from '../http/plugins/headers.ts';
@@ -21,7 +21,7 @@ afterAll(async () => {
   await upstream.close();
 });
 beforeEach(async () => {
-  // So late that no earlier answer stands, and that no list is fresh: every name would be asked for.
+  // Advance the clock to expire all caches, so that every name would be forwarded.
   nowMs += 3_600_000;
   await upstream.sim.control.clearRequests();
 });
@@ -29,7 +29,7 @@ beforeEach(async () => {
 const request = (line: string, ...headers: string[]): string =>
   [`${line} HTTP/1.1`, 'Host: localhost', ...headers, 'Connection: close', '', ''].join('\r\n');
 
-/** Refused by an answer in one of the two shapes, which tells nothing of the inside. */
+/** Expects an error in one of the two documented shapes, with no internal details. */
 function expectRefusal(
   { status, headers, body }: RawAnswer,
   shape: 'envelope' | 'api' | 'any' = 'any',

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { fileWith, parse } from '../config/testing/settings.ts';
 import { successorOf } from './new-settings.ts';
 
-/** What is served before there is a cluster, from a file with this text. */
+/** The demo configuration that results from this file content. */
 function demo(yaml: string | null) {
   const read = parse(yaml);
-  if (!read.ok) throw new Error('these settings can not be used');
+  if (!read.ok) throw new Error('the test configuration is invalid');
   return read.config;
 }
 

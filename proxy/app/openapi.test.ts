@@ -81,14 +81,13 @@ afterAll(async () => {
   await history.store.close();
 });
 
-/** What is published about an answer. */
+/** Returns the documented schema of a response. */
 function published(path: string, status: number, type = 'application/json'): z.ZodType {
   const schema = document.paths[path]?.get?.responses[status]?.content?.[type]?.schema;
-  if (schema === undefined) throw new Error(`nothing is published of ${path} ${status} ${type}`);
+  if (schema === undefined) throw new Error(`no schema is documented for ${path} ${status} ${type}`);
   return z.fromJSONSchema(schema);
 }
 
-/** Every endpoint with its method. */
 const operations = (): [path: string, method: string, operation: z.infer<typeof Operation>][] =>
   Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).flatMap(([method, operation]): [string, string, z.infer<typeof Operation>][] =>
@@ -97,7 +96,7 @@ const operations = (): [path: string, method: string, operation: z.infer<typeof 
   );
 
 const TABLE = ['application/json', 'text/csv'];
-/** What answers that are not JSON alone come as. */
+/** Content types of the endpoints that return formats other than JSON. */
 const OTHER_TYPES: Readonly<Record<string, string[]>> = {
   '/metrics': ['text/plain', 'application/openmetrics-text'],
   '/api/stream': ['text/event-stream'],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createHandover } from './restart.ts';
 
-/** Runs that write down what becomes of them. `slow`: it is started once that is resolved. */
+/** Fake runs that log their lifecycle. A run named in `slow` starts only after its promise resolves. */
 function stage(slow: Readonly<Record<string, Promise<void>>> = {}) {
   const told: string[] = [];
   const handover = createHandover(async (name: string) => {

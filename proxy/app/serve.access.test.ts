@@ -1,4 +1,4 @@
-/** Sessions of the whole proxy, over restarts. */
+/** Tests that sessions survive restarts of the full service. */
 import { mkdtemp, readFile, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ afterEach(async () => {
   await rm(dataDir, { recursive: true });
 });
 
-/** In the place of what ran before. `demo`: without a cluster of one's own. */
+/** Replaces the running service. With `demo`, no cluster is configured. */
 async function start({ demo = false, wrap = (store: HistoryStore) => store } = {}): Promise<string> {
   await running?.close();
   const access = {
@@ -84,7 +84,7 @@ it('begin anew where it can not be told which were ended', async () => {
   });
   expect(await ask(unread, cookie)).toBe(401);
   expect(await ask(unread, await logIn(unread))).toBe(200);
-  expect(logged).toContain('everybody has to log in again');
+  expect(logged).toContain('all users must log in again');
 });
 
 it('of a demo are kept nowhere, nor is anything else of it', async () => {
@@ -148,7 +148,7 @@ describe('links for walls', () => {
       }),
     });
     expect((await enter(url, token)).status).toBe(503);
-    expect(logged).toContain('which display links and tokens there are could not be read');
+    expect(logged).toContain('could not load the display links and tokens');
     broken = false;
     await expect.poll(async () => (await enter(url, token)).status).toBe(200);
   });

@@ -30,5 +30,5 @@ it('starts although the disk never answers, shows the present, and says what is 
   await expect.poll(async () => (await shown()).verdict.level).toBe('ok');
   await expect
     .poll(async () => (await shown()).snapshot.recording)
-    .toMatchObject({ state: 'failing', reason: 'the disk or the database does not answer' });
+    .toMatchObject({ state: 'failing', reason: 'the disk or database is not responding' });
 });

@@ -1,4 +1,4 @@
-/** What a cluster tells of, from its socket through the whole of a service to a client's. */
+/** Follows cluster events from the cluster's WebSocket through the service to a client. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ it('is heard by any number of clients over one socket to the cluster, without th
     socket.on('message', (data: Buffer) => heard.push(data.toString()));
     await new Promise((resolve, reject) => socket.on('open', resolve).on('error', reject));
   }
-  // Nothing tells from outside when the socket to the cluster is open: what happens is repeated until it is heard of.
+  // There is no signal that the upstream socket is open, so repeat the change until its event arrives.
   const isHeard = async (): Promise<boolean> => {
     await sim.control.setDescription('node-1', `${Math.random()}`);
     return texts.every((heard) => heard.some((text) => text.includes('cluster-member-updated')));
@@ -46,13 +46,13 @@ it('is heard by any number of clients over one socket to the cluster, without th
     id,
     metadata: { secret },
   } = metadata;
-  // The cluster does show it to the proxy.
+  // Confirm that the cluster exposes the secret to the proxy.
   const listed = await ask(`${endpoint}/1.0/operations?recursion=1`, { client: sim.restricted });
   expect(listed.text).toContain(secret);
 
   await expect.poll(() => texts.every((heard) => heard.some((text) => text.includes(id)))).toBe(true);
   for (const path of ['/1.0/operations?recursion=1', `/1.0/operations/${id}`, '/api/clusters/prod']) {
-    // The list may have been asked for before there was a token.
+    // The list may have been cached before the token existed.
     const read = async (): Promise<string> => (await fetch(service.url + path)).text();
     await expect.poll(read).toContain(id);
     expect(await read()).not.toContain(secret);

@@ -27,7 +27,6 @@ afterEach(async () => {
   [services, logged.length] = [[], 0];
 });
 
-/** A run of the proxy, and the store that it writes to. */
 type Run = { service: Service; store: HistoryStore };
 
 async function start(wrap = (store: HistoryStore): HistoryStore => store): Promise<Run> {
@@ -38,7 +37,7 @@ async function start(wrap = (store: HistoryStore): HistoryStore => store): Promi
     {
       dataDir,
       clusters: [clusterOf(sim, 'prod', sim.restrictedWithProjects)],
-      // So seldom that a busy machine leaves none out.
+      // Long enough that a busy machine does not skip a poll.
       rollCallIntervalMs: 2000,
       probeIntervalMs: 2000,
     },
@@ -55,14 +54,16 @@ const answerOf = async ({ service }: Run, at = ''): Promise<ClusterAnswer> =>
   ClusterAnswer.parse(await (await fetch(`${service.url}/api/clusters/prod${at}`)).json());
 const thenOf = (run: Run, atMs: number): Promise<ClusterAnswer> =>
   answerOf(run, `?at=${new Date(atMs).toISOString()}`);
-/** All is well, and its events are listened to, by which changes are seen at once. */
+/**
+ * Whether the cluster is healthy and its event stream is connected, so that changes are detected immediately.
+ */
 async function isWell(run: Run): Promise<boolean> {
   const { verdict, snapshot } = await answerOf(run);
   return verdict.level === 'ok' && snapshot.rings.events.status !== 'pending';
 }
 const descriptionOf = ({ snapshot }: ClusterAnswer, name: string): string | undefined =>
   snapshot.members.find(({ server_name }) => server_name === name)?.description;
-/** All changes that the store has, oldest first. */
+/** Returns all stored changes, oldest first. */
 async function recordedIn({ store }: Run) {
   const page = await store.changes({
     cluster: 'prod',
@@ -102,7 +103,7 @@ it('finds after a restart what happened meanwhile, once, and says so', async () 
   ]);
   expect(new Set(changes.map(({ id }) => id)).size).toBe(changes.length);
   expect(changes.filter(({ kind }) => kind === 'verdict' || kind === 'part')).toEqual([]);
-  // The page goes on with what was told before.
+  // The changes from before the restart are still listed.
   expect((await answerOf(two)).changes.map(({ after }) => after)).toContain('before');
 
   const then = await thenOf(two, duringMs);
@@ -114,7 +115,7 @@ it('finds after a restart what happened meanwhile, once, and says so', async () 
   expect(Object.keys(blind.members)).toEqual(['node-1', 'node-2', 'node-3']);
 });
 
-/** A store whose writing fails on demand. */
+/** Wraps a store so that its writes can be made to fail. */
 function breakable(store: HistoryStore): HistoryStore & { fail(failure: StoreFailure | null): void } {
   let failure: StoreFailure | null = null;
   return {
@@ -176,7 +177,7 @@ it('finds a member that was renamed and one that left while nobody looked', asyn
   expect(trails.members['node-2']?.at(-1)).toMatchObject({ ours: 'absent' });
 });
 
-/** Names of members as they are recorded last. */
+/** Returns the most recently recorded member names. */
 async function recordedFrame({ store }: Run): Promise<string[] | undefined> {
   const facts = await store.at('prod', ['member'], Date.now());
   return facts.ok ? facts.value.map(({ name }) => name) : undefined;

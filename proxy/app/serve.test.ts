@@ -32,7 +32,7 @@ async function startCluster(key: string): Promise<{ sim: Sim; cluster: ClusterCo
 }
 
 const settingsFile = (): string => join(dataDir, 'rollcall.yaml');
-/** `later`: what the settings say of the clusters once they are read again. */
+/** `later` provides the clusters after a configuration reload. */
 async function start(
   clusters: ClusterConfig[],
   port = 0,
@@ -47,15 +47,17 @@ async function start(
   return service;
 }
 
-/** Has the settings read again: their file is watched. */
+/** Triggers a reload by writing to the watched configuration file. */
 const saveSettings = (): Promise<void> => writeFile(settingsFile(), 'as `later` has them');
 const clusterAt = async ({ url }: Service, key: string): Promise<ClusterAnswer> =>
   ClusterAnswer.parse(await (await fetch(`${url}/api/clusters/${key}`)).json());
 const isReady = async ({ url }: Service): Promise<number> => (await fetch(`${url}/readyz`)).status;
 const portOf = ({ url }: Service): number => Number(new URL(url).port);
 
-/** Servers and sockets that are open beyond those of `before`, some of which may have ended since. Not timers: those of
- *  the test runner come and go. */
+/**
+ * Lists the servers and sockets opened since `before`. Timers are ignored because the test runner creates its
+ * own.
+ */
 function openedSince(before: readonly string[]): string[] {
   const known = [...before];
   return process.getActiveResourcesInfo().filter((name) => {
@@ -93,7 +95,7 @@ describe('a service', () => {
     let now = cluster;
     const service = await start([cluster], 0, () => [now]);
     await expect.poll(() => isReady(service)).toBe(200);
-    // By which it is seen at once, and not within a minute.
+    // With the event stream connected, the change is detected immediately instead of within a minute.
     const events = async () => (await clusterAt(service, 'prod')).snapshot.rings.events.status;
     await expect.poll(events).not.toBe('pending');
     const { serverFingerprint: before } = cluster;
@@ -200,7 +202,7 @@ it('keeps one cluster live while another one hangs and a third presents another 
   const listAtMs = async (): Promise<number> =>
     (await clusterAt(service, 'well')).snapshot.parts.members.observedAtMs ?? 0;
   await expect.poll(listAtMs).toBeGreaterThan(0);
-  // Poll after poll, for longer than one question to the hung one takes.
+  // Keep polling until a request to the hung cluster has timed out.
   await expect
     .poll(async () => (await clusterAt(service, 'hung')).snapshot.parts.server.failure)
     .not.toBeNull();
@@ -210,14 +212,14 @@ it('keeps one cluster live while another one hangs and a third presents another 
   expect([await levelOf('well'), await levelOf('hung')]).toEqual(['ok', expect.not.stringMatching(/^ok$/)]);
   const readiness = await fetch(`${service.url}/readyz`);
   expect([readiness.status, await readiness.text()]).toEqual([503, expect.stringMatching(/"hung: [^"]+"/)]);
-  // And a request that waits for the hung one keeps nobody from the other.
+  // A pending request to the hung cluster does not block requests to the other one.
   const abort = new AbortController();
   const waiting = fetch(`${service.url}/1.0/cluster`, { signal: abort.signal }).catch(() => null);
   expect((await fetch(`${service.url}/lxd/well/1.0/cluster`)).status).toBe(200);
   abort.abort();
   await waiting;
 
-  // However often the third was polled, each of its servers is in the log once.
+  // Each server of the third cluster is logged once, regardless of the number of polls.
   await expect.poll(async () => (await clusterAt(service, 'foreign')).seq).toBeGreaterThan(6);
   const refused = logged.filter((line) =>
     JSON.stringify(line).includes('certificate does not match the pin'),

@@ -3,7 +3,6 @@ import { type Asking, createClientOf, netOf } from './client-address.ts';
 
 type Came = { from?: string; headers?: Record<string, string | string[]>; encrypted?: boolean };
 
-/** A request as far as it tells where it comes from. */
 const came = ({ from = '127.0.0.1', headers = {}, encrypted = false }: Came): Asking => ({
   socket: { remoteAddress: from, encrypted },
   headers,

@@ -44,7 +44,7 @@ describe('what is sealed', () => {
         fc.pre(sealed[at] !== letter);
         const changed = sealed.slice(0, at) + letter + sealed.slice(at + 1);
         const opened = open(changed, [key]);
-        // The last letter of a part has bits that stand for nothing.
+        // The last base64url character of a part has unused bits, so changing it may have no effect.
         if (opened !== undefined) expect(opened).toEqual(CLAIMS);
       }),
       { numRuns: 2000 },

@@ -66,7 +66,7 @@ describe('the keys of sessions', () => {
       openAt(NOW_MS);
       writeFileSync(path, text);
       openAt(NOW_MS);
-      expect(trouble).toEqual(['the keys of sessions are made anew, and everybody has to log in again']);
+      expect(trouble).toEqual(['generating new session keys; all users must log in again']);
       expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({ keys: [{ madeAtMs: NOW_MS }] });
     },
   );
@@ -75,7 +75,7 @@ describe('the keys of sessions', () => {
     writeFileSync(join(dir, 'file'), '');
     const keys = openAt(NOW_MS, join(dir, 'file', 'session.keys'));
     expect(keys.current(NOW_MS).key).toHaveLength(32);
-    expect(trouble.at(-1)).toContain('could not be kept');
+    expect(trouble.at(-1)).toContain('could not save the session keys');
     expect(openAt(NOW_MS, null).all()).toHaveLength(1);
   });
 });

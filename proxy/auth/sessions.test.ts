@@ -20,7 +20,7 @@ beforeEach(() => {
   kept = [];
 });
 
-/** As after a restart, with what was kept. */
+/** Simulates a restart with the stored revocations. */
 const start = (standings: Standings = { account: () => standing }) =>
   createSessions({
     keys: { current: () => key, all: () => [key] },
@@ -142,7 +142,7 @@ describe('logging out', () => {
       sessions.begin({ ...ANA, name: 'ben' }),
     ];
     sessions.endAll(one.viewer);
-    // At the very same time.
+    // Start a session in the same millisecond.
     const later = sessions.begin(ANA);
     for (const each of [sessions, start()]) {
       expect([one, other].map(({ sealed }) => each.find(sealed))).toEqual([null, null]);

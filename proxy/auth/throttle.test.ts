@@ -8,7 +8,7 @@ beforeEach(() => {
   throttle = createThrottle(() => nowMs);
 });
 
-/** How long there is to wait; 0: it was tried, and failed. */
+/** Makes a failed attempt. Returns the required delay, or 0 if the attempt was admitted. */
 const fail = (name = 'ana', address = '192.0.2.1'): number => {
   const admitted = throttle.admit(name, address);
   return admitted.ok ? 0 : admitted.error;

@@ -22,7 +22,6 @@ beforeEach(() => {
   vouching = vouchingWith();
 });
 
-/** A request from an address with headers as they came. */
 function came(rawHeaders: string[], from = '127.0.0.1') {
   const socket = new Socket();
   Object.defineProperty(socket, 'remoteAddress', { value: from });
@@ -33,7 +32,7 @@ const viewer = (name: string, role: 'viewer' | 'operator') => ({
   ok: true,
   value: { name, role, by: 'header', clusters: 'all', session: null },
 });
-/** As a proxy sends it, and as Node reads it. */
+/** Simulates a UTF-8 header that Node.js has decoded as Latin-1. */
 const utf8 = (text: string) => Buffer.from(text).toString('latin1');
 
 describe('whoever a listed reverse proxy names', () => {

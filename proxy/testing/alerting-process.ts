@@ -1,6 +1,6 @@
 /**
- * Makes alerts, keeps them in `argv[2]` and tells `argv[3]` of them. A member of the cluster goes away and comes back all the
- * time; with `well` after that, it stays. For a test that kills it.
+ * A child process for crash tests. It stores alerts in `argv[2]` and sends them to `argv[3]`. One member
+ * repeatedly goes offline and recovers, unless the next argument is `well`.
  */
 import { flushCompileCache } from 'node:module';
 import { offline, silent, snapshotOf, threeWell } from '../domain/testing/scenes.ts';
@@ -11,7 +11,7 @@ import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 const TURN_MS = 40;
 
-// Node would do it at the end, which a killed process does not reach.
+// Node.js flushes the cache on exit, which a killed process never reaches.
 flushCompileCache();
 
 const [file = '', url = '', state = ''] = process.argv.slice(2);

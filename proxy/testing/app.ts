@@ -1,4 +1,4 @@
-/** The app on a clusters of one's own, listening on a free port of loopback. */
+/** Builds the app with test clusters. */
 import { type AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
@@ -21,15 +21,14 @@ export type TestApp = Partial<Omit<AppDeps, 'config'>> & {
   hosts?: readonly string[];
   /** The heartbeat interval of streams. */
   beatMs?: number;
-  /** Of clusters that are not given. */
+  /** Used if `clusters` is not provided. */
   snapshots?: readonly ClusterSnapshot[];
-  /** What there is of them beside the snapshot. */
+  /** Overrides for the other parts of each cluster. */
   partsOf?: Parameters<typeof createTestClusters>[1];
-  /** The past of a cluster, and the store that it is in. */
   history?: TestHistory;
 };
 
-/** An app that serves one cluster, `prod`, in which all is well at `NOW_MS`; nothing of it listens. */
+/** Creates an app with one cluster, `prod`, that is healthy at `NOW_MS`. The app does not listen yet. */
 export const makeApp = ({
   snapshots = [snapshotOf()],
   partsOf,
@@ -64,7 +63,7 @@ export const makeApp = ({
     ...deps,
   });
 
-/** An app that forwards to these clusters, the first of them under the bare path. */
+/** Creates an app that forwards to these clusters. The first one is also served without a path prefix. */
 export const makeForwardingApp = (
   upstreams: Readonly<Record<string, Upstream>>,
   deps: TestApp = {},
@@ -79,7 +78,7 @@ export const makeForwardingApp = (
     ...deps,
   });
 
-/** Has it listen; returns the port. */
+/** Listens on a free loopback port and returns it. */
 export async function listen(app: FastifyInstance): Promise<number> {
   await app.listen({ host: '127.0.0.1', port: 0 });
   const isTcp = (address: AddressInfo | string | null): address is AddressInfo =>

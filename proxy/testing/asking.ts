@@ -1,14 +1,14 @@
-/** Asks the app as a program does, with or without a session. */
+/** Sends requests to the app as an API client, with or without a session. */
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 
-/** What proves that no page of another site's asks. */
+/** The header that passes the CSRF check. */
 export const OURS = { 'x-rollcall': '1' };
 
-/** `cookie`: as `cookieOf` gives it. `from`: the address at the other end. `at`: another app. */
+/** `cookie` comes from `cookieOf`, `from` is the remote address, and `at` selects a different app. */
 export type Sent = { headers?: Record<string, string>; cookie?: string; from?: string; at?: FastifyInstance };
 type Method = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 
-/** A way to ask the app that `appNow` gives; a body is sent as JSON. */
+/** Creates a request function for the current app. Bodies are sent as JSON. */
 export const asker =
   (appNow: () => FastifyInstance) =>
   (method: Method, url: string, body?: unknown, { headers = {}, cookie, from, at = appNow() }: Sent = {}) =>
@@ -25,9 +25,9 @@ export const asker =
       ...(from !== undefined && { remoteAddress: from }),
     });
 
-/** `NAME=VALUE` of the cookie that an answer sets. */
+/** Returns the `NAME=VALUE` of the cookie that a response sets. */
 export function cookieOf({ headers }: LightMyRequestResponse): string {
   const header = headers['set-cookie'];
-  if (typeof header !== 'string') throw new Error(`one cookie was expected, not ${String(header)}`);
+  if (typeof header !== 'string') throw new Error(`expected one cookie, got ${String(header)}`);
   return header.split(';')[0] ?? '';
 }

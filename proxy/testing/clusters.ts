@@ -1,4 +1,4 @@
-/** Clusters of which a test publishes the snapshots itself, and whose past, events and answers are what it says. */
+/** Fake clusters whose snapshots, history, events and responses are controlled by the test. */
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Clusters } from '../cluster/clusters.ts';
 import { type EventSource, createEventFrames } from '../cluster/event-frames.ts';
@@ -12,17 +12,17 @@ import type { ClusterSnapshot, Failure } from '../wire/snapshot.ts';
 
 export type TestClusters = Clusters & {
   publish: ClusterViews['publish'];
-  /** As `get(key)?.view()`. */
+  /** Shorthand for `get(key)?.view()`. */
   view(key: string): ClusterView | undefined;
   add(first: ClusterSnapshot, remembered?: Remembered): void;
   remove(key: string): void;
-  /** The events of a cluster, for a test to send some. */
+  /** The cluster's event source, which a test can publish to. */
   events(key: string): EventSource;
 };
 
 type Parts = Partial<Omit<Cluster, 'key' | 'view' | 'events'>>;
 
-/** `partsOf`: what else there is of a cluster. Without it nothing is recorded, and nobody answers. */
+/** `partsOf` overrides parts of a cluster. By default, it has no history and its requests fail. */
 export function createTestClusters(
   first: readonly ClusterSnapshot[],
   partsOf: (key: string) => Parts = () => ({}),

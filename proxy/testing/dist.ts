@@ -1,4 +1,4 @@
-/** A built page as vite leaves it, in a temporary directory: small, but with everything that is served differently. */
+/** A minimal Vite build in a temporary directory, with one example of each kind of served file. */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib';
 
 export const PAGE = '<!doctype html><title>Rollcall</title>';
 export const SCRIPT = 'export const answer = 42;'.repeat(100);
-/** Lies beside the built page, not in it. */
+/** Stored next to the build directory, outside it. */
 export const SECRET = 'not to be served';
 
 export type Dist = { dir: string; remove(): Promise<void> };

@@ -1,4 +1,6 @@
-/** A simulated cluster, a place for the files, and an administrator who makes tokens. */
+/**
+ * Fixtures for enrollment tests: a simulated cluster, a directory and an admin client that creates tokens.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { Agent, request } from 'undici';
 import { z } from 'zod';
@@ -22,10 +24,10 @@ const Identity = z.object({ metadata: z.record(z.string(), z.unknown()) });
 export type Scene = {
   sim: Sim;
   place: MemoryPlace;
-  /** `projects` null: without any restriction. */
+  /** Creates an unrestricted token if `projects` is null. */
   token(projects: readonly string[] | null): Promise<string>;
   identityToken(groups: readonly string[]): Promise<string>;
-  /** Asks the first member as this client. */
+  /** Sends a request to the first member with this client certificate. */
   ask(
     client: PemPair,
     method: 'GET' | 'POST',

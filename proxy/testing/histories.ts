@@ -1,4 +1,4 @@
-/** Random histories of a cluster for property tests: scenes one after the other. */
+/** Random sequences of cluster snapshots for property tests. */
 import * as fc from 'fast-check';
 import { snapshots } from '../domain/testing/arbitraries.ts';
 import { BEAT_MS } from '../domain/testing/scenes.ts';
@@ -7,7 +7,10 @@ import { NO_VITALS } from '../wire/vitals.ts';
 
 const TIME = /(?:^a|A)tMs$|SinceMs$|NotAfterMs$|SeenAtMs$/;
 
-/** A scene as it would be `byMs` later. Numbers are left out: what follows from them is only as exact as samples are. */
+/**
+ * Shifts a snapshot by `byMs`. Metrics are omitted, because values derived from them are only as exact as the
+ * samples.
+ */
 function moved(scene: ClusterSnapshot, byMs: number): ClusterSnapshot {
   const text = JSON.stringify({
     ...scene,
@@ -20,7 +23,7 @@ function moved(scene: ClusterSnapshot, byMs: number): ClusterSnapshot {
   );
 }
 
-/** At least a beat apart, and at most a long time. */
+/** Consecutive snapshots are at least one poll interval apart. */
 export const histories: fc.Arbitrary<ClusterSnapshot[]> = fc
   .array(fc.tuple(snapshots, fc.constantFrom(BEAT_MS, 3 * BEAT_MS, 60_000)), { minLength: 1, maxLength: 8 })
   .map((steps) => {
@@ -29,12 +32,12 @@ export const histories: fc.Arbitrary<ClusterSnapshot[]> = fc
   });
 
 /**
- * The same as two runs of Rollcall would see it, the second from the snapshot at `restartAt` on: a run has read nothing before it
- * began, and what it has read stays known.
+ * Splits a history into two Rollcall runs at `restartAt`. Each run starts with no data and retains the data
+ * it has read.
  */
 export function inTwoRuns(history: readonly ClusterSnapshot[], restartAt: number): ClusterSnapshot[][] {
   const isRead = ({ parts }: ClusterSnapshot): boolean => parts.members.observedAtMs !== null;
-  // Nobody reads a list without a member: one has given it.
+  // A member list is never empty, because it includes the member that served it.
   const isPossible = (snapshot: ClusterSnapshot): boolean => isRead(snapshot) === snapshot.members.length > 0;
   const runs = [history.slice(0, restartAt), history.slice(restartAt)].map((run) => run.filter(isPossible));
   return runs

@@ -1,6 +1,6 @@
 /**
- * Whole requests as attackers write them, over real sockets: what reaches the cluster is what the allow-list has, byte for
- * byte, and what comes back holds no secret. A failure prints the seed that gives the same again.
+ * Fuzzes the app with malicious requests over real sockets. Only allowlisted requests may reach the cluster,
+ * and no response may contain a secret. A failure prints the seed that reproduces it.
  */
 import { Agent, get } from 'node:http';
 import { connect } from 'node:net';
@@ -16,11 +16,12 @@ import { startTellingCluster } from './telling-cluster.ts';
 import { createTestClusters } from './clusters.ts';
 import { createClusterCalls } from '../cluster/calls.ts';
 
-/** Ends what hangs. */
 const HANGS_MS = 100_000;
 
-/** Sends so many, and resolves with how often each path of the cluster was asked for and each status was answered, so that
- *  it can be told whether it was the fuzzing of a closed door. */
+/**
+ * Returns request counts per cluster path and per status, so that callers can check that some requests got
+ * through.
+ */
 export async function sendHostileRequests(
   cases: number,
   seed?: number,
@@ -28,7 +29,7 @@ export async function sendHostileRequests(
   const cluster = await startTellingCluster();
   const members = memberRow(2, (name) => online(name, undefined, { url: cluster.origin }));
   const snapshot = snapshotOf({ members });
-  // Every question is asked anew, and no list is fresh: whatever is taken for a name reaches the cluster.
+  // Advance the clock on every call to expire all caches, so that every accepted name reaches the cluster.
   let nowMs = 0;
   const now = (): number => (nowMs += 3_600_000);
   const { client, endpoints } = cluster;
@@ -38,7 +39,7 @@ export async function sendHostileRequests(
   const app = await makeApp({ clusters, now });
   const port = await listen(app);
   const agent = new Agent({ keepAlive: true, maxSockets: 1 });
-  /** By the time it has its answer, which comes from the cluster, whatever was sent before it has been dealt with. */
+  /** A round trip to the cluster. When it completes, all earlier requests have been processed. */
   const turn = () =>
     new Promise<void>((resolve, reject) => {
       get({ port, host: '127.0.0.1', path: '/1.0/cluster', agent }, (response) => {
@@ -52,7 +53,7 @@ export async function sendHostileRequests(
   );
   const asked = new Map<string, number>();
   const statuses = new Map<string, number>();
-  /** Most refusals are alike, and looking for pieces of a key takes its time. */
+  /** Scan each distinct response once, because most errors are identical and the key search is slow. */
   const heard = new Set<string>();
   let checked = 0;
   const count = (counts: Map<string, number>, what: string): void => {
@@ -69,7 +70,7 @@ export async function sendHostileRequests(
       heard.add(undated);
       if (said !== '') expect(said).toMatch(/^HTTP\/1\.1 \d{3} /);
       for (const [, status = ''] of said.matchAll(/^HTTP\/1\.1 (\d{3}) /gm)) {
-        // Who a member is that no list has could not be asked of anybody.
+        // An unlisted member causes 503, because there is no server to query.
         expect(Number(status) < 500 || ['503', '505'].includes(status)).toBe(true);
         count(statuses, status);
       }
@@ -87,7 +88,7 @@ export async function sendHostileRequests(
   return { asked, statuses };
 }
 
-/** Sends a request and resolves with all that was answered, once the connection has ended. */
+/** Resolves with all received data once the connection closes. */
 function send(
   port: number,
   { bytes, ends }: HostileRequest,
@@ -99,7 +100,7 @@ function send(
     const socket = connect(port, '127.0.0.1', () => {
       socket.write(bytes, () => {
         if (ends) return;
-        // The server may be waiting for the rest of it, or have opened a websocket: it is left there.
+        // The server may be waiting for more data or may have opened a WebSocket, so stop waiting for it.
         turn()
           .then(() => {
             happen();

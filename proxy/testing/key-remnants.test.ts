@@ -10,7 +10,7 @@ const pem = newKey();
 const der = createPrivateKey(pem).export({ format: 'der', type: 'pkcs8' });
 const find = remnantFinder(pem);
 const lines = pem.split('\n');
-/** Of the middle, as long as it has to be and no longer. */
+/** The shortest detectable fragment, taken from the middle of the key. */
 const piece = der.subarray(60, 84);
 
 it.each([
@@ -34,7 +34,7 @@ it.each([
 
 it('finds nothing in another key, and nothing in less', () => {
   const other = newKey();
-  // What every key of its kind begins with is no secret.
+  // Skip the prefix that all keys of this type share.
   const secret = createPrivateKey(other).export({ format: 'der', type: 'pkcs8' }).subarray(36);
   for (const said of [secret, secret.toString('hex'), secret.toString('base64')])
     expect(find(said)).toBeNull();

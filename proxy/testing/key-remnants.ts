@@ -1,13 +1,13 @@
-/** Finds a private key, or a piece of one, in whatever was said or written. */
+/** Detects a private key, or a fragment of one, in output. */
 import { createPrivateKey } from 'node:crypto';
 
-/** Of the key itself: less than this tells nobody anything. */
+/** The minimum fragment length. Shorter fragments are not considered a leak. */
 const WINDOW_BYTES = 24;
 const AROUND = 4;
 
 /**
- * Looks for any 24 bytes in a row of the key `pem`: as they are, in hex, and in base64 of any alignment, with or without
- * line ends in between (a PEM in a JSON text has them spelled). Returns what was found first, or null.
+ * Searches for any 24 consecutive bytes of the key in raw, hex or base64 form, at any alignment. Line breaks
+ * are ignored, including escaped ones in JSON. The finder returns the first match or null.
  */
 export function remnantFinder(pem: string): (said: Buffer | string) => string | null {
   const der = secretPartOf(pem);
@@ -15,7 +15,7 @@ export function remnantFinder(pem: string): (said: Buffer | string) => string | 
   const forms = [
     windowsOf([der.toString('latin1')], WINDOW_BYTES),
     windowsOf([hex, hex.toUpperCase(), hex.replaceAll(/..(?!$)/g, '$&:')], WINDOW_BYTES * 2),
-    // The first characters of an alignment depend on what is before.
+    // The first base64 characters at each alignment depend on the preceding bytes.
     windowsOf(
       [0, 1, 2].map((skipped) => der.subarray(skipped).toString('base64').replace(/=+$/, '')),
       WINDOW_BYTES,
@@ -36,13 +36,16 @@ export function remnantFinder(pem: string): (said: Buffer | string) => string | 
   };
 }
 
-/** What its certificate tells everybody, the kind of key and its public half, is no secret: of a key of a curve this is the rest. */
+/**
+ * Returns the private part of an EC key. The key type and public key are in the certificate and are not
+ * secret.
+ */
 function secretPartOf(pem: string): Buffer {
   const key = createPrivateKey(pem);
   const der = key.export({ format: 'der', type: 'pkcs8' });
   const scalar = Buffer.from(key.export({ format: 'jwk' }).d ?? '', 'base64url');
   const at = der.indexOf(scalar);
-  if (scalar.length === 0 || at < 0) throw new Error('this is no key of a curve');
+  if (scalar.length === 0 || at < 0) throw new Error('expected an EC key');
   return der.subarray(at - AROUND, at + scalar.length + AROUND);
 }
 

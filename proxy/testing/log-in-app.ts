@@ -1,4 +1,4 @@
-/** An app in which people log in by a provider, at an address that only a browser of the tests has to know. */
+/** An app with OIDC login, at a host name that only the fake browser uses. */
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
@@ -76,7 +76,7 @@ export async function makeLogInApp({
   return { app, logged: () => logged, close: () => app.close() };
 }
 
-/** What a browser does with our answers: it keeps cookies, and takes redirects. */
+/** A minimal browser that stores cookies and follows redirects. */
 export function createBrowser(app: FastifyInstance, host = 'board.example.org') {
   const cookies = new Map<string, string>();
   return {

@@ -1,9 +1,9 @@
 import type { Enrolling } from '../http/enroller.ts';
 
-/** For services that are not asked to enrol anything. */
+/** A stub for tests that do not enroll clusters. */
 export const NO_ENROLLING: Enrolling = {
   configFile: '/nowhere/rollcall.yaml',
   endsDemo: true,
-  enrol: () => Promise.reject(new Error('nobody asked for that')),
+  enrol: () => Promise.reject(new Error('unexpected enrollment')),
   takeUp() {},
 };

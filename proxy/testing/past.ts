@@ -1,4 +1,4 @@
-/** A past for tests of routes: lists and notes in a real store, and moments that are told in advance. */
+/** History for route tests. Lists and notes use a real store, and point-in-time reads are stubbed. */
 import type { Past } from '../history/history.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../history/store.ts';
@@ -8,19 +8,22 @@ import { BEAT_MS, MINUTE, NOW_MS, snapshotOf } from '../domain/testing/scenes.ts
 import { span, trailsOf } from '../domain/testing/trails.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 
-/** Of which nothing is known before. */
+/** The start of the recorded history. */
 export const FIRST_MS = NOW_MS - 60 * MINUTE;
 
 export type TestHistory = {
   store: HistoryStore;
   past(cluster: string): Past;
-  /** All that is asked of single moments fails with this from now on; null: it goes well again. */
+  /** Makes all point-in-time reads fail. Pass null to restore them. */
   fail(failure: StoreFailure | null): void;
 };
 
 const NOT_READ = { status: 'pending', failure: null, observedAtMs: null, failingSinceMs: null } as const;
 
-/** Of one cluster, `prod`, in which all was well at each moment since `FIRST_MS`, and of which no member is told in detail. */
+/**
+ * Creates the history of one cluster, `prod`, which has been healthy since `FIRST_MS` and has no member
+ * details.
+ */
 export async function makeHistory(differs: Partial<Past> = {}): Promise<TestHistory> {
   const opened = await openSqlite(':memory:');
   if (!opened.ok) throw new Error(opened.error.message);
@@ -73,7 +76,7 @@ function viewOf(atMs: number): ClusterView {
   return { seq: 0, snapshot, changes: [], events: [], flapping: [] };
 }
 
-/** The scene in which all is well, seen at another moment. */
+/** Returns the healthy snapshot as observed at `atMs`. */
 function movedTo(atMs: number): ClusterView['snapshot'] {
   const scene = snapshotOf();
   const seen = { ...scene.parts.members, observedAtMs: atMs };

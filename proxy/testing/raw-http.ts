@@ -1,9 +1,8 @@
-/** HTTP as bytes on a socket: no client that would put anything right. */
+/** Sends raw bytes, because an HTTP client would correct malformed requests. */
 import { connect } from 'node:net';
 
 export type RawAnswer = { status: number; headers: Map<string, string>; body: string };
 
-/** Ends what hangs. */
 const HANGS_MS = 100_000;
 
 /** Sends `bytes` and reads until the server ends the connection; rejects when it never does. */
@@ -14,11 +13,12 @@ export function exchange(port: number, bytes: string | Buffer): Promise<RawAnswe
     const timer = setTimeout(() => {
       socket.destroy();
       reject(
-        new Error(`the server did not end the connection; it said: ${Buffer.concat(chunks).toString()}`),
+        new Error(`the server did not close the connection; received: ${Buffer.concat(chunks).toString()}`),
       );
     }, HANGS_MS);
     socket.on('data', (chunk) => chunks.push(chunk));
-    // A server that refuses what it is being sent may reset the connection: what it said before counts.
+    // The server may reset the connection after rejecting a request. The data received before that still
+    // counts.
     socket.on('error', () => {});
     socket.on('close', () => {
       clearTimeout(timer);
@@ -27,14 +27,14 @@ export function exchange(port: number, bytes: string | Buffer): Promise<RawAnswe
   });
 }
 
-/** Answers with a `content-length`, or with the rest for a body. */
+/** Splits responses by `content-length`. Without that header, the remaining bytes are the body. */
 function parseAnswers(bytes: Buffer): RawAnswer[] {
   const answers: RawAnswer[] = [];
   for (let rest = bytes; rest.length > 0;) {
     const end = rest.indexOf('\r\n\r\n');
     const [statusLine = '', ...lines] = rest.subarray(0, end).toString().split('\r\n');
     const status = Number(/^HTTP\/1\.1 (\d{3})/.exec(statusLine)?.[1]);
-    if (end < 0 || Number.isNaN(status)) throw new Error(`no answer: ${rest.toString()}`);
+    if (end < 0 || Number.isNaN(status)) throw new Error(`invalid response: ${rest.toString()}`);
     const headers = new Map(
       lines.map((line) => [
         line.slice(0, line.indexOf(':')).toLowerCase(),

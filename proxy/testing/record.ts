@@ -1,4 +1,4 @@
-/** Writes down what a cluster showed, as Rollcall does, for a test that reads it back. */
+/** Records snapshots as Rollcall does, for tests that read the history back. */
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import type { Past } from '../history/history.ts';
 import { readHolding } from '../history/holding.ts';
@@ -17,7 +17,7 @@ export type Recorded = {
   changes: RecordedChange[];
 };
 
-/** `runs`: what was shown in each run of Rollcall. */
+/** Each argument contains the snapshots of one Rollcall run. */
 export async function record(...runs: readonly (readonly ClusterSnapshot[])[]): Promise<Recorded> {
   const first = runs[0]?.[0];
   const last = runs.at(-1)?.at(-1);

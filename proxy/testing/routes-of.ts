@@ -1,9 +1,9 @@
-/** Every route that an app has, as something that can be asked for. */
+/** Lists all routes of an app with URLs that can be requested. */
 import type { FastifyInstance } from 'fastify';
 
 export type Route = { method: string; url: string };
 
-/** What stands for the parameters of a route. */
+/** Sample values for route parameters. */
 const GIVEN: Readonly<Record<string, string>> = {
   ':cluster': 'prod',
   ':member': 'node-1',
@@ -11,7 +11,7 @@ const GIVEN: Readonly<Record<string, string>> = {
   '*': 'x',
 };
 
-/** Read from the router's own drawing of its tree, so that a route is here as soon as it is there. */
+/** Parses the router's printed tree, so that new routes are included automatically. */
 export function routesOf(app: FastifyInstance): Route[] {
   const routes: Route[] = [];
   const branch: string[] = [];

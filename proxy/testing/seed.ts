@@ -1,4 +1,4 @@
-/** Each run tries the same cases: what one finds by chance, the next could not show again. */
+/** A fixed seed makes property test failures reproducible. */
 import fc from 'fast-check';
 
 fc.configureGlobal({ seed: 20_261_125 });

@@ -1,6 +1,6 @@
 import type { ServerFacts } from '../wire/detail.ts';
 
-/** What a server says of itself, in a test that is about something else. */
+/** Default server information for tests that do not depend on it. */
 export const serverFacts = (differs: Partial<ServerFacts> = {}): ServerFacts => ({
   server: 'lxd',
   server_name: 'node-1',

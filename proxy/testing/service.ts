@@ -1,4 +1,4 @@
-/** All of Rollcall as `rollcall start` runs it, on a free port, with simulated clusters. */
+/** Runs the full service as `rollcall start` does, on a free port with simulated clusters. */
 import { pino } from 'pino';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
@@ -9,7 +9,7 @@ import { NO_ENROLLING } from './no-enrolling.ts';
 
 const NEXT_CENTURY_MS = Date.UTC(2100, 0);
 
-/** A simulated cluster as the settings have it. */
+/** Returns the configuration for a simulated cluster. */
 export const clusterOf = (sim: Sim, key = 'prod', client: PemPair = sim.restricted): ClusterConfig => ({
   key,
   name: key,
@@ -30,7 +30,7 @@ export const configOf = (settings: Settings): Config => ({
   ...settings,
 });
 
-/** With a store in memory, and a log that nobody reads, unless `deps` say otherwise. */
+/** Defaults to an in-memory store and a silent logger. */
 export function startService(settings: Settings, deps: Partial<ServeDeps> = {}): Promise<Service> {
   const config = configOf(settings);
   return serve({

@@ -1,4 +1,4 @@
-/** Reads server-sent events as a browser does: as far as they are whole. */
+/** Parses server-sent events and, like a browser, ignores an incomplete last frame. */
 import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '../wire/api.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import { applyDelta } from '../domain/delta.ts';
@@ -7,7 +7,7 @@ export type Heard = {
   [Name in StreamEventName]: { event: Name; id: string | null; data: StreamEvents[Name] };
 }[StreamEventName];
 
-/** The frames in `text` that are whole. Throws when one is not as the contract has it. */
+/** Throws if a frame does not match its schema. */
 export function parseEvents(text: string): Heard[] {
   return text.split('\n\n').slice(0, -1).map(parseFrame);
 }
@@ -37,7 +37,10 @@ function parseFrame(frame: string): Heard {
   }
 }
 
-/** The view of `key` that a page holds after these events; null when it holds none. Throws on a delta that does not follow. */
+/**
+ * Applies the events and returns the resulting view of `key`, or null if there is none. Throws on an
+ * out-of-order delta.
+ */
 export function viewAfter(
   events: readonly Heard[],
   key: string,

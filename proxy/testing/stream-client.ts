@@ -1,18 +1,16 @@
-/** A reader of `/api/stream` on a socket of its own, which reads as much as it likes. */
+/** An `/api/stream` client on a raw socket, so that a test can control when it reads. */
 import { type Socket, connect } from 'node:net';
 import { type Heard, parseEvents } from './sse.ts';
 
 export type StreamClient = {
   socket: Socket;
-  /** Status line and headers, once they are here. */
+  /** The status line and headers, once received. */
   head(): string;
-  /** What came after the headers, as far as it was whole chunks; all of it. */
+  /** The body of all complete chunks received so far. */
   body(): string;
-  /** The events so far. */
   events(): readonly Heard[];
-  /** Whether the connection is closed. */
   ended(): boolean;
-  /** Whether the server said that this was all, which it does not when it breaks the connection off. */
+  /** Whether the server sent the final chunk, as opposed to aborting the connection. */
   complete(): boolean;
 };
 
@@ -50,7 +48,7 @@ export function openStream(port: number, query = '', headers: readonly string[] 
       const text = body.text();
       const last = text.lastIndexOf('\n\n');
       if (last < parsedTo) return heard;
-      // Each frame is parsed once: tests ask again and again, and views are large.
+      // Parse each frame only once, because tests poll and views are large.
       heard.push(...parseEvents(text.slice(parsedTo, last + 2)));
       parsedTo = last + 2;
       return heard;
@@ -60,7 +58,7 @@ export function openStream(port: number, query = '', headers: readonly string[] 
   };
 }
 
-/** Takes a chunked body apart as it comes. Anything that is no chunk stays where it is, and shows as text that never ends. */
+/** Decodes a chunked body incrementally. Malformed data stays in the buffer, so the body never completes. */
 function createDechunker() {
   let waiting = Buffer.alloc(0);
   let text = '';

@@ -1,4 +1,7 @@
-/** A cluster of one that writes down every byte that it is sent, and tells a secret wherever LXD could hold one. */
+/**
+ * A single-member cluster that records all requests and returns a secret in every field where LXD could have
+ * one.
+ */
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
 import { httpAnswer, startTlsServer } from '../lxd/testing/servers.ts';
@@ -10,14 +13,14 @@ export type TellingCluster = {
   endpoints: Endpoints;
   /** `https://127.0.0.1:PORT` */
   origin: string;
-  /** Each request as it came, with everything that belongs to it. */
+  /** The complete raw requests. */
   received: readonly string[];
-  /** What we show ourselves to it by. */
+  /** The client certificate that Rollcall uses. */
   ours: CertifiedKey;
   close(): Promise<void>;
 };
 
-/** Ends with its test, but for the client, which `close` ends. */
+/** The server stops when the test ends. Call `close` to close the client. */
 export async function startTellingCluster(): Promise<TellingCluster> {
   const made = { fromMs: Date.now(), years: 1 };
   const [ours, theirs] = await Promise.all([
@@ -44,10 +47,10 @@ export async function startTellingCluster(): Promise<TellingCluster> {
   };
 }
 
-/** Those whose answers hold secrets; of others LXD's own word is passed on as it is. */
+/** Paths whose responses can contain secrets. Other responses are forwarded unchanged. */
 const HOLDS_SECRETS = /^\/1\.0(?:\/operations.*)?$/;
 
-/** One in ten is an error with more in it than errors have. */
+/** Every tenth response is an error with extra fields. */
 function answerTo(path: string, request: number): object {
   const more = HOLDS_SECRETS.test(path) ? { token: SECRET } : {};
   if (request % 10 === 0)

@@ -1,5 +1,7 @@
-/** Time for tests that poll a simulated cluster. It passes when a test lets it, and never while an answer is on its way,
- *  so that no machine is too slow. The sockets are real. */
+/**
+ * A fake clock for tests that poll a simulated cluster over real sockets. It advances only on request and
+ * never while a response is in flight, so results do not depend on machine speed.
+ */
 import { setImmediate } from 'node:timers/promises';
 import type { Clock } from '../clock.ts';
 import type { LxdClient } from '../lxd/client.ts';
@@ -7,34 +9,35 @@ import { err, ok } from '../result.ts';
 import { fakeClock } from '../sim/testing/fake-clock.ts';
 import type { Sim } from '../sim/sim.ts';
 
-/** So many requests to a server are under way for certain; what is asked besides may wait for a connection. */
+/**
+ * This many requests per server are certain to be in flight. Additional ones may be waiting for a connection.
+ */
 const CONNECTIONS_PER_SERVER = 8;
-/** In so many turns of the event loop an event of a simulated cluster has come over its socket. */
+/** Event loop turns needed for an event from a simulated cluster to arrive. */
 const QUIET_TURNS = 4;
-/** Longer than anything takes here, in the time of a test or in real time. */
+/** An upper bound for any wait, in fake or real time. */
 const LONG_MS = 120_000;
 
 export type TestTime = {
   clock: Clock;
-  /** Time stands still while answers of this cluster are on their way. */
+  /** Pauses the clock while this cluster has responses in flight. */
   include(sim: Pick<Sim, 'unanswered'>): void;
-  /** A client whose deadlines are of this time. */
+  /** Wraps a client so that its timeouts use this clock. */
   through(client: LxdClient): LxdClient;
-  /** Lets time pass until `check` throws no more; rejects with its error when that takes longer than `withinMs`. */
+  /** Advances time until `check` passes. Rejects with its last error after `withinMs`. */
   until(check: () => void, withinMs?: number): Promise<void>;
-  /** Lets so much time pass. */
   pass(ms: number): Promise<void>;
-  /** Lets time pass until this has ended. */
+  /** Advances time until `work` settles. */
   during<T>(work: Promise<T>): Promise<T>;
 };
 
 export function startTime(): TestTime {
   const clock = fakeClock();
   const sims: Pick<Sim, 'unanswered'>[] = [];
-  /** By origin, how many requests have no answer yet. */
+  /** The number of pending requests per origin. */
   const open = new Map<string, number>();
 
-  /** Returns the way to say that it has been answered. */
+  /** Counts a pending request and returns a function that marks it complete. */
   const ask = (origin: string): (() => void) => {
     const count = (change: number): void => void open.set(origin, (open.get(origin) ?? 0) + change);
     count(1);

@@ -1,4 +1,4 @@
-/** A simulated cluster as the proxy is connected to it, with a snapshot of it as a roll call would have found it. */
+/** A simulated cluster with a connected client and a snapshot from one poll. */
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
 import { fetchGroups, fetchMembers } from '../lxd/read/roll-call.ts';
@@ -11,9 +11,9 @@ export type Upstream = ClusterCalls & {
   sim: Sim;
   client: LxdClient;
   endpoints: Endpoints;
-  /** Of the moment when it was started; `observedAtMs` of all parts is `nowMs`. */
+  /** Taken at startup. Every part has `nowMs` as its `observedAtMs`. */
   snapshot: ClusterSnapshot;
-  /** `METHOD path`, with the query, of what reached the cluster since the start. */
+  /** The requests that reached the cluster since startup, as `METHOD path?query`. */
   asked(): Promise<string[]>;
   close(): Promise<void>;
 };
@@ -39,7 +39,7 @@ export async function startUpstream({
     fetchMembers(client, origin, ask),
     fetchGroups(client, origin, ask),
   ]);
-  if (!members.ok || !groups.ok) throw new Error('the simulated cluster does not answer');
+  if (!members.ok || !groups.ok) throw new Error('the simulated cluster is not responding');
   const first = firstSnapshot(
     { key, name: key, demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 },
     nowMs,

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
 
-/** Until `check` passes. The limit ends what hangs: by itself it is a second, which a busy machine needs for nothing at all. */
+/** Retries until `check` passes. Vitest's default timeout of 1 s is too short on a busy machine. */
 export const waitFor = <T>(check: () => T | Promise<T>): Promise<T> =>
   vi.waitFor(check, { timeout: 150_000, interval: 20 });

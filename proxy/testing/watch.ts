@@ -1,4 +1,4 @@
-/** A simulated cluster that is watched, in the time of the test. Each ends with its test. */
+/** Polls a simulated cluster with a fake clock. Both stop when the test ends. */
 import { expect, onTestFinished } from 'vitest';
 import type { Authority } from '../lxd/authority.ts';
 import { createLxdClient } from '../lxd/client.ts';
@@ -17,44 +17,43 @@ import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { type TestTime, startTime } from './time.ts';
 
 export type Watching = {
-  /** All that was published, oldest first. */
+  /** All published snapshots, oldest first. */
   snapshots: ClusterSnapshot[];
-  /** The last of them; throws before the first. */
+  /** Throws if no snapshot has been published yet. */
   latest(): ClusterSnapshot;
-  /** Of the latest; throws when there is none of that name. */
+  /** Returns a member of the latest snapshot, or throws if it is missing. */
   member(name: string): Member;
-  /** The endpoints that were to be remembered last. */
+  /** The most recently saved list of discovered endpoints. */
   learned(): readonly string[];
-  /** LXD's events that came with them, oldest first. */
+  /** The LXD events published with the snapshots, oldest first. */
   events: LifecycleEvent[];
-  /** What was taken down of each member. */
   register: MemberDetails;
-  /** Who presented another certificate, each time it was seen. */
+  /** One entry for each certificate mismatch, naming the server. */
   mismatches: string[];
-  /** Goes on with another certificate or pin. */
+  /** Switches to a different certificate or pin. */
   use(identity: PinnedIdentity): void;
-  /** Every question that was asked: whom, what, and when. */
+  /** All requests sent. */
   asked: { origin: string; path: string; atMs: number }[];
-  /** When a connection was made only to see a certificate. */
+  /** Times of the connections made only to check a certificate. */
   lookedAtMs: number[];
-  /** Waits until there is a list, and all in it answer. */
+  /** Waits until the member list is loaded and all members respond. */
   settled(): Promise<void>;
 };
 
 export type WatchOptions = {
   identity: PinnedIdentity;
   endpoints: readonly string[];
-  /** Where the settings say that members are asked, by name. */
+  /** Configured member addresses, by name. */
   members?: ReadonlyMap<string, string>;
-  /** Goes on with a certificate that succeeds the pinned one; otherwise nobody does. */
+  /** Whether to accept a successor of the pinned certificate. Defaults to false. */
   follows?: boolean;
-  /** Who may vouch for such a certificate. */
+  /** The CA that can validate a successor certificate. */
   authority?: Authority;
-  /** Of roll calls and probes; as by default in the settings unless told. */
+  /** The poll and probe interval. Defaults to the configuration's default. */
   intervalMs?: number;
-  /** What it shares with other clusters. */
+  /** State shared with other clusters. */
   fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers' | 'countClusters'>;
-  /** What comes of an answer before it is read. */
+  /** Transforms a response body before it is parsed. */
   alter?: (path: string, body: string) => string;
 };
 
@@ -166,21 +165,21 @@ function watch(
 type WatchedCluster = TestTime & {
   time: TestTime;
   sim: Sim;
-  /** The address of the member that joined as the n-th, from 1. */
+  /** The URL of the nth member to join, starting at 1. */
   urlOf(number: number): string;
   identity(): PinnedIdentity;
-  /** Watches the cluster from some of its addresses, all unless told. */
+  /** Starts polling the cluster, using all of its addresses by default. */
   watch(options?: Partial<WatchOptions>): Watching;
 };
 
 type ClusterOptions = SimOptions & {
-  /** Whose certificate is used; of one who may view everything, unless told. */
+  /** The client certificate to use. Defaults to one that can view everything. */
   who?: 'admin' | 'restricted' | 'restrictedWithProjects' | 'viewer';
-  /** Of another cluster, where there are two. */
+  /** Pass another cluster's clock to share it. */
   time?: TestTime;
 };
 
-/** A cluster of three unless told. */
+/** Starts a cluster with three members by default. */
 export async function startCluster({
   who = 'viewer',
   time = startTime(),

@@ -16,10 +16,10 @@ const reasonOf = (claims: Record<string, unknown>): string | null => {
 };
 
 it.each([
-  ['the groups are elsewhere', { _claim_names: { groups: 'src1' } }, /left groups out.*rolesClaim/],
-  ['there are only said to be some', { hasgroups: true }, /left groups out/],
+  ['the groups are elsewhere', { _claim_names: { groups: 'src1' } }, /omitted groups.*rolesClaim/],
+  ['there are only said to be some', { hasgroups: true }, /omitted groups/],
   ['none of them has a role', { groups: ['staff'] }, /^no value of groups/],
-  ['they have another name', { roles: ['ops'] }, /says no groups, only sub, roles$/],
+  ['they have another name', { roles: ['ops'] }, /sent no groups claim, only sub, roles$/],
 ])('says why somebody has no role where %s', (_what, claims, reason) => {
   expect(reasonOf(claims)).toMatch(reason);
 });

@@ -1,4 +1,4 @@
-/** Access for tests: a request says by a header which of some viewers it comes from, and each of them can be ended. */
+/** A test authenticator that selects the viewer by a request header and can end any viewer's session. */
 import { type Access, openAccess } from '../authenticator.ts';
 import type { Viewer } from '../viewer.ts';
 
@@ -22,18 +22,17 @@ export function namedAccess(viewers: Readonly<Record<string, Viewer>>) {
   };
   return {
     access,
-    /** Ends all that goes on for one of them. */
+    /** Notifies the session-end listeners of one viewer. */
     end(name: string): void {
       for (const { viewer, listener } of [...watched]) if (viewer === viewers[name]) listener();
     },
-    /** How many streams and sockets would be told of an end. */
+    /** The number of registered session-end listeners. */
     watching: () => watched.length,
   };
 }
 
 const person = { by: 'account', clusters: 'all', session: null } as const;
 
-/** One of each kind, by name. */
 export const VIEWERS = {
   ana: { ...person, name: 'ana', role: 'operator' },
   ben: { ...person, name: 'ben', role: 'viewer' },

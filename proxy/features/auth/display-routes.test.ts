@@ -1,4 +1,4 @@
-/** Links for walls in the whole app: as operators make them, as screens use them, and as others would like to. */
+/** Tests the creation, use and misuse of display links against the full app. */
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
@@ -28,7 +28,7 @@ const ACCOUNTS = [
   { name: 'ben', password: cheapHash(PASSWORD), role: 'viewer' },
 ] as const;
 const cluster = (key: string) => snapshotOf({ cluster: { ...snapshotOf().cluster, key, name: key } });
-/** Whatever a cluster is asked. */
+/** The response to every cluster request. */
 const CLUSTER_ANSWER = {
   status: 200,
   contentType: 'application/json',
@@ -58,7 +58,7 @@ afterEach(async () => {
   await history.store.close();
 });
 
-/** As after a restart. */
+/** Simulates a restart. */
 async function start(differs: Partial<AccessDeps> = {}): Promise<FastifyInstance> {
   const now = () => nowMs;
   const tokens = await openTokens({ store: history.store, onTrouble: () => {}, now });
@@ -357,7 +357,7 @@ describe('a wall', () => {
     for (let day = 0; day < 1500; day += 5) {
       nowMs += 5 * DAY;
       if (day % 100 === 0) at = await start({ keys });
-      // As its page does now and then.
+      // The wall sends this request periodically.
       const answer = await send('HEAD', '/api/clusters', undefined, { cookie, at });
       expect([day, answer.statusCode]).toEqual([day, 200]);
       if (answer.headers['set-cookie'] === undefined) continue;
@@ -365,7 +365,7 @@ describe('a wall', () => {
       expect(answer.headers['set-cookie']).toContain('Max-Age=34560000;');
       cookie = cookieOf(answer);
     }
-    // Well before a browser would forget it, and not at each request.
+    // The cookie is renewed well before it expires, but not on every request.
     expect(renewals).toBe(37);
   });
 
@@ -431,7 +431,7 @@ describe('a link that was revoked', () => {
           {
             code: 'display-revoked',
             message: 'This display link was revoked.',
-            remedy: 'An operator can make a new one at /help/wall.',
+            remedy: 'An operator can create a new one at /help/wall.',
           },
         ]);
         expect(answer.headers['set-cookie']).toBeUndefined();
@@ -457,7 +457,7 @@ describe('a link that was revoked', () => {
     const answer = await revoke(display.id);
     expect([answer.statusCode, ApiError.parse(answer.json()).message]).toEqual([
       503,
-      'It is revoked, but that could not be kept: full',
+      'The token was revoked, but the change could not be saved: full',
     ]);
     expect((await get('/api/clusters', cookie)).statusCode).toBe(401);
     history.store.putToken = put;
@@ -482,7 +482,7 @@ describe('guessing', () => {
     for (let time = 0; time < 20; time += 1) {
       expect((await enter(token, { from: '192.0.2.3' })).statusCode).toBe(401);
     }
-    // People who log in from there are not slowed by it.
+    // Password logins from the same address are not throttled.
     expect(
       (await send('POST', '/api/session', { name: 'ana', password: PASSWORD }, { from: '192.0.2.1' }))
         .statusCode,

@@ -1,4 +1,4 @@
-/** Logging in by a provider that is away, slow, broken, or somebody else's, and by those who make up its answers. */
+/** Tests OIDC login with an unreachable, slow, broken or impersonated provider, and with forged callbacks. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
@@ -16,7 +16,7 @@ import {
 } from '../../testing/log-in-app.ts';
 
 const { clientId, clientSecret } = CLIENT;
-/** For a provider that answers: so long that a busy machine decides nothing. */
+/** Long enough that a responsive provider never times out on a busy machine. */
 const LONG_MS = 100_000;
 
 let provider: HostileProvider;
@@ -48,7 +48,7 @@ const known = async ({ go }: Browser) => SessionAnswer.parse((await go('/api/ses
 const problemOf = (location: unknown): string | null =>
   new URL(String(location), 'http://x').searchParams.get('problem');
 
-/** Leaves for the provider; gives what a well-behaved one would send back. */
+/** Starts a login and returns the callback parameters that a correct provider would send. */
 async function leave(browser: Browser): Promise<URLSearchParams> {
   const begun = await browser.go(OIDC_PATH);
   const asked = new URL(String(begun.headers.location)).searchParams;
@@ -58,7 +58,7 @@ async function leave(browser: Browser): Promise<URLSearchParams> {
 const comeBack = ({ go }: Browser, answer: URLSearchParams) =>
   go(`${OIDC_CALLBACK_PATH}?${answer.toString()}`);
 
-/** What a whole log-in comes to: a problem, or who is logged in. */
+/** Runs a complete login and returns the error code or the logged-in user. */
 async function outcome(bend: (answer: URLSearchParams) => void = () => {}): Promise<unknown> {
   const browser = createBrowser(app.app);
   const answer = await leave(browser);
@@ -218,7 +218,7 @@ describe('what it says of somebody', () => {
       _claim_sources: { src1: { endpoint: 'https://directory.example.org/groups' } },
     };
     expect(await outcome()).toBe('no-role');
-    expect(app.logged()).toContain('the provider left groups out');
+    expect(app.logged()).toContain('the provider omitted groups');
   });
 
   it('may come only when it is asked, and only of the same person', async () => {
@@ -268,7 +268,7 @@ describe('a provider that', () => {
     app = await start({}, 200);
     provider.bent.answers = { [DISCOVERY]: 'nothing' };
     expect(await begin()).toBe('provider-away');
-    // On a busy machine what answers may be late, too.
+    // On a busy machine, the working endpoints can time out too.
     for (const path of ['/token', '/keys']) {
       provider.bent.answers = { [path]: 'nothing' };
       await expect.poll(() => outcome()).toBe('provider-away');

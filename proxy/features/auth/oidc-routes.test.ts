@@ -1,4 +1,4 @@
-/** Logging in by a provider as others run one. */
+/** Tests OIDC login against a real provider implementation. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
@@ -30,7 +30,7 @@ let history: TestHistory;
 let running: LogInApp[];
 let app: LogInApp;
 beforeEach(async () => {
-  // That it is none for production, it says at length.
+  // Silence the provider's warnings about its development settings.
   for (const level of ['info', 'warn'] as const) vi.spyOn(console, level).mockReturnValue();
   provider = await startRealProvider({ people: PEOPLE, redirectUri: CALLBACK, ...CLIENT });
   history = await makeHistory();
@@ -54,7 +54,7 @@ async function start(differs: Parameters<typeof settingsFor>[1] = {}): Promise<L
   return made;
 }
 
-/** To the provider, through its pages, and to where it leads back. */
+/** Logs in at the provider and follows the redirect to the callback. */
 async function comeBack(
   browser: ReturnType<typeof createBrowser>,
   name: string,
@@ -142,7 +142,7 @@ it('begins where it ends, and not by another name of ours', async () => {
     `${HOME}${OIDC_PATH}?next=%2Fwall&moved=1`,
     undefined,
   ]);
-  // Once: a reverse proxy may pass on another name than it was asked by.
+  // Redirect only once, because a reverse proxy may rewrite the Host header.
   const again = await elsewhere.go(`${OIDC_PATH}?next=/wall&moved=1`);
   expect(again.headers.location).toContain(provider.issuer);
 });
@@ -216,7 +216,7 @@ describe('whoever comes back from it', () => {
     const pending = new Map(browser.cookies);
     expect((await browser.go(back)).headers.location).toBe('/');
     expect((await browser.go(back)).headers.location).toBe('/login?problem=expired&next=%2F');
-    // With what the browser had kept before, at this proxy and at one that was started anew.
+    // Replay the earlier cookies against both this app and a restarted one.
     for (const at of [app, await start()]) {
       const again = createBrowser(at.app);
       for (const [name, value] of pending) again.cookies.set(name, value);
@@ -342,7 +342,7 @@ it('says that the settings do not fit where the secret is another, and tells no 
   const browser = createBrowser(at.app);
   const back = await comeBack(browser, 'ana');
   expect((await browser.go(back)).headers.location).toBe('/login?problem=not-set-up&next=%2F');
-  expect(at.logged()).toContain('it refused the client or its secret');
+  expect(at.logged()).toContain('the client ID or secret was rejected');
   const code = new URL(back, HOME).searchParams.get('code') ?? 'none';
   for (const secret of ['another secret', code]) expect(at.logged()).not.toContain(secret);
 });

@@ -1,4 +1,6 @@
-/** The whole app behind a reverse proxy that says who somebody is, and those who go round it. */
+/**
+ * Tests trusted header authentication against the full app, including clients that bypass the reverse proxy.
+ */
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -46,7 +48,7 @@ beforeEach(async () => {
       ),
       oidc: null,
       publicUrl: null,
-      // Also of those whose X-Forwarded-For is believed, it is whoever connects that is asked for.
+      // The socket's address is checked even if the proxy's X-Forwarded-For header is trusted.
       trustedProxies: [PROXY, '10.0.0.2'],
       keys: { current: () => key, all: () => [key] },
       endings: [],

@@ -1,4 +1,4 @@
-/** Logging in and out of the whole app, as browsers and attackers do. */
+/** Tests login and logout against the full app, with both normal and malicious clients. */
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -43,7 +43,7 @@ afterEach(async () => {
   await history.store.close();
 });
 
-/** As after a restart: with the same keys, and what was kept. */
+/** Simulates a restart with the same keys and stored data. */
 async function start(differs: Partial<AccessDeps> = {}): Promise<FastifyInstance> {
   const logIns = startAccess({
     limits: LIMITS,
@@ -80,7 +80,7 @@ const loggedIn = async (name = 'ana', password = PASSWORD, sent: Sent = {}): Pro
 const status = async (cookie: string, at = app) =>
   (await send('GET', '/api/clusters', undefined, { cookie, at })).statusCode;
 const until = (condition: () => boolean) => expect.poll(condition).toBe(true);
-/** A stream that has begun to tell. */
+/** Opens a stream and waits for its first view. */
 const helloTo = async (port: number, cookie: string) => {
   const client = openStream(port, '?cluster=prod', [`Cookie: ${cookie}`]);
   await until(() => client.events().some(({ event }) => event === 'view'));
@@ -251,7 +251,7 @@ describe('a session', () => {
     expect(await status(cookie, await start())).toBe(200);
     expect(await status(cookie, await start({ accounts: [changed, ben] }))).toBe(401);
     expect(await status(cookie, await start({ accounts: [ben] }))).toBe(401);
-    // The same password with another salt is as new.
+    // The same password with a new salt counts as a changed password.
     const salted = { name, role, password: cheapHash(PASSWORD, { salt: Buffer.from('another salt') }) };
     expect(await status(cookie, await start({ accounts: [salted] }))).toBe(401);
   });
@@ -420,7 +420,7 @@ describe('guessing', () => {
     expect([answer.statusCode, answer.headers['retry-after'], ApiError.parse(answer.json())]).toEqual([
       429,
       '1',
-      { code: 'too-many-attempts', message: 'Too many failed log-ins.', remedy: 'Try again in 1 s.' },
+      { code: 'too-many-attempts', message: 'Too many failed logins.', remedy: 'Try again in 1 s.' },
     ]);
     expect((await logIn('ben', 'battery staple')).statusCode).toBe(429);
     expect((await logIn('ben', 'battery staple', { from: '192.0.2.9' })).statusCode).toBe(200);
@@ -450,7 +450,7 @@ describe('guessing', () => {
   });
 
   it('by a flood from everywhere is turned away, and leaves the board and its streams to the others', async () => {
-    // A try takes longer than a beat.
+    // One attempt takes longer than the heartbeat interval.
     const costly = { ...ACCOUNTS[0], password: cheapHash(PASSWORD, { r: 8 }) };
     app = await start({ accounts: [costly] });
     const cookie = await loggedIn();
@@ -463,7 +463,7 @@ describe('guessing', () => {
     const statuses = (await Promise.all(flood)).map(({ statusCode, headers }) =>
       [statusCode, headers['retry-after']].join(),
     );
-    // A few were tried, one after the other, and nothing waited for that.
+    // A few attempts ran sequentially without blocking the stream.
     expect(new Set(statuses)).toEqual(new Set(['401,', '503,5']));
     expect(statuses.filter((each) => each === '401,').length).toBeLessThan(20);
     expect(stream.events().length - heard).toBeGreaterThan(3);

@@ -1,4 +1,4 @@
-/** Tokens of programs in the whole app: as operators make them, and as programs use them. */
+/** Tests the creation and use of API tokens against the full app. */
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -168,7 +168,7 @@ describe('the token of a program', () => {
     const [kept] = await tokensKept();
     if (kept === undefined) throw new Error('none is kept');
     await history.store.putToken({ ...kept, revokedAtMs: nowMs }, 0);
-    // As the running Rollcall may write before it has read that.
+    // The running server may write the token before it has seen the revocation.
     await history.store.putToken({ ...kept, lastSeenAtMs: nowMs }, 0);
     await expect.poll(async () => (await get('/metrics', secret)).statusCode).toBe(401);
     expect(await tokensKept()).toMatchObject([{ id: token.id, revokedAtMs: nowMs }]);

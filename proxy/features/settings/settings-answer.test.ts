@@ -10,7 +10,7 @@ import { SettingsAnswer } from '../../wire/settings.ts';
 const HASH = cheapHash('correct horse');
 const CLIENT_SECRET = 'the-client-secret-of-the-provider';
 
-/** All that can be set, each secret of which would be known again. */
+/** Sets every option, with a recognizable value for each secret. */
 const FULL = `
 listen: 0.0.0.0:8484
 publicUrl: https://rollcall.example.org
@@ -51,7 +51,7 @@ const runningWith = (config: Config, differs: Partial<Running> = {}): Running =>
 describe('what is told of the settings', () => {
   it('has no secret, wherever one may stand', () => {
     const config = full();
-    // What is looked for is there to be found.
+    // Confirm that the secrets are really in the configuration.
     expect(config.access?.oidc?.clientSecret).toBe(CLIENT_SECRET);
     expect(config.access?.accounts[0]?.password).toBe(HASH);
     expect(config.tls?.pair.keyPem).toBe(own.key);
@@ -60,7 +60,7 @@ describe('what is told of the settings', () => {
     for (const secret of [...SECRETS, HASH, HASH.split('$').at(-1) ?? HASH, CLIENT_SECRET, 'PRIVATE KEY'])
       expect(told).not.toContain(secret);
     for (const { key } of [client, own]) expect(remnantFinder(key)(told)).toBeNull();
-    // Nor what would help to guess one, or where keys lie.
+    // The response must also omit key paths and values that would help an attacker guess a secret.
     for (const hint of [
       'ana-the-operator',
       'rollcall-client-id',

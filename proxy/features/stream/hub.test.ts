@@ -9,7 +9,7 @@ import { createTestClusters, type TestClusters } from '../../testing/clusters.ts
 const BEAT_MS = 2000;
 const RUN = 'run-1';
 
-/** A response whose socket is full whenever `full` says so. */
+/** A response that applies backpressure while `full` is true. */
 class FakeSink extends EventEmitter {
   full = false;
   ended = false;

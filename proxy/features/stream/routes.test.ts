@@ -29,7 +29,7 @@ beforeEach(async () => {
 });
 afterEach(() => app.close());
 
-/** Gives the events that have come so far, as a browser unpacks them. */
+/** Opens a gzip stream and returns a getter for the events decompressed so far. */
 async function openCompressed(of: number): Promise<() => Heard[]> {
   const path = '/api/stream?cluster=prod&compress=1';
   const response = await new Promise<IncomingMessage>((resolve) =>
@@ -39,7 +39,7 @@ async function openCompressed(of: number): Promise<() => Heard[]> {
   let text = '';
   const unpacked = response.pipe(createGunzip());
   unpacked.setEncoding('utf8').on('data', (part: string) => (text += part));
-  // The stream ends with the app, and never as a file would.
+  // The stream has no gzip trailer, so closing it causes an error.
   unpacked.on('error', () => {});
   return () => parseEvents(text);
 }

@@ -1,4 +1,4 @@
-/** Readers that do not read, on real sockets: what the kernel takes is real, and so is what waits in the process. */
+/** Tests stalled clients on real sockets, so that kernel and process buffering are both real. */
 import { type ServerResponse, createServer } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -9,7 +9,7 @@ import { NOW_MS, memberRow, online, snapshotOf } from '../../domain/testing/scen
 import { type Hub, createHub } from './hub.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 
-/** About 1 MB as a whole view, and every step changes all of it. */
+/** A view of about 1 MB that changes completely at every step. */
 const bigScene = (step: number): ClusterSnapshot =>
   snapshotOf({
     members: memberRow(500, (name) =>
@@ -52,16 +52,16 @@ async function publishNext(): Promise<void> {
   await setImmediate();
   mostBytes = Math.max(mostBytes, waitingBytes());
 }
-/** What waits in this process for the reader that joined first, and the most that ever did. */
+/** Bytes buffered in this process for the first client. */
 const waitingBytes = (): number => responses[0]?.writableLength ?? 0;
 let mostBytes = 0;
-/** Whether the kernel takes nothing of it. */
+/** Whether the kernel has stopped accepting data. */
 async function isStuck(): Promise<boolean> {
   const before = waitingBytes();
   for (let turn = 0; turn < 20; turn += 1) await setImmediate();
   return before > 0 && waitingBytes() === before;
 }
-/** Publishes until the socket of that reader is full, which may be after many megabytes. */
+/** Publishes until the client's socket is full, which can take many megabytes. */
 async function fillSocket(): Promise<void> {
   while (!(await isStuck())) await publishNext();
 }
@@ -83,7 +83,7 @@ it('takes no more memory than a view for a reader that does not read, and tells 
     client.events().some(({ id, event }) => event === 'view' && id === `run-1/prod/${step}`);
   await until(isLatest);
   expect(viewAfter(client.events(), 'prod')).toEqual(clusters.view('prod'));
-  // And that is all: nothing is sent again while nothing is new.
+  // No more views are sent while the state is unchanged.
   const heard = viewsHeard(client);
   const beats = (): number => client.events().filter(({ event }) => event === 'beat').length;
   const before = beats();

@@ -65,7 +65,7 @@ describe('what goes wrong inside', () => {
         {
           code: 'internal',
           message: 'Something went wrong in Rollcall.',
-          remedy: expect.stringMatching(/^The log has more under request /),
+          remedy: expect.stringMatching(/^For details, search the log for request /),
         },
       ]);
       expect(logged.join('')).toContain('hunter2');

@@ -54,13 +54,13 @@ it('what is meant for another host gets no answer but that', async () => {
       421,
       {
         code: 'foreign-host',
-        message: '"evil.example:8484" is not a name of this Rollcall.',
+        message: '"evil.example:8484" is not an allowed host name.',
         remedy: expect.stringContaining('ROLLCALL_HOSTS'),
       },
     ]);
     expect(answer.headers['content-security-policy']).toContain("default-src 'none'");
   }
-  // Under LXD's own paths in LXD's envelope.
+  // LXD paths use LXD's error envelope.
   expect((await ask('/1.0', 'evil.example')).json()).toMatchObject({ type: 'error', error_code: 421 });
   expect((await ask('/api/clusters', 'board:8484')).statusCode).toBe(200);
   expect((await ask('/api/clusters', `${'x'.repeat(5000)}.example`)).body.length).toBeLessThan(400);

@@ -8,11 +8,11 @@ it.each([
   ['http://127.0.0.1:8484', '127.0.0.1:8484'],
   ['http://[::1]:8484', '[::1]:8484'],
   ['HTTP://LocalHost:8484', 'LOCALHOST:8484'],
-  // Behind a reverse proxy that speaks TLS.
+  // Behind a reverse proxy that terminates TLS.
   ['https://board.example', 'board.example'],
   ['https://board.example', 'board.example:443'],
   ['http://board.example', 'board.example:80'],
-  // pylxd, which says from where it connects by what it connects to.
+  // pylxd sends the WebSocket URL as its Origin.
   ['ws://127.0.0.1:8484', '127.0.0.1:8484'],
   ['wss://board.example', 'board.example'],
 ])('%s may open a socket at %s', (origin, host) => {

@@ -160,7 +160,7 @@ describe.each(PATHS)('%s?at=', (url) => {
       400,
       {
         code: 'unknown-parameter',
-        message: 'There is no parameter "At" here.',
+        message: 'Unknown query parameter "At".',
         remedy: expect.stringMatching(/Use .*\bat\b/),
       },
     ]);

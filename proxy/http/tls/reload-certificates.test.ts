@@ -1,4 +1,4 @@
-// The files as certbot, Kubernetes, editors and failing scripts leave them, in a real directory.
+// Changes certificate files in a real directory the way certbot, Kubernetes, editors and failing scripts do.
 import { mkdir, mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ afterEach(async () => {
   await rm(dir, { recursive: true });
 });
 
-/** Each file as a whole; the two of them one after the other. */
+/** Writes the two files one after the other, each atomically. */
 const write = async (pair: TlsPair, under = ''): Promise<void> => {
   for (const [name, text] of [
     ['tls.crt', pair.certPem],
@@ -38,7 +38,7 @@ const write = async (pair: TlsPair, under = ''): Promise<void> => {
   }
 };
 
-/** Keeps the pair `old`, which is in the files, in looks that follow each other quickly. */
+/** Starts the reloader with a short check interval. */
 function keep(pair = old): void {
   const spot = (field: 'cert' | 'key') => ({ where: 'rollcall.yaml:1', key: `tls.${field}` });
   keeper = keepPair({
@@ -57,7 +57,7 @@ function keep(pair = old): void {
   });
 }
 
-/** Resolves when the files were looked at `times` times more. */
+/** Resolves after `times` more checks. */
 const looked = (times: number): Promise<void> => {
   const from = looks;
   return expect.poll(() => looks - from).toBeGreaterThan(times);
@@ -82,7 +82,7 @@ describe('the pair that is presented', () => {
     await writeFile(join(dir, 'tls.key'), renewed.keyPem);
     await isPresented(renewed);
     expect(presented).toMatchObject([{ certPem: renewed.certPem, keyPem: renewed.keyPem }]);
-    expect(lines.at(-1)).toMatchObject({ level: 30, msg: 'tls: a new certificate is presented' });
+    expect(lines.at(-1)).toMatchObject({ level: 30, msg: 'tls: loaded a new certificate' });
   });
 
   it('follows files that are replaced by others of the same name', async () => {
@@ -153,7 +153,7 @@ describe('files that can not be used', () => {
     keep();
     if (text === null) await rm(join(dir, name));
     else {
-      // In one step: a look in the middle of writing would find, and tell, an empty file.
+      // Write atomically, or a check during the write would report an empty file.
       await writeFile(join(dir, `${name}.new`), text, { mode: 0o600 });
       await rename(join(dir, `${name}.new`), join(dir, name));
     }
@@ -162,7 +162,7 @@ describe('files that can not be used', () => {
     expect(warnings()).toEqual([
       expect.objectContaining({
         reason: expect.stringMatching(reason),
-        msg: 'tls: what the files hold now can not be used; the certificate from before is presented until they are right',
+        msg: 'tls: the certificate or key file is invalid; using the previous certificate until it is fixed',
       }),
     ]);
     await write(renewed);
@@ -211,13 +211,13 @@ describe('the end of the certificate', () => {
     const day = ending.certificate.validToDate.toISOString().slice(0, 10);
     expect(await passing(1)).toEqual([]);
     expect(await passing(2)).toEqual([
-      `tls: the certificate expires on ${day}, in 12 days; renew it, browsers refuse it from then on`,
+      `tls: the certificate expires on ${day}, in 12 days; renew it, because browsers reject expired certificates`,
     ]);
     expect(await passing(0.5)).toEqual([]);
     expect(await passing(0.5)).toHaveLength(1);
     expect(await passing(1)).toHaveLength(1);
     expect(await passing(12)).toEqual([
-      `tls: the certificate expired on ${day}; renew it, browsers refuse it from then on`,
+      `tls: the certificate expired on ${day}; renew it, because browsers reject expired certificates`,
     ]);
     expect(await passing(1)).toHaveLength(1);
     await write(renewed);

@@ -43,7 +43,7 @@ function ask(path: string, host = 'rollcall.example.org'): Promise<Answer> {
   });
 }
 
-/** Everything that a socket has said so far. */
+/** Returns a getter for the text received so far. */
 function heardOn(socket: Socket): () => string {
   let text = '';
   socket.setEncoding('utf8').on('data', (more: string) => (text += more));
@@ -89,7 +89,7 @@ describe('a server that speaks TLS', () => {
       expect(socket.getProtocol()).toBe(version);
       socket.destroy();
     }
-    // OpenSSL offers what is older only without its rules for what is safe.
+    // OpenSSL offers old protocol versions only at security level 0.
     const oldest = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' } as const;
     await expect(shakeHands(port, oldest)).rejects.toMatchObject({
       code: 'ERR_SSL_TLSV1_ALERT_PROTOCOL_VERSION',
@@ -126,8 +126,8 @@ describe('a server that speaks TLS', () => {
       expect(answers[0]).toMatchObject({ status: 400 });
       expect(JSON.parse(answers[0]?.body ?? '')).toEqual({
         code: 'plain-http',
-        message: 'This port needs https, but was asked by http.',
-        remedy: 'Write https:// in the address.',
+        message: 'This port requires HTTPS, but the request used HTTP.',
+        remedy: 'Use https:// in the URL.',
       });
       expect(answers[0]?.headers.get('strict-transport-security')).toBeUndefined();
     }
@@ -232,10 +232,12 @@ it('closes although somebody is in the middle of a handshake, or has said nothin
   await Promise.all([once(silent, 'connect'), once(halfway, 'connect')]);
   await app.close();
   await ended;
-  // Sooner than they would be ended anyway, because the handshake takes too long.
+  // Shorter than the handshake timeout, which would close the connections anyway.
 }, 8000);
 
-/** What a client needs to take up the session; TLS 1.3 hands it out after the handshake, when something is read. */
+/**
+ * Returns the session for resumption. TLS 1.3 sends it after the handshake, so the socket must be read first.
+ */
 async function sessionOf(socket: TLSSocket): Promise<Buffer | undefined> {
   if (socket.getProtocol() === 'TLSv1.2') return socket.getSession();
   const session: Promise<Buffer[]> = once(socket, 'session');
@@ -244,7 +246,7 @@ async function sessionOf(socket: TLSSocket): Promise<Buffer | undefined> {
   return found;
 }
 
-/** Resolves when the connection is closed, by an error or without one. */
+/** Resolves when the connection closes, with or without an error. */
 function closed(socket: Socket): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   socket.on('error', () => {}).on('close', () => resolve());

@@ -1,15 +1,14 @@
-/** A provider whose every answer can be bent: of tokens, of keys, of what it says of itself, or none at all. */
+/** An OIDC provider whose tokens, keys, metadata and responses a test can tamper with. */
 import { createServer } from 'node:http';
 import { type CryptoKey, type JWK, SignJWT, UnsecuredJWT, exportJWK, generateKeyPair } from 'jose';
 
 export type Bent = {
-  /** In the place of, or beside, what it says of itself. */
+  /** Overrides for the discovery document. */
   metadata: Record<string, unknown>;
-  /** In the place of, or beside, the claims of a token. */
+  /** Overrides for the ID token's claims. */
   claims: Record<string, unknown>;
-  /** `unsigned`: by no key at all. */
   signedBy: 'its key' | 'the key of another' | 'unsigned' | 'the secret';
-  /** What answers in the place of an endpoint, by path: a status, a text, or silence. */
+  /** Replaces the response of an endpoint, by path. `'nothing'` never responds. */
   answers: Record<string, 'nothing' | { status: number; body: string; type?: string }>;
   userinfo: Record<string, unknown>;
 };
@@ -17,11 +16,11 @@ export type Bent = {
 export type HostileProvider = {
   issuer: string;
   bent: Bent;
-  /** The nonce that tokens have; a well-behaved provider takes it from the request. */
+  /** The nonce to put in tokens. A real provider takes it from the authorization request. */
   nonce: string;
-  /** Paths that were asked for, and bodies that came with them. */
+  /** The requests received. */
   asked: { path: string; body: string }[];
-  /** Signs by a new key from now on, and knows the old one no longer. */
+  /** Switches to a new signing key and drops the old one. */
   rotate(): Promise<void>;
   close(): Promise<void>;
 };
@@ -60,7 +59,7 @@ export async function startHostileProvider(clientId: string, secret: string): Pr
     if (signedBy === 'unsigned') return new UnsecuredJWT(all).encode();
     if (signedBy === 'the secret')
       return new SignJWT(all).setProtectedHeader({ alg: 'HS256' }).sign(Buffer.from(secret));
-    // Under the name of its own.
+    // Always use the provider's own key ID, even when signing with another key.
     const by = signedBy === 'its key' ? key : other;
     return new SignJWT(all).setProtectedHeader({ alg: 'ES256', kid: key.jwk.kid ?? '' }).sign(by.privateKey);
   };

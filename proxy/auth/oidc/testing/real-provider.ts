@@ -1,9 +1,11 @@
-/** A provider of OpenID Connect as others run one (oidc-provider), on this machine. Whoever gives a name of its people is let in. */
+/**
+ * A local OIDC provider based on oidc-provider. It accepts any configured user name without a password check.
+ */
 import { type Server, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Configuration, Provider } from 'oidc-provider';
 
-/** By the name with which they log in: what more is said of them. */
+/** Extra claims by login name. */
 export type People = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 
 export type RealProvider = {
@@ -15,9 +17,9 @@ export type RealProviderOptions = {
   people: People;
   redirectUri: string;
   clientId: string;
-  /** Null: of a public client. */
+  /** Null for a public client. */
   clientSecret: string | null;
-  /** Where it was before, to take its place. */
+  /** Set this to replace an earlier provider on the same port. */
   port?: number;
 };
 

@@ -1,13 +1,13 @@
-/** A browser as far as a provider needs one: it keeps cookies, follows redirects, and fills in forms. */
+/** A minimal browser for provider logins. It stores cookies, follows redirects and submits forms. */
 
 export type Visitor = {
-  /** Logs in at a provider that has the pages of oidc-provider's development; gives where that leads back to. */
+  /** Logs in through the development pages of oidc-provider and returns the callback URL. */
   logIn(url: string, name: string): Promise<URL>;
-  /** Gives up instead. */
+  /** Cancels the login and returns the callback URL. */
   abort(url: string): Promise<URL>;
 };
 
-/** `home`: the origin that a provider leads back to; nothing of it is asked. */
+/** `home` is the origin of the callback URL. It is never requested. */
 export function createVisitor(home: string): Visitor {
   const cookies = new Map<string, string>();
 
