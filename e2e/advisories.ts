@@ -1,4 +1,7 @@
-/** Fails on a known grave advisory against what ships; skipped where no registry answers. Part of `npm run check`. */
+/**
+ * Fails on high or critical advisories for production dependencies. Skipped if the registry is unreachable.
+ * Part of `npm run check`.
+ */
 import { spawnSync } from 'node:child_process';
 import { ROOT, SKIPPED } from './run/program.ts';
 
@@ -12,7 +15,9 @@ const { status, stdout } = spawnSync('npm', args.split(' '), options);
 const { message, vulnerabilities }: Report = JSON.parse(stdout || '{}');
 
 if (vulnerabilities === undefined) {
-  process.stdout.write(`Skipped: the registry lists no advisories (${message ?? 'npm audit failed'}).\n`);
+  process.stdout.write(
+    `Skipped: advisories could not be fetched from the registry (${message ?? 'npm audit failed'}).\n`,
+  );
   process.exitCode = SKIPPED;
 } else {
   for (const [name, { via }] of Object.entries(vulnerabilities)) {

@@ -1,22 +1,22 @@
-/** `npm run check`: what can be said about the code without running it. Started by bin/npm-scripts.mjs. */
+/** `npm run check`: static checks. Started by bin/npm-scripts.mjs. */
 import { spawn } from 'node:child_process';
 import { dependencyBin, formatElapsed, heading, ROOT, SKIPPED, untilInterrupted } from './run/program.ts';
 import { formatTotals } from './run/totals.ts';
 
 type Step = readonly [title: string, program: string, args: readonly string[]];
 
-/** The lists run at the same time, the steps of a list one after the other; all run, whatever the others said. */
+/** The lists run in parallel, and the steps in a list run in order. A failure does not stop other steps. */
 const STEPS: readonly (readonly Step[])[] = [
   [['types', dependencyBin('tsc'), ['-b', '--checkers', '1']]],
   [['lint and import boundaries', dependencyBin('oxlint'), []]],
   [['format', dependencyBin('oxfmt'), ['--check']]],
   [['unused files, exports and dependencies', dependencyBin('knip'), []]],
-  [['licences of dependencies', process.execPath, [`${ROOT}/e2e/licences.ts`]]],
+  [['dependency licenses', process.execPath, [`${ROOT}/e2e/licences.ts`]]],
   [['known advisories', process.execPath, [`${ROOT}/e2e/advisories.ts`]]],
   [['bill of materials', process.execPath, [`${ROOT}/e2e/sbom.ts`, `${ROOT}/.cache/sbom`]]],
   [
     ['build', process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build']],
-    ['size of the first page', dependencyBin('size-limit'), []],
+    ['initial bundle size', dependencyBin('size-limit'), []],
   ],
 ];
 
@@ -44,10 +44,10 @@ async function runInOrder(steps: readonly Step[]): Promise<Result[]> {
   return done;
 }
 
-/** Shows what the program wrote once it has ended, so that the outputs of steps do not mix. */
+/** Buffers the output so that parallel steps do not interleave. */
 async function runStep([title, program, args]: Step): Promise<Result> {
   const startedMs = performance.now();
-  // The linter gets one thread, like tsc by --checkers: each further one checks the shared types again.
+  // Limit the linter to one thread, like tsc's --checkers: each extra thread checks the shared types again.
   const env = { ...process.env, GOMAXPROCS: '1' };
   const child = spawn(program, args, { cwd: ROOT, env, signal, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';

@@ -1,6 +1,6 @@
-/** Where the tests keep other people's software that they fetch once: Incus, a Debian, an old Node. */
+/** The cache for software that tests download: Incus, Debian and an old Node.js. */
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-/** Outside of the checkout: it is a gigabyte, takes minutes to fetch and unpack, and is the same for every clone. */
+/** Outside the checkout, so that clones share it: it is about 1 GB and takes minutes to fetch. */
 export const DOWNLOADS = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'rollcall-tests');

@@ -1,26 +1,28 @@
-/** `npm run licences [LOCKFILE]`: lists the licences of all dependencies, and fails on one that is not allowed here. */
+/** `npm run licences [LOCKFILE]`: lists the licenses of all dependencies and fails if one is not allowed. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './run/program.ts';
 
-/** Permissive licences: naming the authors is enough. */
+/** Permissive licenses that require at most attribution. */
 const ALLOWED = /^(?:0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD-[23]-Clause|ISC|MIT|MIT-0|Zlib)$/;
 
 /** Allowed for these packages only. */
 const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
-  // Used unchanged: one builds the style sheet, the other runs in tests.
+  // Used unmodified: one builds the CSS, and the other runs in tests.
   'MPL-2.0': /^(?:lightningcss(?:-[a-z0-9-]+)?|axe-core)@/,
-  // A font may go with any program.
+  // The font license allows bundling with any program.
   'OFL-1.1': /^@fontsource-variable\/ibm-plex-sans@/,
 };
 
-/** Judges an SPDX expression, in which AND binds closer than OR. What is no expression is not allowed.
- *  `id`: `package@version`. */
+/**
+ * Evaluates an SPDX expression, where AND takes precedence over OR. Invalid expressions are rejected. `id` is
+ * `package@version`.
+ */
 function isAllowed(licence: string, id: string): boolean {
   const isListed = (name: string): boolean => ALLOWED.test(name) || EXCEPTIONS[name]?.test(id) === true;
   const judge = (text: string): boolean =>
     text.split(' OR ').some((option) => option.split(' AND ').every(isListed));
-  // Replaces the innermost brackets by a licence that is allowed, or by none.
+  // Reduces the innermost parentheses to an allowed license or an empty string.
   const simpler = licence.replace(/\(([^()]*)\)/, (_, inner: string) => (judge(inner) ? 'MIT' : ''));
   return simpler === licence ? judge(licence) : isAllowed(simpler, id);
 }
@@ -29,11 +31,11 @@ type Package = { version: string; license?: string; link?: boolean };
 type Lock = { packages: Record<string, Package> };
 const lock: Lock = JSON.parse(readFileSync(process.argv[2] ?? join(ROOT, 'package-lock.json'), 'utf8'));
 
-/** By `package@version`, without our own. */
+/** Keyed by `package@version`. Workspace packages are excluded. */
 const licences = new Map<string, string>();
 for (const [path, { version, license, link }] of Object.entries(lock.packages))
   if (path.includes('node_modules/') && link !== true)
-    licences.set(`${path.replace(/^.*node_modules\//, '')}@${version}`, license ?? 'no licence');
+    licences.set(`${path.replace(/^.*node_modules\//, '')}@${version}`, license ?? 'no license');
 
 for (const [licence, group] of Map.groupBy(licences, ([, each]) => each))
   process.stdout.write(`${licence}: ${group.map(([id]) => id).join(', ')}\n`);

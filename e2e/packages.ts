@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 
 const execute = promisify(execFile);
 
-/** What tests need beyond npm packages. */
+/** System dependencies of the tests. */
 export type Need =
   | 'lxd'
   | 'pylxd'
@@ -20,10 +20,9 @@ export type Need =
   | 'postgresql';
 
 type Requirement = {
-  /** In the words of the operator. */
   title: string;
   debianPackages: readonly string[];
-  /** What the packages would have started with the machine from now on: the tests have no use for it. */
+  /** Services to disable after installation, so that they do not start at boot. */
   services?: readonly string[];
   isPresent(): Promise<boolean>;
 };
@@ -37,7 +36,7 @@ const REQUIREMENTS: Record<Need, Requirement> = {
   pylxd: {
     title: 'pylxd',
     debianPackages: ['python3-pylxd'],
-    // Debian's own Python: another one first in PATH would not see Debian's packages.
+    // Only Debian's Python can import Debian's packages.
     isPresent: () => succeeds('/usr/bin/python3', ['-c', 'import pylxd']),
   },
   chromium: {
@@ -79,7 +78,7 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     title: 'PostgreSQL',
     debianPackages: ['postgresql'],
     services: ['postgresql'],
-    // Debian has its programs in no one's PATH.
+    // Debian installs these programs outside PATH.
     isPresent: async () => existsSync('/usr/lib/postgresql'),
   },
   podman: {
@@ -91,14 +90,16 @@ const REQUIREMENTS: Record<Need, Requirement> = {
 };
 
 export type Prepared = {
-  /** What the tests have to do without, and why. */
+  /** The unavailable dependencies and the reason for each. */
   missing: ReadonlyMap<Need, string>;
-  /** Packages that this machine should have taken and did not: a failure, unlike a machine that can't. */
+  /** Installations that were attempted and failed. These count as test failures. */
   failures: string[];
 };
 
-/** Installs what is missing where that can be done (root on Debian or Ubuntu); elsewhere says how to, and what is
- *  skipped without it. No daemon of an installed package is started. */
+/**
+ * Installs missing packages when run as root on Debian or Ubuntu, without starting their daemons. Otherwise
+ * prints the install command and reports the missing dependencies.
+ */
 export async function preparePackages(
   needs: readonly Need[],
   say: (line: string) => void,
@@ -114,18 +115,18 @@ async function installMissing(needs: readonly Need[], say: (line: string) => voi
   const packages = missing.flatMap((need) => REQUIREMENTS[need].debianPackages);
   const command = `apt-get install --no-install-recommends ${packages.join(' ')}`;
   if (!(await canInstall())) {
-    say(`Not everything is installed that the tests can use. On Debian: sudo ${command}`);
+    say(`Some optional test dependencies are missing. On Debian: sudo ${command}`);
     return { missing: withReason(missing, 'is not installed'), failures: [] };
   }
   say(`Installing ${packages.join(', ')} (${command})`);
   const trouble = await install(packages);
   await disable(missing.flatMap((need) => REQUIREMENTS[need].services ?? []));
   const stillMissing = withReason(await missingOf(missing), 'could not be installed');
-  const failure = `apt-get could not install ${packages.join(', ')}: ${trouble ?? 'it installed something else'}`;
+  const failure = `apt-get could not install ${packages.join(', ')}: ${trouble ?? 'still missing after the installation'}`;
   return { missing: stillMissing, failures: stillMissing.size === 0 ? [] : [failure] };
 }
 
-/** Tests pass without it, but take longer. A machine that has Chromium for other work seldom has this, too. */
+/** The headless shell is optional, but speeds up browser tests. It is rarely installed with Chromium. */
 async function addHeadlessShell(say: (line: string) => void): Promise<void> {
   const shell = 'chromium-headless-shell';
   if (process.env['ROLLCALL_CHROMIUM'] !== undefined || !inPath('chromium') || inPath(shell)) return;
@@ -137,8 +138,7 @@ async function addHeadlessShell(say: (line: string) => void): Promise<void> {
   if (!inPath(shell)) say(`Browser tests take longer without ${shell}. On Debian: sudo ${command}`);
 }
 
-/** The variables by which tests are told what to skip: `ROLLCALL_SKIP_LXD=LXD is not installed`, and likewise
- *  ROLLCALL_SKIP_PYLXD, ROLLCALL_SKIP_CHROMIUM, ROLLCALL_SKIP_NGINX and so on. */
+/** Environment variables that make tests skip, such as `ROLLCALL_SKIP_LXD=LXD is not installed`. */
 export function skipEnvironment(missing: ReadonlyMap<Need, string>): Record<string, string> {
   return Object.fromEntries(
     Array.from(missing, ([need, reason]) => [`ROLLCALL_SKIP_${need.toUpperCase()}`, reason]),
@@ -160,7 +160,7 @@ async function canInstall(): Promise<boolean> {
   return /^ID(?:_LIKE)?="?.*\b(?:debian|ubuntu)\b/m.test(release);
 }
 
-/** Installs; gives apt's own words when it can't. The package lists are renewed only when they turn out too old. */
+/** Returns apt's error, or null on success. Updates the package lists only if they are out of date. */
 async function install(packages: readonly string[]): Promise<string | null> {
   return withoutStartingDaemons(async () => {
     const args = ['install', '--yes', '--no-install-recommends', ...packages];
@@ -169,7 +169,7 @@ async function install(packages: readonly string[]): Promise<string | null> {
   });
 }
 
-/** Keeps services that came with a package just now from starting with the machine, where systemd is what starts them. */
+/** Prevents systemd from starting newly installed services at boot. */
 async function disable(services: readonly string[]): Promise<void> {
   for (const service of services) await succeeds('systemctl', ['disable', '--quiet', service]);
 }
@@ -188,7 +188,7 @@ async function aptGet(args: readonly string[]): Promise<string | null> {
 const POLICY = '/usr/sbin/policy-rc.d';
 const FORBID_ALL = '#!/bin/sh\n# Tests bring up daemons of their own.\nexit 101\n';
 
-/** Debian's way to keep packages from starting their services; what was there before comes back afterwards. */
+/** Uses Debian's policy-rc.d to block service starts, then restores the previous policy. */
 async function withoutStartingDaemons<T>(work: () => Promise<T>): Promise<T> {
   const saved = `${POLICY}.before-rollcall`;
   const hadPolicy = existsSync(POLICY);
@@ -204,7 +204,7 @@ async function withoutStartingDaemons<T>(work: () => Promise<T>): Promise<T> {
 }
 
 function inPath(program: string): boolean {
-  // Daemons live in sbin, which is not in everyone's PATH.
+  // Daemons are installed in sbin, which may not be in PATH.
   const directories = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/sbin'];
   return directories.some((directory) => existsSync(join(directory, program)));
 }

@@ -1,62 +1,66 @@
-/** Rollcall as an operator runs it: a process of its own, known by its address, its output and its exit code. */
+/** Runs Rollcall as a child process and exposes its URL, output and exit code. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 
 export type ProxyOptions = {
-  /** Where it is started: `rollcall.yaml` is looked for here, and relative paths begin here. */
+  /** The base for `rollcall.yaml` and relative paths. */
   cwd: string;
-  /** Its settings. Of the environment of the tests it gets nothing but the search path. */
+  /** Only PATH is inherited from the test's environment. */
   env?: Readonly<Record<string, string>>;
-  /** What follows the name of the program; `start` unless told. */
+  /** Defaults to `start`. */
   args?: readonly string[];
 };
 
-/** How a process ended. `code` is null when a signal ended it. */
+/** `code` is null if a signal ended the process. */
 export type Ending = { code: number | null; stdout: string; stderr: string };
 
 export type ProxyProcess = {
-  /** `http://127.0.0.1:PORT`, or `https:` where that is set. */
+  /** `http://127.0.0.1:PORT`, or `https:` if TLS is configured. */
   readonly url: string;
   readonly pid: number | undefined;
-  /** Everything that it has written so far, to both outputs. */
+  /** Standard output and standard error so far. */
   output(): string;
-  /** Resolves when it has said once more where it serves: that settings which were changed meanwhile are in use. Throws when it ends instead. */
+  /**
+   * Resolves when the startup line is printed again after a configuration reload. Rejects if the process
+   * exits.
+   */
   servedAgain(): Promise<void>;
-  /** Resolves when it has ended by itself. */
+  /** Waits for the process to exit. */
   ended(): Promise<Ending>;
-  /** SIGTERM; resolves when it has ended. A process that has ended already gives its ending again. */
+  /** Sends SIGTERM and waits for the exit. Safe to call after the process has exited. */
   stop(): Promise<Ending>;
-  /** SIGKILL; resolves when it has ended. */
+  /** Sends SIGKILL and waits for the exit. */
   kill(): Promise<Ending>;
-  /** SIGSTOP: keeps its connections and says nothing more. */
+  /** Sends SIGSTOP. Connections stay open but get no response. */
   freeze(): void;
-  /** SIGCONT. */
   thaw(): void;
 };
 
-/** As it is installed: from its sources it starts in twice the time. Whoever runs the tests builds it before. */
+/** The compiled program starts twice as fast as the sources. Build it before running the tests. */
 const PROGRAM = join(import.meta.dirname, '../compiled/main.js');
-/** So that Node compiles the program once, and not at each of hundreds of starts. */
+/** A shared compile cache speeds up the hundreds of starts in a test run. */
 const COMPILED = join(import.meta.dirname, '../.cache/compiled');
-/** Ends what hangs: Node has to load the program from its source, on a machine that is busy with LXD. */
+/** Generous, because the machine may be busy with LXD. */
 const START_DEADLINE_MS = 240_000;
-/** The line for the operator, which is the last that it says of its start; the log may name addresses before. */
+/** The final startup line. Earlier log lines may also contain addresses. */
 const ADDRESS = /\bRollcall .*is at (https?:\/\/127\.0\.0\.1:\d+)\b.*\n/;
 const PORT_TAKEN = /listen: 127\.0\.0\.1:\d+ is in use/;
-/** Ends what hangs. */
 const STUCK_MS = 240_000;
 
-/** Starts it, with a port of its own unless `env` names one; resolves when it serves, throws with its output if it ends. */
+/**
+ * Starts Rollcall on a free port unless `env` sets one. Resolves when it is listening, and throws with its
+ * output if it exits.
+ */
 export async function startProxy(options: ProxyOptions): Promise<ProxyProcess> {
   const run = launch(options, await freePort());
   const url = await run.served;
   if (url === null) {
     const { stdout, stderr } = await run.ended();
-    // Between the look for a free port and its use another test may have got it.
+    // Another test may have taken the port since it was checked.
     if (options.env?.['ROLLCALL_LISTEN'] === undefined && PORT_TAKEN.test(stderr)) return startProxy(options);
-    throw new Error(`the proxy does not serve:\n${stdout}${stderr}`);
+    throw new Error(`the proxy failed to start:\n${stdout}${stderr}`);
   }
   return {
     url,
@@ -77,7 +81,7 @@ export async function startProxy(options: ProxyOptions): Promise<ProxyProcess> {
   };
 }
 
-/** Runs it until it ends by itself. One that serves instead is stopped, and then has an address in its output. */
+/** Runs a command until it exits. If it starts a server instead, the server is stopped. */
 export async function runProxy(options: ProxyOptions): Promise<Ending> {
   const run = launch(options, await freePort());
   if ((await run.served) !== null) run.child.kill('SIGTERM');
@@ -85,8 +89,8 @@ export async function runProxy(options: ProxyOptions): Promise<Ending> {
 }
 
 /**
- * Above 10080, the highest that browsers and `fetch` refuse. Below those that the system gives to connections: it is listened on
- * again after a restart, when another test might have got it.
+ * Above 10080, the highest port that browsers and `fetch` block. Below the ephemeral range, so an outgoing
+ * connection cannot take the port during a restart.
  */
 const PORTS = { from: 11_000, count: 20_000 };
 
@@ -116,7 +120,7 @@ function launch({ cwd, env = {}, args = ['start'] }: ProxyOptions, port: number)
   process.once('exit', orphaned);
   const stdout = collect(child, 'stdout');
   const stderr = collect(child, 'stderr');
-  // `close` comes when the outputs have been read to their ends, too.
+  // Unlike `exit`, `close` fires after the output streams have ended.
   const closed = once(child, 'close').then(() => process.off('exit', orphaned));
 
   const served = new Promise<string | null>((resolve) => {
@@ -136,7 +140,7 @@ function launch({ cwd, env = {}, args = ['start'] }: ProxyOptions, port: number)
     child,
     stdout,
     stderr,
-    /** Where it says that it serves; null when it ends without saying so. */
+    /** The URL from the startup line, or null if the process exits first. */
     served,
     servedAgain() {
       const before = stdout().length;
@@ -159,7 +163,7 @@ function launch({ cwd, env = {}, args = ['start'] }: ProxyOptions, port: number)
   };
 }
 
-/** Everything that was written so far; registered before anybody who looks at it. */
+/** Register before other `data` listeners, so that they see the latest chunk. */
 function collect(child: ChildProcess, output: 'stdout' | 'stderr'): () => string {
   let text = '';
   child[output]?.setEncoding('utf8').on('data', (chunk: string) => {

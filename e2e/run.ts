@@ -5,11 +5,10 @@ import { DAILY, FULL, type Phase, PHASES, type Selection } from './run/phases.ts
 import { formatElapsed, heading, ROOT, run, untilInterrupted } from './run/program.ts';
 import { add, formatTotals, judge, NONE, type Totals } from './run/totals.ts';
 
-/** Far beyond what any takes where nothing hangs. */
+/** Only a hung phase reaches this timeout. */
 const LONGEST_PHASE_MS = 60 * 60_000;
 const ONE_FAILED: Totals = { ...NONE, failed: 1 };
 
-/** A phase, and what of it is to be run. */
 type Part = { phase: Phase; selection: Selection };
 
 const parts = await readCommand(process.argv.slice(2));
@@ -22,7 +21,7 @@ if (typeof parts === 'string') {
   process.exitCode = totals.failed > 0 ? 1 : 0;
 }
 
-/** What the command line asks for, or what is wrong with it. */
+/** Returns the selected phases, or an error message. */
 async function readCommand([first, ...rest]: readonly string[]): Promise<Part[] | string> {
   const everything = { slow: true, filters: [] };
   if (first === undefined) {
@@ -44,7 +43,7 @@ async function readCommand([first, ...rest]: readonly string[]): Promise<Part[] 
   if (phase !== undefined) return [{ phase, selection: { slow: true, filters: rest } }];
   return first === '--full'
     ? `npm run test:full takes --changed [COMMIT], not ${rest.join(' ')}.`
-    : `There is no phase ${first}: use ${PHASES.map(({ name }) => name).join(', ')}.`;
+    : `Unknown phase ${first}: use ${PHASES.map(({ name }) => name).join(', ')}.`;
 }
 
 async function runParts(chosen: readonly Part[]): Promise<Totals> {
@@ -58,7 +57,7 @@ async function runParts(chosen: readonly Part[]): Promise<Totals> {
 
   const totals: Totals[] = failures.map(() => ONE_FAILED);
   if (chosen.some(({ phase }) => phase.web)) totals.push(await buildWeb(interrupted));
-  // One after the other: each keeps two cores busy, and a page or a cluster that waits for its turn goes on polling.
+  // Run sequentially: each phase uses two cores, and waiting pages and clusters would continue to poll.
   for (const part of chosen) totals.push(await runPart(part, missing, interrupted));
   return add(totals);
 }
@@ -68,7 +67,7 @@ async function runPart(
   missing: ReadonlyMap<Need, string>,
   interrupted: AbortSignal,
 ): Promise<Totals> {
-  // What was not run because of an interruption must not look like a success.
+  // An interrupted run must not count as a success.
   if (interrupted.aborted) return ONE_FAILED;
   process.stdout.write(heading(phase.title));
   const startedMs = performance.now();
@@ -84,7 +83,7 @@ async function runPart(
   return totals;
 }
 
-/** A build that fails is one failure; tests of the pages go on and say more. */
+/** A failed build counts as one failure. The browser tests still run. */
 async function buildWeb(signal: AbortSignal): Promise<Totals> {
   const exitCode = await run(process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build'], { signal });
   return exitCode === 0 ? NONE : ONE_FAILED;

@@ -1,4 +1,7 @@
-/** `npm run sbom [DIRECTORY]`: writes bills of materials, of what ships and of everything. Started by bin/npm-scripts.mjs. */
+/**
+ * `npm run sbom [DIRECTORY]`: writes bills of materials for production dependencies and for all dependencies.
+ * Started by bin/npm-scripts.mjs.
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,8 +18,8 @@ const directory = resolve(process.argv[2] ?? join(ROOT, 'sbom'));
 mkdirSync(directory, { recursive: true });
 writeBom('rollcall-development.cdx.json', manifest, lock);
 
-// npm's `--omit dev` also leaves out what ships when a development tool needs it too, like vite and zod. So npm gets a
-// package without development dependencies.
+// npm's `--omit dev` also drops production packages that a development tool uses, such as vite and zod.
+// Instead, pass npm a package without development dependencies.
 const shipped = Object.entries(lock.packages)
   .filter(([, { dev }]) => dev !== true)
   .map(([path, each]) => [path, { ...each, devDependencies: {} }]);

@@ -4,14 +4,17 @@ import type { Identity } from './cluster.ts';
 
 export type Demand = { method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'; path: string; json?: unknown };
 
-/** Asks a cluster over its API, as its administrator. */
+/** An API client that uses the cluster's admin certificate. */
 export type Administrator = {
-  /** The metadata of the answer: of what runs in the background, the operation. Throws with the error of a refusal. */
+  /**
+   * Returns the response's metadata, which is the operation for an async request. Throws on an error
+   * response.
+   */
   ask(demand: Demand): Promise<unknown>;
 };
 
 type Place = {
-  /** Of a member that answers now. */
+  /** The address of a running member. */
   endpoint(): string | Promise<string>;
   admin: Identity;
   serverCertPem: string;
@@ -25,7 +28,7 @@ export function makeAdministrator({ endpoint, admin, serverCertPem }: Place): Ad
       const agent = new Agent({
         connect: {
           ca: serverCertPem,
-          // The certificate names the host, not the addresses of the members.
+          // The certificate contains the host name but not the members' addresses.
           checkServerIdentity: () => undefined,
           cert: admin.certPem,
           key: admin.keyPem,

@@ -3,7 +3,7 @@ export type Identity = { certPem: string; keyPem: string };
 
 export type Product = 'lxd' | 'incus';
 
-/** Paths of the restricted identity and of the certificate to pin, as `npm start` wants them. */
+/** Paths of the restricted identity and the pinned certificate, for `npm start`. */
 export type ClusterFiles = {
   dir: string;
   clientCert: string;
@@ -11,84 +11,80 @@ export type ClusterFiles = {
   serverCert: string;
 };
 
-/** An instance by name, in the project `default` unless another is named. */
+/** The project defaults to `default`. */
 export type InstanceName = { name: string; project?: string };
 
-/** An operation that goes on until it is cancelled. */
+/** An operation that runs until it is canceled. */
 export type Cancellable = {
   /** `/1.0/operations/UUID` */
   operation: string;
-  /** Resolves when it has ended. Safe to call twice. */
+  /** Resolves when the operation has ended. Safe to call twice. */
   cancel(): Promise<void>;
 };
 
-/** An operation in whose metadata is a secret: whoever knows it may join, or be trusted, until it is cancelled. */
+/** A join or trust token. Its secret is valid until the operation is canceled. */
 export type Token = Cancellable & { secret: string };
 
-/** A cluster made for one test run: real daemons or the simulation, with the same handles to break it.
- *
- *  Every fault resolves once it is done to the daemon, not once the cluster has noticed: what follows from it
- *  (`Offline` after the threshold, a new leader) is for the test to wait for. A name that is no member's throws. */
+/**
+ * A real or simulated cluster with fault injection. Faults resolve once they are applied to the daemon, so
+ * tests must wait for effects such as `Offline` or a new leader. Unknown member names throw.
+ */
 export type TestCluster = {
   /** For test titles: `LXD 5.0.2`, `Incus 6.0.4`, `simulated lxd-5.0`. */
   readonly label: string;
   readonly product: Product;
-  /** `https://host:port` of each present member, in the order of joining; as `memberNames`. */
+  /** `https://host:port` of each current member, in join order like `memberNames`. */
   readonly endpoints: readonly string[];
   readonly memberNames: readonly string[];
   /** The cluster certificate, which every member presents. */
   readonly serverCertPem: string;
-  /** SHA-256 of its DER, lower-case hex. */
   readonly serverFingerprint: string;
-  /** Trusted without limits. */
   readonly admin: Identity;
-  /** Trusted, but restricted to no project: what Rollcall asks for. */
+  /** Restricted with no projects, as recommended for Rollcall. */
   readonly restricted: Identity;
   /** Restricted to the project `default`. */
   readonly restrictedWithProjects: Identity;
   readonly files: ClusterFiles;
-  /** Address of a member, also of one that was removed while its daemon still runs. */
+  /** Also works for a removed member whose daemon is still running. */
   endpointOf(name: string): string;
-  /** The member with the role `database-leader`, as the cluster's own list names it; waits out an election. */
+  /** The member listed as `database-leader`. Waits for an election to finish. */
   leader(): Promise<string>;
-  /** SIGTERM, and waits for the end. */
+  /** Sends SIGTERM and waits for the exit. */
   stop(name: string): Promise<void>;
-  /** SIGKILL. */
   kill(name: string): Promise<void>;
-  /** SIGSTOP: keeps its sockets and answers nothing. */
+  /** Sends SIGSTOP. Sockets stay open but get no response. */
   freeze(name: string): Promise<void>;
-  /** SIGCONT. */
   thaw(name: string): Promise<void>;
-  /** Starts an ended member again; resolves when its address accepts connections, which needs no quorum. */
+  /** Restarts a member and resolves when it accepts connections, which does not require quorum. */
   start(name: string): Promise<void>;
   evacuate(name: string): Promise<void>;
   restore(name: string): Promise<void>;
-  /** Takes the member out of the cluster; its daemon goes on running, alone. */
+  /** The removed member's daemon continues as a standalone server. */
   remove(name: string): Promise<void>;
-  /** A new daemon joins under this name. */
   add(name: string): Promise<void>;
   rename(name: string, newName: string): Promise<void>;
   setDescription(name: string, description: string): Promise<void>;
   setFailureDomain(name: string, failureDomain: string): Promise<void>;
-  /** Puts it into these groups, beside `default`; makes those which are not there yet and leaves them when it is over. */
+  /** Assigns the member to these groups and `default`. Missing groups are created and never deleted. */
   setGroups(name: string, groups: readonly string[]): Promise<void>;
-  /** Makes a container on this member, which is not running yet, with a `user.password` in its configuration; the project too if
-   *  there is none of its name, which then stays. `stopsAfterS`: how long it takes to stop when it is asked to; those of a simulated
-   *  cluster stop at once. */
+  /**
+   * Creates a stopped container with a `user.password` key. A missing project is created and never deleted.
+   * `stopsAfterS` is the shutdown time; simulated instances stop immediately.
+   */
   createInstance(instance: InstanceName & { member: string; stopsAfterS?: number }): Promise<void>;
   deleteInstance(instance: InstanceName): Promise<void>;
-  /** With which a member of this name could join. */
   makeJoinToken(memberName: string): Promise<Token>;
-  /** With which a client could have its certificate trusted. */
   makeTrustToken(clientName: string): Promise<Token>;
-  /** The same as text, as the product's own client prints it. `projects` null: without any restriction. */
+  /** Returns a trust token as `lxc` or `incus` prints it. Null `projects` means unrestricted. */
   printTrustToken(clientName: string, projects: readonly string[] | null): Promise<string>;
-  /** Takes a client's certificate out of the trust store. */
   distrust(certPem: string): Promise<void>;
-  /** Has all members present another certificate, for good; its fingerprint. `serverCertPem` and what is made of it are the old. */
+  /**
+   * Replaces the cluster certificate and returns the new fingerprint. `serverCertPem` and the values derived
+   * from it are not updated.
+   */
   updateCertificate(): Promise<string>;
-  /** One that tells how far it has come. */
+  /** Starts an operation that reports progress. */
   startLongOperation(): Promise<Cancellable>;
-  /** Ends every daemon and removes every file. Safe to call twice. */
+  /** Stops every daemon and removes all files. Safe to call twice. */
   close(): Promise<void>;
 };

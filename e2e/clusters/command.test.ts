@@ -35,9 +35,9 @@ describe('obey', () => {
   });
 
   it('says what is missing', async () => {
-    expect(await obey(cluster, 'freeze')).toContain('whom');
+    expect(await obey(cluster, 'freeze')).toContain('needs a member name');
     expect(await obey(cluster, 'instance web-1')).toContain('Try help');
-    expect(await obey(cluster, 'explode x')).toContain('not understood: explode');
+    expect(await obey(cluster, 'explode x')).toContain('Unknown command: explode');
     expect(await obey(cluster, '')).toBe('');
     await expect(obey(cluster, 'stop nobody')).rejects.toThrow('nobody');
   });

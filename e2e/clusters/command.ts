@@ -16,19 +16,25 @@ const ON_MEMBER = [
   'add',
 ] as const;
 
-export const HELP = `  stop NAME      ends it properly (SIGTERM)      start NAME     starts it again
-  kill NAME      crashes it (SIGKILL)
-  freeze NAME    stops it in its tracks          thaw NAME      lets it go on
-  evacuate NAME                                  restore NAME
-  add NAME       a new member joins              remove NAME    takes it out; its daemon runs on
-  rename NAME NEW-NAME
-  instance NAME MEMBER                           delete NAME    of an instance
-  incident       all that can befall three members, in some minutes; says when each thing was
-  leader         who is                          members        who is there, and where
-  quit           takes everything down, as Ctrl-C does
+export const HELP = `  stop NAME             stop a member (SIGTERM)
+  kill NAME             crash a member (SIGKILL)
+  start NAME            start a stopped member
+  freeze NAME           suspend a member (SIGSTOP)
+  thaw NAME             resume a frozen member
+  evacuate NAME         evacuate a member
+  restore NAME          restore an evacuated member
+  add NAME              add a member
+  remove NAME           remove a member and leave its daemon running
+  rename NAME NEW-NAME  rename a member
+  instance NAME MEMBER  create an instance
+  delete NAME           delete an instance
+  incident              run a series of failures for a few minutes and print their times
+  leader                show the leader
+  members               list the members and their addresses
+  quit                  shut down the cluster (same as Ctrl-C)
 `;
 
-/** Carries out one line that a developer typed, and gives what to print. Throws what the cluster throws. */
+/** Runs one command line and returns its output. Cluster errors are thrown. */
 export async function obey(cluster: TestCluster, line: string): Promise<string> {
   const [verb = '', name, second] = line.trim().split(/\s+/);
   if (verb === '') return '';
@@ -51,8 +57,8 @@ export async function obey(cluster: TestCluster, line: string): Promise<string> 
     return 'done';
   }
   const action = ON_MEMBER.find((each) => each === verb);
-  if (action === undefined) return `not understood: ${verb}. Try help.`;
-  if (name === undefined) return `${verb} whom? One of: ${cluster.memberNames.join(', ')}`;
+  if (action === undefined) return `Unknown command: ${verb}. Try help.`;
+  if (name === undefined) return `${verb} needs a member name. One of: ${cluster.memberNames.join(', ')}`;
   await cluster[action](name);
   return 'done';
 }
@@ -65,10 +71,9 @@ export function startLine({ endpoints, files }: Pick<TestCluster, 'endpoints' | 
   ].join(' ');
 }
 
-/** How long each trouble goes on after the cluster has noticed it: long enough to be looked at. */
+/** How long each fault lasts after the cluster detects it, so that it can be inspected. */
 const LINGER_MS = 15_000;
 
-/** Plays the incident, and gives its turns with their times. */
 async function stageIncident(cluster: TestCluster): Promise<string> {
   const truth = listenToLxd(cluster);
   try {

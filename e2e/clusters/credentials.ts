@@ -5,7 +5,7 @@ import { fingerprintOf, makeIdentity } from './identity.ts';
 import { clusterCertificateFile, type Member } from './member.ts';
 import type { Software } from './software.ts';
 
-/** The identities that a cluster trusts, and the certificate to pin it by. */
+/** The client identities that a cluster trusts, and its server certificate. */
 export type Credentials = {
   serverCertPem: string;
   serverFingerprint: string;
@@ -15,7 +15,7 @@ export type Credentials = {
   files: ClusterFiles;
 };
 
-/** Makes the identities and has the founder trust them; writes what `npm start` needs below `dir`. */
+/** Creates the identities, adds them to the trust store, and writes the files for `npm start` to `dir`. */
 export async function makeCredentials(
   software: Software,
   founder: Member,
@@ -46,7 +46,7 @@ export async function makeCredentials(
   };
 }
 
-/** Puts an identity and the certificate to pin where `npm start` can read them; the key is for its owner alone. */
+/** Writes an identity and the pinned certificate for `npm start`. Only the owner can read the key. */
 export async function writeFiles(
   dir: string,
   identity: Identity,

@@ -6,7 +6,6 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export type DaemonOptions = {
-  /** The program and its arguments. */
   command: readonly string[];
   env: NodeJS.ProcessEnv;
   /** Standard output and error are appended here. */
@@ -15,26 +14,27 @@ export type DaemonOptions = {
   port: number;
 };
 
-/** One daemon that can be ended and started again. */
 export type Daemon = {
-  /** `frozen` is alive: it holds its sockets and answers nothing. */
+  /** A frozen daemon holds its sockets open but does not respond. */
   readonly state: 'running' | 'frozen' | 'ended';
   start(): void;
-  /** SIGTERM, waits. */
+  /** Sends SIGTERM and waits for the exit. */
   stop(): Promise<void>;
-  /** SIGKILL, waits. */
+  /** Sends SIGKILL and waits for the exit. */
   kill(): Promise<void>;
-  /** SIGSTOP; resolves when each of its threads has stopped. */
+  /** Sends SIGSTOP and waits until every thread has stopped. */
   freeze(): Promise<void>;
   thaw(): void;
-  /** Resolves when its address accepts connections; rejects when the daemon ends before, or after four minutes. */
+  /** Resolves when the daemon accepts connections. Rejects if it exits first, or after four minutes. */
   listening(): Promise<void>;
 };
 
 const HANGS_MS = 240_000;
 
-/** In a mount namespace of its own, so that whatever the daemon has mounted goes with it. Ends in an exec(), so that
- *  the pid is the daemon's own. */
+/**
+ * A private mount namespace releases the daemon's mounts when it exits. `unshare` calls exec(), so the
+ * child's PID is the daemon's.
+ */
 const CONTAINMENT = ['--mount', '--'];
 
 export function makeDaemon(options: DaemonOptions): Daemon {
@@ -48,7 +48,7 @@ export function makeDaemon(options: DaemonOptions): Daemon {
     if (!running) return;
     const ended = once(running, 'exit');
     running.kill(signal);
-    // A frozen process takes no SIGTERM before it is thawed.
+    // A stopped process does not handle SIGTERM until it is resumed.
     if (frozen) running.kill('SIGCONT');
     await ended;
     frozen = false;
@@ -62,7 +62,7 @@ export function makeDaemon(options: DaemonOptions): Daemon {
     start() {
       if (alive()) throw new Error(`the daemon at ${options.host} is running`);
       const output = openSync(options.outputFile, 'a');
-      // A process group of its own: Ctrl-C in a terminal must not reach it past us.
+      // A separate process group shields the daemon from Ctrl-C in the terminal.
       child = spawn('unshare', [...CONTAINMENT, ...options.command], {
         env: options.env,
         detached: true,
@@ -78,7 +78,7 @@ export function makeDaemon(options: DaemonOptions): Daemon {
       if (pid === undefined) throw new Error(`the daemon at ${options.host} is not running`);
       process.kill(pid, 'SIGSTOP');
       frozen = true;
-      // The signal is on its way: a busy thread may answer one more request.
+      // Signals are asynchronous, so a busy thread could still serve a request.
       while (!(await hasStopped(pid))) await sleep(5);
     },
     thaw() {
@@ -89,9 +89,9 @@ export function makeDaemon(options: DaemonOptions): Daemon {
       const deadlineAtMs = Date.now() + HANGS_MS;
       while (!(await accepts(options.host, options.port))) {
         if (!alive())
-          throw new Error(`the daemon at ${options.host} ended by itself: see ${options.outputFile}`);
+          throw new Error(`the daemon at ${options.host} exited unexpectedly: see ${options.outputFile}`);
         if (Date.now() > deadlineAtMs)
-          throw new Error(`${options.host}:${options.port} accepts no connections`);
+          throw new Error(`${options.host}:${options.port} is not accepting connections`);
         await sleep(50);
       }
     },
@@ -103,7 +103,7 @@ async function hasStopped(pid: number): Promise<boolean> {
   const stats = await Promise.all(
     threads.map((thread) => readFile(`/proc/${pid}/task/${thread}/stat`, 'utf8').catch(() => '')),
   );
-  // The state is the field after the name, which is in brackets and may hold spaces.
+  // The state follows the process name, which is in parentheses and may contain spaces.
   return stats.every((stat) => stat.charAt(stat.lastIndexOf(')') + 2) === 'T');
 }
 

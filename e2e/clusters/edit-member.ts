@@ -10,11 +10,11 @@ const Editable = z.object({
 });
 type Editable = z.infer<typeof Editable>;
 
-/** Changes settings of the member `name`, asked of the daemon `agent`. */
+/** Edits the member `name` through the daemon `agent`. */
 export async function editMember(agent: Member, name: string, changes: Partial<Editable>): Promise<void> {
   const path = `/1.0/cluster/members/${encodeURIComponent(name)}`;
   const current = Editable.parse(JSON.parse(await agent.client(['query', path])));
-  // The whole of it: PATCH is refused for want of the roles.
+  // Send the full object, because a PATCH without the roles is rejected.
   await agent.client([
     'query',
     '--request',
@@ -25,7 +25,6 @@ export async function editMember(agent: Member, name: string, changes: Partial<E
   ]);
 }
 
-/** Makes the groups that are not there yet. */
 export async function ensureGroups(agent: Member, names: readonly string[]): Promise<void> {
   const path = '/1.0/cluster/groups';
   const listed = await agent.client(['query', `${path}?recursion=1`]);

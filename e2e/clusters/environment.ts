@@ -2,7 +2,7 @@ import type { ClusterFiles } from './cluster.ts';
 
 type Shown = { endpoints: readonly string[]; files: Omit<ClusterFiles, 'dir'> };
 
-/** The variables by which Rollcall shows a cluster. */
+/** The environment variables that connect Rollcall to a cluster. */
 export const environmentOf = ({ endpoints, files }: Shown) => ({
   LXD_ENDPOINTS: endpoints.join(','),
   LXD_CLIENT_CERT: files.clientCert,

@@ -1,6 +1,5 @@
-// Run as a process of its own: `node guard.ts DIR`. Waits for the end of its input, then kills every daemon whose log
-// file is below DIR, with the containers that it runs, and removes DIR. The log file's place, and not a recorded pid, says
-// that it is one of ours.
+// Cleanup process: `node guard.ts DIR`. When standard input closes, it kills every daemon that logs below DIR
+// and their containers, then removes DIR. Daemons are identified by their log path rather than a stored PID.
 import { readFile, readdir, rm } from 'node:fs/promises';
 import { sep } from 'node:path';
 import { argv, stdin } from 'node:process';
@@ -25,13 +24,14 @@ async function daemonsOf(home: string): Promise<number[]> {
 }
 
 async function worksBelow(home: string, pid: number): Promise<boolean> {
-  // Empty for a process that has just ended.
+  // Returns an empty string if the process has just exited.
   const read = (name: string) => readFile(`/proc/${pid}/${name}`, 'utf8').catch(() => '');
   const commandLine = await read('cmdline');
   const words = commandLine.split('\0');
   const logFile = words[words.indexOf('--logfile') + 1];
   if (words.includes('--logfile')) return logFile !== undefined && logFile.startsWith(home + sep);
-  // What a daemon starts for a container outlives it, and has its environment. A container ends with its monitor.
+  // Container helper processes outlive the daemon and inherit its environment. Killing the monitor stops the
+  // container.
   const isOfContainer = commandLine.startsWith('[lxc monitor]') || words.includes('forkproxy');
   return isOfContainer && (await read('environ')).includes(`_DIR=${home}${sep}`);
 }
@@ -40,6 +40,6 @@ function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It ended by itself meanwhile.
+    // The process has already exited.
   }
 }

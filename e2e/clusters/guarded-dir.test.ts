@@ -12,7 +12,7 @@ const exists = (path: string) =>
     () => false,
   );
 
-/** A process that looks like a daemon which logs below `dir`, or like what one starts for a container. */
+/** Starts a process that looks like a daemon logging below `dir`, or like a container helper. */
 async function pretendDaemon(dir: string, args = ['--logfile', join(dir, 'm1.log')]) {
   const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)', '--', ...args], {
     env: { LXD_DIR: join(dir, 'm1') },

@@ -6,17 +6,21 @@ import { join, resolve } from 'node:path';
 
 export type GuardedDir = {
   path: string;
-  /** Kills the daemons that keep their files here, removes it, and resolves when that is done. */
+  /** Kills the daemons that use the directory, then removes it. */
   release(): Promise<void>;
 };
 
 const GUARD = join(import.meta.dirname, 'guard.ts');
 
-/** An empty directory with a guard: a process that releases it when this one ends, however it ends. The kernel's own
- *  means, a death signal, does not do: a daemon that is removed from its cluster replaces itself by exec() and loses it. */
+/**
+ * Creates an empty directory and a guard process that releases it when this process exits or crashes. A
+ * parent-death signal is not enough: a daemon that is removed from its cluster calls exec() and loses the
+ * signal.
+ */
 export async function makeGuardedDir(explicit?: string): Promise<GuardedDir> {
   const path = await makeEmptyDir(explicit);
-  // It learns of our end by the end of its input. A process group of its own keeps Ctrl-C from it.
+  // The guard detects the parent's exit when its input closes. A separate process group shields it from
+  // Ctrl-C.
   const guard = spawn(process.execPath, [GUARD, path], {
     stdio: ['pipe', 'inherit', 'inherit'],
     detached: true,
@@ -36,7 +40,7 @@ async function makeEmptyDir(explicit?: string): Promise<string> {
   if (explicit === undefined) return mkdtemp(join(tmpdir(), 'rollcall-cluster-'));
   const path = resolve(explicit);
   await mkdir(path, { recursive: true });
-  // It will be removed with everything in it.
+  // The directory is deleted later, so it must not contain other files.
   if ((await readdir(path)).length > 0) throw new Error(`${path} is not empty`);
   return path;
 }

@@ -7,16 +7,15 @@ export const IDLE_IMAGE = 'idle';
 
 const METADATA = JSON.stringify({ architecture: archOf(process.arch), creation_date: 1 });
 
-/** Does nothing until it is told to end, and then takes the seconds that its configuration says. */
+/** Sleeps until it is signaled, then exits after STOPS_AFTER_S seconds. */
 const INIT = `#!/bin/sh
 trap 'sleep \${STOPS_AFTER_S:-0}; exit 0' PWR TERM INT
 while :; do sleep 60 & wait $!; done
 `;
 const PROGRAMS = ['/bin/sh', '/bin/sleep'];
-/** Where the daemons mount something. */
 const PLACES = ['dev', 'proc', 'sys', 'sbin', 'tmp'];
 
-/** Gives the cluster the image `idle`, of a container that runs and does nothing, in 2 MB. `dir` is for its files. */
+/** Imports `idle`, a 2 MB container image that only sleeps. Its files are created in `dir`. */
 export async function importIdleImage(agent: Member, dir: string): Promise<void> {
   const content = join(dir, 'idle-image');
   const rootfs = join(content, 'rootfs');
@@ -26,12 +25,12 @@ export async function importIdleImage(agent: Member, dir: string): Promise<void>
   const init = join(rootfs, 'sbin/init');
   await writeFile(init, INIT);
   await chmod(init, 0o755);
-  // YAML, of which JSON is a subset.
+  // JSON is valid YAML.
   await writeFile(join(content, 'metadata.yaml'), METADATA);
   const archive = `${content}.tar.gz`;
   await run(['tar', '-C', content, '-czf', archive, 'metadata.yaml', 'rootfs'], process.env);
   await agent.client(['image', 'import', archive, '--alias', IDLE_IMAGE]);
-  // Root in an instance is nobody out here, and has to get at its files.
+  // A container's root user is unprivileged on the host but must reach its files.
   await chmod(dir, 0o711);
 }
 

@@ -1,11 +1,14 @@
-/** An incident with something of everything, made on a cluster of three: what was done, and when the cluster itself said so. */
+/**
+ * Runs a scripted incident on a three-member cluster, and records each fault and when the cluster reported
+ * it.
+ */
 import { isGood, statusIn, type Truth, type Word } from '../system/lxd-truth.ts';
 import type { TestCluster } from './cluster.ts';
 
 /**
- * What truly happened, seen from outside of Rollcall. `atMs`: ms UTC.
- * `daemon`: whether one answers; the moment of the signal, or when its address took connections again.
- * `status`, `leader`: when the cluster's own list first said so. `rollcall`: `member` is null.
+ * An event observed independently of Rollcall, at `atMs` (ms UTC). A `daemon` event is timed at the signal,
+ * or when the daemon accepts connections again. `status` and `leader` events are timed when the member list
+ * first shows them.
  */
 export type Happening =
   | { atMs: number; kind: 'daemon'; member: string; word: 'silent' | 'answering' }
@@ -13,7 +16,7 @@ export type Happening =
   | { atMs: number; kind: 'leader'; member: string; word: 'leads' }
   | { atMs: number; kind: 'rollcall'; member: null; word: 'stopped' | 'killed' | 'started' };
 
-/** The Rollcall that watches. `noticed` resolves when its live board says of a member what was just recorded. */
+/** Controls the Rollcall under test. `noticed` resolves when its live state reflects the event. */
 export type Watch = {
   stop(): Promise<unknown>;
   kill(): Promise<unknown>;
@@ -24,18 +27,17 @@ export type Watch = {
 export type Stage = {
   cluster: TestCluster;
   truth: Truth;
-  /** Null: whoever watches is not ours to stop. */
+  /** Null if Rollcall is managed externally. */
   watch: Watch | null;
-  /** Waited for before something is mended or the next thing goes wrong; else each lasts until it was noticed, and no longer. */
+  /** Awaited before each recovery or new fault. By default, a fault lasts only until it is detected. */
   linger?: () => Promise<unknown>;
-  /** Called with each as it happens. */
   tell?: (happening: Happening) => void;
 };
 
 /**
- * A follower hangs and comes back. The leader crashes and is started again. Another member is evacuated, Rollcall is
- * stopped, the member is restored, Rollcall starts and finds that. Rollcall crashes, a member is stopped, Rollcall starts
- * and finds that too, and the member returns. All are Online before and after. A minute and a half, and ten times as long as is lingered.
+ * A follower freezes and resumes. The leader crashes and restarts. Another member is evacuated, then restored
+ * while Rollcall is stopped. Rollcall crashes, and a member stops before Rollcall restarts. All members start
+ * and end Online. Takes about 90 s plus ten calls of `linger`.
  */
 export async function playIncident({ cluster, truth, watch, linger, tell }: Stage): Promise<Happening[]> {
   const happenings: Happening[] = [];
@@ -51,7 +53,7 @@ export async function playIncident({ cluster, truth, watch, linger, tell }: Stag
   const says = (what: string, sinceMs: number, condition: (word: Word) => boolean): Promise<Word> =>
     truth.until(condition, { what, sinceMs });
 
-  /** The moment of a signal is taken before it is sent: nothing that comes of it can be earlier. */
+  /** Take the timestamp before sending the signal, so that no effect can precede it. */
   const silence = async (member: string, how: 'freeze' | 'kill' | 'stop'): Promise<number> => {
     const atMs = Date.now();
     await cluster[how](member);
@@ -74,7 +76,7 @@ export async function playIncident({ cluster, truth, watch, linger, tell }: Stag
   };
   const end = async (word: 'stopped' | 'killed'): Promise<void> => {
     if (watch === null) return;
-    // It is there until it has ended.
+    // Rollcall counts as running until its process exits.
     const atMs = Date.now();
     watching = false;
     await (word === 'stopped' ? watch.stop() : watch.kill());
@@ -125,7 +127,7 @@ export async function playIncident({ cluster, truth, watch, linger, tell }: Stag
   return happenings;
 }
 
-/** A line for people: `18:03:12.481 lxd-2 Offline`. */
+/** For example: `18:03:12.481 lxd-2 Offline`. */
 export function describeHappening({ atMs, kind, member, word }: Happening): string {
   const subject = kind === 'rollcall' ? 'Rollcall' : member;
   return `${new Date(atMs).toISOString().slice(11, 23)} ${subject} ${word}`;

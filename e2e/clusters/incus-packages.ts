@@ -3,21 +3,23 @@ import { join } from 'node:path';
 import { DOWNLOADS } from '../downloads.ts';
 import { run, type Found } from './software.ts';
 
-/** Where the unpacked releases are kept between runs, each in a directory named after its major version. */
+/** Caches the unpacked releases, one directory per major version. */
 const INCUS_CACHE = join(DOWNLOADS, 'incus');
 
 const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
-/** The Debian release that has them all, and where in it each is. */
+/** The Debian release and the suite that provides each version. */
 const RELEASE = 'trixie';
 const SUITES = { 6: RELEASE, 7: `${RELEASE}-backports` } as const;
 
 export type IncusMajor = keyof typeof SUITES;
 
-/** Incus, and of what every Debian has those programs that it runs or that start it. apt adds all that these need. */
+/** Incus and the base programs that it needs. apt adds their dependencies. */
 const PACKAGES = ['incus-base', 'incus-client', 'coreutils', 'dash', 'gzip', 'tar', 'util-linux'];
 
-/** The `/usr` of a Debian with this Incus. It is fetched the first time (80 MB) with an apt configuration of its own:
- *  that installs nothing and leaves the system's apt as it is. */
+/**
+ * Returns the `/usr` directory of a Debian system with this Incus. The first call downloads 80 MB with a
+ * private apt configuration, and installs no packages.
+ */
 export async function unpackedIncus(major: IncusMajor, cache = INCUS_CACHE): Promise<Found<{ usr: string }>> {
   const target = join(cache, String(major));
   const usr = join(target, 'usr');
@@ -52,7 +54,7 @@ async function fetchIncus(major: IncusMajor, cache: string, target: string): Pro
     for (const name of await readdir(archives)) {
       if (name.endsWith('.deb')) await run(['dpkg', '-x', join(archives, name), root], process.env);
     }
-    // Only a complete one gets its name. Two runs at once: the second finds it there, and uses it.
+    // Rename only when complete. If a concurrent run finished first, use its directory.
     await rename(root, target).catch(async (error: unknown) => {
       if (!(await exists(target))) throw error;
     });
@@ -61,20 +63,23 @@ async function fetchIncus(major: IncusMajor, cache: string, target: string): Pro
   }
 }
 
-/** From where this machine has its own packages; throws when that is no mirror of Debian. */
+/** Returns this machine's package mirror. Throws if it is not a Debian mirror. */
 async function debianMirror(): Promise<string> {
   const osRelease = await readFile('/etc/os-release', 'utf8').catch(() => '');
   const [, codename] = /^VERSION_CODENAME=(.+)$/m.exec(osRelease) ?? [];
-  if (!/^ID=debian$/m.test(osRelease) || codename === undefined) throw new Error('this is no Debian');
+  if (!/^ID=debian$/m.test(osRelease) || codename === undefined)
+    throw new Error('this machine is not running Debian');
   // Lines like: 'http://mirror/debian/dists/bookworm/InRelease' file-name size
   const indexes = await run(['apt-get', '--print-uris', 'update'], process.env);
   const [, mirror] = new RegExp(`^'(\\S+)/dists/${codename}/InRelease'`, 'm').exec(indexes) ?? [];
-  if (mirror === undefined) throw new Error(`apt has no source of ${codename}`);
+  if (mirror === undefined) throw new Error(`apt has no source for ${codename}`);
   return mirror;
 }
 
-/** Options that give apt sources, lists, cache and status of its own, all below `dir`. By that status nothing is
- *  installed, so that what is fetched does not depend on this machine. */
+/**
+ * apt options for private sources, lists, cache and status below `dir`. The status is empty, so the download
+ * does not depend on the installed packages.
+ */
 async function privateApt(dir: string, mirror: string): Promise<string[]> {
   const sources = join(dir, 'sources.list');
   const lines = Object.values(SUITES).map((suite) => `deb [signed-by=${KEYRING}] ${mirror} ${suite} main\n`);

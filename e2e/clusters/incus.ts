@@ -2,14 +2,16 @@ import { type IncusMajor, unpackedIncus } from './incus-packages.ts';
 import { whyNoDaemons } from './privilege.ts';
 import { run, type Found, type Software } from './software.ts';
 
-/** Runs what follows with another directory, the next word, in the place of `/usr`, for itself alone: a later Debian has
- *  another C library, and Incus runs programs of its own release. Ends in an exec(), so that the pid stays. */
+/**
+ * Runs a command with its first argument mounted over `/usr`, because Incus needs the C library and programs
+ * of its own Debian release. exec() preserves the PID.
+ */
 const WITH_USR = [
   ...['unshare', '--mount', '--', 'sh', '-c'],
   'mount --bind "$0" /usr && export PATH=/usr/bin:/usr/sbin:/usr/libexec/incus && exec "$@"',
 ];
 
-/** An Incus of our own, unpacked beside whatever is installed here. Fetches it the first time. */
+/** Returns a private copy of Incus, and downloads it on first use. */
 export async function findIncus(major: IncusMajor): Promise<Found<Software>> {
   const reason = await whyNoDaemons();
   if (reason !== undefined) return { missing: reason };

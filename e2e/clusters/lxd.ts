@@ -3,7 +3,6 @@ import { whyNoDaemons } from './privilege.ts';
 import { startReal, type RealOptions } from './real.ts';
 import { run, type Found, type Software } from './software.ts';
 
-/** The LXD that is installed here, if it can be used. */
 export async function findLxd(): Promise<Found<Software>> {
   const reason = await whyNoDaemons();
   if (reason !== undefined) return { missing: reason };
@@ -27,7 +26,7 @@ export async function findLxd(): Promise<Found<Software>> {
   };
 }
 
-/** Brings up a cluster of real LXD daemons; throws when LXD can't be used here (`findLxd` says why). */
+/** Starts a real LXD cluster. Throws if LXD is unavailable. */
 export async function startLxd(options: RealOptions = {}): Promise<TestCluster> {
   const software = await findLxd();
   if ('missing' in software) throw new Error(software.missing);

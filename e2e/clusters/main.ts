@@ -1,4 +1,4 @@
-// Brings up a cluster of real daemons and lets a developer break it: node e2e/clusters/main.ts lxd|incus|incus-7
+// Starts a real cluster with an interactive prompt for faults: node e2e/clusters/main.ts lxd|incus|incus-7
 import { stderr, stdin, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
@@ -45,7 +45,7 @@ async function main(): Promise<number> {
   });
   try {
     stdout.write(`${await obey(cluster, 'members')}\n\n${startLine(cluster)}\n\n${HELP}\n`);
-    // Ends at `quit`, at the end of the input, and at Ctrl-C, which a terminal gives to readline.
+    // The loop ends on `quit`, end of input or Ctrl-C, which readline handles in a terminal.
     const lines = createInterface({ input: stdin, output: stdout, prompt: '> ', terminal: stdin.isTTY });
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => lines.close());
     lines.prompt();
@@ -56,7 +56,7 @@ async function main(): Promise<number> {
       lines.prompt();
     }
   } finally {
-    stdout.write('\nTaking everything down ...\n');
+    stdout.write('\nShutting down ...\n');
     await cluster.close();
   }
   return 0;

@@ -4,22 +4,22 @@ import { type Address, formatAddress } from '../../proxy/lxd/address.ts';
 import { makeDaemon, type Daemon } from './daemon.ts';
 import { run, type Software } from './software.ts';
 
-/** One daemon with its directory, and the two ways to talk to it as its administrator. */
+/** A daemon, its directory and its admin commands. */
 export type Member = {
   name: string;
   readonly dir: string;
   readonly daemon: Daemon;
   /** `host:port`, `[::1]:port` */
   readonly address: string;
-  /** `lxc ARGS` or `incus ARGS` over its unix socket; `input` answers what it asks. */
+  /** Runs `lxc ARGS` or `incus ARGS` over the Unix socket, with `input` on standard input. */
   client(args: readonly string[], input?: string): Promise<string>;
-  /** Sets it up: founds a cluster or joins one. */
+  /** Bootstraps or joins a cluster. */
   init(preseed: string): Promise<void>;
 };
 
 export type MemberPlace = Address & { name: string; dir: string };
 
-/** Makes the directory and starts the daemon, not yet in any cluster. */
+/** Creates the directory and starts a standalone daemon. */
 export function startMember(software: Software, { name, dir, host, port }: MemberPlace): Member {
   mkdirSync(dir, { recursive: true });
   const env = {
@@ -48,5 +48,5 @@ export function startMember(software: Software, { name, dir, host, port }: Membe
   };
 }
 
-/** The certificate that the cluster of this member presents; written when the cluster is founded. */
+/** The file is written when the cluster is bootstrapped. */
 export const clusterCertificateFile = (member: Member): string => join(member.dir, 'cluster.crt');

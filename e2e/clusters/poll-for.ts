@@ -1,9 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Ends what hangs. */
 const HANGS_MS = 240_000;
 
-/** Asks until there is an answer. After four minutes it throws that the cluster `lacks` something; and whatever `ask` throws. */
+/** Polls until a value is returned. After four minutes, throws "the cluster" followed by `timeoutMessage`. */
 export async function pollFor<T>(ask: () => Promise<T | undefined>, lacks: string): Promise<T> {
   const deadlineAtMs = Date.now() + HANGS_MS;
   for (;;) {

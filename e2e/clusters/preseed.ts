@@ -1,13 +1,13 @@
-// What `lxd init --preseed` and `incus admin init --preseed` read. They want YAML, of which JSON is a subset.
+// Input for `lxd init --preseed` and `incus admin init --preseed`, written as JSON, which is valid YAML.
 
 const STORAGE_POOL = 'local';
 
-/** For the member that founds the cluster. `address` is host:port. */
+/** `address` is host:port. */
 export function bootstrapPreseed(name: string, address: string): string {
   return JSON.stringify({
     config: {
       'core.https_address': address,
-      // A string: Incus refuses a number. Keeps the daemons from asking image servers.
+      // Disables requests to image servers. Incus rejects a number here.
       'images.auto_update_interval': '0',
     },
     storage_pools: [{ name: STORAGE_POOL, driver: 'dir' }],
@@ -16,7 +16,7 @@ export function bootstrapPreseed(name: string, address: string): string {
   });
 }
 
-/** For every further member; the name is in its token. */
+/** The token contains the member's name. */
 export function joinPreseed(address: string, token: string): string {
   return JSON.stringify({
     cluster: {

@@ -25,7 +25,7 @@ export type RealParts = {
 
 const USUAL_VOTERS = 3;
 
-/** The handles of a cluster of real daemons: signals to their processes, and their own client for the rest. */
+/** Controls real daemons through signals and their command-line client. */
 export function realCluster({ software, roster, credentials, startNext, close }: RealParts): TestCluster {
   const daemonOf = (name: string) => roster.named(name).daemon;
   const cluster = (subject: string, ...args: string[]) =>
@@ -101,7 +101,7 @@ const endpointOf = (member: Member) => `https://${member.address}`;
 const membersSeenBy = async (agent: Member): Promise<unknown> =>
   JSON.parse(await agent.client(['query', '/1.0/cluster/members?recursion=1']));
 
-/** The last one to join may stay without a vote until the next heartbeat; most tests want their three voters. */
+/** The last member to join may not become a voter until the next heartbeat. */
 export async function waitForVoters(roster: Roster): Promise<void> {
   const wanted = roster.present.length < USUAL_VOTERS ? 1 : USUAL_VOTERS;
   await pollFor(

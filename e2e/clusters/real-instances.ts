@@ -5,13 +5,13 @@ import type { Member } from './member.ts';
 import type { Roster } from './roster.ts';
 
 const Projects = z.array(z.object({ name: z.string() }));
-/** A project shares these with `default`, for it is to have the image. */
+/** Projects share images and profiles with `default`, which has the image. */
 const SHARED = ['--config', 'features.images=false', '--config', 'features.profiles=false'];
 
-/** Something to be looked for where it must not be. */
+/** A marker that tests search for to detect leaks. */
 const PASSWORD = 'user.password=rollcall-test-password';
 
-/** Makes and deletes instances with the cluster's own client. `dir` is for the files of their image. */
+/** Creates and deletes instances with the command-line client. The image files are written to `dir`. */
 export function realInstances(
   roster: Roster,
   dir: string,

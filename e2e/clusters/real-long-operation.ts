@@ -8,7 +8,7 @@ import { serveSlowImage } from './slow-image.ts';
 const Operation = z.object({ id: z.string(), status_code: z.int(), may_cancel: z.boolean() });
 const FINAL = 200;
 
-/** Has the cluster download an image that takes its time. Resolves when it can be cancelled. */
+/** Starts a slow image download and resolves when it can be canceled. */
 export async function downloadForLong(administrator: Administrator, product: Product): Promise<Cancellable> {
   const image = await serveSlowImage(product);
   const source = { type: 'url', url: image.url };
@@ -16,20 +16,20 @@ export async function downloadForLong(administrator: Administrator, product: Pro
   const download = cancellable(administrator, Operation.parse(begun).id);
   const current = async () =>
     Operation.parse(await administrator.ask({ method: 'GET', path: download.operation }));
-  await pollFor(async () => (await current()).may_cancel || undefined, 'downloads no image');
+  await pollFor(async () => (await current()).may_cancel || undefined, 'did not start the image download');
   return {
     operation: download.operation,
     async cancel() {
       await download.cancel();
-      // It waits for the next block of the image before it notices.
+      // The daemon does not notice the cancellation while it waits for the next block.
       image.close();
-      // One that has ended is listed for some seconds.
+      // A finished operation stays listed for a few seconds.
       const isOver = () =>
         current().then(
           ({ status_code }) => status_code >= FINAL,
           () => true,
         );
-      await pollFor(async () => (await isOver()) || undefined, 'goes on downloading');
+      await pollFor(async () => (await isOver()) || undefined, 'did not stop the image download');
     },
   };
 }

@@ -10,17 +10,17 @@ import { makeRoster } from './roster.ts';
 import type { Software } from './software.ts';
 
 export type RealOptions = {
-  /** How many, named `lxd-1`, `lxd-2`, ... or `incus-1`, ...; 3 unless told. */
+  /** Defaults to 3. Members are named `lxd-1`, `lxd-2` or `incus-1`, and so on. */
   members?: number;
-  /** `cluster.offline_threshold`, seconds, more than 10; the product's own (20) unless told. */
+  /** `cluster.offline_threshold` in seconds. Must exceed 10, and defaults to 20. */
   offlineThresholdS?: number;
-  /** All members at `::1`, each at a port of its own; otherwise each at a host of its own in 127.0.0.0/8. */
+  /** Uses `::1` with one port per member instead of one host per member in 127.0.0.0/8. */
   ipv6?: boolean;
-  /** Everything is kept below it; a temporary directory unless told. Must hold no cluster yet. */
+  /** An empty directory for all files. Defaults to a temporary directory. */
   dir?: string;
 };
 
-/** Brings up a cluster of real daemons on loopback, in a directory and at addresses of its own. */
+/** Starts a cluster of real daemons on loopback addresses. */
 export async function startReal(software: Software, options: RealOptions = {}): Promise<TestCluster> {
   const { members: count = 3, offlineThresholdS, ipv6 = false } = options;
   const names = Array.from({ length: count }, (_, index) => `${software.product}-${index + 1}`);
@@ -41,8 +41,8 @@ export async function startReal(software: Software, options: RealOptions = {}): 
     if (!founder) throw new RangeError('a cluster has at least one member');
     await founder.init(bootstrapPreseed(founder.name, founder.address));
     if (offlineThresholdS !== undefined) {
-      // Not by the preseed: LXD 5.0.2 applies that before it is clustered, and dies of this key. One that is refused
-      // would leave Incus 6.0.4 without its addresses, so that it must be a good one.
+      // Not in the preseed: LXD 5.0.2 applies that before clustering and crashes on this key. The value must
+      // be valid, because a rejected one leaves Incus 6.0.4 without its addresses.
       await founder.client(['config', 'set', `cluster.offline_threshold=${offlineThresholdS}`]);
     }
     const roster = makeRoster(founder);

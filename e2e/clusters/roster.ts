@@ -1,14 +1,14 @@
 import type { Member } from './member.ts';
 import { joinPreseed } from './preseed.ts';
 
-/** The daemons of one cluster: those which are its members, in the order of joining, and those which were. */
+/** Tracks a cluster's current members, in join order, and its removed ones. */
 export type Roster = {
   readonly present: readonly Member[];
-  /** Also a removed one; throws when there is none of that name. */
+  /** Includes removed members. Throws for an unknown name. */
   named(name: string): Member;
-  /** Who carries out what an administrator wants: the first able one, rather not the one that it is about. */
+  /** The member that runs admin commands: the first running one, preferably not `subject`. */
   agent(subject?: string): Member;
-  /** Has the cluster issue a token and the daemon, which is in no cluster yet, join with it. */
+  /** Issues a join token and joins a standalone daemon with it. */
   join(member: Member): Promise<void>;
   remove(name: string): void;
 };
@@ -37,7 +37,7 @@ export function makeRoster(founder: Member): Roster {
     agent,
     async join(member) {
       const answer = await agent().client(['cluster', 'add', member.name, '--quiet']);
-      // LXD writes a sentence before the token, in spite of --quiet.
+      // LXD prints a sentence before the token, even with --quiet.
       const token = answer.trim().split('\n').at(-1) ?? '';
       await member.init(joinPreseed(member.address, token));
       present = [...present, member];

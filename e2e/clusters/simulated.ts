@@ -10,7 +10,7 @@ import { writeFiles } from './credentials.ts';
 import { pollFor } from './poll-for.ts';
 import { tokenHandles } from './tokens.ts';
 
-/** The releases of which there are real ones to compare with. */
+/** The simulated versions that can be compared with real daemons. */
 export type SimulatedGuise = 'lxd-5.0' | 'incus-6';
 
 export type SimulatedOptions = Pick<SimOptions, 'members' | 'speed' | 'seed'> & { guise: SimulatedGuise };
@@ -19,7 +19,9 @@ const LONG_S = 86_400;
 
 type Place = { name: string; readonly url: string };
 
-/** The simulated cluster with the handles of a real one; 3 members unless told, and nothing on them, as on those. */
+/**
+ * Starts a simulated cluster with the same interface as a real one. Defaults to 3 members with no instances.
+ */
 export async function startSimulated({
   guise,
   members = 3,
@@ -102,7 +104,6 @@ export async function startSimulated({
   };
 }
 
-/** Address of a member that answers. */
 async function ableMember(control: SimControl): Promise<string> {
   const able = (await control.members()).find((each) => each.power === 'up' && !each.frozen);
   if (!able) throw new Error('no member of the simulation is running');

@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { Product } from './cluster.ts';
 
-/** An image server for one download, which begins and never gets to its end. */
+/** An image server whose single download never finishes. */
 export type SlowImage = {
-  /** For the source of an image: `{ type: 'url', url }`. */
+  /** Use as the image source `{ type: 'url', url }`. */
   url: string;
   close(): void;
 };
@@ -13,7 +13,7 @@ const SIZE = 1_000_000;
 const BLOCK = 1000;
 const BLOCK_INTERVAL_MS = 100;
 
-/** Serves an image at a pace at which it takes minutes, so that there is an operation with progress for as long. */
+/** Serves an image over several minutes, to produce a long operation with progress. */
 export async function serveSlowImage(product: Product): Promise<SlowImage> {
   const header = product === 'lxd' ? 'LXD-Image' : 'Incus-Image';
   const trickles = new Set<NodeJS.Timeout>();
@@ -30,7 +30,7 @@ export async function serveSlowImage(product: Product): Promise<SlowImage> {
       return;
     }
     response.writeHead(200, { 'content-length': SIZE });
-    // Daemons mention the progress only once there is some.
+    // Daemons report progress only after some data has arrived.
     response.write(Buffer.alloc(SIZE / 10));
     trickle(response);
   });

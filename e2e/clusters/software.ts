@@ -2,12 +2,12 @@ import { spawn } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import type { Product } from './cluster.ts';
 
-/** The programs of one product and the words in which they differ. */
+/** The commands and variable names of one product. */
 export type Software = {
   product: Product;
-  /** For people: `LXD 5.0.2`. */
+  /** For example, `LXD 5.0.2`. */
   label: string;
-  /** Each a program and its first arguments. */
+  /** The program and its leading arguments. */
   daemon: readonly string[];
   client: readonly string[];
   /** Names of the variables that hold the daemon's directory and the client's configuration directory. */
@@ -15,19 +15,18 @@ export type Software = {
   clientDirVariable: string;
   /** Reads a preseed from standard input. */
   init: readonly string[];
-  /** Further arguments of `client` that make it trust a certificate file. */
+  /** Arguments for `client` that add a certificate file to the trust store. */
   trust(certFile: string, name: string): readonly string[];
 };
 
-/** Found, or why not, in words for the person who reads why a test was skipped. */
+/** A value, or the reason to skip the tests that need it. */
 export type Found<T> = T | { missing: string };
 
-/** Ends what hangs. */
 const HANGS_MS = 240_000;
 
 export type RunOptions = { cwd?: string; input?: string };
 
-/** Runs a program to its end and gives its standard output; throws with its standard error when it fails. */
+/** Runs a program and returns its standard output. On failure, throws with its standard error. */
 export async function run(
   command: readonly string[],
   env: NodeJS.ProcessEnv,
@@ -44,7 +43,7 @@ export async function run(
     child.once('error', reject);
     child.once('close', resolve);
   });
-  // A program that ends without reading all of its input is judged by its exit code.
+  // Ignore EPIPE from a program that exits without reading its input. The exit code decides.
   child.stdin.on('error', () => undefined);
   child.stdin.end(input);
   const [stdout, stderr, code] = await Promise.all([text(child.stdout), text(child.stderr), ended]);

@@ -8,10 +8,10 @@ const Begun = z.object({ id: z.string(), metadata: z.object({ secret: z.string()
 const Printable = z.object({
   metadata: z.object({ secret: z.string(), fingerprint: z.string(), addresses: z.array(z.string()) }),
 });
-/** Of a token that does not expire. */
+/** The expiry time of a token that does not expire. */
 const NEVER = '0001-01-01T00:00:00Z';
 
-/** Tokens are made over the API by whatever answers it, real or simulated. */
+/** Creates tokens through the API, so it works on real and simulated clusters. */
 export function tokenHandles(
   administrator: Administrator,
 ): Pick<TestCluster, 'makeJoinToken' | 'makeTrustToken' | 'printTrustToken' | 'distrust'> {

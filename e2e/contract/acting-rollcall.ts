@@ -21,26 +21,26 @@ const YEAR_MS = 365 * 86_400_000;
 
 type Guards = Pick<ActionRequest, 'acceptedRisks' | 'etag'>;
 
-/** A Rollcall that has the cluster do something, as an administrator unless told otherwise. */
+/** A Rollcall that runs actions, with the admin certificate by default. */
 export type ActingRollcall = {
-  /** Starts it anew, to act as somebody else. */
+  /** Restarts it with a different actions certificate. */
   restart(actor: Identity): Promise<void>;
-  /** What Rollcall answers to `POST` of an action, with its HTTP status; each with an id of its own. */
+  /** Posts an action with a new ID and returns the response. */
   ask(action: Action, guards?: Guards): Promise<{ status: number; body: unknown }>;
   previewOf(action: Action): Promise<ActionPreview>;
-  /** Its id. */
+  /** Starts the action and returns its ID. */
   begin(action: Action): Promise<string>;
   run(id: string): Promise<ActionRun>;
   ended(id: string): Promise<ActionRun>;
-  /** Begins it and waits for its end. */
+  /** Runs the action to completion. */
   carryOut(action: Action): Promise<ActionRun>;
-  /** The same, and it has to end well. */
+  /** Runs the action and asserts that it succeeds. */
   done(action: Action): Promise<void>;
-  /** What Rollcall tells of the cluster under this path. */
+  /** Returns the response body of a path below the cluster's API URL. */
   answerOf(path: string): Promise<string>;
 };
 
-/** For the checks of a describe. */
+/** Call inside a `describe` block. */
 export function useActingRollcall(subject: () => Subject): ActingRollcall {
   let service: Service;
   const serveAs = async (actor: Identity): Promise<void> => {
@@ -102,13 +102,13 @@ export function useActingRollcall(subject: () => Subject): ActingRollcall {
   const run = async (id: string): Promise<ActionRun> => {
     const { runs } = ActionsAnswer.parse((await service.app.inject(URL_OF_ACTIONS)).json());
     const found = runs.find((each) => each.id === id);
-    if (found === undefined) throw new Error(`no action ${id} was begun`);
+    if (found === undefined) throw new Error(`action ${id} was not found`);
     return found;
   };
   const ended = (id: string): Promise<ActionRun> =>
     eventually(async () => {
       const found = await run(id);
-      if (found.endedAtMs === null) throw new Error(`${id} goes on`);
+      if (found.endedAtMs === null) throw new Error(`${id} is still running`);
       return found;
     });
   const carryOut = async (action: Action): Promise<ActionRun> => ended(await begin(action));

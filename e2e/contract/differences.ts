@@ -1,30 +1,32 @@
 import { withoutField } from './shapes/without-field.ts';
 
-/** What one release does otherwise than the others of its product. What LXD and Incus always do differently is in the
- *  checks themselves. */
+/**
+ * Behavior that differs between releases of one product. Differences between LXD and Incus are handled in the
+ * checks.
+ */
 export type Difference =
   /** The full list of members can be filtered. */
   | 'members-filtered'
-  /** A restricted certificate gets lists without what it may not see, where others refuse the whole list. */
+  /** Lists are filtered for a restricted certificate instead of being denied. */
   | 'lists-cut'
-  /** Names of members and groups may have no spaces and few signs. */
+  /** Member and group names allow no spaces and few special characters. */
   | 'names-limited'
-  /** Who is not trusted is told no API extensions. */
+  /** API extensions are hidden from untrusted clients. */
   | 'extensions-hidden'
-  /** The secret of a token is shown to administrators alone, and not in events. */
+  /** Token secrets are visible only to administrators and are omitted from events. */
   | 'secrets-hidden'
-  /** A member that is started again leaves the warnings that it gave as a leader, which the others resolve. */
+  /** A restarted member does not resolve the warnings that it raised as leader. */
   | 'warnings-kept'
-  /** To evacuate a member that is evacuated is no failure. */
+  /** Evacuating an evacuated member succeeds. */
   | 'evacuated-again'
-  /** An evacuation fails where no member takes an instance; others leave it stopped and report success. */
+  /** An evacuation fails if an instance has no target. Other releases leave it stopped and report success. */
   | 'no-target-fails'
-  /** There are the fields of `LATER_FIELDS`. */
+  /** Responses include `LATER_FIELDS`. */
   | 'later-fields';
 
 export const SIMULATED: readonly Difference[] = ['warnings-kept'];
 
-/** The first by a security update of Debian; the simulation has the release without it. */
+/** `secrets-hidden` comes from a Debian security update that the simulated version lacks. */
 export const INCUS_6: readonly Difference[] = ['secrets-hidden', 'no-target-fails'];
 
 export const INCUS_7: readonly Difference[] = [
@@ -37,7 +39,7 @@ export const INCUS_7: readonly Difference[] = [
   'later-fields',
 ];
 
-/** Rollcall reads none of them. */
+/** Rollcall does not use these fields. */
 const LATER_FIELDS = {
   group: ['config', 'used_by'],
   resources: [
@@ -49,6 +51,6 @@ const LATER_FIELDS = {
   ],
 } as const;
 
-/** An answer, or a list of them, as the shapes have it, which know no later fields. */
+/** Removes the later fields from a response or list, so that it matches the strict schemas. */
 export const withoutLaterFields = (answer: unknown, of: keyof typeof LATER_FIELDS): unknown =>
   LATER_FIELDS[of].reduce((rest: unknown, field) => withoutField(rest, field.split('.')), answer);

@@ -3,7 +3,7 @@ import { WebSocket } from 'undici';
 import type { Client } from './https.ts';
 import { Event } from './shapes/event.ts';
 
-/** An open event socket and everything that it has brought so far. */
+/** An open event socket and the events received so far. */
 export type Listener = {
   readonly events: readonly Event[];
   /** The actions of the lifecycle events. */
@@ -11,7 +11,7 @@ export type Listener = {
   close(): void;
 };
 
-/** Opens `/1.0/events` at a member. Rejects when the upgrade is refused. */
+/** Opens `/1.0/events` on a member. Rejects if the upgrade fails. */
 export async function listen(client: Client, query: string): Promise<Listener> {
   const url = new URL(`/1.0/events?${query}`, client.endpoint);
   url.protocol = 'wss:';

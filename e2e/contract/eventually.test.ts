@@ -17,6 +17,6 @@ it('gives the first answer that comes without an error', async () => {
 it('gives up with the last error', async () => {
   const never = () => Promise.reject(new Error('no such luck'));
   await expect(eventually(never, { withinMs: 50 })).rejects.toThrow(
-    /still not so after \d+ ms: Error: no such luck/,
+    /still failing after \d+ ms: Error: no such luck/,
   );
 });

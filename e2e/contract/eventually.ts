@@ -2,11 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const PAUSE_MS = 100;
 
-/** Ends what hangs, and says what was missing, which the test runner does not: it waits longer. */
+/** Shorter than the test runner's timeout, so that failures show the last assertion error. */
 const HANGS_MS = 240_000;
 
-/** Tries again until `attempt` stops throwing, and gives what it returned; `pauseMs` lies between two tries. After `withinMs` (counted from the first
- *  try; one that is under way is not cut short) it throws the last error, with the time said. */
+/**
+ * Retries `attempt` every `pauseMs` until it succeeds, and returns its result. After `withinMs`, throws the
+ * last error with the elapsed time. A running attempt is not interrupted.
+ */
 export async function eventually<T>(
   attempt: () => T | Promise<T>,
   { withinMs = HANGS_MS, pauseMs = PAUSE_MS }: { withinMs?: number; pauseMs?: number } = {},
@@ -18,7 +20,7 @@ export async function eventually<T>(
     } catch (error) {
       const tookMs = Date.now() - startedAtMs;
       if (tookMs > withinMs)
-        throw new Error(`still not so after ${tookMs} ms: ${String(error)}`, { cause: error });
+        throw new Error(`still failing after ${tookMs} ms: ${String(error)}`, { cause: error });
     }
     await sleep(pauseMs);
   }

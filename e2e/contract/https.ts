@@ -4,7 +4,7 @@ import type { Identity } from '../clusters/cluster.ts';
 export type Answer = {
   status: number;
   headers: Record<string, string | string[] | undefined>;
-  /** The JSON body; the text itself where it is no JSON. */
+  /** The parsed JSON body, or the raw text if it is not JSON. */
   body: unknown;
   /** From sending the request to the end of the body. */
   tookMs: number;
@@ -14,7 +14,7 @@ export type Asking = {
   method?: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   json?: unknown;
   headers?: Record<string, string>;
-  /** Rejects with a TimeoutError then; unless told, long after whatever does not hang. */
+  /** Rejects with a TimeoutError after this time. The default only catches hangs. */
   deadlineMs?: number;
 };
 
@@ -28,14 +28,14 @@ export type Client = {
 
 const HANGS_MS = 120_000;
 
-/** Does not look at the server's certificate: what the members present is one of the facts to be checked. */
+/** Skips server certificate verification, because separate checks cover the certificate. */
 export function connectTo(endpoint: string, identity?: Identity): Client {
   const agent = new Agent({
     allowH2: false,
     connect: {
       rejectUnauthorized: false,
       timeout: HANGS_MS,
-      // Else a second connection resumes the TLS session and shows no certificate.
+      // A resumed TLS session would not expose the certificate.
       maxCachedSessions: 0,
       ...(identity && { cert: identity.certPem, key: identity.keyPem }),
     },

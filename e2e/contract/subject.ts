@@ -5,22 +5,21 @@ import { connectTo, type Client } from './https.ts';
 import { Members, type Member } from './shapes/cluster.ts';
 import { Success } from './shapes/envelope.ts';
 
-/** `stranger` presents a certificate that the cluster does not know, `nobody` presents none. */
+/** `stranger` presents an untrusted certificate, and `nobody` presents none. */
 export type Caller = 'admin' | 'restricted' | 'restrictedWithProjects' | 'stranger' | 'nobody';
 
-/** Those whom a cluster knows, and of them those who may not do everything. */
 export const TRUSTED = ['admin', 'restricted', 'restrictedWithProjects'] as const;
 export const RESTRICTED = ['restricted', 'restrictedWithProjects'] as const;
 
-/** A cluster with what the checks need around it. */
+/** The cluster under test and its clients. */
 export type Subject = {
   cluster: TestCluster;
-  /** `cluster.offline_threshold` as it passes here; divided by the speed for a simulation. */
+  /** The effective `cluster.offline_threshold`. For a simulation, it is divided by the speed. */
   offlineThresholdMs: number;
   has(difference: Difference): boolean;
-  /** Connections to one member, the first unless named; kept until the end. */
+  /** Returns a cached client for a member, by default the first. */
   as(caller: Caller, member?: string): Client;
-  /** Every member's row as `member` sees it; throws when the answer is no success. */
+  /** Reads the member list from `member`. Throws on an error response. */
   list(member?: string): Promise<Member[]>;
   close(): Promise<void>;
 };
@@ -64,19 +63,19 @@ export async function makeSubject(
   };
 }
 
-/** The only, or first, of some; throws when there are none. */
+/** Throws if the list is empty. */
 export function firstOf<T>(items: readonly T[]): T {
   const [first] = items;
-  if (first === undefined) throw new Error('there are none');
+  if (first === undefined) throw new Error('the list is empty');
   return first;
 }
 
-/** The row of one member; throws when it is not in the list. */
+/** Throws if the member is not listed. */
 export function rowOf(members: readonly Member[], name: string): Member {
   return firstOf(members.filter((each) => each.server_name === name));
 }
 
-/** What a restricted certificate is told when it asks for more than it may. */
+/** The error message for a restricted certificate that lacks permission. */
 export const refusalOf = (product: Product): string =>
   product === 'lxd' ? 'not authorized' : 'Certificate is restricted';
 
@@ -85,7 +84,7 @@ export const isLeader = (member: Member): boolean => member.roles.includes('data
 export const statuses = (members: readonly Member[]): Record<string, string> =>
   Object.fromEntries(members.map((each) => [each.server_name, each.status]));
 
-/** The members that are not the leader, in the order of joining. */
+/** In join order. */
 export async function followers({ cluster }: Subject): Promise<string[]> {
   const leader = await cluster.leader();
   return cluster.memberNames.filter((name) => name !== leader);

@@ -20,7 +20,7 @@ import { workEventChecks } from './checks/work-events.ts';
 import { makeSubject, type Subject } from './subject.ts';
 import type { Target } from './targets.ts';
 
-/** Checks of a cluster that is started for them, where it can be had here. */
+/** Starts a cluster for the checks, or skips them if it is unavailable. */
 export function onCluster(target: Target, checks: (subject: () => Subject) => void): void {
   describe(target.title, () => {
     if ('missing' in target) {
@@ -40,10 +40,10 @@ export function onCluster(target: Target, checks: (subject: () => Subject) => vo
   });
 }
 
-/** One suite for all clusters that Rollcall must be able to read, so that what the simulation says is what the real ones say. */
+/** Runs the same checks on real and simulated clusters, which verifies the simulator. */
 export function checkCluster(target: Target): void {
   onCluster(target, (current) => {
-    // From gentle to hard. Those up to the maintenance leave the cluster as they found it.
+    // Ordered from least to most disruptive. The checks up to maintenance restore the cluster's state.
     serverChecks(current);
     memberChecks(current);
     groupChecks(current);

@@ -8,12 +8,12 @@ import type { Found, Software } from '../clusters/software.ts';
 import { type Difference, INCUS_6, INCUS_7, SIMULATED } from './differences.ts';
 import type { Traits } from './subject.ts';
 
-/** A cluster to be checked, or why it can't be here. */
+/** A cluster to check, or the reason to skip it. */
 export type Target = { title: string } & (Startable | { missing: string });
 
 type Startable = { product: Product; real: boolean; start(): Promise<TestCluster>; traits: Traits };
 
-/** The least that LXD and Incus take: less waiting for heartbeats than with their own 20 s. */
+/** The minimum that LXD and Incus accept. The default is 20 s. */
 const SHORT_THRESHOLD_S = 11;
 
 const real = (product: string, software: Found<Software>, differences: readonly Difference[] = []): Target =>
@@ -39,6 +39,6 @@ export const simulated = (guise: SimulatedGuise): Target => ({
   product: guise === 'incus-6' ? 'incus' : 'lxd',
   real: false,
   start: () => startSimulated({ guise, speed: SIMULATED_SPEED }),
-  // Theirs is the 20 s that the products have unless told.
+  // The simulator uses the default of 20 s.
   traits: { offlineThresholdMs: 20_000 / SIMULATED_SPEED, differences: SIMULATED },
 });

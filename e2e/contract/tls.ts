@@ -5,13 +5,13 @@ import { fingerprintOf } from '../clusters/identity.ts';
 
 export type Handshake =
   | { outcome: 'secured'; fingerprint: string }
-  /** The address took the connection, and then there was silence for the whole time. */
+  /** The connection was accepted, but no data arrived before the timeout. */
   | { outcome: 'silent' }
   | { outcome: 'refused' };
 
 const HANGS_MS = 120_000;
 
-/** Connects to a member and says how far it got; `silentAfterMs` is for one that is not expected to answer. */
+/** Attempts a TLS handshake and returns the outcome. Set `silentAfterMs` if no response is expected. */
 export async function shakeHands(
   endpoint: string,
   { identity, silentAfterMs = HANGS_MS }: { identity?: Identity; silentAfterMs?: number } = {},

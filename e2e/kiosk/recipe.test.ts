@@ -36,7 +36,7 @@ it.skipIf(!systemd)('has units in which systemd finds no fault', async () => {
     const units = files.filter((file) => /\.(?:service|timer)$/.test(file));
     for (const unit of units) {
       const text = await readFile(join(KIOSK_DIR, unit), 'utf8');
-      // Programs that are not here would be all that it finds.
+      // Otherwise the check would only report programs that are not installed.
       await writeFile(join(dir, unit), text.replaceAll(/^ExecStart=\S+/gm, 'ExecStart=/bin/true'));
     }
     const paths = units.map((unit) => join(dir, unit));

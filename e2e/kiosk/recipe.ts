@@ -1,4 +1,4 @@
-/** The recipe for a screen, as `docs/wall.md` and the files beside it have it. */
+/** Reads the kiosk setup from `docs/wall.md` and its example files. */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
@@ -6,9 +6,8 @@ const DOCS = join(import.meta.dirname, '../../docs');
 export const KIOSK_DIR = join(DOCS, 'kiosk');
 
 export type Recipe = {
-  /** The names of its files. */
   files: readonly string[];
-  /** What starts the screen: the program and its arguments, as systemd takes them apart. */
+  /** The kiosk command, split into arguments as systemd does. */
   command: readonly string[];
   /** `docs/wall.md`. */
   document: string;
@@ -23,13 +22,13 @@ export async function readRecipe(): Promise<Recipe> {
   };
 }
 
-/** The words of the one `ExecStart`, which goes on where a line ends with a backslash. None of ours is quoted. */
+/** Splits the unit's `ExecStart`, including continuation lines. Quoting is not supported. */
 export function commandOf(unit: string): string[] {
   const [, command] = /^ExecStart=(.*)$/m.exec(unit.replaceAll(/\\\n\s*/g, '')) ?? [];
   if (command === undefined) throw new Error('The unit starts nothing.');
   return command.split(/\s+/);
 }
 
-/** What the browser is given, but for the address. */
+/** The browser's flags, without the URL. */
 export const flagsIn = (command: readonly string[]): string[] =>
   command.slice(command.indexOf('/usr/bin/chromium') + 1).filter((word) => word.startsWith('--'));

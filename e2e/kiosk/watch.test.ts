@@ -16,12 +16,12 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true, force: true }));
 
 type World = {
-  /** What `ss` lists, time after time; the last again and again. */
+  /** Successive outputs of `ss`. The last one repeats. */
   connections: readonly string[];
   answers: boolean;
 };
 
-/** Runs the script in a world made of programs that only say what they are told to. */
+/** Runs the script with stubs for the programs that it calls. */
 async function watch({ connections, answers }: World): Promise<{ code: number | null; asked: string }> {
   const program = async (name: string, script: string): Promise<void> => {
     await writeFile(join(dir, name), `#!/bin/sh\n${script}\n`);
@@ -52,7 +52,7 @@ it('gives a screen time to connect', async () => {
 it('asks for another start where Rollcall answers and the screen is not connected', async () => {
   const { code, asked } = await watch({ connections: [''], answers: true });
   expect(code).toBe(1);
-  // The rest of the address is for the browser alone.
+  // The rest of the URL is secret and must only go to the browser.
   expect(asked).toContain('https://rollcall.example.org:8443/healthz');
   expect(asked).not.toContain('secret');
 });

@@ -1,4 +1,7 @@
-/** What a browser does at a reverse proxy, without one: it knows the name of the site, trusts one certificate, and speaks HTTP/1.1 or 2. */
+/**
+ * A browser-like client for a reverse proxy. It uses the site's host name, trusts one certificate, and
+ * supports HTTP/1.1 and HTTP/2.
+ */
 import { connect as connectHttp2 } from 'node:http2';
 import { type RequestOptions, request } from 'node:https';
 import { type ClientOptions, WebSocket } from 'ws';
@@ -11,7 +14,7 @@ export type Asking = { method?: string; headers?: Record<string, string>; body?:
 
 export type StreamRecording = {
   headers(): Record<string, unknown>;
-  /** The frames of one event so far: when each arrived, by this machine's clock, and what it says. */
+  /** The frames received so far for an event name, with their arrival times. */
   frames(event: string): readonly { arrivedAtMs: number; data: unknown }[];
   ended(): boolean;
   close(): void;
@@ -19,7 +22,7 @@ export type StreamRecording = {
 
 export type SiteClient = ReturnType<typeof clientOf>;
 
-/** `ca`: the one certificate that is trusted, PEM. `from`: the address of loopback from which it asks. */
+/** `ca` is the only trusted certificate (PEM), and `from` is the loopback source address. */
 export function clientOf(port: number, ca: string, from = '127.0.0.1') {
   const authority = `${HOST}:${port}`;
   const origin = `https://${authority}`;
@@ -78,7 +81,7 @@ export function clientOf(port: number, ca: string, from = '127.0.0.1') {
       return recording;
     },
     openSocket(path: string, page = origin): WebSocket {
-      // Also those of TLS, of which its types know a part.
+      // The `ws` types include only some of the TLS options.
       const all: ClientOptions & RequestOptions = {
         ca,
         servername: HOST,

@@ -1,4 +1,7 @@
-/** A reverse proxy with its configuration of `docs/reverse-proxy`, as an ordinary process that leaves the system's alone. */
+/**
+ * Runs a reverse proxy as a child process with its configuration from `docs/reverse-proxy`. The system's
+ * service is not affected.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -13,26 +16,25 @@ import type { Kind, Place } from './kinds.ts';
 export const DOCS = join(import.meta.dirname, '../../docs/reverse-proxy');
 
 export type Front = {
-  /** Where it speaks https, and where http. */
   readonly httpsPort: number;
   readonly httpPort: number;
   stop(): Promise<void>;
 };
 
 export type FrontOptions = {
-  /** `host:port` of each Rollcall that it leads to. */
+  /** `host:port` of each Rollcall. */
   upstreams: readonly string[];
   /** PEM. */
   cert: string;
   key: string;
-  /** What else to change of the text of the documentation; each has to be there. */
+  /** Additional replacements in the documented configuration. Each must match. */
   changes?: readonly (readonly [from: string, to: string])[];
 };
 
-/** Daemons live in sbin, which is not in everyone's PATH. */
+/** Daemons are installed in sbin, which may not be in PATH. */
 const SEARCHED = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/sbin'];
 
-/** Why it can't be used here, in words for whoever reads why a test was skipped; undefined when it can. */
+/** The reason to skip this reverse proxy, or undefined if it is available. */
 export function whyNot({ program, need }: Kind): string | undefined {
   const told = process.env[`ROLLCALL_SKIP_${need.toUpperCase()}`];
   if (told !== undefined && told !== '') return told;
@@ -42,7 +44,7 @@ export function whyNot({ program, need }: Kind): string | undefined {
 const find = (program: string): string | undefined =>
   SEARCHED.map((directory) => join(directory, program)).find((path) => existsSync(path));
 
-/** Starts it; resolves when it presents its certificate, throws with its output when it ends instead. */
+/** Resolves when the reverse proxy presents its certificate. Throws with its output if it exits. */
 export async function startFront(kind: Kind, options: FrontOptions): Promise<Front> {
   const dir = await mkdtemp(join(tmpdir(), `rollcall-${kind.program}-`));
   const [httpsPort, httpPort] = [await freePort(), await freePort()];
@@ -70,7 +72,7 @@ export async function startFront(kind: Kind, options: FrontOptions): Promise<Fro
   const closed = once(child, 'close').then(() => process.off('exit', orphaned));
   const stop = async (): Promise<void> => {
     child.kill('SIGTERM');
-    // Streams are open, and some wait for their ends.
+    // Some reverse proxies wait for open streams before they exit.
     const impatience = setTimeout(orphaned, 3000);
     await closed;
     clearTimeout(impatience);
@@ -89,7 +91,7 @@ export async function startFront(kind: Kind, options: FrontOptions): Promise<Fro
   return { httpsPort, httpPort, stop };
 }
 
-/** The text with other places in it. What is not there any more is an error: it would be tested as it is. */
+/** Applies the replacements. Throws if one does not match, so that changes to the docs are noticed. */
 function adapt(text: string, changes: readonly (readonly [from: string, to: string])[]): string {
   return changes.reduce((changed, [from, to]) => {
     if (!changed.includes(from)) throw new Error(`the configuration has no ${JSON.stringify(from)}`);

@@ -1,8 +1,8 @@
-/** The reverse proxies with a documented configuration, and what has to differ for a test: ports, files, and what the system would add. */
+/** The documented reverse proxies and their test overrides: ports, files and system defaults. */
 import type { Need } from '../packages.ts';
 
 export type Place = {
-  /** The certificate and the key are here, as `fullchain.pem` and `privkey.pem`, and together as `rollcall.pem`. */
+  /** Contains `fullchain.pem`, `privkey.pem` and both combined as `rollcall.pem`. */
   dir: string;
   httpsPort: number;
   httpPort: number;
@@ -14,18 +14,23 @@ export type Kind = {
   program: string;
   /** In `docs/reverse-proxy`. */
   file: string;
-  /** How the documented text names the one Rollcall that it leads to, and how several are named there, each by its `host:port`. */
+  /**
+   * The upstream line in the documented configuration, and its replacement for a list of `host:port`
+   * addresses.
+   */
   upstream: { written: string; lines(addresses: readonly string[]): string };
-  /** What else of the documented text to replace by what. */
+  /** Other replacements in the documented configuration. */
   changes(place: Place): (readonly [from: string, to: string])[];
-  /** What to write into `dir`, by name. */
+  /** File contents to write to `dir`, by name. */
   files(config: string, place: Place): Record<string, string>;
   args(place: Place): string[];
-  /** How a limit of connections for each address is written, that number being 200; null: it has none. */
+  /**
+   * The documented per-address connection limit (200) and a lower one for tests. Null if there is no limit.
+   */
   limit: { written: string; lowered: string } | null;
 };
 
-/** What the main file of a distribution has around that of a site. */
+/** A minimal main configuration that includes the site's file. */
 const nginxMain = (dir: string): string => `user root;
 daemon off;
 worker_processes 1;

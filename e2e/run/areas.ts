@@ -1,9 +1,9 @@
-/** Which tests a change can break: `npm run test:full -- --changed`. */
+/** Maps changed files to tests for `npm run test:full -- --changed`. */
 
 type Area = {
-  /** The beginnings of the paths that belong to it. */
+  /** Path prefixes of the source files. */
   changed: readonly string[];
-  /** The beginnings of the paths of its tests. */
+  /** Path prefixes of the tests. */
   tests: readonly string[];
 };
 
@@ -19,7 +19,7 @@ const WITH_A_PAST = [
   'notes',
 ].map((name) => PAGES + name);
 
-/** The first that a path belongs to counts. */
+/** The first matching area applies. */
 export const AREAS: readonly Area[] = [
   { changed: ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'LICENSE'], tests: [] },
   {
@@ -112,7 +112,7 @@ export const AREAS: readonly Area[] = [
   { changed: ['e2e/system/'], tests: ['e2e/system/'] },
 ];
 
-/** The test files that the changed files belong to. What is in no area can break any of them. */
+/** Returns the tests affected by the changed files. A file outside every area selects all tests. */
 export function testsOf(changed: readonly string[], testFiles: readonly string[]): string[] {
   const startsWithAny = (path: string, beginnings: readonly string[]): boolean =>
     beginnings.some((beginning) => path.startsWith(beginning));

@@ -114,9 +114,9 @@ afterAll(async () => {
 
 async function findRefused(): Promise<Set<string>> {
   const bin = join(ROOT, 'node_modules/.bin');
-  // The linter finds its type-aware half by PATH, as there is no package around these files.
+  // These files are outside any package, so the linter finds its type-aware backend through PATH.
   const env = { ...process.env, PATH: [bin, process.env['PATH']].join(delimiter) };
-  // It ends with 1 when it refuses something, which is what it is here for.
+  // Exit code 1 is expected, because the files contain violations.
   const report = await new Promise<string>((resolve) => {
     execFile(join(bin, 'oxlint'), ['-f', 'unix'], { cwd: directory, env }, (_error, stdout) =>
       resolve(stdout),

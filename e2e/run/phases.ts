@@ -5,25 +5,23 @@ import { dependencyBin, ROOT, run, type RunOptions } from './program.ts';
 import { readPlaywright, readReport, readVitest } from './reports.ts';
 import type { Ending } from './totals.ts';
 
-/** Which tests of a phase are run. */
 export type Selection = {
-  /** Also those whose file is called `*.slow.*`, which `npm test` leaves out. */
+  /** Includes `*.slow.*` files, which `npm test` skips. */
   slow: boolean;
-  /** Parts of the paths of test files; none: all files. */
+  /** Substrings of test file paths. An empty list selects all files. */
   filters: readonly string[];
 };
 
-/** The tests that one runner runs in one way. */
 export type Phase = {
   name: string;
   title: string;
-  /** The end of the names of its files. */
+  /** Matches the phase's test files. */
   suffix: RegExp;
-  /** What the machine has to have for all of it; without one of these the tests concerned skip themselves. */
+  /** Optional dependencies. Tests that need a missing one are skipped. */
   needs: readonly Need[];
-  /** Without this there is nothing that it could do. */
+  /** A dependency that every test in the phase needs. */
   cannotDoWithout?: Need;
-  /** Whether it looks at the built pages. */
+  /** Whether the phase needs the web build. */
   web: boolean;
   run(selection: Selection, options: RunOptions): Promise<Ending>;
 };
@@ -41,7 +39,7 @@ const UNIT: Phase = {
 
 const CONTRACT: Phase = {
   name: 'contract',
-  title: 'contract tests, on the simulated and on real clusters',
+  title: 'contract tests (simulated and real clusters)',
   suffix: /\.contract\.ts$/,
   needs: ['lxd'],
   web: false,
@@ -60,7 +58,7 @@ const BROWSER: Phase = {
 
 const SYSTEM: Phase = {
   name: 'system',
-  title: 'whole-system tests, on real clusters',
+  title: 'system tests (real clusters)',
   suffix: /\.system\.ts$/,
   needs: [
     'lxd',
@@ -78,19 +76,18 @@ const SYSTEM: Phase = {
   run: vitest('system'),
 };
 
-/** Each can be run by its name. */
 export const PHASES: readonly Phase[] = [UNIT, CONTRACT, BROWSER, SYSTEM];
 
-/** At once: real clusters keep the contract waiting most of the time. */
+/** Run together, because contract tests mostly wait for real clusters. */
 const UNIT_AND_CONTRACT: Phase = {
   ...CONTRACT,
   name: 'unit-and-contract',
-  title: 'unit tests, and the contract on the simulated and on real clusters',
+  title: 'unit and contract tests',
   suffix: /\.(?:test\.tsx?|contract\.ts)$/,
   run: vitest('unit', 'contract'),
 };
 
-/** What `npm test` runs, and what `npm run test:full` does, in the order of how soon and how clearly they tell what is wrong. */
+/** The phases of `npm test` and `npm run test:full`, with the fastest and most specific first. */
 export const DAILY: readonly Phase[] = [UNIT_AND_CONTRACT, BROWSER];
 export const FULL: readonly Phase[] = [...DAILY, SYSTEM];
 
@@ -115,7 +112,7 @@ async function playwright({ slow, filters }: Selection, options: RunOptions): Pr
   return { exitCode, report: await readReport(report, readPlaywright) };
 }
 
-/** Where a report will be; one of an earlier run is removed, so that it is never taken for this one's. */
+/** Returns the report path and deletes any report from an earlier run. */
 async function freshReport(name: string): Promise<string> {
   const path = join(REPORTS, `${name}.json`);
   await mkdir(REPORTS, { recursive: true });

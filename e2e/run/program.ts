@@ -4,16 +4,15 @@ import { join } from 'node:path';
 
 export const ROOT = join(import.meta.dirname, '../..');
 
-/** The exit code of a check that could not be made here, as automake has it. */
+/** The exit code of a skipped check, as in automake. */
 export const SKIPPED = 77;
 
 export type RunOptions = {
   env?: Record<string, string>;
-  /** Ends the program. */
   signal: AbortSignal;
 };
 
-/** Runs a program of the package's directory with its output on ours, without input. */
+/** Runs a program in the package directory with inherited output and no input. */
 export async function run(
   program: string,
   args: readonly string[],
@@ -40,22 +39,20 @@ export async function run(
   return exitCode;
 }
 
-/** A command that a dependency of the package brought along. */
 export function dependencyBin(name: string): string {
   return join(ROOT, 'node_modules/.bin', name);
 }
 
-/** Aborted by Ctrl-C and by a request to end: what runs is ended then, and nothing more is begun. */
+/** Aborts on SIGINT, SIGTERM or SIGHUP, which stops the current program and skips the rest. */
 export function untilInterrupted(): AbortSignal {
   const controller = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(name, () => controller.abort());
   return controller.signal;
 }
 
-/** `12.3 s`, since `startedMs` of `performance.now()`. */
+/** Formats the time since `startedMs`, a `performance.now()` value, such as `12.3 s`. */
 export function formatElapsed(startedMs: number): string {
   return `${((performance.now() - startedMs) / 1000).toFixed(1)} s`;
 }
 
-/** A heading between the outputs of programs. */
 export const heading = (text: string): string => `\n=== ${text}\n`;

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { ROOT } from './program.ts';
 import type { Totals } from './totals.ts';
 
-/** What a test runner's report says. `failed` names tests, each with where it is and what it said first. */
+/** Each entry in `failed` has the test's location, name and first error. */
 export type Report = { totals: Totals; failed: readonly string[] };
 
 const VitestReport = z.object({
@@ -51,8 +51,10 @@ const PlaywrightReport = z.object({
   errors: z.array(PlaywrightError),
 });
 
-/** Reads vitest's JSON report. A file that fails outside its tests (it can't be loaded, a hook throws) counts as one
- *  failed test: vitest itself counts none. */
+/**
+ * Reads vitest's JSON report. A file that fails to load or fails in a hook counts as one failed test,
+ * although vitest counts none.
+ */
 export function readVitest(json: unknown): Report {
   const report = VitestReport.parse(json);
   const failed: string[] = [];
@@ -75,7 +77,6 @@ export function readVitest(json: unknown): Report {
   };
 }
 
-/** Reads Playwright's JSON report. */
 export function readPlaywright(json: unknown): Report {
   const { stats, suites, errors } = PlaywrightReport.parse(json);
   const specs = suites.flatMap(specsOf);
@@ -100,16 +101,15 @@ function specsOf(suite: z.infer<typeof PlaywrightSuite>): z.infer<typeof Playwri
   return [...suite.specs, ...(suite.suites ?? []).flatMap(specsOf)];
 }
 
-/** As long as a line of a log should be. */
 const LONGEST_SAYING = 400;
 
-/** A test and what it said, in one line. */
+/** Formats a test and its error on one line. */
 function describe(test: string, message = ''): string {
   const saying = stripVTControlCharacters(message).replaceAll(/\s+/g, ' ').trim();
   return saying === '' ? test : `${test}: ${saying.slice(0, LONGEST_SAYING)}`;
 }
 
-/** The report in a file; `null` when there is none or it is cut off. */
+/** Returns null if the file is missing or truncated. */
 export async function readReport(path: string, read: (json: unknown) => Report): Promise<Report | null> {
   try {
     return read(JSON.parse(await readFile(path, 'utf8')));

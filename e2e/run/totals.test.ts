@@ -38,9 +38,9 @@ test.each([
   expect(judge(ending, maySkipAll).totals.failed).toBe(failed);
 });
 
-test('what went wrong without a failed test is named like one', () => {
+test('reports a crash as a failed test', () => {
   expect(judge({ exitCode: 137, report: null }, false).failed).toEqual([
-    'it ended with code 137 and no report',
+    'the test runner exited with code 137 and no report',
   ]);
 });
 

@@ -1,4 +1,4 @@
-/** A real cluster, and a Rollcall that operators act by, set up with the commands of docs/actions.md. */
+/** Starts a real cluster and a Rollcall with actions enabled, using the commands in docs/actions.md. */
 import { randomUUID } from 'node:crypto';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -23,21 +23,19 @@ type Answer = { status: number; body: unknown };
 
 export type ActingDesk = {
   cluster: TestCluster;
-  /** Of Rollcall. */
   url: string;
-  /** Commands on Rollcall's machine; gives what they print. */
+  /** Runs shell commands in Rollcall's directory and returns their output. */
   type(commands: string): Promise<string>;
-  /** What Rollcall says of the cluster under this path. */
+  /** Returns the response body of a path below the cluster's API URL. */
   read(path: string): Promise<string>;
-  /** By name of the member. */
   statuses(): Promise<Record<string, string>>;
-  /** As ana or carl; gives the way to have something done under that name. */
+  /** Logs in and returns a function that starts actions as that user. */
   logIn(name: 'ana' | 'carl'): Promise<(action: Action) => Promise<Answer>>;
-  /** Resolves when what was begun has ended well, and is told as done by this one. */
+  /** Waits until the started action has succeeded and is attributed to `by`. */
   done(begun: unknown, by: string): Promise<void>;
-  /** As the program `scripts`, to its end. */
+  /** Runs the action to completion with the API token `scripts`. */
   carryOut(action: Action): Promise<ActionStarted>;
-  /** Why the cluster would not do it; null: it would. */
+  /** The reason why the action would be rejected, or null if it would be accepted. */
   refusalOf(action: Action): Promise<string | null>;
 };
 
@@ -50,7 +48,7 @@ export async function startActingDesk(
   const cluster = await startReal(software, { offlineThresholdS: SHORT_THRESHOLD_S });
   atTheEnd(() => cluster.close());
   const type = makeShell({ dir, software, memberDir: join(cluster.files.dir, 'm1') });
-  // Without log-in nobody may act.
+  // Actions require login.
   const access = { accounts: [account('ana'), account('carl')] };
   await writeFile(join(dir, 'rollcall.yaml'), `access: ${JSON.stringify(access)}\n`);
   await type(`npx rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);

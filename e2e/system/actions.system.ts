@@ -1,4 +1,5 @@
-// The commands of docs/actions.md as they are typed, operators who act at once, and machines that join a real cluster and leave it.
+// Tests the commands in docs/actions.md, concurrent operators, and members joining and leaving a real
+// cluster.
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Action } from '../../proxy/wire/action.ts';
@@ -39,7 +40,6 @@ const restore = async ({ carryOut, statuses }: ActingDesk, member: string): Prom
   await eventually(async () => expect(await statuses()).toMatchObject({ [member]: 'Online' }));
 };
 
-/** Ends what hangs. */
 const HANGS_MS = 240_000;
 
 async function actFromPage({ url, cluster }: ActingDesk): Promise<void> {
@@ -103,7 +103,7 @@ async function actAtOnce(desk: ActingDesk): Promise<void> {
 async function joinAndLeave(desk: ActingDesk, software: Software): Promise<void> {
   const { cluster, statuses, carryOut, refusalOf } = desk;
   const network = await freeNetwork(2);
-  /** As somebody does on the new machine, with what the dialog shows. */
+  /** Joins a new daemon with the token that the dialog shows. */
   const joinAs = async (name: string, number: number): Promise<Member> => {
     const { joinToken } = await carryOut({ kind: 'add-member', member: name });
     const place = { name, dir: join(cluster.files.dir, name), ...network.addressOf(number) };

@@ -1,4 +1,5 @@
-// A member of a real LXD cluster that freezes is in a mailbox, in a chat and at the real Alertmanager, by the settings that docs/alerts.md begins with.
+// Freezes a real LXD member and checks that email, chat and Alertmanager are notified, using the first
+// example in docs/alerts.md.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -12,7 +13,6 @@ import { realLxd } from '../contract/targets.ts';
 import { type Receiver, startChat, startMailbox } from '../fixtures/receivers.ts';
 import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-process.ts';
 
-/** Ends what hangs. */
 const PATIENCE = { timeout: 200_000, interval: 100 };
 const DOCS = join(import.meta.dirname, '../../docs/alerts.md');
 const Known = z.array(
@@ -86,14 +86,14 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
       : [];
   };
 
-  it('a test arrives by the command', async () => {
+  it('delivers a test alert from the CLI', async () => {
     const { code, stdout } = await runProxy({ cwd: dir, env, args: ['alerts', 'test'] });
     expect([code, stdout]).toEqual([0, expect.stringMatching(/^email: sent\nslack: sent\n/)]);
-    expect(mailbox.told[0]).toContain('Subject: Test of Rollcall');
-    expect(chat.told[0]).toContain('Test of Rollcall');
+    expect(mailbox.told[0]).toContain('Subject: Rollcall test alert');
+    expect(chat.told[0]).toContain('Rollcall test alert');
   });
 
-  it('a frozen member is told, and its return by a Rollcall that was killed in between', async () => {
+  it('reports a frozen member, and its recovery after Rollcall is killed and restarted', async () => {
     const [, follower = ''] = cluster.memberNames;
     await expect.poll(async () => (await fetch(`${rollcall.url}/readyz`)).status, PATIENCE).toBe(200);
     const [chatBefore, mailsBefore] = [chat.told.length, mailbox.told.length];
@@ -104,8 +104,8 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
     await rollcall.kill();
     rollcall = await startProxy({ cwd: dir, env });
     await cluster.thaw(follower);
-    await expect.poll(() => chat.told.at(-1), PATIENCE).toContain('over after');
-    await expect.poll(() => mailbox.told.at(-1), PATIENCE).toContain('over after');
+    await expect.poll(() => chat.told.at(-1), PATIENCE).toMatch(/resolved after/i);
+    await expect.poll(() => mailbox.told.at(-1), PATIENCE).toMatch(/resolved after/i);
     expect(chat.told.slice(chatBefore)).toHaveLength(2);
     if (!noPrometheus) await expect.poll(statesAtAlertmanager, PATIENCE).toEqual([]);
   });

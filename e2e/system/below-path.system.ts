@@ -1,4 +1,4 @@
-// Rollcall below a path of a host that it shares, behind nginx, HAProxy and Caddy, with people who log in.
+// Tests Rollcall under a base path behind nginx, HAProxy and Caddy, with login enabled.
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,6 @@ import { KINDS } from '../reverse-proxy/kinds.ts';
 import { launchChromium } from './chromium.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
-/** Ends what hangs. */
 const PATIENCE = { timeout: 240_000, interval: 50 };
 const DAY_MS = 86_400_000;
 const ROOT = '/rollcall';
@@ -25,7 +24,7 @@ const BELOW_IN_NGINX: [from: string, to: string][] = [
   ['location / {', `location ${ROOT}/ {`],
   ['location ~ ^/', `location ~ ^${ROOT}/`],
 ];
-/** What differs from the configuration of a whole host. Requests keep the path, or lose it on the way. */
+/** Changes to each documented configuration. The reverse proxy either forwards or strips the base path. */
 const WAYS: Record<string, readonly (readonly [title: string, changes: [from: string, to: string][]])[]> = {
   nginx: [
     ['which keeps the path', BELOW_IN_NGINX],
@@ -67,7 +66,7 @@ afterAll(async () => {
   await rm(dir, { recursive: true, force: true });
 });
 
-/** Opens an address that nobody may see yet, and logs in where that leads. */
+/** Opens a protected URL and logs in on the page that it redirects to. */
 async function logIn(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await page.getByRole('textbox', { name: 'Name' }).fill('ana');

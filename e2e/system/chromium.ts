@@ -1,7 +1,10 @@
 import { type Browser, chromium } from '@playwright/test';
 import playwrightConfig from '../../playwright.config.ts';
 
-/** The browser of the other tests, with rules of its own for what names mean (`MAP name address`); or why there is none, in words for whoever reads why a test was skipped. */
+/**
+ * Launches Playwright's browser with optional host resolver rules (`MAP name address`), or returns the reason
+ * to skip the test.
+ */
 export async function launchChromium({ resolve }: { resolve?: string } = {}): Promise<
   { browser: Browser } | { missing: string }
 > {

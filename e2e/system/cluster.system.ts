@@ -1,5 +1,5 @@
-// Rollcall as a whole against a real LXD cluster: started as a process, read over HTTP, while members fail and return.
-// All in one file, as they share one cluster; from gentle to hard, each leaves the cluster as it found it.
+// Runs Rollcall against a real LXD cluster while members fail and recover. The scenarios share one cluster,
+// so they run from least to most disruptive and each restores the cluster's state.
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { whyNoLxd } from './lxd-here.ts';
 import { setScene, type Scene } from './scene.ts';
@@ -35,18 +35,18 @@ describe('Rollcall and a real LXD cluster', () => {
   pylxdScenario(scene, missingPylxd);
   secretsScenario(scene);
   wrongPinScenario(scene);
-  // From here on heartbeats are twice as often: less waiting, and elections outlast the threshold, so that the lists
-  // after them are the outdated ones in which everybody is Offline.
+  // Doubles the heartbeat rate. Tests wait less, and elections outlast the threshold, which produces the
+  // stale member lists in which every member is Offline.
   shorterThreshold(scene);
   maintenanceScenario(scene);
-  // The daemon of the member that leaves here runs on to the end, and must have no say in what follows.
+  // The removed member's daemon stays up and must not influence the later scenarios.
   membershipScenario(scene);
   leaderScenario(scene);
   quorumScenario(scene);
   restartScenario(scene);
 });
 
-/** The least that LXD takes. */
+/** The minimum that LXD accepts. */
 const SHORT_THRESHOLD_S = 11;
 
 function shorterThreshold(scene: () => Scene): void {

@@ -1,4 +1,5 @@
-// Rollcall, killed again and again while the cluster goes on changing: what it had committed is there, once, and the rest is found.
+// Kills Rollcall repeatedly while the cluster changes. Committed changes must appear exactly once, and missed
+// changes must be detected after the restart.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,9 +19,9 @@ import { startWatch, type Watcher } from './watch.ts';
 
 const KEY = 'prod';
 const KILLS = 12;
-/** So that there are several changes between one kill and the next. */
+/** Short enough that several changes fall between two kills. */
 const BEAT_MS = 500;
-/** A roll call and its answer, on a machine that is busy. */
+/** Upper bound for one poll on a busy machine. */
 const SEEN_WITHIN_MS = 3000;
 
 describe('a proxy that is killed while it records', () => {
@@ -31,10 +32,10 @@ describe('a proxy that is killed while it records', () => {
   let cwd = '';
   let watchedFromMs = 0;
   let initial: Record<string, string> = {};
-  /** What could be read from it right before it was killed, by number. */
+  /** The changes that the API returned just before each kill, by ID. */
   const committed = new Map<number, RecordedChange>();
   let changes: RecordedChange[] = [];
-  /** From its end to when it served again. */
+  /** The intervals from each kill until the server was listening again. */
   const deaths: { fromMs: number; toMs: number }[] = [];
 
   beforeAll(async () => {
@@ -61,7 +62,7 @@ describe('a proxy that is killed while it records', () => {
     unrest = await makeUnrest(sim.control);
     undo.push(() => unrest.stop());
     for (let nth = 0; nth < KILLS; nth += 1) await lifeAndDeath(nth);
-    // What is asked of the record below has to have happened: how often members hang within these lives is chance.
+    // Member failures occur at random, so wait until enough are recorded for the assertions below.
     await eventually(async () => {
       const recorded = await readChanges();
       for (const kind of ['status', 'answering'])
@@ -83,7 +84,7 @@ describe('a proxy that is killed while it records', () => {
         'answering',
       ]);
       expect(shown).toEqual(world);
-      // What is on the board is written down a moment later.
+      // The history is written shortly after the live state changes.
       const recorded = await readChanges();
       for (const [name, status, description, ours] of world) {
         const last = (kind: ChangeKind): string | null | undefined =>
@@ -101,7 +102,6 @@ describe('a proxy that is killed while it records', () => {
     for (const step of undo.splice(0).toReversed()) await step();
   });
 
-  /** Oldest first. */
   const readChanges = async (): Promise<RecordedChange[]> => {
     const all: RecordedChange[] = [];
     let cursor: string | null = null;
@@ -114,7 +114,7 @@ describe('a proxy that is killed while it records', () => {
     return all.toReversed();
   };
 
-  /** Follows it for some steps, reads what it has, and kills it at a moment that is different each time. */
+  /** Waits for a few updates, reads the committed changes, and kills the process after a varying delay. */
   const lifeAndDeath = async (nth: number): Promise<void> => {
     const live = await followCluster(watch.url, KEY);
     const { seq } = live.latest().view;
@@ -127,7 +127,7 @@ describe('a proxy that is killed while it records', () => {
     for (const change of await readChanges()) committed.set(change.id, change);
     const { seq: before } = live.latest().view;
     await live.until(({ view }) => view.seq > before, { what: 'one more step' });
-    // From before it is written down until after: a write takes some milliseconds.
+    // A write takes a few milliseconds, so these delays land before, during and after it.
     await sleep((nth * 7) % 40);
     await watch.kill();
     const fromMs = Date.now();
@@ -157,7 +157,7 @@ describe('a proxy that is killed while it records', () => {
         name,
       ).toEqual(told.slice(0, -1));
       expect(told.at(-1), name).toBe(description);
-      // No description was given twice, so one that is told twice, or in another order, shows here.
+      // Descriptions are unique, so this detects duplicated or reordered changes.
       const truths = unrest.turns.filter(({ member }) => member === name);
       const order = told.map((word) => truths.findIndex((turn) => turn.description === word));
       expect(order, name).toEqual([...new Set(order)].toSorted((a, b) => a - b));
@@ -192,7 +192,7 @@ describe('a proxy that is killed while it records', () => {
   );
 
   it('shows the same on the lanes as in the list', async () => {
-    // Where it was killed before it had written down any change, the first one that it found ends an absence.
+    // If the process was killed before its first write, the first recorded change ends a data gap.
     const fromMs = watchedFromMs;
     const toMs = Date.now();
     const iso = (atMs: number): string => encodeURIComponent(new Date(atMs).toISOString());
@@ -210,7 +210,7 @@ describe('a proxy that is killed while it records', () => {
       ).toEqual(['Online', ...mine.map(({ after }) => after)]);
     }
     const absences = trails.blind.filter(({ cause }) => cause === 'not-running');
-    // Two are one where it was killed before it had seen anything in between.
+    // Two gaps merge if the process was killed again before its first poll.
     for (const death of deaths) {
       const halfMs = (death.fromMs + death.toMs) / 2;
       const told = absences.some(
@@ -222,7 +222,7 @@ describe('a proxy that is killed while it records', () => {
     const foundLater = changes.filter(({ sinceMs }) => sinceMs !== null);
     expect(foundLater.length).toBeGreaterThan(0);
     for (const { sinceMs, atMs } of foundLater) {
-      // It lasts until there is a list; our own probes may tell of something a moment sooner.
+      // A gap ends with the first member list, but a probe may report a change slightly earlier.
       const spot = absences.find(
         ({ toMs: untilMs }) =>
           untilMs !== null && (sinceMs ?? 0) <= untilMs && untilMs <= atMs + SEEN_WITHIN_MS,

@@ -1,4 +1,4 @@
-// What befalls an evacuation on its way, at real clusters, where it takes long enough: the simulated ones have the same in
+// Tests failures during an evacuation on real clusters. Simulated versions:
 // proxy/features/actions/actions.test.ts.
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
@@ -11,7 +11,7 @@ import { onCluster } from '../contract/suite.ts';
 import { followers, rowOf, type Subject } from '../contract/subject.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 
-/** They take long enough to stop that there is time to disturb it, however slow the machine is. */
+/** The instances stop slowly, which leaves time to inject a fault on any machine. */
 const HELD = 3;
 const STOPS_AFTER_S = 2;
 const Instances = z.array(z.object({ name: z.string(), location: z.string(), status: z.string() }));
@@ -22,7 +22,7 @@ function disturbedActionChecks(subject: () => Subject): void {
     const { begin, run, ended, carryOut, done } = useActingRollcall(subject);
 
     let member = '';
-    /** Who is there all the time. */
+    /** A member that stays online throughout. */
     let witness = '';
     let names: string[] = [];
     beforeAll(async () => {
@@ -34,7 +34,7 @@ function disturbedActionChecks(subject: () => Subject): void {
     });
 
     const clearUp = async (): Promise<void> => {
-      // One that has just come back is not connected to all others yet, and some of it fails until then.
+      // Requests fail until a restarted member has reconnected to all the others.
       await eventually(
         async () => {
           for (const { name } of await allInstances()) await subject().cluster.deleteInstance({ name });
@@ -47,17 +47,16 @@ function disturbedActionChecks(subject: () => Subject): void {
 
     const allInstances = async () =>
       Instances.parse(await read(subject().as('admin', witness), '/1.0/instances?recursion=1'));
-    /** What has become of those that were on the member. */
     const fates = async (): Promise<{ moved: number; stopped: number }> => {
       const held = (await allInstances()).filter(({ name }) => names.includes(name));
       const here = held.filter(({ location }) => location === member);
-      // One whose move failed stays, stopped.
+      // An instance whose move failed stays on the member, stopped.
       const stopped = here.filter(({ status }) => status === 'Stopped');
       return { moved: held.length - here.length, stopped: stopped.length };
     };
     /**
-     * An evacuation of which a part is done. `name`: of its instances, others for each; what is left on a disk when its server dies in the middle
-     * of a copy keeps every other instance of that name away.
+     * Starts an evacuation and waits until it is partly done. Use a unique `name` prefix per test: files left
+     * by an interrupted copy block later instances with the same name.
      */
     const underWay = async (name: string): Promise<string> => {
       for (let turn = 1; ; turn += 1) {
@@ -71,7 +70,7 @@ function disturbedActionChecks(subject: () => Subject): void {
           async () => {
             const found = await run(id);
             if (found.endedAtMs === null && (found.progress?.done ?? 0) === 0)
-              throw new Error('nothing has moved yet');
+              throw new Error('no instance has moved yet');
             return found;
           },
           { pauseMs: 20 },
@@ -80,7 +79,8 @@ function disturbedActionChecks(subject: () => Subject): void {
           expect(seen).toMatchObject({ state: 'running', progress: { total: HELD } });
           return id;
         }
-        // Where a member has just come back, not all are connected yet, and an evacuation may fail at once. It may have moved or stopped some.
+        // An evacuation can fail immediately after a member restarts, possibly after moving or stopping some
+        // instances.
         await clearUp();
       }
     };
@@ -89,9 +89,9 @@ function disturbedActionChecks(subject: () => Subject): void {
     const expectTrue = async ({ state, message, instances }: ActionRun): Promise<void> => {
       const { moved, stopped } = await fates();
       expect(instances).toEqual({ moved, stopped, started: 0 });
-      expect(message !== null, 'it is said why it was not done').toBe(state !== 'done');
+      expect(message !== null, 'a failed run has a message').toBe(state !== 'done');
       if (moved === HELD) expect(state).toBe('done');
-      // In an election all others may look offline to the member, so that nobody takes an instance.
+      // During an election all other members may appear offline, which leaves no target.
       else if (moved + stopped === HELD && !subject().has('no-target-fails'))
         expect(['done', 'failed']).toContain(state);
       else expect(state).toBe('failed');
@@ -117,7 +117,7 @@ function disturbedActionChecks(subject: () => Subject): void {
         await done({ kind: 'cancel-operation', operation: download.operation.split('/').at(-1) ?? '' });
         await eventually(async () => {
           const { status, body } = await subject().as('admin', witness).ask(download.operation);
-          // It is listed for some seconds after its end.
+          // A finished operation stays listed for a few seconds.
           if (status !== 404) expect(Ended.parse(Success.parse(body).metadata)).toBeTruthy();
         });
       } finally {
@@ -154,7 +154,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       await expectTrue(evacuated);
     });
 
-    it('ends with its member, and it is told what was moved until then', async () => {
+    it('fails when its member goes down, and reports the instances moved so far', async () => {
       const id = await underWay('left');
       await subject().cluster.kill(member);
       let evacuated: ActionRun;
@@ -162,14 +162,15 @@ function disturbedActionChecks(subject: () => Subject): void {
         evacuated = await ended(id);
         expect(evacuated).toMatchObject({
           state: 'failed',
-          message: `${member} went down before it was done.`,
+          message: `${member} went down before the operation completed.`,
           instances: { moved: (await fates()).moved, started: 0 },
         });
       } finally {
-        // What is on it can't be deleted otherwise.
+        // Its instances cannot be deleted while it is down.
         await subject().cluster.start(member);
       }
-      // Only the member knows which of its instances stand still, and one may have stopped after Rollcall's last look.
+      // Only the member knows which of its instances are stopped, and one may have stopped after Rollcall's
+      // last poll.
       await eventually(async () =>
         expect((await allInstances()).map(({ status }) => status)).not.toContain('Error'),
       );
@@ -178,7 +179,7 @@ function disturbedActionChecks(subject: () => Subject): void {
   });
 }
 
-// On clusters of their own: where members have just failed, an evacuation may find nobody to go to.
+// These tests need their own clusters: an evacuation may find no target shortly after a member failure.
 for (const target of [await realLxd(), await realIncus(6), await realIncus(7)]) {
   onCluster(target, disturbedActionChecks);
 }

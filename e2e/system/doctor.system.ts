@@ -1,4 +1,4 @@
-// What `rollcall doctor` finds at real clusters, in order and broken, as an operator types it.
+// Runs `rollcall doctor` against healthy and broken real clusters.
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,6 @@ import { realIncus, realLxd } from '../contract/targets.ts';
 import { type Ending, runProxy, startProxy } from '../proxy-process.ts';
 import { wholeExamination } from './doctor.ts';
 
-/** The part of the documented shape that is looked at here. */
 const Report = z.object({
   worst: z.enum(['ok', 'note', 'warning', 'problem']),
   findings: z.array(
@@ -32,7 +31,7 @@ const linesOf = (report: Report, ...findings: string[]): string[] =>
     .filter(({ finding }) => findings.includes(finding))
     .map(({ check, subject, what }) => `${check} ${subject}: ${what}`);
 
-// At the simulated one are its unit tests.
+// The unit tests cover the simulated cluster.
 for (const target of [await realLxd(), await realIncus(6)]) {
   describe(`the doctor at ${target.title}`, () => {
     if ('missing' in target) {
@@ -51,7 +50,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     });
     afterEach(() => rm(dir, { recursive: true, force: true }));
 
-    /** Settings that name one member: the others are to be found. */
+    /** Configures only one endpoint, so the other members must be discovered. */
     const settings = async (leader: string, more: Record<string, string> = {}) => ({
       LXD_CLUSTER_NAME: 'prod',
       LXD_ENDPOINTS: cluster.endpointOf(leader),
@@ -74,7 +73,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       return { ...Report.parse(JSON.parse(stdout)), code };
     };
 
-    it('finds every member in order, and that the certificate changes nothing', async () => {
+    it('reports healthy members and a read-only certificate', async () => {
       const leader = await cluster.leader();
       const report = await examine(await settings(leader));
       expect(linesOf(report, 'warning', 'problem')).toEqual([]);
@@ -95,7 +94,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         expect(Math.abs(skewMs)).toBeLessThanOrEqual(uncertaintyMs);
       }
       expect(linesOf(report, 'ok')).toContain(
-        "rights prod: Rollcall's certificate is restricted, with no project, and can change nothing",
+        "rights prod: Rollcall's certificate is restricted, with no project, and is read-only",
       );
       expect(linesOf(report, 'note').join('\n')).toContain('warnings');
     });
@@ -112,14 +111,14 @@ for (const target of [await realLxd(), await realIncus(6)]) {
 
     if (target.product === 'incus') return;
 
-    it('looks beside a Rollcall that runs, and disturbs nothing', async () => {
+    it('does not interfere with a running Rollcall', async () => {
       const env = await settings(await cluster.leader());
       const proxy = await startProxy({ cwd: dir, env });
       try {
         const report = await examine(env);
         expect(linesOf(report, 'warning', 'problem')).toEqual([]);
         expect(linesOf(report, 'note')).toContain(
-          `lock ${join(dir, 'data')}: Rollcall is running: process ${proxy.pid} uses it`,
+          `lock ${join(dir, 'data')}: Rollcall is running as process ${proxy.pid}`,
         );
         expect(linesOf(report, 'ok').join('\n')).toMatch(/^history .*rollcall\.db: readable, /m);
       } finally {
@@ -127,7 +126,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       }
     });
 
-    it('says of a frozen member: TCP yes, TLS no', async () => {
+    it('reports a TLS failure for a frozen member', async () => {
       const leader = await cluster.leader();
       const frozen = cluster.memberNames.find((name) => name !== leader) ?? '';
       await cluster.freeze(frozen);
@@ -135,29 +134,33 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         const report = await examine(await settings(leader));
         expect(linesOf(report, 'problem')).toEqual([
           expect.stringContaining(
-            `tls prod ${frozen} ${cluster.endpointOf(frozen)}: TCP yes, TLS no: it accepts the connection`,
+            `tls prod ${frozen} ${cluster.endpointOf(frozen)}: TLS failed: the server accepted the connection`,
           ),
         ]);
         expect(report.code).toBe(2);
         const { stdout } = await run(await settings(leader));
-        expect(stdout).toMatch(/^problem +tls +prod .*TCP yes, TLS no.*\n +→ .*frozen/m);
+        expect(stdout).toMatch(/^problem +tls +prod .*TLS failed.*\n +→ .*hung/m);
       } finally {
         await cluster.thaw(frozen);
       }
     });
 
-    it('calls a stranger untrusted, and a wrong pin by both fingerprints', async () => {
+    it('reports an untrusted certificate, and both fingerprints for a wrong pin', async () => {
       const leader = await cluster.leader();
       const stranger = await examine(await settings(leader, await as(await makeIdentity('stranger'))));
       expect(linesOf(stranger, 'problem')).toEqual([
-        expect.stringMatching(/^trust prod .*: it does not trust Rollcall's certificate \([0-9a-f]{64}\)$/),
+        expect.stringMatching(
+          /^trust prod .*: the server does not trust Rollcall's certificate \([0-9a-f]{64}\)$/,
+        ),
       ]);
       const pin = 'ab'.repeat(32);
       const wrong = await examine(
         await settings(leader, { LXD_SERVER_CERT: '', LXD_SERVER_FINGERPRINT: pin }),
       );
       expect(linesOf(wrong, 'problem')).toEqual([
-        expect.stringContaining(`presents the certificate ${cluster.serverFingerprint}, pinned is ${pin}`),
+        expect.stringContaining(
+          `presents the certificate ${cluster.serverFingerprint}, but the pin is ${pin}`,
+        ),
       ]);
       expect(wrong.code).toBe(2);
     });

@@ -1,4 +1,4 @@
-/** The commands of docs/actions.md, typed as they stand there. */
+/** Runs the commands in docs/actions.md verbatim. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Software, run } from '../clusters/software.ts';
@@ -7,7 +7,7 @@ const MANUAL = join(import.meta.dirname, '../../docs/actions.md');
 const PROGRAM = join(import.meta.dirname, '../../compiled/main.js');
 const COMPILED = join(import.meta.dirname, '../../.cache/compiled');
 
-/** Those below a heading, block by block. */
+/** Returns the shell code blocks of a section. */
 export async function commandsBelow(heading: string): Promise<string[]> {
   const [, after = ''] = (await readFile(MANUAL, 'utf8')).split(`\n## ${heading}\n`);
   const [section = ''] = after.split('\n## ', 1);
@@ -15,17 +15,18 @@ export async function commandsBelow(heading: string): Promise<string[]> {
 }
 
 type ShellOptions = {
-  /** Where the commands are typed. */
   dir: string;
   software: Software;
-  /** The directory of the member's daemon. */
   memberDir: string;
 };
 
 const quoted = (words: readonly string[]): string =>
   words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(' ');
 
-/** Rollcall's machine and a member, in one shell: `npx rollcall`, `lxc` and `incus` are those of the test. Gives what commands print. */
+/**
+ * Creates a shell in which `npx rollcall`, `lxc` and `incus` run the test's programs. The returned function
+ * resolves with standard output.
+ */
 export function makeShell({ dir, software, memberDir }: ShellOptions): (commands: string) => Promise<string> {
   const { product, client, dirVariable, clientDirVariable } = software;
   const tools = [
@@ -40,7 +41,7 @@ export function makeShell({ dir, software, memberDir }: ShellOptions): (commands
     [clientDirVariable]: `${memberDir}.client`,
   };
   return (commands) => {
-    // Where the two products differ, the words for Incus stand beside those for LXD.
+    // The docs give the Incus command in a comment after the LXD command.
     const ours = product === 'incus' ? commands.replace(/^lxc .*# Incus: /m, '') : commands;
     return run(['bash', '-ec', [...tools, ours].join('\n')], env, { cwd: dir });
   };

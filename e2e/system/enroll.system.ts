@@ -1,4 +1,5 @@
-// From the token that a real cluster prints to a live board. What differs between products is looked at with both.
+// Tests enrollment with a real cluster's trust token. Product-specific behavior is tested on both LXD and
+// Incus.
 import { once } from 'node:events';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { type Server, createServer } from 'node:net';
@@ -13,12 +14,12 @@ import { startProxy } from '../proxy-process.ts';
 import { type Desk, prodAt, useDesk } from './enrolling.ts';
 import { getJson } from './http.ts';
 
-/** Listens on a port of this machine as soon as it is free. */
+/** Binds the port as soon as it is free. */
 async function takePort(port: number): Promise<Server> {
   for (;;) {
     const server = createServer();
     try {
-      // Rejects when the port is still taken.
+      // Rejects while the port is in use.
       await once(server.listen(port, '127.0.0.1'), 'listening');
       return server;
     } catch {
@@ -42,7 +43,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     }
     const desk = useDesk(target);
 
-    it('leads from a token to a live board', async () => {
+    it('enrolls with a token and shows the cluster', async () => {
       const { cluster, dir, enroll, modeOf } = desk;
       await writeFile(join(dir, 'rollcall.yaml'), '# mine\nlisten: 127.0.0.1:0\n');
       const token = await desk.token();
@@ -52,7 +53,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         /^Added prod: \S+ \S+, 3 members\.\ncertificate {2}restricted, with no project\n/,
       );
       expect(stdout).toMatch(/^can read .*members, groups, hardware/m);
-      expect(stdout).toMatch(/^can't read .*warnings/m);
+      expect(stdout).toMatch(/^cannot read .*warnings/m);
       expect(stdout).toMatch(/^can change {3}nothing$/m);
       expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toContain('# mine\nlisten: 127.0.0.1:0\n');
       expect(await readFile(join(dir, 'prod-cluster.crt'), 'utf8')).toBe(cluster.serverCertPem);
@@ -72,24 +73,24 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       }
     });
 
-    it('says what a certificate may change that names projects, or is not restricted', async () => {
+    it('warns about the write access of project and unrestricted certificates', async () => {
       const { cluster, dir, enroll } = desk;
       const named = await enroll(await cluster.printTrustToken('rollcall', ['default']));
       expect(named.code).toBe(0);
       expect(named.stdout).toContain('restricted to default');
-      expect(named.stderr).toContain('this certificate may change instances, profiles of default');
+      expect(named.stderr).toContain('this certificate can change instances, profiles of default');
       const all = await enroll(await cluster.printTrustToken('rollcall', null));
       expect(all.stdout).toMatch(/^certificate {2}unrestricted$/m);
       expect(all.stdout).toMatch(/^can read .*warnings/m);
       expect(all.stderr).toContain('storage pools');
-      // Each has files of its own.
+      // Each cluster gets its own files.
       const keys = (await readdir(dir)).filter((file) => file.endsWith('.key')).toSorted();
       expect(keys).toEqual([`${cluster.product}-2.key`, `${cluster.product}.key`]);
     });
 
     if (target.product === 'incus') return;
 
-    /** As the page does. */
+    /** Sends the same request as the web UI. */
     const enrolAt = async (url: string): Promise<void> => {
       const answer = await fetch(`${url}/api/enrolment`, {
         method: 'POST',
@@ -100,7 +101,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       expect(enrolment).toMatchObject({ name: 'prod', members: 3, restart: null });
     };
 
-    it('leads from a token to a live board over HTTP, without a restart', async () => {
+    it('enrolls with a token and shows the cluster over HTTP, without a restart', async () => {
       const proxy = await startProxy({ cwd: desk.dir });
       try {
         await enrolAt(proxy.url);
@@ -109,7 +110,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         expect(ClustersAnswer.parse(body).clusters.map(({ key }) => key)).toEqual(['prod']);
       } finally {
         const { code, stdout } = await proxy.stop();
-        // It is the process that was started, and a signal ends the run that is there now.
+        // The reload happens in the same process, so the signal stops the current server.
         expect(code).toBe(0);
         expect(stdout.match(/^Rollcall \S+ is at .*$/gm)?.map((line) => line.includes(proxy.url))).toEqual([
           true,
@@ -126,7 +127,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       expect(await readFile(join(desk.dir, 'rollcall.yaml'), 'utf8')).toContain('name: prod');
     });
 
-    it('says so and ends where another program takes its address meanwhile', async () => {
+    it('exits with an error if its port is taken during the reload', async () => {
       const proxy = await startProxy({ cwd: desk.dir });
       const { port } = new URL(proxy.url);
       await enrolAt(proxy.url);
@@ -135,29 +136,27 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         const { code, stderr } = await proxy.ended();
         expect(code).toBe(2);
         expect(stderr).toBe(
-          `rollcall: listen: 127.0.0.1:${port} is in use; stop what uses it, or choose another with ROLLCALL_LISTEN or listen in rollcall.yaml\n`,
+          `rollcall: listen: 127.0.0.1:${port} is in use; stop the process that uses it, or choose another address with ROLLCALL_LISTEN or listen in rollcall.yaml\n`,
         );
       } finally {
         thief.close();
       }
     });
 
-    it('leaves nothing behind when it is refused, and spends no token before it has to', async () => {
+    it('leaves no files when rejected, and keeps the token valid if a local check fails', async () => {
       const { dir, enroll } = desk;
       const token = await desk.token();
-      // What can be seen to fail fails first: the token is as good as before.
+      // Local checks run first, so a failure does not consume the token.
       await writeFile(join(dir, 'prod.key'), 'mine');
       const taken = await enroll('--name', 'prod', token);
       expect(taken.code).toBe(2);
-      expect(taken.stderr).toMatch(
-        /^rollcall: \S*prod\.key can't be written: there is such a file already; /,
-      );
+      expect(taken.stderr).toMatch(/^rollcall: \S*prod\.key cannot be written: the file already exists; /);
       await mkdir(join(dir, 'other'));
       const config = ['--config', 'other/rollcall.yaml'];
       expect((await enroll(...config, '--name', 'prod', token)).code).toBe(0);
       const again = await enroll(...config, '--name', 'again', token);
       expect(again.code).toBe(1);
-      expect(again.stderr).toMatch(/^rollcall: POST \S+: 403 .*; make a new token /);
+      expect(again.stderr).toMatch(/^rollcall: POST \S+: 403 .*; create a new token /);
       expect(again.stderr).not.toContain(token);
       expect((await readdir(join(dir, 'other'))).toSorted()).toEqual([
         'prod-cluster.crt',
@@ -167,13 +166,13 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       ]);
     });
 
-    it('tells one server from another by the fingerprint in the token', async () => {
+    it('rejects a server that does not match the fingerprint in the token', async () => {
       const { cluster, dir, enroll } = desk;
       const json = Buffer.from(await desk.token(), 'base64').toString();
       const other = json.replace(cluster.serverFingerprint, 'ab'.repeat(32));
       const { code, stderr } = await enroll(Buffer.from(other).toString('base64'));
       expect(code).toBe(1);
-      expect(stderr).toContain(`pinned is ${'ab'.repeat(32)}`);
+      expect(stderr).toContain(`the pin is ${'ab'.repeat(32)}`);
       expect(await readdir(dir)).toEqual([]);
     });
   });

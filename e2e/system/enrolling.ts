@@ -1,4 +1,4 @@
-/** A real cluster, and a directory in which Rollcall is enrolled there by the commands that an operator types. */
+/** A real cluster and a working directory for `rollcall enroll`. */
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,17 +11,17 @@ import { getJson } from './http.ts';
 
 export type Desk = {
   readonly cluster: TestCluster;
-  /** An empty one for each test. */
+  /** A new empty directory for each test. */
   readonly dir: string;
   enroll(...args: string[]): Promise<Ending>;
-  /** A token for a certificate that is restricted to no project. */
+  /** A trust token for a restricted certificate with no projects. */
   token(): Promise<string>;
-  /** The certificate of the cluster `prod`. */
+  /** The client certificate and key of the cluster `prod`. */
   pair(): Promise<Identity>;
   modeOf(file: string): Promise<number>;
 };
 
-/** For the tests of a describe. */
+/** Call inside a `describe` block. */
 export function useDesk(target: Extract<Target, { real: boolean }>): Desk {
   let cluster: TestCluster;
   let dir = '';
@@ -50,6 +50,5 @@ export function useDesk(target: Extract<Target, { real: boolean }>): Desk {
   };
 }
 
-/** The live answer of the cluster `prod`. */
 export const prodAt = async (proxyUrl: string): Promise<ClusterAnswer> =>
   ClusterAnswer.parse((await getJson(`${proxyUrl}/api/clusters/prod`)).body);

@@ -1,12 +1,13 @@
-/** Reads server-sent events as the HTML standard has them, as far as the proxy makes use of it. */
+/** Parses the subset of server-sent events that the proxy uses. */
 import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '../../proxy/wire/api.ts';
 
-/** One event, its data checked against the contract. */
 export type StreamEvent = {
   [Name in StreamEventName]: { name: Name; data: StreamEvents[Name] };
 }[StreamEventName];
 
-/** The events of a stream until it ends; throws when the connection breaks, and for a frame that is not in the contract. */
+/**
+ * Yields events until the stream ends. Throws if the connection breaks or a frame does not match its schema.
+ */
 export async function* readEvents(url: string, signal: AbortSignal): AsyncGenerator<StreamEvent> {
   const response = await fetch(url, { signal });
   if (response.status !== 200 || response.body === null) throw new Error(`${url}: HTTP ${response.status}`);

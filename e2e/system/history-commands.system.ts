@@ -1,4 +1,4 @@
-// What an operator does with the history, by the command that an operator has: size, export, import, backup, check.
+// Tests the `rollcall history` commands: size, export, import, backup and check.
 import { mkdir, mkdtemp, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,19 +36,17 @@ describe('the commands of the history', () => {
     await rm(cwd, { recursive: true });
   });
 
-  /** Runs `rollcall history ...` as the operator does, on a data directory of its own if one is named. */
   async function history(args: string[], dataDir = 'data') {
     const env = { ROLLCALL_DATA: dataDir };
     const { code, ...output } = await runProxy({ cwd, env, args: ['history', ...args] });
     return { exitCode: code, ...output };
   }
-  /** Expects it to succeed. */
   async function told(args: string[], dataDir?: string): Promise<string> {
     const { exitCode, stdout, stderr } = await history(args, dataDir);
     expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
     return stdout;
   }
-  /** Expects it to end with one line about why. */
+  /** Expects a failure with a one-line error message. */
   async function refused(args: string[], dataDir?: string) {
     const { exitCode, stdout, stderr } = await history(args, dataDir);
     expect(stdout).toBe('');
@@ -65,7 +63,7 @@ describe('the commands of the history', () => {
         expect(exitCode).toBe(2);
         expect(line).toBe(
           `rollcall: there is no history yet: ${inside('data/rollcall.db')} does not exist; ` +
-            'name the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall',
+            'set the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall',
         );
         await expect(stat(inside('data'))).rejects.toMatchObject({ code: 'ENOENT' });
       },
@@ -82,11 +80,11 @@ describe('the commands of the history', () => {
       });
     });
 
-    it('says how big it is and how big it will be, as a table and as JSON', async () => {
+    it('reports its current and projected size, as a table and as JSON', async () => {
       const text = await told(['--size']);
       expect(text).toMatch(/^prod +3 /m);
       expect(text).toMatch(/^total +[\d.]+ [kM]B +[\d.]+ [MG]B$/m);
-      expect(text).toMatch(/^When full it fits into the 4GiB of history\.maxSize\.$/m);
+      expect(text).toMatch(/^The projected size is within history\.maxSize \(4GiB\)\.$/m);
       const { size, forecast, maxBytes } = Size.parse(JSON.parse(await told(['--size', '--json'])));
       expect(size.clusters).toEqual([{ cluster: 'prod', members: 3 }]);
       expect(size.bytes).toBeGreaterThan(10_000);
@@ -94,16 +92,16 @@ describe('the commands of the history', () => {
       expect(maxBytes).toBe(4 * 2 ** 30);
     });
 
-    it('finds nothing wrong', async () => {
-      expect(await told(['check'])).toMatch(/nothing is wrong/);
+    it('finds no errors', async () => {
+      expect(await told(['check'])).toMatch(/no errors found/);
     });
 
-    it('makes a backup that can take its place, and replaces one by force alone', async () => {
+    it('creates a restorable backup, and overwrites one only with --force', async () => {
       await told(['backup', 'backup.db']);
       expect((await stat(inside('backup.db'))).mode & 0o777).toBe(0o600);
       const { exitCode, line } = await refused(['backup', 'backup.db']);
       expect(exitCode).toBe(2);
-      expect(line).toMatch(/backup\.db is there already; .*--force/);
+      expect(line).toMatch(/backup\.db already exists; .*--force/);
       await told(['backup', '--force', 'backup.db']);
       await mkdir(inside('restored'));
       await writeFile(inside('restored/rollcall.db'), await readFile(inside('backup.db')));
@@ -122,7 +120,7 @@ describe('the commands of the history', () => {
       expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
       expect(stderr).toBe(
         `rollcall: data: ${inside('data')} is in use by process ${proxy.pid}; ` +
-          'stop that one, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml\n',
+          'stop that process, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml\n',
       );
     });
 
@@ -130,7 +128,7 @@ describe('the commands of the history', () => {
       await told(['export', 'live.ndjson']);
       const { exitCode, line } = await refused(['import', 'live.ndjson']);
       expect(exitCode).toBe(2);
-      expect(line).toMatch(new RegExp(`is in use by process ${proxy.pid}; stop that one`));
+      expect(line).toMatch(new RegExp(`is in use by process ${proxy.pid}; stop that process`));
     });
   });
 
@@ -172,7 +170,7 @@ describe('the commands of the history', () => {
       const file = inside('damaged/rollcall.db');
       await writeFile(file, await readFile(inside('backup.db')));
       const handle = await open(file, 'r+');
-      // Behind the first page, which says what the file is.
+      // Corrupt the data but not the first page, which holds the file header.
       await handle.write(Buffer.alloc(20_000, 7), 0, 20_000, 8192);
       await handle.close();
       const { exitCode, stdout, stderr } = await history(['check'], 'damaged');

@@ -1,4 +1,5 @@
-// What befalls the record itself: a disk that is full or read-only, a proxy that hung. The board goes on in all of it.
+// Tests history failures: a full or read-only disk and a frozen proxy. The dashboard must stay live
+// throughout.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,7 +55,7 @@ describe('the record of a proxy', () => {
     undo.push(() => disk.close());
     return disk;
   };
-  /** Gives a member a description that it never had, and waits until the board shows it, which it does at once. */
+  /** Sets a unique description on a member and waits until the live state shows it. */
   const change = async (watch: Watcher): Promise<string> => {
     const [name = ''] = (await sim.control.members()).map((each) => each.name);
     number += 1;
@@ -67,7 +68,7 @@ describe('the record of a proxy', () => {
     return description;
   };
   const recording = async (watch: Watcher) => (await watch.cluster()).snapshot.recording;
-  /** Goes on changing the cluster until the recording is in this state. */
+  /** Changes the cluster repeatedly until recording reaches this state. */
   const changeUntil = async (watch: Watcher, state: 'recording' | 'failing') => {
     const told: string[] = [];
     await eventually(async () => {
@@ -105,7 +106,7 @@ describe('the record of a proxy', () => {
       const failing = await recording(watch);
       expect(failing.reason).toMatch(/disk.*full|full.*disk|no space/i);
       expect(failing.sinceMs).toBeGreaterThanOrEqual(fullAtMs - BEAT_MS);
-      // Live nevertheless, also for whoever has the page open.
+      // The live state still updates, including for open streams.
       const meanwhile = await change(watch);
       const { snapshot } = live.latest().view;
       expect(snapshot.members[0]?.description).toBe(meanwhile);
@@ -121,7 +122,7 @@ describe('the record of a proxy', () => {
         expect((await descriptions(watch)).at(-1)?.after).toBe(last);
       });
 
-      // What was on the board is either in the record, once, or the record says that it has a gap there.
+      // Every live change is either recorded once or covered by a data gap.
       const recorded = await descriptions(watch);
       const gaps = await spots(watch, 'not-recorded');
       const shown = new Map(
@@ -134,7 +135,7 @@ describe('the record of a proxy', () => {
           !gaps.some(({ fromMs, toMs }) => fromMs <= each.atMs && each.atMs <= (toMs ?? Infinity)),
       );
       expect(missing).toEqual([]);
-      // However the gap was told, nothing in the record contradicts what stands before it.
+      // Each recorded change continues from the previous one, even across the gap.
       const told = recorded.map(({ after }) => after);
       expect(recorded.map(({ before }) => before).slice(1)).toEqual(told.slice(0, -1));
       expect(watch.output()).toMatch(/record/i);
@@ -173,7 +174,7 @@ describe('the record of a proxy', () => {
     const watch = await watchFrom(join(cwd, 'data'));
     await changeUntil(watch, 'recording');
     const follower = (await sim.control.members()).find(({ leader }) => !leader)?.name ?? '';
-    // So that the last heartbeat is not long ago.
+    // Ensures a recent heartbeat.
     const before = await change(watch);
     const knownAtMs = await eventually(async () => {
       const last = (await descriptions(watch)).at(-1);
@@ -186,7 +187,7 @@ describe('the record of a proxy', () => {
     const offlineAtMs = await eventually(async () => {
       const view = (await sim.control.members()).find(({ name }) => name === follower);
       expect(view?.status).toBe('Offline');
-      // Long enough to be more than a late beat.
+      // Long enough not to count as a late poll.
       expect(Date.now() - frozenAtMs).toBeGreaterThan(20 * BEAT_MS);
       return Date.now();
     });
@@ -203,14 +204,14 @@ describe('the record of a proxy', () => {
       expect(changes).toHaveLength(1);
       return { asleep, change: changes[0] };
     });
-    // From what it knew last until it looked again.
+    // The gap spans from the last observation to the next poll.
     expect(found.asleep?.fromMs).toBeGreaterThanOrEqual(knownAtMs);
     expect(found.asleep?.fromMs).toBeLessThanOrEqual(frozenAtMs);
     expect(found.asleep?.toMs).toBeGreaterThanOrEqual(thawedAtMs - 100);
     expect(found.asleep?.toMs).toBeLessThanOrEqual(found.change?.atMs ?? 0);
     expect(found.change).toMatchObject({ member: follower, before: 'Online', after: 'Offline' });
     expect(found.change?.sinceMs).toBeLessThanOrEqual(offlineAtMs);
-    // A moment in it is answered with what was known last.
+    // A query inside the gap returns the last known state.
     const then = ClusterAnswer.parse(
       await watch.ask(`?at=${encodeURIComponent(new Date(atMs).toISOString())}`),
     );
@@ -235,7 +236,7 @@ describe('the record of a proxy', () => {
     await writeFile(clock, String(offMs));
     await eventually(async () => {
       const { snapshot } = await watch.cluster();
-      // By the wrong clock, and not by the right one.
+      // The timestamp follows the shifted clock.
       const wrongByMs = snapshot.observedAtMs - Date.now();
       expect(Math.abs(wrongByMs - offMs)).toBeLessThan(Math.abs(wrongByMs));
     });
@@ -268,7 +269,7 @@ describe('the record of a proxy', () => {
 
 const HOUR_MS = 3_600_000;
 
-/** A range that holds what was recorded by the right clock and by the wrong one, and does not end in its future. */
+/** A time range that covers rows written under both clocks and does not end in the future. */
 function aroundNow(offMs: number): string {
   const iso = (atMs: number): string => encodeURIComponent(new Date(atMs).toISOString());
   return `from=${iso(Date.now() - HOUR_MS)}&to=${iso(Date.now() + Math.max(0, offMs))}`;

@@ -1,15 +1,15 @@
-/** How long this machine keeps programs waiting: what the times that are recorded on it may be off by. */
+/** Measures scheduling delays on this machine, which bound the error of recorded timestamps. */
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export type HoldUps = {
-  /** The longest so far, ms: a few where nothing else runs. */
+  /** A few milliseconds on an idle machine. */
   longestMs(): number;
   close(): Promise<void>;
 };
 
 const EVERY_MS = 100;
 
-/** Asks a proxy again and again for what it can answer at once; while there is none, nothing is measured. */
+/** Polls the proxy's health endpoint. Failed requests are not measured. */
 export function measureHoldUps(proxyUrl: string): HoldUps {
   let longestMs = 0;
   let closed = false;

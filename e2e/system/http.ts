@@ -1,5 +1,3 @@
-/** Plain reads of the proxy, as any client makes them. */
-
 export async function getJson(url: string): Promise<{ status: number; body: unknown }> {
   const response = await fetch(url);
   return { status: response.status, body: await response.json() };

@@ -1,4 +1,4 @@
-// What Rollcall remembers of an incident on a real LXD cluster, held against what truly happened, seen from outside of it.
+// Compares Rollcall's history of an incident on a real LXD cluster with independent observations.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,10 +30,10 @@ import { shows, startWatch, type Watcher } from './watch.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 const KEY = 'prod';
-/** A heartbeat of the recorder, after which what it saw may be lost to a crash. */
+/** The recorder's heartbeat interval. A crash can lose up to this much history. */
 const HEARTBEAT_MS = 10_000;
 
-/** How the table calls it. */
+/** The timeline table's label for each state. */
 const SHOWN_AS = [
   [
     'status',
@@ -51,7 +51,7 @@ const SHOWN_AS = [
     ],
   ],
 ] as const;
-/** So that every row of the table is in sight. */
+/** Tall enough to render every row of the table. */
 const TALL_PX = 8000;
 
 const missing = await whyNoLxd();
@@ -64,13 +64,13 @@ describe('an incident on a real LXD cluster', () => {
   const undo: (() => Promise<unknown>)[] = [];
   let watch: Watcher;
   let truth: Truth;
-  /** How far what is remembered may be from what happened. */
+  /** Tolerances between recorded and actual times. */
   let lateMs = LATE_MS;
   let earlyMs = EARLY_MS;
   let members: readonly string[] = [];
   let firstLeader = '';
   let happenings: Happening[] = [];
-  /** When the board had it. */
+  /** When each event appeared in the live state. */
   const noticedAtMs = new Map<Happening, number>();
   let fromMs = 0;
   let toMs = 0;
@@ -84,7 +84,7 @@ describe('an incident on a real LXD cluster', () => {
     describeWords(truth.since(fromMs), fromMs);
   const momentOf = (word: 'stopped' | 'killed' | 'started', nth = 0): number =>
     happenings.filter((each) => each.word === word)[nth]?.atMs ?? Number.NaN;
-  /** When Rollcall was not there, by the word of whoever ended and started it. */
+  /** The intervals in which the test had Rollcall stopped. */
   const absences = () => [
     { fromMs: momentOf('stopped'), toMs: momentOf('started') },
     { fromMs: momentOf('killed'), toMs: momentOf('started', 1) },
@@ -94,7 +94,7 @@ describe('an incident on a real LXD cluster', () => {
     outer: Pick<BlindSpot, 'fromMs' | 'toMs'>,
     inner: Pick<Stretch, 'fromMs' | 'toMs'>,
   ): boolean => outer.fromMs - lateMs <= inner.fromMs && inner.toMs <= (outer.toMs ?? toMs) + lateMs;
-  /** What is to be remembered: of what happened while nobody looked, that it was found with the next start. */
+  /** The expected transitions. Those that occurred while Rollcall was down are expected at its next start. */
   const turnsOf = (kind: Happening['kind'], member?: string): Turn[] =>
     happenings
       .filter((each) => each.kind === kind && (member === undefined || each.member === member))
@@ -103,7 +103,7 @@ describe('an incident on a real LXD cluster', () => {
         atMs: absenceAt(atMs)?.toMs ?? atMs,
         lateMs: lateMs + (word === 'silent' ? SILENT_AFTER_MS : 0),
       }));
-  /** From the crash of the leader until a list is good again, LXD keeps its word from everybody. */
+  /** LXD returns no usable member list from the leader's crash until the election ends. */
   const election = () => {
     const elected = happenings.find(({ kind }) => kind === 'leader')?.atMs ?? Number.NaN;
     const killed = happenings.findLast(({ atMs, word }) => word === 'silent' && atMs < elected);
@@ -113,8 +113,8 @@ describe('an incident on a real LXD cluster', () => {
   beforeAll(async () => {
     const cwd = await mkdtemp(join(tmpdir(), 'rollcall-incident-'));
     undo.push(() => rm(cwd, { recursive: true, force: true }));
-    // With its own threshold: once that is changed, members of LXD 5.0 go by different ones and contradict each other for
-    // seconds, and there is no one truth.
+    // Use the default offline threshold. After it is changed, LXD 5.0 members apply different values and
+    // contradict each other for several seconds.
     const cluster = await startLxd();
     undo.push(() => cluster.close());
     const env = { LXD_CLUSTER_NAME: KEY, ...environmentOf(cluster) };
@@ -141,13 +141,13 @@ describe('an incident on a real LXD cluster', () => {
         async noticed(happening) {
           await watch.noticed(happening);
           if (happening.kind !== 'rollcall') noticedAtMs.set(happening, Date.now());
-          // One that is killed takes with it what was on the board and not written down yet.
+          // Wait for the history write, or a kill would lose the change.
           await eventually(async () => expect(shows(await at(Date.now()), happening)).toBe(true));
         },
       },
     });
     await eventually(isWell);
-    // What is on the board is written down a moment later.
+    // The history is written shortly after the live state changes.
     await eventually(async () => {
       toMs = Date.now();
       trails = Trails.parse(await watch.ask(`/trails?${range()}`));
@@ -199,18 +199,18 @@ describe('an incident on a real LXD cluster', () => {
     const [stopped, killed] = notRunning;
     expectWithin(stopped?.fromMs, absences()[0]?.fromMs, { early: earlyMs, late: lateMs });
     expectWithin(stopped?.toMs, absences()[0]?.toMs, { early: lateMs, late: lateMs });
-    // A crash takes with it what was not written since the last heartbeat.
+    // A crash loses the time since the last heartbeat.
     expectWithin(killed?.fromMs, absences()[1]?.fromMs, { early: HEARTBEAT_MS + earlyMs, late: 0 });
     expectWithin(killed?.toMs, absences()[1]?.toMs, { early: lateMs, late: lateMs });
     const { fromMs: begins, toMs: ends } = election();
     for (const { fromMs: since, toMs: until, cause } of trails.blind) {
       if (cause === 'not-running') continue;
       expect(cause, story()).toBe('unanswered');
-      // From the last list on, which came up to a beat before the leader was killed.
+      // The gap starts at the last member list, up to one poll before the leader was killed.
       expectWithin(since, begins, { early: lateMs, late: lateMs });
       expect(until ?? toMs, story()).toBeLessThanOrEqual(ends);
     }
-    // What is not known is so for a reason that is told.
+    // Every interval of unknown status must fall within the election or a data gap.
     for (const name of members) {
       for (const stretch of stretchesOf(trails.members[name] ?? [], ({ status }) => status, toMs)) {
         if (stretch.word !== null) continue;
@@ -296,7 +296,10 @@ describe('an incident on a real LXD cluster', () => {
 
   const at = async (atMs: number): Promise<ClusterAnswer> =>
     ClusterAnswer.parse(await watch.ask(`?at=${encodeURIComponent(isoOf(atMs))}`));
-  /** That a moment shows what had been noticed of `known`; of what came right after it may show either. */
+  /**
+   * Asserts that the snapshot reflects the `known` events. Events that follow closely may or may not be
+   * included.
+   */
   const expectKnown = (answer: ClusterAnswer, atMs: number, known: readonly Happening[]): void => {
     const title = `at ${isoOf(atMs)}\n${story()}`;
     const expectLast = (
@@ -309,7 +312,7 @@ describe('an incident on a real LXD cluster', () => {
         each.kind === kind && (name === null || each.member === name);
       const wordOf = (each: Happening): string => (kind === 'leader' ? (each.member ?? '') : each.word);
       const last = known.findLast(ofIt);
-      // When LXD said something is known only by asking it, and Rollcall may have asked first.
+      // Status changes are observed by polling, and Rollcall may have polled before the test did.
       const untilMs = kind === 'daemon' ? atMs : atMs + earlyMs;
       const soon = happenings.filter((each) => ofIt(each) && !known.includes(each) && each.atMs <= untilMs);
       expect(
@@ -319,7 +322,7 @@ describe('an incident on a real LXD cluster', () => {
     };
     for (const { server_name: name, status, probe } of answer.snapshot.members) {
       expectLast('status', name, status, 'Online');
-      // What a probe had found before nobody looked stands there with its own time until the next one ends.
+      // After a data gap, the previous probe result and its timestamp remain until the next probe finishes.
       if (isProbeFresh(probe, answer.snapshot, atMs)) expectLast('daemon', name, probe.state, 'answering');
     }
     expect(
@@ -361,7 +364,7 @@ describe('an incident on a real LXD cluster', () => {
       await page.goto(`${watch.url}/clusters/${KEY}/timeline?as=table&${range()}`);
       const timeline = page.getByRole('table', { name: 'Timeline' });
       const found = timeline.getByRole('row').filter({ has: page.getByRole('rowheader') });
-      // A long table shows its first rows before the others. Its head is a row, too.
+      // Long tables render incrementally. The row count includes the header.
       await eventually(async () => {
         const all = Number(await timeline.getAttribute('aria-rowcount')) - 1;
         expect(all).toBeGreaterThan(happenings.length);
@@ -412,7 +415,7 @@ function expectWithin(
   expect(offMs).toBeLessThanOrEqual(late);
 }
 
-/** That each begins where the one before has ended. */
+/** Asserts that each change starts from the previous change's value. */
 function expectChain(changes: readonly RecordedChange[], first: string | null): void {
   const afters = [first, ...changes.map(({ after }) => after)];
   expect(changes.map(({ before }) => before)).toEqual(afters.slice(0, -1));

@@ -1,4 +1,4 @@
-// A real Incus 7: that it moves instances by itself, and a member that hangs.
+// Tests automatic rebalancing and a frozen member on a real Incus 7 cluster.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -51,7 +51,7 @@ it.skipIf('missing' in software)(
       expect(await seen()).toEqual({ level: 'ok', status: 'Online', probe: 'answering' }),
     );
     await cluster.freeze(hung);
-    // Before Incus has noticed.
+    // The probe detects the failure before Incus does.
     await eventually(async () =>
       expect(await seen()).toEqual({ level: 'degraded', status: 'Online', probe: 'silent' }),
     );

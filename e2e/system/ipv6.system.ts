@@ -1,4 +1,4 @@
-// A real LXD whose members have IPv6 addresses: enrolled, examined and watched by the commands that an operator types.
+// Runs enroll, doctor and start against a real LXD cluster with IPv6 addresses.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// The key of the client certificate stays in its file, whatever goes wrong: with the real program, searched for any 24 bytes of it.
+// Checks that the client key never leaks, by searching the program's output and files for any 24 bytes of it.
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,10 +8,9 @@ import { remnantFinder } from '../../proxy/testing/key-remnants.ts';
 import { makeIdentity } from '../clusters/identity.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
 
-/** Ends what hangs. */
 const PATIENCE = { timeout: 240_000 };
 const BEAT = 'intervals: { rollCall: 500ms, probe: 500ms }\n';
-/** Throws, out of anybody's reach, an error with all that the connection is made of. */
+/** Preload script that throws an uncaught error containing the key and the TLS options. */
 const CRASH = `
   import tls from 'node:tls';
   import { syncBuiltinESMExports } from 'node:module';
@@ -80,7 +79,7 @@ afterAll(async () => {
 });
 
 const nameOf = (line: string): string => line.slice(0, line.indexOf(':'));
-/** The settings of a cluster, in which the line of the same name, if there is one, is replaced. */
+/** Returns a cluster's configuration with one option added or replaced. */
 function clusterWith(line: string): string {
   const lines = clusterLines.filter((each) => nameOf(each) !== nameOf(line));
   return `  - ${[...lines, line].join('\n    ')}\n`;
@@ -90,7 +89,7 @@ const settings = (...clusters: string[]): Promise<void> =>
 const ENV = { ROLLCALL_LOG_LEVEL: 'trace', ROLLCALL_DATA: 'data' };
 
 describe('settings that are wrong', () => {
-  /** Runs it, and gives the settings that it complains of, each in a line of its own. */
+  /** Runs Rollcall and returns the options that it reports as invalid. */
   const complaints = async (env: Record<string, string>, args: string[]): Promise<string[]> => {
     const { code, stdout, stderr } = await runProxy({ cwd: dir, env, args });
     expect(find(stdout + stderr)).toBeNull();
@@ -104,12 +103,11 @@ describe('settings that are wrong', () => {
       const inOneLine = JSON.stringify(pem);
       const mistakes: [line: string, setting: string][] = [
         ['clientKey: cut.key', 'clientKey'],
-        // Without its frame.
+        // The key without its PEM header and footer.
         ['clientKey: bare.key', 'clientKey'],
         ['clientCert: client.key', 'clientCert'],
-        // Another's: it is the key that does not fit.
+        // A different certificate is reported as a key mismatch.
         ['clientCert: other.crt', 'clientKey'],
-        // The key itself in all places.
         [`clientKey: ${inOneLine}`, 'clientKey'],
         [`clientCert: ${inOneLine}`, 'clientCert'],
         [`name: ${inOneLine}`, 'name'],
@@ -117,7 +115,7 @@ describe('settings that are wrong', () => {
         [`serverFingerprint: ${inOneLine}`, 'serverFingerprint'],
         [`name: ${pem.split('\n')[1]}`, 'name'],
       ];
-      // Each with a name of its own, where that is not the mistake.
+      // Give each cluster a unique name, unless the name is the invalid option.
       const clusters = mistakes.map(([line], index) =>
         clusterWith(line).replace('name: prod', `name: c${index}`),
       );
@@ -149,7 +147,7 @@ describe('settings that are wrong', () => {
       LXD_SERVER_FINGERPRINT: sim.serverFingerprint,
       ...Object.fromEntries(names.map((name) => [name, pem])),
     };
-    // Each line of the key is an address of its own.
+    // Each line of the key is parsed as a separate endpoint.
     expect([...new Set(await complaints(env, ['start']))].toSorted()).toEqual(names.toSorted());
   });
 
@@ -162,7 +160,6 @@ describe('settings that are wrong', () => {
   });
 });
 
-/** All that it has written down. */
 async function expectNothingIn(folder: string): Promise<void> {
   const names = await readdir(folder, { recursive: true, withFileTypes: true });
   const files = names.filter((entry) => entry.isFile());
@@ -201,20 +198,20 @@ describe('a run in which much goes wrong', () => {
     await expectNothingIn(join(dir, 'data'));
   });
 
-  it('says of a server that is not the pinned one nothing of what it would have shown it', async () => {
+  it('does not log the key on a pin mismatch', async () => {
     await settings(clusterWith(`serverFingerprint: ${'ab'.repeat(32)}`));
     const proxy = await startProxy({ cwd: dir, env: ENV });
-    await expect.poll(proxy.output, PATIENCE).toContain('not the pinned certificate');
+    await expect.poll(proxy.output, PATIENCE).toContain('certificate does not match the pin');
     const { stdout, stderr } = await proxy.stop();
     expect(find(stdout + stderr)).toBeNull();
     await expectNothingIn(join(dir, 'data'));
   });
 
-  it('ends with an error that holds the key, and does not tell it', async () => {
+  it('redacts the key from an uncaught error', async () => {
     await settings(clusterWith('name: prod'));
     const env = { ...ENV, NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(CRASH)}` };
     const proxy = await startProxy({ cwd: dir, env });
-    await expect.poll(proxy.output, PATIENCE).toContain('a defect of Rollcall ended it');
+    await expect.poll(proxy.output, PATIENCE).toContain('Rollcall crashed with an uncaught exception');
     const { code, stdout, stderr } = await proxy.stop();
     expect(code).toBe(1);
     expect(stdout).toContain('boom (PEM not shown)');
@@ -227,7 +224,7 @@ it('opens no inspector on SIGUSR1', async () => {
   await settings(clusterWith('name: prod'));
   const proxy = await startProxy({ cwd: dir, env: ENV });
   process.kill(Number(proxy.pid), 'SIGUSR1');
-  await expect.poll(proxy.output, PATIENCE).toContain('there is no inspector here');
+  await expect.poll(proxy.output, PATIENCE).toContain('the inspector is disabled');
   expect((await fetch(`${proxy.url}/healthz`)).status).toBe(200);
   const { stdout, stderr } = await proxy.stop();
   expect(stdout + stderr).not.toContain('Debugger listening');

@@ -1,4 +1,4 @@
-/** A cluster as a page would show it: the stream, followed from its first view, with everything that was ever on it. */
+/** Follows a cluster's stream like the web UI does and stores every view. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assess } from '../../proxy/domain/assess.ts';
 import type { ClusterView } from '../../proxy/wire/delta.ts';
@@ -7,27 +7,29 @@ import type { Verdict } from '../../proxy/wire/verdict.ts';
 import { readEvents, type StreamEvent } from './event-stream.ts';
 import { describeSightings } from './timeline.ts';
 
-/** What could be seen from `atMs` (ms UTC, when it arrived here) until the next one; the verdict is that of `atMs`. */
+/** A view, its arrival time in ms UTC, and the verdict at that time. */
 export type Sighting = { atMs: number; view: ClusterView; verdict: Verdict };
 
-/** `what`: in words, for the error when it is not seen. */
+/** `what` describes the condition in the timeout error. */
 export type Awaited = { what: string; sinceMs?: number };
 
-/** Ends what hangs, and says what was missing. */
 const HANGS_MS = 240_000;
 
 export type LiveView = {
-  /** Everything from `sinceMs` on, with the view that stood at that moment; oldest first. */
+  /** All views since `sinceMs`, oldest first, including the one that was current then. */
   since(sinceMs: number): Sighting[];
   latest(): Sighting;
-  /** The first sighting of its kind from `sinceMs` (now, unless told) on. Throws with the timeline when there is none in time. */
+  /**
+   * Returns the first matching view since `sinceMs` (default: now). On timeout, throws an error with the
+   * timeline.
+   */
   until(condition: (sighting: Sighting) => boolean, awaited: Awaited): Promise<Sighting>;
   /** Resolves when the proxy ends the stream, or the connection breaks. */
   readonly ended: Promise<void>;
   close(): Promise<void>;
 };
 
-/** Opens the stream of one cluster; resolves with its first view. */
+/** Opens a cluster's stream and resolves after the first view. */
 export async function followCluster(proxyUrl: string, cluster: string): Promise<LiveView> {
   const stopping = new AbortController();
   const sightings: Sighting[] = [];
@@ -66,7 +68,7 @@ export async function followCluster(proxyUrl: string, cluster: string): Promise<
         next = sightings.length;
         if (Date.now() > deadlineAtMs) {
           const story = describeSightings(live.since(sinceMs), sinceMs);
-          throw new Error(`not seen: ${what}\n${story}${broken.join()}`);
+          throw new Error(`timed out waiting for: ${what}\n${story}${broken.join()}`);
         }
         await sleep(20);
       }
@@ -81,7 +83,7 @@ export async function followCluster(proxyUrl: string, cluster: string): Promise<
   return live;
 }
 
-/** The view after an event, null when it does not touch the view. A step that does not follow would be a fault of the proxy. */
+/** Applies an event, or returns null if it does not affect the view. An out-of-order delta is a proxy bug. */
 function nextView(before: ClusterView | undefined, event: StreamEvent): ClusterView | null {
   if (event.name === 'view') return event.data.view;
   if (event.name !== 'delta') return null;

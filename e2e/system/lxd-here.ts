@@ -1,7 +1,6 @@
-/** Whether the real thing can be used here. */
 import { findLxd } from '../clusters/lxd.ts';
 
-/** Why there is no LXD to test with, in words for the person who reads why a test was skipped; undefined when there is. */
+/** The reason to skip LXD tests, or undefined if LXD is available. */
 export async function whyNoLxd(): Promise<string | undefined> {
   const told = process.env['ROLLCALL_SKIP_LXD'];
   if (told !== undefined && told !== '') return told;

@@ -1,28 +1,27 @@
-/** What LXD itself says meanwhile: every member asked directly, again and again, by the same certificate as the proxy's. */
+/** Polls every LXD member directly, with the proxy's certificate, as a reference for assertions. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { connectTo, type Client } from '../contract/https.ts';
 import { Members, type Member } from '../contract/shapes/cluster.ts';
 import { Success } from '../contract/shapes/envelope.ts';
 
-/** The list as one member gave it. `atMs`: when it arrived, ms UTC. */
+/** One member's response. `atMs` is its arrival time in ms UTC. */
 export type Word = { atMs: number; by: string; list: Member[] };
 
-/** `what`: in words, for the error when it is not said. */
+/** `what` describes the condition in the timeout error. */
 export type Awaited = { what: string; sinceMs: number };
 
 export type Truth = {
   since(sinceMs: number): Word[];
-  /** The first of its kind from `sinceMs` on; throws when there is none in time. */
+  /** Returns the first matching response since `sinceMs`. Throws on timeout. */
   until(condition: (word: Word) => boolean, awaited: Awaited): Promise<Word>;
   close(): Promise<void>;
 };
 
-/** Ends what hangs, and says what was missing. */
 const HANGS_MS = 240_000;
 const ASK_EVERY_MS = 250;
 const DEADLINE_MS = 4000;
-/** Questions wait while a leader is elected. So many for each member keep the times exact and do not pile up. */
+/** Requests block during an election. This per-member limit gives precise times without a backlog. */
 const MAX_WAITING = 4;
 
 export function listenToLxd(cluster: TestCluster): Truth {
@@ -46,7 +45,7 @@ export function listenToLxd(cluster: TestCluster): Truth {
       const answer = Success.safeParse(body);
       if (answer.success) words.push({ atMs: Date.now(), by, list: Members.parse(answer.data.metadata) });
     } catch {
-      // Dead, frozen or without a leader: it has nothing to say.
+      // The member is down, frozen or has no leader.
     } finally {
       waiting.set(endpoint, (waiting.get(endpoint) ?? 1) - 1);
     }
@@ -63,7 +62,7 @@ export function listenToLxd(cluster: TestCluster): Truth {
       for (;;) {
         const found = since(sinceMs).find(condition);
         if (found !== undefined) return found;
-        if (Date.now() > deadlineAtMs) throw new Error(`LXD has not said: ${what}`);
+        if (Date.now() > deadlineAtMs) throw new Error(`timed out waiting for LXD to report: ${what}`);
         await sleep(20);
       }
     },
@@ -74,13 +73,13 @@ export function listenToLxd(cluster: TestCluster): Truth {
   };
 }
 
-/** The status of a member by this word; undefined when it is not in the list. */
+/** Returns undefined if the member is not listed. */
 export const statusIn = ({ list }: Word, name: string): string | undefined =>
   list.find(({ server_name }) => server_name === name)?.status;
 
 /**
- * Whether a word is of use when `gone` is the only member that is away: it names another leader and calls nobody else
- * Offline, as they do between an election and the new leader's first heartbeats.
+ * Whether a list is reliable while only `gone` is down: it names a new leader and no other member is Offline.
+ * Members appear Offline between an election and the new leader's first heartbeats.
  */
 export const isGood = ({ by, list }: Word, gone: string): boolean => {
   const others = list.filter(({ server_name }) => server_name !== gone);

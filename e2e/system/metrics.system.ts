@@ -1,4 +1,4 @@
-// The numbers as the real Prometheus reads them, and the alert rules of docs/metrics by them.
+// Tests the metrics and the alert rules in docs/metrics with a real Prometheus.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -14,7 +14,6 @@ import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 const execute = promisify(execFile);
-/** Ends what hangs. */
 const PATIENCE = { timeout: 100_000, interval: 200 };
 const DOCS = join(import.meta.dirname, '../../docs/metrics');
 const RULES = join(DOCS, 'alerts.yaml');
@@ -38,7 +37,7 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), 'rollcall-prometheus-'));
     cluster = await startSimulated({ guise: 'incus-6' });
-    // One that may see instances, too.
+    // The admin certificate can also read instances.
     const files = await writeFiles(dir, cluster.admin, cluster.serverCertPem);
     rollcall = await startProxy({ cwd: dir, env: environmentOf({ endpoints: cluster.endpoints, files }) });
     const config = {
@@ -46,7 +45,7 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
       rule_files: [RULES],
       scrape_configs: [{ job_name: 'rollcall', static_configs: [{ targets: [new URL(rollcall.url).host] }] }],
     };
-    // YAML has all of JSON.
+    // JSON is valid YAML.
     await writeFile(join(dir, 'prometheus.yml'), JSON.stringify(config));
     const listen = `127.0.0.1:${await freePort()}`;
     api = `http://${listen}/api/v1/query`;

@@ -1,4 +1,4 @@
-// What the page of a member is made of, on real LXD and real Incus: one proxy for each kind of certificate.
+// Tests the member page's data on real LXD and Incus, with one proxy per kind of certificate.
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ const PRODUCTS = [
 ] as const;
 
 const KEY = 'lxd';
-/** Ends what hangs. A list that was refused is tried again after 15 s, the hardware of each member is read each minute. */
+/** Must cover the 15 s retry of a denied request and the one-minute hardware poll. */
 const PATIENCE = { timeout: 240_000 };
 
 type Who = 'admin' | 'restricted' | 'restrictedWithProjects';
@@ -197,7 +197,7 @@ for (const { product, software } of PRODUCTS) {
       }
     });
 
-    // It is the same code for both.
+    // The remaining behavior does not depend on the product.
     if (product === 'Incus') return;
 
     it('stay, with their own time, when the member hangs, and are read again when it is back', async () => {

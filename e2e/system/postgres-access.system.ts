@@ -1,4 +1,4 @@
-// What people do at one of three Rollcalls holds at all: log-ins, links for walls, tokens, silences and notes, and the audit log tells of all of it.
+// Checks that logins, display links, tokens, silences, notes and the audit log are shared by three proxies.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { AlertsAnswer, Silence } from '../../proxy/wire/alerts.ts';
@@ -10,7 +10,6 @@ import { accessSettings } from '../fixtures/access.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { KEY, type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
 
-/** Ends what hangs. */
 const PATIENCE = { timeout: 240_000, interval: 50 };
 const HOUR_MS = 3_600_000;
 const whyNot = whyNoPostgres();
@@ -22,13 +21,13 @@ describe.skipIf(whyNot !== undefined)(
     let one: Proxy;
     let another: Proxy;
     let third: Proxy;
-    /** Of ana, who logged in at the first. */
+    /** The session of ana, who logged in at the first proxy. */
     let cookie = '';
     beforeAll(async () => {
       all = await startSharedProxies({ beatMs: 500, more: accessSettings });
       const [first, second, last] = all.proxies;
       if (first === undefined || second === undefined || last === undefined)
-        throw new Error('there are three');
+        throw new Error('expected three proxies');
       [one, another, third] = [first, second, last];
       const answer = await send(one, 'POST', '/api/session', { name: 'ana', password: 'correct horse' });
       cookie = cookieOf(answer);
@@ -62,7 +61,7 @@ describe.skipIf(whyNot !== undefined)(
       expect([200, 201], JSON.stringify(body)).toContain(answer.status);
       return z.parse(schema, body);
     };
-    /** The statuses of a read at each of them, as somebody. */
+    /** Sends a request with these headers to every proxy and returns the HTTP statuses. */
     const reads = (headers: Record<string, string>) => async (): Promise<number[]> =>
       Promise.all(
         all.proxies.map(

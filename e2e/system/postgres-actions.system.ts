@@ -1,4 +1,4 @@
-// What an operator has a cluster do is followed to its end by one of three Rollcalls, and by another one when that is killed.
+// Checks that another proxy takes over a running action when the proxy that started it is killed.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Action, type ActionRun, ActionsAnswer } from '../../proxy/wire/action.ts';
@@ -20,7 +20,7 @@ describe.skipIf(whyNot !== undefined)(
       all = await startSharedProxies({
         beatMs: 500,
         acting: true,
-        // Slow enough for something to happen in the middle of it.
+        // Slow enough to kill a proxy during the action.
         cluster: { members: 3, speed: 0.3, instances: 0, guise: 'lxd-6' },
       });
       for (const name of INSTANCES) {
@@ -40,14 +40,14 @@ describe.skipIf(whyNot !== undefined)(
       (await all.sim.control.requests()).filter(({ method }) => method !== 'GET').length;
     const runAt = async ({ watch }: Proxy, id: string): Promise<ActionRun> => {
       const run = ActionsAnswer.parse(await watch.ask('/actions')).runs.find((each) => each.id === id);
-      if (run === undefined) throw new Error('it is not told there');
+      if (run === undefined) throw new Error('the run is not listed');
       return run;
     };
 
     it('is shown by all, and ends once', async () => {
       const leader = all.leader();
       const [first, ...others] = all.proxies.filter((proxy) => proxy !== leader);
-      if (first === undefined || leader === undefined) throw new Error('there are three');
+      if (first === undefined || leader === undefined) throw new Error('expected three proxies');
       const id = randomUUID();
       const begun = await beginAt(first, id, { kind: 'evacuate', member: 'node-2', mode: 'migrate' });
       expect(begun.status).toBe(202);

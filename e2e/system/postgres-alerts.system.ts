@@ -1,4 +1,5 @@
-// Alerts of three Rollcalls on one database come once, also while that is away and each of them polls for itself.
+// Checks that three proxies send each alert once, even while their database is down and each polls
+// independently.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { AlertMessage } from '../../proxy/wire/alerts.ts';
 import { eventually } from '../contract/eventually.ts';
@@ -25,12 +26,15 @@ describe.skipIf(whyNot !== undefined)(
       hook?.close();
     });
 
-    /** What was told of a member, in its order. */
+    /** The kinds of notifications sent for a member, in order. */
     const toldOf = (member: string): string[] =>
       hook.told
         .map((body) => AlertMessage.parse(JSON.parse(body)))
         .flatMap(({ kind, alert }) => (alert?.members.includes(member) === true ? kind : []));
-    /** Has a member fail and come back, and waits until all boards have shown both, and both were told. */
+    /**
+     * Kills and restarts a member, and waits until every proxy shows both changes and both notifications
+     * arrive.
+     */
     const fail = async (member: string): Promise<void> => {
       const untilShown = (state: string) =>
         Promise.all(
@@ -59,7 +63,7 @@ describe.skipIf(whyNot !== undefined)(
       expect(others).toHaveLength(2);
       await all.server.stop();
       for (const { watch } of others)
-        await eventually(() => expect(watch.output()).toContain('polls the clusters for itself'));
+        await eventually(() => expect(watch.output()).toContain('polls the clusters itself'));
       await fail('node-3');
       await all.server.start();
       await fail('node-4');

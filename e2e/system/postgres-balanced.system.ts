@@ -1,4 +1,5 @@
-// Pages behind nginx and HAProxy, which lead to any of three Rollcalls: they go on while each of these is restarted or hangs, and their database is restarted.
+// Checks that pages served by three proxies behind nginx or HAProxy stay live while a proxy restarts or
+// hangs, or the database restarts.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -16,9 +17,8 @@ import { KEY, type SharedProxies, startSharedProxies } from './shared-proxies.ts
 const BEAT_MS = 1000;
 const DAY_MS = 86_400_000;
 const MEMBER = 'node-3';
-/** Ends what hangs. */
 const PATIENCE = { timeout: 240_000, interval: 50 };
-/** Of `docs/scale.md`. */
+/** The upstream addresses in `docs/scale.md`. */
 const DOCUMENTED = ['10.0.0.11:8484', '10.0.0.12:8484', '10.0.0.13:8484'];
 
 const kinds = KINDS.filter(({ need }) => need !== 'caddy');
@@ -67,7 +67,7 @@ describe.skipIf(missing !== undefined)(
     });
 
     let isEvacuated = false;
-    /** That the pages show what happens now. */
+    /** Changes a member's status and waits until every page shows it. */
     const untilLive = async (): Promise<void> => {
       isEvacuated = !isEvacuated;
       await all.sim.control[isEvacuated ? 'evacuate' : 'restore'](MEMBER);
@@ -103,10 +103,10 @@ describe.skipIf(missing !== undefined)(
       for (const { watch } of all.proxies) {
         watch.freeze();
         await untilLive();
-        // One after the other, so that each Rollcall has its turn.
+        // Sequential requests reach each proxy in turn.
         for (const { page, title } of viewers)
           for (const _ of all.proxies)
-            // By the browser, which alone knows where the host is.
+            // Only the browser can resolve the host name.
             expect(await page.evaluate(`fetch('/clusters/${KEY}').then(({ status }) => status)`), title).toBe(
               200,
             );
@@ -118,7 +118,7 @@ describe.skipIf(missing !== undefined)(
 
     it('who logs out at one of them is logged out at all', async () => {
       const [viewer] = viewers;
-      if (viewer === undefined) throw new Error('there are two');
+      if (viewer === undefined) throw new Error('expected two viewers');
       const { page, board } = viewer;
       const cookie = (await page.context().cookies()).map(({ name, value }) => `${name}=${value}`).join('; ');
       const statuses = () =>

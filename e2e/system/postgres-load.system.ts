@@ -1,13 +1,13 @@
-// Five Rollcalls on one database ask a cluster as much as one does: one of them, for all.
+// Checks that five proxies on one database put the same load on a cluster as one, because only one polls.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../contract/eventually.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
 
-/** In which all that is asked for has its turn. */
+/** Long enough to include every kind of poll. */
 const WINDOW_MS = 15_000;
-/** Five that all ask come to 5, and two to 2. */
+/** The ratio would be 2 if two proxies polled, and 5 if all did. */
 const MOST_TIMES = 1.5;
 
 const whyNot = whyNoPostgres();
@@ -25,7 +25,7 @@ describe.skipIf(whyNot !== undefined)(
     });
     afterAll(() => all?.close());
 
-    /** Requests that it has sent since its start, by its own count. */
+    /** The proxy's request count since it started, from its metrics. */
     const sentBy = async ({ watch }: Proxy): Promise<number> => {
       const text = await (await fetch(`${watch.url}/metrics`)).text();
       const counts = [...text.matchAll(/^rollcall_cluster_requests_total\{.*\} (\d+)$/gm)];

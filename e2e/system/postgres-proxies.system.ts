@@ -1,4 +1,5 @@
-// Three Rollcalls on one database that are killed, frozen and cut off while a fleet goes on changing: what they recorded together is what happened.
+// Kills, freezes and disconnects three proxies on one database while the clusters change, then checks that
+// the shared history is correct.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
@@ -19,15 +20,15 @@ const FAULTS = Number(process.env['ROLLCALL_FAULTS'] ?? 10);
 const WHAT = ['kill', 'stop', 'freeze', 'cut', 'restart the database', 'take the database away'] as const;
 /** Longest pause between two faults. */
 const CALM_MS = 1500;
-/** Ends a run that hangs, however many faults it has. */
+/** The timeout grows with the number of faults. */
 const HANGS_MS = (5 + FAULTS) * 60_000;
 
-/** One of the fleet, what it went through, and what was recorded of that, oldest first. */
+/** One cluster with its actual and recorded changes, oldest first. */
 type World = { key: string; sim: Sim; unrest: Unrest; changes: RecordedChange[] };
 
 const whyNot = whyNoPostgres();
 
-/** Notes who writes to the history, and who has the lease then. */
+/** A trigger that logs each history writer and the lease holder at that time. */
 const WITNESS = `
   create table public.witness (id bigserial, run text, holder text);
   create function public.testify() returns trigger language plpgsql as $$ begin
@@ -45,13 +46,13 @@ describe.skipIf(whyNot !== undefined)(
     const story: string[] = [];
     const tell = (what: string): void => {
       story.push(what);
-      // A long run is looked at while it goes on.
+      // Show progress during long runs.
       if (process.env['ROLLCALL_FAULTS'] !== undefined) process.stderr.write(`${what}\n`);
     };
     const random = seededRandom(SEED);
     const pick = <T>(list: readonly T[]): T => {
       const one = list[Math.floor(random() * list.length)];
-      if (one === undefined) throw new Error('there is none to pick');
+      if (one === undefined) throw new Error('the list is empty');
       return one;
     };
 
@@ -101,7 +102,7 @@ describe.skipIf(whyNot !== undefined)(
       (change: RecordedChange): boolean =>
         change.member === name && change.kind === kind;
 
-    /** That what happens in each cluster from now on is seen at each of these. */
+    /** Waits until each proxy shows a new change from each cluster. */
     const untilLive = async (proxies: readonly Proxy[]): Promise<void> => {
       await Promise.all(
         worlds.map(({ key, unrest }) => {
@@ -123,7 +124,7 @@ describe.skipIf(whyNot !== undefined)(
 
     const fault = async (nth: number): Promise<void> => {
       const { proxies, server } = all;
-      // Half of them at the one that it is about.
+      // Half of the faults target the polling proxy.
       const victim = random() < 0.5 ? (all.leader() ?? pick(proxies)) : pick(proxies);
       const others = proxies.filter((proxy) => proxy !== victim);
       const what = pick(WHAT);
@@ -171,7 +172,7 @@ describe.skipIf(whyNot !== undefined)(
             title,
           ).toEqual(told.slice(0, -1));
           expect(told.at(-1), title).toBe(description);
-          // No description was given twice, so one that is told twice, or in another order, shows here.
+          // Descriptions are unique, so this detects duplicated or reordered changes.
           const truths = unrest.turns.filter(({ member }) => member === name);
           const order = told.map((word) => truths.findIndex((turn) => turn.description === word));
           expect(order, title).toEqual([...new Set(order)].toSorted((a, b) => a - b));
@@ -215,7 +216,6 @@ async function ask({ watch }: Proxy, key: string, rest = ''): Promise<unknown> {
 const boardAt = async (proxy: Proxy, key: string): Promise<ClusterAnswer['snapshot']> =>
   ClusterAnswer.parse(await ask(proxy, key)).snapshot;
 
-/** Oldest first. */
 async function readChanges(proxy: Proxy, key: string): Promise<RecordedChange[]> {
   const all: RecordedChange[] = [];
   let cursor: string | null = null;

@@ -1,4 +1,7 @@
-/** A server of PostgreSQL from Debian's package, in a directory of its own and on the loopback address; the system's is left alone. */
+/**
+ * Runs a private PostgreSQL server from Debian's package on the loopback address. The system's server is not
+ * touched.
+ */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
@@ -19,20 +22,19 @@ const PACKAGES = '/usr/lib/postgresql';
 const DAY_MS = 86_400_000;
 
 export type PostgresServer = {
-  /** Makes an empty database. */
   makeDatabase(): Promise<PostgresPlace>;
-  /** Of the certificate by which it is known as `localhost`, PEM. */
+  /** The CA certificate (PEM) for the server's `localhost` certificate. */
   readonly authority: string;
-  /** In a database, as the one who owns it. */
+  /** Runs SQL as the database owner. */
   query(place: PostgresPlace, sql: string): Promise<Record<string, unknown>[]>;
-  /** Ends it, and all connections to it. */
+  /** Stops the server and closes all connections. */
   stop(): Promise<void>;
   start(): Promise<void>;
-  /** Ends it for good, and removes all of it. */
+  /** Stops the server and deletes its files. */
   close(): Promise<void>;
 };
 
-/** Why there can be none here, in words for whoever reads why a test was skipped; undefined when there can. */
+/** The reason to skip PostgreSQL tests, or undefined if it is available. */
 export function whyNoPostgres(): string | undefined {
   const told = process.env['ROLLCALL_SKIP_POSTGRESQL'];
   if (told !== undefined && told !== '') return told;
@@ -48,7 +50,7 @@ export async function startPostgres(): Promise<PostgresServer> {
     join(dir, name),
   );
   if (data === undefined || password === undefined || cert === undefined || key === undefined)
-    throw new Error('there are four');
+    throw new Error('expected four paths');
   const pair = await makePair('localhost', new Date(), new Date(Date.now() + DAY_MS), ['localhost']);
   await mkdir(data);
   await writeFile(password, PASSWORD);
@@ -58,7 +60,7 @@ export async function startPostgres(): Promise<PostgresServer> {
     await chmod(path, path === dir || path === data ? 0o700 : 0o600);
     if (owner !== undefined) await chown(path, owner.uid, owner.gid);
   }
-  // Sorted as people do, so that whoever relies on the order of texts is found out.
+  // A linguistic collation exposes code that relies on byte order.
   const sorting = version >= 15 ? ['--locale-provider=icu', '--icu-locale=en'] : [];
   const init = ['--username=rollcall', `--pwfile=${password}`, '--auth=scram-sha-256', '--encoding=UTF8'];
   await run(
@@ -104,12 +106,12 @@ export async function startPostgres(): Promise<PostgresServer> {
     await pollFor(async () => {
       if (started.exitCode !== null) throw new Error(`PostgreSQL ended with code ${started.exitCode}`);
       return query({ ...place, database: 'postgres' }, 'select 1').catch(() => undefined);
-    }, 'PostgreSQL does not answer');
+    }, 'PostgreSQL is not responding');
   };
   const stop = async (): Promise<void> => {
     if (server === undefined || server.exitCode !== null) return;
     const ended = once(server, 'close');
-    // Without waiting for those that are connected.
+    // Fast shutdown: do not wait for clients.
     server.kill('SIGINT');
     await ended;
   };
@@ -134,7 +136,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   };
 }
 
-/** Whom it runs as; undefined: as the tests do. It refuses to run as root. */
+/** PostgreSQL cannot run as root. Returns undefined to run as the current user. */
 async function ownerOf(): Promise<{ uid: number; gid: number } | undefined> {
   if (process.getuid?.() !== 0) return undefined;
   const [uid, gid] = await Promise.all(['-u', '-g'].map((what) => run('id', [what, 'postgres'])));

@@ -1,4 +1,4 @@
-// The history in a real PostgreSQL: all that a store has to do, and what is special about a server.
+// Runs the shared store tests and the server-specific ones against a real PostgreSQL.
 import { writeFile } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, test } from 'vitest';
 import { checkHistory } from '../../proxy/history/check.ts';
@@ -85,7 +85,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       expect(valueOf(await peers.renew('first', [POLLING, 'another']))).toEqual([POLLING]);
       valueOf(await peers.release('first'));
       expect(await take('second', false)).toBe('nobody');
-      // Nobody has taken its place.
+      // The write succeeds because no other proxy holds the lease.
       valueOf(await store.write(written(2)));
       expect(await take('second')).toBe('us');
       expect(valueOf(await peers.renew('first', [POLLING]))).toEqual([]);
@@ -157,7 +157,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       valueOf(await store.write(written(1)));
       valueOf(await peers.write('first', [{ cluster: 'prod', part: 'view', body: '"a"' }], true));
       expect(valueOf(await peers.isOutdated())).toBe(false);
-      // As it is with a migration, while the connections go on.
+      // Simulates a migration while connections are open.
       await server.query(place, 'update rollcall.format set version = version + 1');
       expect(valueOf(await peers.isOutdated())).toBe(true);
       for (const refused of [await store.write(written(2)), await store.putToken(DISPLAY, 0)])
@@ -213,7 +213,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         const atMs = DAY_0 + seq;
         return batch(seq, atMs, {
           facts: [fact('ü', atMs, { seq })],
-          // PostgreSQL has no such character in a text.
+          // PostgreSQL text cannot contain NUL.
           changes: [change(10_000 + seq, atMs, { note: 'a\0b' })],
           occurrences: [lifecycle(atMs, 'web')],
           samples: [sample(atMs)],
@@ -236,13 +236,13 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         valueOf(await sqlite.putToken({ ...DISPLAY, id: 'wall', tokenSha256: 'other' }, DAY_0 + 1));
         await move();
         expect(await textOf(place)).toBe((await textOf(file)).replaceAll(String.raw`\u0000`, '\uFFFD'));
-        // Numbers go on where they were.
+        // ID sequences continue after the move.
         const store = open();
         expect(valueOf(await store.tokens()).map(({ id }) => id)).toEqual(['wall']);
         for (const each of [store, sqlite]) valueOf(await each.write(more(3)));
         const range = { cluster: 'prod', fromMs: 0, toMs: DAY_0 + 100, limit: 10 };
         expect(await store.occurrences(range)).toEqual(await sqlite.occurrences(range));
-        // From now on it has a past of its own.
+        // The database now has new rows, so another move is rejected.
         expect(await moveHistory(file, place, Date.now)).toMatchObject({ error: { kind: 'busy' } });
         await store.close();
         expect(await moveHistory(file, place, Date.now)).toMatchObject({ error: { kind: 'conflict' } });

@@ -1,4 +1,5 @@
-// Three Rollcalls on one database while they are updated one after the other: what another version tells, and what a newer one has made of the tables.
+// Tests a rolling upgrade of three proxies: live state written by another version, and tables migrated by a
+// newer one.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { WRITING } from '../../proxy/history/sql/postgres-format.ts';
@@ -35,7 +36,7 @@ describe.skipIf(whyNot !== undefined)(
           expect(await described(proxy), proxy.name).toBe(description);
         });
     };
-    /** Has the member described so, and waits until every board says it. */
+    /** Sets the member's description and waits until every proxy shows it. */
     const untilSeen = async (description: string): Promise<void> => {
       await all.sim.control.setDescription(MEMBER, description);
       await untilShown(description);
@@ -52,8 +53,8 @@ describe.skipIf(whyNot !== undefined)(
     const saidByAll = (words: string): number[] =>
       all.proxies.map(({ watch }) => watch.output().split(words).length - 1);
 
-    it('each shows what another version tells, but for fields that it does not know, and sees for itself what that lacks', async () => {
-      // Whoever polls now is told that another one does.
+    it('ignores unknown fields from another version, and polls independently if a field is missing', async () => {
+      // Takes the lease away from the polling proxy.
       await sql(`update rollcall.leases set holder = 'another version', until = now() + interval '1 hour'
         where name = 'polling'`);
       await eventually(() => expect(all.leader()).toBeUndefined());
@@ -68,14 +69,14 @@ describe.skipIf(whyNot !== undefined)(
       };
       await tell('with one field more', (told) => ({ ...told, value: { ...told.value, mood: 'calm' } }));
       await untilShown('with one field more');
-      expect(saidByAll('is of another version')).toEqual([0, 0, 0]);
+      expect(saidByAll('has a different version')).toEqual([0, 0, 0]);
 
       await tell('with one field less', ({ value, ...told }) => {
         const { flapping: _left, ...rest }: Told['value'] & { flapping?: unknown } = value;
         return { ...told, value: rest };
       });
       await untilSeen('as each sees for itself');
-      expect(saidByAll('is of another version')).toEqual([1, 1, 1]);
+      expect(saidByAll('has a different version')).toEqual([1, 1, 1]);
 
       await sql(`update rollcall.leases set until = '-infinity' where name = 'polling'`);
       await eventually(() => expect(all.leader()).toBeDefined());
@@ -83,15 +84,15 @@ describe.skipIf(whyNot !== undefined)(
       await untilRecorded('as one sees for all');
     });
 
-    it('whoever is older than the tables writes nothing, says so once, and goes on when it is updated', async () => {
+    it('stops writing to newer tables, logs that once, and resumes when the versions match', async () => {
       await untilRecorded('as it is now');
-      // Under the lock of writers, as a migration does it: a batch that has begun is rightly finished.
+      // Takes the writer lock like a migration does, so a batch in progress can finish.
       await sql(`update rollcall.format set version = version + 1 from pg_advisory_xact_lock(${WRITING})`);
-      // Not earlier: until then whatever changes is rightly recorded.
+      // Count only now, because earlier changes are still recorded.
       const before = await sql('select count(*)::int as count, max(id) as last from rollcall.changes');
       await eventually(() => expect(all.leader()).toBeUndefined());
       await untilSeen('while nobody records');
-      await eventually(() => expect(saidByAll('until it is updated, too')).toEqual([1, 1, 1]));
+      await eventually(() => expect(saidByAll('until it is upgraded')).toEqual([1, 1, 1]));
       expect(await sql('select count(*)::int as count, max(id) as last from rollcall.changes')).toEqual(
         before,
       );
@@ -99,7 +100,7 @@ describe.skipIf(whyNot !== undefined)(
       await eventually(() => expect(all.leader()).toBeDefined());
       await untilSeen('recorded again');
       await untilRecorded('recorded again');
-      expect(saidByAll('until it is updated, too')).toEqual([1, 1, 1]);
+      expect(saidByAll('until it is upgraded')).toEqual([1, 1, 1]);
     });
   },
 );

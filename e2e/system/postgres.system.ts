@@ -1,4 +1,4 @@
-// Rollcall with its history in PostgreSQL, as an operator runs it: the database is restarted, and the history moved there.
+// Runs Rollcall with its history in PostgreSQL, including database restarts and moving the history there.
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -62,7 +62,7 @@ describe.skipIf(whyNot !== undefined)(
       undo.push(() => watch.kill());
       return watch;
     };
-    /** Gives a member a description that it never had, and waits until the board shows it, which it does at once. */
+    /** Sets a unique description on a member and waits until the live state shows it. */
     const change = async (watch: Watcher): Promise<string> => {
       const [name = ''] = (await sim.control.members()).map((each) => each.name);
       number += 1;
@@ -89,7 +89,7 @@ describe.skipIf(whyNot !== undefined)(
       eventually(async () => {
         expect((await recorded(watch)).at(-1)?.after).toBe(description);
       });
-    /** What is different before there is a record is no change. */
+    /** Changes are only detected once a baseline has been recorded. */
     const firstRecorded = async (watch: Watcher): Promise<string> => {
       await changeUntil(watch, 'recording');
       const description = await change(watch);
@@ -109,7 +109,7 @@ describe.skipIf(whyNot !== undefined)(
       const told = [await firstRecorded(watch)];
       await server.stop();
       told.push(...(await changeUntil(watch, 'failing')));
-      // A write that was under way has the server's own last words as its reason, until it is tried again.
+      // An interrupted write reports the server's shutdown message until it is retried.
       await eventually(async () => {
         expect((await recording(watch)).reason).toContain('no connection to the database');
       });
@@ -122,7 +122,7 @@ describe.skipIf(whyNot !== undefined)(
       expect(watch.output()).toContain('history is not being recorded');
       expect(watch.output()).not.toMatch(/Warning:/);
       expect(watch.output()).not.toContain(PASSWORD);
-      expect(await command('history', 'check')).toEqual({ code: 0, output: `${url}: nothing is wrong\n` });
+      expect(await command('history', 'check')).toEqual({ code: 0, output: `${url}: no errors found\n` });
     });
 
     it('starts without the database, and records as soon as that is there', async () => {
@@ -172,11 +172,11 @@ describe.skipIf(whyNot !== undefined)(
         '--password-file',
         'database.secret',
       );
-      expect(output).toMatch(/: [\d,]+ rows, the same as in .*rollcall\.db at /);
+      expect(output).toMatch(/: [\d,]+ rows, matching .*rollcall\.db as of /);
       expect(code).toBe(0);
       await settings(store());
       await eventually(async () => {
-        expect(watch.output()).toContain('the settings were changed: they are served from now on');
+        expect(watch.output()).toContain('the configuration has changed and is being applied');
       });
       await eventually(async () => untilRecordedSoon(watch, await change(watch)));
       expect((await recorded(watch)).map(({ after }) => after)).toContain(before);
@@ -185,7 +185,7 @@ describe.skipIf(whyNot !== undefined)(
       expect(told).not.toContain(PASSWORD);
     });
 
-    it('goes on with its file where the settings name a database without a history', async () => {
+    it('keeps using its file if the configured database has no history', async () => {
       const watch = await watchFrom();
       const before = await firstRecorded(watch);
       await watch.stop();
@@ -194,7 +194,9 @@ describe.skipIf(whyNot !== undefined)(
       await untilRecorded(watch, await change(watch));
       expect((await recorded(watch)).map(({ after }) => after)).toContain(before);
       expect(watch.output()).toContain(`rollcall history move --to ${url}`);
-      expect((await doctor()).output).toMatch(/^warning +history +postgres:.* the one in .* is used/m);
+      expect((await doctor()).output).toMatch(
+        /^warning +history +postgres:.* no history yet, so .* is used/m,
+      );
       expect((await command('history', '--size')).output).toContain('rollcall.db');
       expect(await server.query(place, `select to_regnamespace('rollcall') as made`)).toEqual([
         { made: null },

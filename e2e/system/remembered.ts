@@ -1,20 +1,23 @@
-/** What is remembered, as stretches of time, and how it is held against what happened. */
+/** Converts recorded history to intervals and compares them with the actual transitions. */
 import { expect } from 'vitest';
 
-/** `word` null: nobody knows. */
+/** A null `word` means that the state is unknown. */
 export type Stretch = { fromMs: number; toMs: number; word: string | null };
 
-/** From `atMs` on the word is to be another; and it is to be seen so at most `lateMs` later. */
+/** A transition at `atMs` that must be recorded within `lateMs`. */
 export type Turn = { word: string; atMs: number; lateMs: number };
 
-/** How far what is remembered may be from what happened, beside what the machine holds everything up by. */
+/** Tolerance for recorded times, in addition to the machine's measured delays. */
 export const LATE_MS = 3000;
-/** After which a probe that gets no answer is given up, which is when a silence becomes known. */
+/** The probe timeout, after which a member counts as unreachable. */
 export const SILENT_AFTER_MS = 2000;
-/** We may hear of a turn sooner than whoever writes it down here, who asks each member four times a second. */
+/** Rollcall may see a transition before the test does, which polls each member four times per second. */
 export const EARLY_MS = 1000;
 
-/** Spans, of which each ends where the next begins and the last at `endMs`, by one word; neighbours that say the same are one. */
+/**
+ * Converts consecutive spans to intervals and merges neighbors with the same value. The last one ends at
+ * `endMs`.
+ */
 export function stretchesOf<Span extends { fromMs: number }>(
   spans: readonly Span[],
   wordOf: (span: Span) => string | null,
@@ -35,7 +38,7 @@ function join(before: readonly Stretch[], next: Stretch): Stretch[] {
   return [...before.slice(0, -1), { ...last, toMs: next.toMs }];
 }
 
-/** That the words, where they are known, are the first one and then those of the turns, each in its time and none besides. */
+/** Asserts that the known values are exactly `first` and then `turns`, each within its tolerance. */
 export function expectSequence(
   stretches: readonly Stretch[],
   { first, turns, earlyMs }: { first: string; turns: readonly Turn[]; earlyMs: number },
@@ -48,7 +51,7 @@ export function expectSequence(
   ).toEqual([first, ...turns.map(({ word }) => word)]);
   for (const [index, { word, atMs, lateMs }] of turns.entries()) {
     const offMs = (known[index + 1]?.fromMs ?? Number.NaN) - atMs;
-    const title = `${word} is remembered ${offMs} ms after it was so\n${story}`;
+    const title = `${word} was recorded ${offMs} ms after it occurred\n${story}`;
     expect(offMs, title).toBeGreaterThanOrEqual(-earlyMs);
     expect(offMs, title).toBeLessThanOrEqual(lateMs);
   }

@@ -1,4 +1,4 @@
-// Certificates that are replaced while Rollcall runs: its own, and that of a real cluster.
+// Replaces the client certificate and a real cluster's certificate while Rollcall runs.
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -20,7 +20,7 @@ describe(`certificates at ${target.title}`, () => {
   }
   const desk = useDesk(target);
 
-  /** Enrolled as `prod`, and the board of it live. */
+  /** Enrolls the cluster as `prod` and waits until it is healthy. */
   const startEnrolled = async (): Promise<ProxyProcess> => {
     const { code, stderr } = await desk.enroll('--name', 'prod', await desk.token());
     expect(code, stderr).toBe(0);
@@ -28,7 +28,7 @@ describe(`certificates at ${target.title}`, () => {
     await eventually(async () => expect((await prodAt(proxy.url)).verdict.level).toBe('ok'));
     return proxy;
   };
-  /** What every member makes of the client: `trusted` or `untrusted`. */
+  /** Each member's `auth` value for the client: `trusted` or `untrusted`. */
   const authOf = (client: Identity): Promise<unknown[]> =>
     Promise.all(
       desk.cluster.endpoints.map(async (endpoint) => {
@@ -67,7 +67,7 @@ describe(`certificates at ${target.title}`, () => {
     }
   });
 
-  it('has it renewed by a token, where the old one was removed', async () => {
+  it('renews with a token if the old certificate was removed', async () => {
     const { cluster, enroll, pair } = desk;
     expect((await enroll('--name', 'prod', await desk.token())).code).toBe(0);
     const old = await pair();
@@ -75,7 +75,7 @@ describe(`certificates at ${target.title}`, () => {
     const alone = await enroll('--renew', 'prod');
     expect(alone.code).toBe(1);
     expect(alone.stderr).toBe(
-      'rollcall: prod does not trust the old certificate any more; make a new token on a member and give it, too: ' +
+      'rollcall: prod no longer trusts the old certificate; create a new token on a member and run: ' +
         'rollcall enroll --renew prod TOKEN\n',
     );
     expect(await pair()).toEqual(old);
@@ -83,14 +83,14 @@ describe(`certificates at ${target.title}`, () => {
     expect(await authOf(await pair())).toEqual(['trusted', 'trusted', 'trusted']);
   });
 
-  // The last one: from here on nobody else's connections to this cluster work.
-  it('goes on with another one of the cluster, or has it accepted where nobody announced it', async () => {
+  // Must run last: it invalidates the certificate that the other tests pin.
+  it('follows an announced cluster certificate, and requires --accept otherwise', async () => {
     const { cluster, dir, enroll } = desk;
     const before = cluster.serverFingerprint;
     const knownBy = (url: string, pin: string): Promise<void> =>
       eventually(async () => {
         const { verdict, snapshot, changes } = await prodAt(url);
-        // What LXD 5.0.2 says of its members is another matter: their heartbeats may stop arriving.
+        // Member status is not checked, because LXD 5.0.2 heartbeats may stop after the change.
         expect(snapshot.trust).toMatchObject({ pin, others: [] });
         expect(verdict.reasons.map(({ code }) => code)).not.toContain('certificate-mismatch');
         expect(snapshot.members.map(({ probe }) => probe.state)).toEqual(Array(3).fill('answering'));
@@ -110,7 +110,7 @@ describe(`certificates at ${target.title}`, () => {
       await second.stop();
     }
 
-    // As if it had not run when the certificate came.
+    // Simulates a certificate change while Rollcall was not running.
     await rm(join(dir, 'data'), { recursive: true });
     const third = await startProxy({ cwd: dir });
     try {
@@ -121,11 +121,11 @@ describe(`certificates at ${target.title}`, () => {
       });
       const wrong = await enroll('--accept', 'ab'.repeat(32), '--name', 'prod');
       expect(wrong.code).toBe(1);
-      expect(wrong.stderr).toContain('does not present the certificate given');
+      expect(wrong.stderr).toContain('does not present the specified certificate');
       expect(await readFile(join(dir, 'prod-cluster.crt'), 'utf8')).toBe(cluster.serverCertPem);
       const accepted = await enroll('--accept', after, '--name', 'prod');
       expect(accepted.code).toBe(0);
-      expect(accepted.stdout).toContain(`sha256       ${after}\nbefore       ${before}\n`);
+      expect(accepted.stdout).toContain(`sha256       ${after}\nprevious     ${before}\n`);
       await knownBy(third.url, after);
     } finally {
       await third.stop();

@@ -1,4 +1,4 @@
-// nginx, HAProxy and Caddy with the configurations of docs/reverse-proxy, in front of Rollcall and a simulated cluster.
+// Tests the nginx, HAProxy and Caddy configurations in docs/reverse-proxy against a simulated cluster.
 import { once } from 'node:events';
 import { type IncomingHttpHeaders, type Server, createServer } from 'node:http';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -18,9 +18,10 @@ import { KINDS } from '../reverse-proxy/kinds.ts';
 import { launchChromium } from './chromium.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
-/** The longest that there is, and longer than what the tests' HAProxy would wait without the timeouts of the documentation. */
+/**
+ * The maximum interval. It exceeds the test HAProxy's default timeouts, so the documented ones are required.
+ */
 const BEAT_MS = 2000;
-/** Ends what hangs. */
 const PATIENCE = { timeout: 240_000, interval: 50 };
 const DAY_MS = 86_400_000;
 const pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
@@ -112,7 +113,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
       expect(stream.headers()).toMatchObject({ 'content-type': 'text/event-stream; charset=utf-8' });
       expect(stream.headers()).not.toHaveProperty('content-encoding');
       expect(stream.frames('view')).not.toHaveLength(0);
-      // Each says when it was made, by the clock of this machine.
+      // Each heartbeat carries its send time, from the same clock.
       const lateMs = stream
         .frames('beat')
         .map(({ arrivedAtMs, data }) => arrivedAtMs - Timed.parse(data).nowMs);
@@ -266,7 +267,7 @@ describe.each(KINDS)('What $title tells of a client', (kind) => {
     const status = (): Promise<number> =>
       site.ask('/claims').then(
         (answer) => answer.status,
-        // HAProxy does not even take the connection.
+        // HAProxy rejects the connection instead.
         () => 0,
       );
     expect([0, 429]).toContain(await status());

@@ -1,4 +1,4 @@
-/** A real cluster, a proxy that watches it, and both witnesses of what happens: the page's stream and LXD's own words. */
+/** A real cluster and a proxy, observed through both the proxy's stream and direct LXD polls. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { startProxy, type ProxyProcess } from '../proxy-process.ts';
 import { isWell } from './sightings.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
-/** The cluster's key: the name that a cluster of the environment has unless it is given one. */
+/** The default name of a cluster that is configured through the environment. */
 export const KEY = 'lxd';
 
 export type Scene = {
@@ -19,11 +19,11 @@ export type Scene = {
   proxy: ProxyProcess;
   live: LiveView;
   truth: Truth;
-  /** The settings, as environment, of a proxy of this cluster; with these endpoints, all unless told. */
+  /** Environment variables for a proxy of this cluster. Uses all endpoints by default. */
   settings(endpoints?: readonly string[]): Record<string, string>;
   /** An empty directory, removed at the end. */
   newDir(): Promise<string>;
-  /** Waits until all members are Online and answer us. Every scenario begins and ends so. */
+  /** Waits until all members are Online and reachable. Every scenario starts and ends in this state. */
   settled(): Promise<void>;
   followers(): Promise<string[]>;
   setOfflineThreshold(seconds: number): Promise<void>;
@@ -43,7 +43,7 @@ export async function setScene(): Promise<Scene> {
   }
 }
 
-/** Each thing that is made says in `undo` how it ends. */
+/** Pushes a cleanup step to `undo` for each resource. */
 async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void>): Promise<Scene> {
   const home = await mkdtemp(join(tmpdir(), 'rollcall-system-'));
   undo.push(() => rm(home, { recursive: true, force: true }));
@@ -51,7 +51,7 @@ async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void
   undo.push(() => cluster.close());
   const settings = (endpoints = cluster.endpoints) => ({
     ...environmentOf({ endpoints, files: cluster.files }),
-    // The most that there is to say, since none of it may be a secret.
+    // The most verbose level, because tests search the log for secrets.
     ROLLCALL_LOG_LEVEL: 'trace',
   });
   const newDir = () => mkdtemp(join(home, 'run-'));
@@ -70,7 +70,7 @@ async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void
     settings,
     newDir,
     async settled() {
-      await live.until(isWell(cluster.memberNames), { what: 'a cluster that is well' });
+      await live.until(isWell(cluster.memberNames), { what: 'a healthy cluster' });
     },
     async followers() {
       const leader = await cluster.leader();
@@ -81,7 +81,7 @@ async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void
       const json = { config: { 'cluster.offline_threshold': String(seconds) } };
       const { status } = await client.ask('/1.0', { method: 'PATCH', json });
       await client.close();
-      if (status !== 200) throw new Error(`LXD refuses the offline threshold: HTTP ${status}`);
+      if (status !== 200) throw new Error(`LXD rejected the offline threshold: HTTP ${status}`);
     },
     close,
   };

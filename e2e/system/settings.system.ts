@@ -1,4 +1,4 @@
-// What an operator meets who has set something wrongly: one clear line, and exit code 2. Needs no cluster.
+// Checks that an invalid configuration produces one clear line and exit code 2. No cluster is needed.
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
@@ -9,7 +9,7 @@ import { makeIdentity } from '../clusters/identity.ts';
 import { getJson } from './http.ts';
 import { runProxy, startProxy, type Ending, type ProxyOptions } from '../proxy-process.ts';
 
-/** A directory with a good client certificate, its key, a key that belongs to another, and a port that is taken. */
+/** A directory with a valid client certificate, its key and a mismatched key, plus a port that is in use. */
 type Desk = { dir: string; takenPort: number; close(): Promise<void> };
 
 async function layDesk(): Promise<Desk> {
@@ -42,7 +42,7 @@ function portOf(address: AddressInfo | string | null): number {
 
 const PIN = 'ab'.repeat(32);
 
-/** Settings with which it would serve. */
+/** A valid configuration. */
 const GOOD = {
   LXD_ENDPOINTS: 'https://127.0.0.1:1',
   LXD_CLIENT_CERT: 'client.crt',
@@ -60,41 +60,41 @@ const YAML = `clusters:
 
 type Settings = {
   env?: Record<string, string>;
-  /** Of a `rollcall.yaml` in the working directory. */
+  /** Contents of `rollcall.yaml` in the working directory. */
   yaml?: string;
   args?: string[];
 };
 
-/** One of each kind; the configuration's own tests have every line. */
+/** One case per kind of error. The configuration's unit tests cover every message. */
 type Mistake = Settings & {
   title: string;
-  /** What the line must hold: the key, the value, what to do. */
+  /** Must match the key, the value and the fix. */
   line: RegExp;
 };
 
 const MISTAKES: Mistake[] = [
   {
-    title: 'a fingerprint that is none',
+    title: 'an invalid fingerprint',
     env: { ...GOOD, LXD_SERVER_FINGERPRINT: 'abcd' },
     line: /LXD_SERVER_FINGERPRINT.*64 hexadecimal digits.*4 characters.*lxc info/,
   },
   {
     title: 'a key that belongs to another certificate',
     env: { ...GOOD, LXD_CLIENT_KEY: 'other.key' },
-    line: /LXD_CLIENT_KEY.*does not belong to the client certificate.*give the key/,
+    line: /LXD_CLIENT_KEY.*does not match the client certificate.*use the key/,
   },
   {
     title: 'an address that other machines can reach',
     env: { ...GOOD, ROLLCALL_LISTEN: '0.0.0.0:0' },
-    line: /ROLLCALL_LISTEN.*"0\.0\.0\.0:0".*without log-in.*--insecure-listen/,
+    line: /ROLLCALL_LISTEN.*"0\.0\.0\.0:0".*without login.*--insecure-listen/,
   },
   {
-    title: 'a key that the file does not know',
+    title: 'an unknown option',
     yaml: `${YAML}intervalls:\n  rollCall: 5s\n`,
-    line: /rollcall\.yaml:7.*intervalls.*no such setting.*did you mean intervals/,
+    line: /rollcall\.yaml:7.*intervalls.*unknown option.*did you mean intervals/,
   },
   {
-    title: 'fine numbers that would outlive the coarse ones',
+    title: 'raw metrics that outlive the aggregated ones',
     yaml: `${YAML}history: { keep: { raw: 60d } }\n`,
     line: /rollcall\.yaml:7.*history\.keep\.raw.*"60d" is longer than minutes.*raw <= minutes <= quarters/,
   },
@@ -140,7 +140,7 @@ describe('Rollcall with wrong settings', () => {
   };
   const start = (settings: Settings) => withSettings(settings, runProxy);
 
-  /** Expects it to serve until it is stopped. */
+  /** Expects the server to start, then stops it. */
   const serve = (settings: Settings) =>
     withSettings(settings, async (options) => {
       const proxy = await startProxy(options);
@@ -155,12 +155,12 @@ describe('Rollcall with wrong settings', () => {
     expect(stderr).toMatch(line);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
     expect(code).toBe(2);
-    // No stack, no text of a certificate or key, nothing served.
+    // The output has no stack trace, no PEM data and no startup message.
     expect(stderr).not.toMatch(/^ +at |node:internal|[A-Za-z0-9+/]{60}/m);
     expect(stdout).toBe('');
   };
 
-  it.each(MISTAKES)('says $title in one line, and ends with 2', async ({ line, ...mistake }) => {
+  it.each(MISTAKES)('reports $title in one line and exits with 2', async ({ line, ...mistake }) => {
     expectOneLine(await start(mistake), line);
   });
 

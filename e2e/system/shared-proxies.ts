@@ -1,4 +1,6 @@
-/** Several Rollcalls on one database and the same simulated clusters, as they stand behind a load balancer. */
+/**
+ * Starts several proxies that share one database and the same simulated clusters, as behind a load balancer.
+ */
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +17,7 @@ const NAMES = ['one', 'two', 'three', 'four', 'five'] as const;
 export type Proxy = {
   name: string;
   watch: Watcher;
-  /** Between it and the database. */
+  /** Relays the proxy's database connections, so tests can cut them. */
   cable: Relay;
 };
 
@@ -24,26 +26,25 @@ export type SharedProxies = {
   place: PostgresPlace;
   /** The cluster `KEY`. */
   sim: Sim;
-  /** All clusters, by their keys. */
   sims: ReadonlyMap<string, Sim>;
   proxies: readonly Proxy[];
-  /** The one that said last that it polls. */
+  /** The proxy that currently polls, according to its log. */
   leader(): Proxy | undefined;
-  /** Where the settings of the first one are. */
+  /** The first proxy's configuration directory. */
   dir: string;
   close(): Promise<void>;
 };
 
 export type Plan = {
-  /** How many; three unless told. */
+  /** Defaults to 3. */
   count?: number;
   beatMs: number;
-  /** Operators act, without log-in. */
+  /** Enables actions without login. */
   acting?: boolean;
-  /** Other settings of all of them. */
+  /** Extra configuration for every proxy. */
   more?: Readonly<Record<string, unknown>>;
   cluster?: SimOptions;
-  /** The keys of other clusters beside `KEY`. */
+  /** The keys of additional clusters. */
   others?: readonly string[];
 };
 
@@ -72,7 +73,7 @@ export async function startSharedProxies({
       sims.set(key, started);
     }
     const sim = sims.get(KEY);
-    if (sim === undefined) throw new Error('there is one');
+    if (sim === undefined) throw new Error('the default cluster is missing');
     const proxies: Proxy[] = [];
     for (const name of NAMES.slice(0, count)) {
       const cable = await startRelay(`http://127.0.0.1:${place.port}`);
@@ -99,9 +100,9 @@ export async function startSharedProxies({
     const hasLead = ({ watch }: Proxy): boolean => {
       const output = watch.output();
       const [leads, ...leadsNot] = [
-        'this Rollcall polls the clusters, for all',
+        'this Rollcall polls the clusters for all',
         'another Rollcall polls',
-        'polls the clusters for itself',
+        'polls the clusters itself',
       ].map((words) => output.lastIndexOf(words));
       return leadsNot.every((at) => at < (leads ?? -1));
     };

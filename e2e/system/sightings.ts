@@ -1,4 +1,4 @@
-/** Questions to what was on the page at a moment, and what must hold of all of them. */
+/** Predicates and assertions on the views of a stream. */
 import { expect } from 'vitest';
 import type { Member } from '../../proxy/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../proxy/wire/verdict.ts';
@@ -22,10 +22,10 @@ export const hasStatus =
   (sighting: Sighting): boolean =>
     memberIn(sighting, name)?.status === status;
 
-/** Whether the list on the page is LXD's of now: read well by the last try. */
+/** Whether the latest poll of the member list succeeded. */
 export const isListed = ({ view }: Sighting): boolean => view.snapshot.parts.members.status === 'ok';
 
-/** Whether exactly these members are there, both witnesses content with each, and the verdict says so. */
+/** Whether exactly these members are listed, all are Online and reachable, and the verdict is ok. */
 export const isWell =
   (names: readonly string[]) =>
   (sighting: Sighting): boolean => {
@@ -42,8 +42,8 @@ export const isWell =
   };
 
 /**
- * What must hold from a fault on until now, whatever LXD says meanwhile: every survivor was asked by us and has answered,
- * and at no moment does the page leave one out or call it Offline.
+ * Asserts that since `sinceMs` every survivor has responded to a probe and was never missing or Offline in a
+ * view.
  */
 export function expectSurvivorsLive(live: LiveView, survivors: readonly string[], sinceMs: number): void {
   const sightings = live.since(sinceMs);
@@ -53,14 +53,14 @@ export function expectSurvivorsLive(live: LiveView, survivors: readonly string[]
     const answered = seen.some(
       (member) => member?.probe.state === 'answering' && (member.probe.observedAtMs ?? 0) > sinceMs,
     );
-    expect(answered, `${name} has answered us\n${story}`).toBe(true);
+    expect(answered, `${name} responded to a probe\n${story}`).toBe(true);
     const statuses = seen.map((member) => member?.status ?? 'left out');
-    expect(statuses, `${name} is there all the time\n${story}`).not.toContain('left out');
+    expect(statuses, `${name} is always listed\n${story}`).not.toContain('left out');
     expect(statuses, `${name} is never shown as Offline\n${story}`).not.toContain('Offline');
   }
 }
 
-/** That no list without heartbeats, in which all are Offline, was ever taken for the state of the cluster. */
+/** Asserts that a stale list with every member Offline was never shown as the cluster's state. */
 export function expectNoMassOutage(live: LiveView, sinceMs: number): void {
   const sightings = live.since(sinceMs);
   const story = describeSightings(sightings, sinceMs);

@@ -1,4 +1,4 @@
-/** A disk of its own that a test can fill, and make read-only: a tmpfs, for which it takes root on Linux. */
+/** A small tmpfs that a test can fill or make read-only. Requires root on Linux. */
 import { execFile } from 'node:child_process';
 import { appendFile, mkdtemp, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -9,11 +9,9 @@ const run = promisify(execFile);
 
 export type SmallDisk = {
   readonly path: string;
-  /** Until not a byte more can be written. */
   fill(): Promise<void>;
-  /** Takes away what filled it. */
   free(): Promise<void>;
-  /** Refused while a file on it is open for writing. */
+  /** Fails while a file is open for writing. */
   setReadOnly(readOnly: boolean): Promise<void>;
   close(): Promise<void>;
 };
@@ -33,7 +31,7 @@ export async function mountSmallDisk(): Promise<SmallDisk> {
   return {
     path,
     async fill() {
-      // Large pieces first, then what is left between them.
+      // Write large chunks first, then fill the remainder.
       for (const bytes of [1024 * 1024, 4096, 1]) {
         const piece = Buffer.alloc(bytes);
         while (await fits(filler, piece));
@@ -60,7 +58,7 @@ async function fits(file: string, piece: Buffer): Promise<boolean> {
   }
 }
 
-/** Why there can be none here, in words for whoever reads why a test was skipped; undefined when there can. */
+/** The reason to skip these tests, or undefined if a tmpfs can be mounted. */
 export async function whyNoSmallDisk(): Promise<string | undefined> {
   try {
     const disk = await mountSmallDisk();

@@ -1,4 +1,4 @@
-/** Evidence for whoever reads a failed test: what was on the page, and when, one line for each thing that changed. */
+/** Formats observations for test failure messages, one line per change. */
 import type { Sighting } from './live-view.ts';
 import type { Word } from './lxd-truth.ts';
 
@@ -10,12 +10,12 @@ export function describeSightings(sightings: readonly Sighting[], sinceMs: numbe
   );
 }
 
-/** What LXD said meanwhile: by whom, who leads, and the statuses. */
+/** Lists the leader and the statuses that each member reported. */
 export function describeWords(words: readonly Word[], sinceMs: number): string {
   const lines = words.map(({ atMs, by, list }) => {
     const leader = list.find(({ roles }) => roles.includes('database-leader'))?.server_name ?? 'nobody';
     const statuses = list.map(({ server_name, status }) => `${server_name} ${status}`);
-    return { atMs, by, text: `${by} says: ${leader} leads, ${statuses.join(', ')}` };
+    return { atMs, by, text: `${by} reports: ${leader} leads, ${statuses.join(', ')}` };
   });
   const byMember = Map.groupBy(lines, ({ by }) => by);
   return [...byMember.values()].map((theirs) => tell(theirs, sinceMs)).join('');

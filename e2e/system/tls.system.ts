@@ -1,4 +1,5 @@
-// TLS of its own, as an operator runs it: real files, real handshakes, renewed while a page is open. Needs no cluster.
+// Tests built-in TLS with real files and handshakes, including renewal while a stream is open. No cluster is
+// needed.
 import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { request } from 'node:https';
 import type { IncomingMessage } from 'node:http';
@@ -11,7 +12,7 @@ import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const DAY_MS = 86_400_000;
 const HOST = 'rollcall.example.org';
-/** Ends what hangs. It looks at its files every five seconds, and says so once it has seen trouble twice. */
+/** Rollcall checks the files every 5 s and logs a problem after two failed checks. */
 const PATIENCE = { timeout: 240_000, interval: 100 };
 
 const issue = (days: number): Promise<Pair> =>
@@ -40,7 +41,7 @@ const putPair = async ({ cert, key }: Pair): Promise<void> => {
 const presented = async (port: number, way = {}): Promise<string> =>
   (await presentedAt(port, way)).replaceAll(':', '').toLowerCase();
 
-/** Asks as a browser that trusts `ca` alone does, under the name of the certificate. */
+/** Sends a request to the certificate's host name, trusting only `ca`. */
 function ask(port: number, path: string, ca: string): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const options = {
@@ -75,9 +76,9 @@ describe('Rollcall with a certificate', () => {
     stream.on('close', () => (ended = true));
     await expect.poll(() => heard, PATIENCE).toContain('event: beat');
 
-    // Written as far as a script came that failed in the middle.
+    // Simulates a renewal script that failed halfway.
     await put('tls.crt', renewed.cert);
-    await expect.poll(running.output, PATIENCE).toContain('tls.key: does not belong to the certificate');
+    await expect.poll(running.output, PATIENCE).toContain('tls.key: does not match the certificate');
     expect(await presented(port)).toBe(old.fingerprint);
     await put('tls.key', renewed.key);
     await expect.poll(() => presented(port), PATIENCE).toBe(renewed.fingerprint);
@@ -89,7 +90,7 @@ describe('Rollcall with a certificate', () => {
 
     const { code, stdout, stderr } = await running.stop();
     expect(code).toBe(0);
-    expect(stdout + stderr).toContain('a new certificate is presented');
+    expect(stdout + stderr).toContain('tls: loaded a new certificate');
     for (const { key } of [old, renewed]) expect(stdout + stderr).not.toContain(key.split('\n')[1]);
   });
 
@@ -119,6 +120,6 @@ describe('Rollcall with a certificate', () => {
     );
     const alone = await runProxy({ cwd: dir, env: { ROLLCALL_TLS_CERT: 'tls.crt' } });
     expect(alone.code).toBe(2);
-    expect(alone.stderr).toMatch(/^rollcall: environment: ROLLCALL_TLS_KEY: is not set .*\n$/);
+    expect(alone.stderr).toMatch(/^rollcall: environment: ROLLCALL_TLS_KEY: is required with .*\n$/);
   });
 });

@@ -1,4 +1,4 @@
-// Programs where people have to log in: the real curl, Prometheus and pylxd, each by a token that a command made.
+// Tests API tokens from `rollcall token` with real curl, Prometheus and pylxd clients.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -15,7 +15,6 @@ import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-proc
 import { whyNoPylxd } from './scenarios/pylxd.ts';
 
 const execute = promisify(execFile);
-/** Ends what hangs. */
 const PATIENCE = { timeout: 100_000, interval: 200 };
 const noPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined;
 const noPylxd = (await whyNoPylxd()) !== undefined;
@@ -80,7 +79,7 @@ describe('where people have to log in', () => {
       authorization: { credentials_file: join(dir, 'prometheus.token') },
       static_configs: [{ targets: [new URL(rollcall.url).host] }],
     };
-    // YAML has all of JSON.
+    // JSON is valid YAML.
     const config = { global: { scrape_interval: '1s' }, scrape_configs: [job] };
     await writeFile(join(dir, 'prometheus.yml'), JSON.stringify(config));
     const prometheus = spawn(

@@ -1,23 +1,23 @@
-/** A simulated cluster that never comes to rest, and the truth of everything that it went through. */
+/** Changes a simulated cluster continuously and records the changes for comparison. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SimControl } from '../../proxy/sim/control.ts';
 
-/** From `atMs` (ms UTC, when it was done) on, LXD has this to say of the member. */
+/** A description that was set at `atMs` (ms UTC). */
 export type Turn = { atMs: number; member: string; description: string };
 
 export type Unrest = {
-  /** Of all members, oldest first; what each had at the beginning is in it. */
+  /** Oldest first, including each member's initial description. */
   readonly turns: readonly Turn[];
-  /** Ends it; what is under way is finished, and every member is up and restored. */
+  /** Finishes the current step, which leaves every member running and restored. */
   stop(): Promise<void>;
 };
 
-/** Between one thing that is done and the next: several in each roll call. */
+/** Short enough for several changes per poll. */
 const PACE_MS = 60;
 
 /**
- * Gives one member after the other a new description, which nobody else ever had, and meanwhile kills, starts, evacuates
- * and restores them, one at a time, so that the others go on telling.
+ * Gives each member in turn a unique description. Meanwhile kills, starts, evacuates and restores one
+ * follower at a time, so the cluster stays available.
  */
 export async function makeUnrest(control: SimControl): Promise<Unrest> {
   const views = await control.members();
@@ -62,7 +62,7 @@ export async function makeUnrest(control: SimControl): Promise<Unrest> {
     }
   };
   const both = Promise.all([describe(), trouble()]);
-  // Whoever stops it hears of it; until then it must not end the process.
+  // Prevents an unhandled rejection. `stop` rethrows the error.
   both.catch(() => undefined);
   return {
     turns,

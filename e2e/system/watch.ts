@@ -1,4 +1,4 @@
-/** A Rollcall that remembers: it is stopped, killed and started again on the same directory, at the same address. */
+/** A proxy that can be stopped, killed and restarted with the same data directory and address. */
 import { join } from 'node:path';
 import { ClusterAnswer } from '../../proxy/wire/api.ts';
 import type { Happening, Watch } from '../clusters/incident.ts';
@@ -7,24 +7,21 @@ import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 
 export type Watcher = Watch & {
-  /** The same for all its lives. */
   readonly url: string;
-  /** What it answers of its cluster, below `/api/clusters/KEY`, with the status 200. */
+  /** Requests a path below `/api/clusters/KEY`. Throws unless the status is 200. */
   ask(rest?: string): Promise<unknown>;
-  /** Its live answer. */
   cluster(): Promise<ClusterAnswer>;
   freeze(): void;
   thaw(): void;
-  /** What it said in all its lives. */
+  /** The combined output of all its processes. */
   output(): string;
 };
 
 export type WatchOptions = {
-  /** Of the cluster, in its settings. */
+  /** The cluster's key in the configuration. */
   key: string;
-  /** Where it runs. */
   cwd: string;
-  /** Where it keeps what it remembers; `data` in `cwd` unless told. */
+  /** Defaults to `data` in `cwd`. */
   dataDir?: string;
   env?: Readonly<Record<string, string>>;
 };
@@ -62,7 +59,7 @@ export async function startWatch({
     async noticed(happening) {
       await eventually(async () => {
         if (!shows(await cluster(), happening))
-          throw new Error(`not on the board: ${JSON.stringify(happening)}`);
+          throw new Error(`not in the live state: ${JSON.stringify(happening)}`);
       });
     },
     freeze: () => life.freeze(),
@@ -71,7 +68,7 @@ export async function startWatch({
   };
 }
 
-/** Whether a board was live, and said so too. */
+/** Whether the response reflects the event. */
 export function shows({ snapshot }: ClusterAnswer, { kind, member, word }: Happening): boolean {
   const found = snapshot.members.find(({ server_name }) => server_name === member);
   switch (kind) {

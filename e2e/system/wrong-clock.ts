@@ -1,6 +1,6 @@
 /**
- * Loaded before a program (`NODE_OPTIONS=--import .../wrong-clock.ts`): sets its clock off by the ms that stand in the file
- * which ROLLCALL_TEST_CLOCK names, from the moment that they stand there, as a machine's clock is when somebody sets it.
+ * Preload script (`NODE_OPTIONS=--import .../wrong-clock.ts`) that simulates a clock change. It offsets
+ * `Date.now` by the milliseconds in the file named by ROLLCALL_TEST_CLOCK.
  */
 import { readFileSync } from 'node:fs';
 import { env } from 'node:process';
@@ -15,7 +15,7 @@ function look(): void {
   try {
     offMs = Number(readFileSync(file, 'utf8'));
   } catch {
-    // Nobody has set it yet.
+    // The file does not exist yet.
   }
 }
 

@@ -20,7 +20,7 @@ const UntrustedServer = z.object({
   api_extensions: z.nullable(z.array(z.string())),
 });
 
-/** Who may do what: with no certificate, an unknown, and a restricted one. */
+/** Checks the permissions of clients with no certificate, an untrusted one or a restricted one. */
 export function accessChecks(subject: () => Subject): void {
   describe.each(['nobody', 'stranger'] as const)('%s', (caller) => {
     it('gets 200 at /1.0, with the word untrusted and nothing about the machine', async () => {

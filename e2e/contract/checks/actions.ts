@@ -10,7 +10,6 @@ import { Warning } from '../shapes/warning.ts';
 
 const Placed = z.object({ location: z.string(), status: z.string() });
 
-/** What operators have a cluster do by Rollcall. */
 export function actionChecks(subject: () => Subject): void {
   describe('by an action of Rollcall', () => {
     const { restart, ask, previewOf, ended, carryOut, done, answerOf } = useActingRollcall(subject);

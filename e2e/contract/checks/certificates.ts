@@ -9,9 +9,9 @@ import type { Subject } from '../subject.ts';
 
 const Token = z.object({ addresses: z.array(z.string()) });
 
-/** From a token to a trusted certificate, and from one certificate to the next. */
+/** Checks trust tokens and certificate replacement. */
 export function certificateChecks(subject: () => Subject): void {
-  /** What one server says to a client, on a connection of its own: a trusted one may have been kept from before. */
+  /** Uses a new connection, because an existing one may still be trusted. */
   const once = async <T>(
     endpoint: string,
     identity: Identity,

@@ -7,7 +7,7 @@ import { firstOf, type Caller, type Subject } from '../subject.ts';
 const QUERY = 'type=lifecycle,operation&all-projects=true';
 const UPDATED = 'cluster-member-updated';
 
-/** What an earlier check did may still be told. */
+/** Events from an earlier check may still arrive. */
 const isUpdate = ({ metadata }: Event) => metadata.action === UPDATED;
 
 export function eventChecks(subject: () => Subject): void {
@@ -49,7 +49,7 @@ export function eventChecks(subject: () => Subject): void {
       const admin = await listenAs('admin');
       await describeFirst('one');
       await describeFirst('two');
-      // Once the second has come to one, the first has come to all who get it.
+      // Once one listener has the second event, every eligible listener has the first.
       const updates = () => admin.events.filter(isUpdate).length;
       await eventually(() => expect(updates()).toBeGreaterThanOrEqual(2));
       expect(restricted.events.some(isUpdate)).toBe(cluster.product === 'lxd');

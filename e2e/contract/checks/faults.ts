@@ -13,22 +13,26 @@ const NAME = 'left-behind';
 const MEMBERS = '/1.0/cluster/members?recursion=1';
 const INSTANCES = '/1.0/instances?recursion=1&all-projects=true';
 const AWAY = 'Offline cluster member';
-/** Long enough for an answer that waits for nobody. */
+/** Long enough for a response that is not blocked. */
 const SILENT_AFTER_MS = 1500;
-/** What is asked of a member that is gone fails after 10 s; with Incus 7 at once, in other words, as soon as it is Offline. */
+/**
+ * Requests to a member that is down fail after 10 s. Incus 7 fails immediately, with a different message,
+ * once the member is Offline.
+ */
 const OUT_OF_REACH =
   /^500 Missing event connection with target cluster member$|^500 Target cluster member is unavailable$|^503 Cluster member ".+" is offline$/;
 
-/** Members fail one after the other until there is no majority, and come back together: first the fourth, which has no
- *  vote, then two leaders. So most of what takes heartbeats is waited for at the same time. */
+/**
+ * Members fail until quorum is lost, then recover together: first the fourth (a non-voter), then two leaders.
+ * This order overlaps most waits for heartbeats.
+ */
 export function faultChecks(subject: () => Subject): void {
   describe('when members fail', () => failing(subject));
 }
 
 function failing(subject: () => Subject): void {
-  /** Who is not meant to fail yet. */
   const others = () => subject().cluster.memberNames.filter((each) => each !== JOINED);
-  /** Those which outlive the first leader, and then the second. */
+  /** The members that remain after each leader failure. */
   let survivors: string[] = [];
   const asked = () => survivors[0] ?? firstOf(others());
   const admin = () => subject().as('admin', asked());
@@ -50,7 +54,7 @@ function failing(subject: () => Subject): void {
       expect(await instance()).toMatchObject({ status: 'Stopped', location: JOINED });
     });
   beforeAll(() => subject().cluster.createInstance({ name: NAME, member: JOINED }));
-  // One that was away may be taken for that by others for a moment longer, in the middle of it, too.
+  // Retry, because the others may briefly still treat a recovered member as offline.
   afterAll(() =>
     eventually(async () => {
       if ((await instances()).length > 0) await subject().cluster.deleteInstance({ name: NAME });
@@ -108,7 +112,7 @@ function failing(subject: () => Subject): void {
     });
 
     it.concurrent('answers nothing about one of them', async () => {
-      // A member that stops says of itself that it is not ready, for as long as that takes.
+      // A member reports that it is not ready while it shuts down.
       await eventually(async () => {
         expect(await outcomeOf(admin(), `/1.0/instances/${NAME}`)).toMatch(OUT_OF_REACH);
       });
@@ -128,13 +132,14 @@ function failing(subject: () => Subject): void {
       const message = await eventually(async () => {
         const members = await list(asked());
         expect(rowOf(members, JOINED).status).toBe('Offline');
-        // After an election all of them are, for a moment.
+        // All members are briefly Offline after an election.
         for (const name of survivors) expect(rowOf(members, name).status).toBe('Online');
         return rowOf(members, JOINED).message;
       });
       expect(message).toMatch(/^No heartbeat for [\d.]+m?s \(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/);
       expect(Date.now() - heartbeatIn(message)).toBeGreaterThan(offlineThresholdMs);
-      // It is another at every read, in its figures: its words stay, so that they can be told from news.
+      // Only the numbers in the message change between reads, so a real change can be told apart by its
+      // words.
       const again = await eventually(async () => {
         const next = rowOf(await list(asked()), JOINED).message;
         expect(next).not.toBe(message);
@@ -176,7 +181,7 @@ function failing(subject: () => Subject): void {
       };
       const [, probed] = await Promise.all([elect(), probe()]);
       expect(probed).toEqual(new Set([200]));
-      // That took about half a threshold, so that the probes were made during an election.
+      // The wait took about half the threshold, so the probes ran during an election.
       expect(Date.now() - killedAtMs).toBeGreaterThan(offlineThresholdMs / 20);
     });
   });
@@ -193,7 +198,7 @@ function failing(subject: () => Subject): void {
 
       const away = cluster.memberNames.filter((each) => !survivors.includes(each));
       await Promise.all(away.map((name) => cluster.start(name)));
-      // On the way there may be answers in which every member is Offline.
+      // Intermediate responses may list every member as Offline.
       await allBack();
       expect((await list()).filter(isLeader)).toHaveLength(1);
       await eventually(async () => {
@@ -205,11 +210,10 @@ function failing(subject: () => Subject): void {
   });
 }
 
-/** When a member was last heard, by what the cluster says of one that is Offline; ms UTC. */
+/** Parses the last heartbeat (ms UTC) from an Offline member's message. */
 function heartbeatIn(message: string): number {
   const [, date, time, zone] = /\((\S+) (\d\d:\d\d:\d\d)\S* ([+-]\d{4})/.exec(message) ?? [];
   return Date.parse(`${date} ${time} ${zone}`);
 }
 
-/** What of a message has no digits in it. */
 const wordsOf = (message: string): string[] => message.split(/\s+/).filter((token) => !/\d/.test(token));

@@ -7,7 +7,7 @@ import { rowOf, type Subject } from '../subject.ts';
 
 const GROUPS = '/1.0/cluster/groups';
 const ODD_NAME = 'räck%3?#';
-/** Where names may have few signs. */
+/** For releases that allow few special characters in names. */
 const LESS_ODD_NAME = 'räck%3#1';
 
 export function groupChecks(subject: () => Subject): void {

@@ -6,14 +6,13 @@ import { firstOf, type Subject } from '../subject.ts';
 
 const ALL = '/1.0/instances?recursion=1&all-projects=true';
 
-/** Instances as an administrator sees them. */
 export function instanceChecks(subject: () => Subject): void {
   const listed = async (path = ALL, member?: string) =>
     Instances.parse(await read(subject().as('admin', member), path));
   const named = async (name: string) => firstOf((await listed()).filter((each) => each.name === name));
 
   describe('the instances', () => {
-    /** One on each member, and one of the same name as the first in another project. */
+    /** One instance per member, plus one in another project with the same name as the first. */
     const placed = () => {
       const { memberNames } = subject().cluster;
       const ours = memberNames.map((member, index) => ({ name: `on-${index}`, member, project: 'default' }));

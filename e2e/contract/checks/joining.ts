@@ -6,11 +6,11 @@ import { Operations } from '../shapes/operation.ts';
 import { firstOf, rowOf, statuses, type Subject } from '../subject.ts';
 import { shakeHands } from '../tls.ts';
 
-/** Its name, for the checks between the two of this file. */
+/** The fourth member, which other checks also use. */
 export const JOINED = 'added-4';
 const FINAL = 200;
 
-/** What takes some seconds by itself, at the same time. The fourth member stays for the checks that follow. */
+/** Runs the slow checks concurrently. The fourth member remains for later checks. */
 export function joiningChecks(subject: () => Subject): void {
   describe('after a while', () => {
     it.concurrent('a fourth member is the last in the list, and answers for the cluster, in LXD only once a heartbeat has told it whom to trust', async () => {
@@ -23,7 +23,8 @@ export function joiningChecks(subject: () => Subject): void {
         expect(members.map((each) => each.url)).toEqual(cluster.endpoints);
         expect(statuses(members)).toHaveProperty([JOINED], 'Online');
         expect(rowOf(members, JOINED).database).toBe(true);
-        // The fourth has no vote. But one that misses its heartbeats for the threshold, which is short here, loses its own to it.
+        // The fourth member is a standby, but it replaces any voter that misses heartbeats for the (short)
+        // threshold.
         expect(members.filter(({ roles }) => roles.includes('database-standby'))).toHaveLength(1);
       });
       const members = await eventually(() => list(JOINED));
@@ -55,10 +56,10 @@ export function leavingChecks(subject: () => Subject): void {
   describe('a removed member', () => {
     it('goes on answering, but with a certificate of its own, and trusts nobody', async () => {
       const { cluster, as, list } = subject();
-      // Not while the votes of those that came back are still being shared out, which each try begins anew.
+      // Removal fails while voter roles are being reassigned, and each attempt restarts that process.
       await eventually(() => cluster.remove(JOINED), { pauseMs: 5000 });
       expect(statuses(await list())).not.toHaveProperty([JOINED]);
-      // It replaces itself: for a moment nobody listens there.
+      // The daemon restarts itself and briefly refuses connections.
       await eventually(async () => {
         const handshake = await shakeHands(cluster.endpointOf(JOINED));
         expect(handshake.outcome).toBe('secured');

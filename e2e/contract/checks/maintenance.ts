@@ -3,7 +3,6 @@ import { eventually } from '../eventually.ts';
 import { listen } from '../events.ts';
 import { firstOf, followers, rowOf, type Subject } from '../subject.ts';
 
-/** What an administrator does to a member: nothing of it is a fault. */
 export function maintenanceChecks(subject: () => Subject): void {
   describe('an evacuated member', () => {
     it('reads so at every member, until it is restored', async () => {
@@ -28,7 +27,7 @@ export function maintenanceChecks(subject: () => Subject): void {
       await cluster.restore(name);
       const operations = () =>
         listener.events.filter((each) => each.type === 'operation' && each.location === name);
-      // What an earlier check did may still be told.
+      // Events from an earlier check may still arrive.
       const announced = () => listener.actions().filter((action) => action.startsWith('cluster-'));
       await eventually(() => firstOf(operations()));
       if (cluster.product === 'incus') {

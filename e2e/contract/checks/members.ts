@@ -8,7 +8,7 @@ import { firstOf, isLeader, rowOf, statuses, type Subject } from '../subject.ts'
 const memberPath = (name: string) => `/1.0/cluster/members/${encodeURIComponent(name)}`;
 const LIST = '/1.0/cluster/members';
 
-/** The cluster and its members, when all is well. */
+/** Checks the member endpoints of a healthy cluster. */
 export function memberChecks(subject: () => Subject): void {
   const read = async (path: string, member?: string) => {
     const { status, body } = await subject().as('restricted', member).ask(path);
@@ -105,7 +105,7 @@ export function memberChecks(subject: () => Subject): void {
         expect(Member.parse(await read(memberPath(name))).server_name).toBe(name);
         expect(statuses(await list())).toHaveProperty([name], 'Online');
         expect(statuses(await list())).not.toHaveProperty([was]);
-        // LXD encodes the paths of this list twice, so that they can't be followed.
+        // LXD encodes these paths twice, so they cannot be requested as listed.
         const paths = z.array(z.string()).parse(await read(LIST));
         const once = memberPath(name);
         expect(paths.at(-1)).toBe(cluster.product === 'lxd' ? once.replaceAll('%', '%25') : once);

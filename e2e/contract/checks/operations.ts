@@ -9,7 +9,7 @@ import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
 const OPERATIONS = '/1.0/operations';
 const FINAL = 200;
 
-/** What runs in the background, and what an operation gives away. */
+/** Checks background operations and the data that they expose. */
 export function operationChecks(subject: () => Subject): void {
   const begun: Cancellable[] = [];
   const keep = <T extends Cancellable>(operation: T): T => {
@@ -22,7 +22,7 @@ export function operationChecks(subject: () => Subject): void {
 
   const listed = async (caller: Caller, query = '') =>
     Operations.parse(await read(subject().as(caller), `${OPERATIONS}?recursion=1${query}`));
-  /** Who finds one among the operations; all three are asked. */
+  /** Returns the trusted callers that can see a matching operation. */
   const whoFinds = async (isIt: (operation: Operation) => boolean, query = '') => {
     const lists = await Promise.all(TRUSTED.map((caller) => listed(caller, query)));
     return TRUSTED.filter((_, index) =>
@@ -54,7 +54,7 @@ export function operationChecks(subject: () => Subject): void {
       const { cluster, as } = subject();
       const download = keep(await cluster.startLongOperation());
       const current = async () => Operation.parse(await read(as('admin'), download.operation));
-      // The first progress may be told a moment after the operation.
+      // Progress may appear shortly after the operation.
       await eventually(async () =>
         expect(await current()).toMatchObject({
           class: 'task',
@@ -89,7 +89,7 @@ export function operationChecks(subject: () => Subject): void {
       const isIt = ({ resources }: Operation) =>
         JSON.stringify(resources).includes('/1.0/instances/made-in-web');
       const whoSees = async (query = '') => {
-        // What is done to it stays listed for 5 s.
+        // Its operations stay listed for 5 s.
         await cluster.createInstance(instance);
         await cluster.deleteInstance(instance);
         return whoFinds(isIt, query);

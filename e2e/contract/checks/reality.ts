@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { Failure } from '../shapes/envelope.ts';
 import { firstOf, refusalOf, type Subject } from '../subject.ts';
 
-/** What a restricted certificate can really change. For real clusters only: the simulation takes no edits. */
+/**
+ * Checks the write access of a restricted certificate. Runs only on real clusters, because the simulator does
+ * not accept these edits.
+ */
 export function realityChecks(subject: () => Subject): void {
   describe('a restricted certificate without projects, at a real cluster', () => {
     it('changes no member', async () => {

@@ -6,7 +6,6 @@ import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
 
 const PATH = '/1.0/resources';
 
-/** The machines that the members are. */
 export function resourceChecks(subject: () => Subject): void {
   const readMachine = async (member: string, caller: Caller, path: string) => {
     const { as, has } = subject();

@@ -4,7 +4,7 @@ import { Server } from '../shapes/server.ts';
 import type { Subject } from '../subject.ts';
 import { shakeHands } from '../tls.ts';
 
-/** `/1.0`, and how a member answers in general. */
+/** Checks `/1.0` and general response behavior. */
 export function serverChecks(subject: () => Subject): void {
   describe('a member as a server', () => {
     it('says at /1.0 which member it is and of which product', async () => {
@@ -38,7 +38,7 @@ export function serverChecks(subject: () => Subject): void {
         ]),
       );
       expect(extensions.includes('cluster_member_state')).toBe(cluster.product === 'incus');
-      // How Rollcall is to redeem a trust token.
+      // These extensions determine how Rollcall redeems a trust token.
       expect(extensions).not.toContain('explicit_trust_token');
       expect(extensions.includes('certificate_description')).toBe(cluster.product === 'incus');
     });

@@ -6,22 +6,25 @@ import { Project } from '../shapes/project.ts';
 import type { Product } from '../../clusters/cluster.ts';
 import { firstOf, type Caller, type Subject } from '../subject.ts';
 
-/** What a certificate gets: `200` with the names that are listed, or the error. */
+/** The expected result per certificate: `200` with the listed names, or the error. */
 type Sight = { path: string } & Record<Product, { restricted: string; restrictedWithProjects: string }>;
 
 const REFUSED = { restricted: '403 not authorized', restrictedWithProjects: '403 not authorized' };
 const NO_PROJECT = (project: string) => `403 User does not have permission for project "${project}"`;
-/** Of lists, where Incus takes its own refusal for a failure. */
+/** Incus reports a denied list request as a server error. */
 const REFUSED_LIST = '500 User does not have permissions for project';
 const NO_PROJECTS = (project: string) => `${REFUSED_LIST} "${project}"`;
 const both = (gist: string) => ({ restricted: gist, restrictedWithProjects: gist });
 
-/** There are an instance `ours` in the project `default` and one `theirs` in `web`, which nobody restricted names. */
+/**
+ * The instance `ours` is in the project `default`. `theirs` is in `web`, which no restricted certificate can
+ * access.
+ */
 const TABLE: readonly Sight[] = [
   ...['/1.0/instances?recursion=1&all-projects=true', '/1.0/instances?all-projects=true'].map((path) => ({
     path,
     lxd: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
-    // To a certificate without projects there is nothing, which is not to say that there is nothing.
+    // A certificate without projects gets an empty list even though instances exist.
     incus: { restricted: '200', restrictedWithProjects: '200 ours' },
   })),
   ...['/1.0/instances?recursion=1', '/1.0/instances?recursion=1&project=default'].map((path) => ({
@@ -55,7 +58,7 @@ const TABLE: readonly Sight[] = [
 
 const Named = z.object({ name: z.string() });
 
-/** What of the work that the cluster does the different kinds of certificates get to see. */
+/** Checks which resources each kind of certificate can see. */
 export function sightChecks(subject: () => Subject): void {
   const gistOf = async (caller: Caller, path: string) => {
     const client = subject().as(caller);
@@ -111,7 +114,7 @@ export function sightChecks(subject: () => Subject): void {
   });
 }
 
-/** The names in a list, or of one thing: of objects, or the last parts of paths. */
+/** Extracts names from objects or from the last segment of paths. */
 function namesIn(metadata: unknown): string[] {
   const items = Array.isArray(metadata) ? metadata : [metadata];
   return items

@@ -8,7 +8,6 @@ import { firstOf, RESTRICTED, TRUSTED, type Subject } from '../subject.ts';
 const POOLS = '/1.0/storage-pools';
 const LOCAL = `${POOLS}/local`;
 
-/** The storage pools of the cluster, and how full they are at each member. */
 export function storageChecks(subject: () => Subject): void {
   const local = async (...[caller]: Parameters<Subject['as']>) =>
     StoragePool.parse(await read(subject().as(caller), LOCAL));
@@ -30,7 +29,7 @@ export function storageChecks(subject: () => Subject): void {
       async (caller) => {
         const { cluster, as, has } = subject();
         if (cluster.product === 'incus' && !has('lists-cut')) {
-          // Status 500, and not that it may not.
+          // The status is 500 rather than 403.
           expect(await outcomeOf(as(caller), POOLS)).toBe('500 Certificate is restricted');
           expect(await outcomeOf(as(caller), `${POOLS}?recursion=1`)).toBe('500 Certificate is restricted');
           return;

@@ -6,8 +6,7 @@ import { firstOf, RESTRICTED, refusalOf, type Subject } from '../subject.ts';
 
 const WARNINGS = '/1.0/warnings';
 
-/** What the members have noticed about themselves and each other. That a member which is away is among it, see the
- *  checks of faults. */
+/** The warning about an offline member is checked in faults.ts. */
 export function warningChecks(subject: () => Subject): void {
   describe('the warnings', () => {
     it('are listed to an administrator at every member, as paths or in full', async () => {

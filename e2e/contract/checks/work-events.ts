@@ -8,7 +8,7 @@ import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
 const TYPES = 'type=lifecycle,operation';
 const EVERYTHING = `${TYPES}&all-projects=true`;
 
-/** The events of instances and operations. */
+/** Checks instance and operation events. */
 export function workEventChecks(subject: () => Subject): void {
   const open: Listener[] = [];
   const listenAs = async (caller: Caller, query = EVERYTHING) => {
@@ -29,7 +29,7 @@ export function workEventChecks(subject: () => Subject): void {
     await subject().cluster.createInstance(instance);
     await subject().cluster.deleteInstance(instance);
   };
-  /** All that has come of it, once its end has. */
+  /** Waits for the final event and returns all events for the instance. */
   const heardOf = (listener: Listener, name: string) =>
     eventually(() => {
       const ofIt = listener.events.filter((event) => JSON.stringify(event).includes(name));
@@ -53,7 +53,7 @@ export function workEventChecks(subject: () => Subject): void {
       for (const { location, project, metadata } of lifecycle) {
         expect({ location, project }).toEqual({ location: instance.member, project: 'web' });
         expect(metadata.source).toBe('/1.0/instances/short-lived?project=web');
-        // LXD 5.0 says of no instance who it was, nor its name by itself.
+        // LXD 5.0 instance events have neither a requestor nor a name field.
         const isIncus = cluster.product === 'incus';
         expect(metadata.requestor !== undefined).toBe(isIncus);
         expect(metadata.name).toBe(isIncus ? instance.name : undefined);
@@ -91,7 +91,7 @@ export function workEventChecks(subject: () => Subject): void {
       await makeAndDelete(made('in-web', 'web'));
       await makeAndDelete(made('in-default', 'default'));
       const hears = ({ events }: Listener, name: string) => JSON.stringify(events).includes(name);
-      // What came first has come once the second has.
+      // Events are ordered, so the first has arrived once the second has.
       const [admin, restricted, withProjects] = listeners;
       if (!admin || !restricted || !withProjects) throw new Error('too few listeners');
       for (const listener of [admin, withProjects, narrow]) {
@@ -127,7 +127,7 @@ export function workEventChecks(subject: () => Subject): void {
       const isLxd = cluster.product === 'lxd';
       const statusOf = async (caller: Caller, query: string) =>
         (await as(caller).ask(`/1.0/events?${TYPES}${query}`)).status;
-      // 400: it would have been a socket.
+      // 400 means that only the WebSocket upgrade was missing.
       expect(await statusOf('restricted', '')).toBe(isLxd ? 400 : 403);
       expect(await statusOf('restricted', '&all-projects=true')).toBe(400);
       expect(await statusOf('restrictedWithProjects', '')).toBe(400);

@@ -17,7 +17,7 @@ export const Member = z.strictObject({
 export type Member = z.infer<typeof Member>;
 export const Members = z.array(Member);
 
-/** `member_config` is what a joining member has to be asked for. */
+/** `member_config` lists the values that a joining member must provide. */
 export const Cluster = z.strictObject({
   server_name: z.string(),
   enabled: z.boolean(),

@@ -5,10 +5,10 @@ import { parse } from 'yaml';
 import * as z from 'zod/mini';
 import type { SHAPES } from './registry.ts';
 
-/** Where Debian's package puts what LXD documents of its API. */
+/** LXD's OpenAPI document in the Debian package. */
 const DOCUMENT = '/usr/share/doc/lxd/rest-api.yaml.gz';
 
-/** What LXD 5.0.2 calls them in its document, which has neither the state of a member nor what is in an event. */
+/** Definition names in the LXD 5.0.2 document, which omits member state and event payloads. */
 export const DOCUMENTED: readonly (readonly [keyof typeof SHAPES, string])[] = [
   ['/1.0', 'Server'],
   ['/1.0/cluster', 'Cluster'],
@@ -38,18 +38,20 @@ const Field: z.ZodMiniType<Field> = z.lazy(() =>
 const Definitions = z.record(z.string(), z.object({ properties: z.optional(z.record(z.string(), Field)) }));
 type Definitions = z.infer<typeof Definitions>;
 
-/** The definitions of LXD's OpenAPI document, or why there are none. */
+/** Returns the definitions in LXD's OpenAPI document, or the reason why it is unavailable. */
 export async function documentedDefinitions(): Promise<{ definitions: Definitions } | { missing: string }> {
   const packed = await readFile(DOCUMENT).catch(() => undefined);
-  if (!packed) return { missing: `${DOCUMENT} is not there` };
+  if (!packed) return { missing: `${DOCUMENT} does not exist` };
   const document: unknown = parse((await promisify(gunzip)(packed)).toString());
   return z.object({ definitions: Definitions }).parse(document);
 }
 
 const REFERENCE = '#/definitions/';
 
-/** The fields of a definition, as `fieldPathsOf` writes those of a shape. What is nested in its own kind, as the virtual
- *  functions of a card are cards, is followed once. */
+/**
+ * Lists a definition's fields in the format of `fieldPathsOf`. Recursive definitions, such as a card's
+ * virtual functions, are expanded once.
+ */
 export function documentedPathsOf(definitions: Definitions, name: string): string[] {
   const pathsOf = (definition: string, path: string, above: readonly string[]): string[] => {
     if (above.filter((each) => each === definition).length > 1) return [];
@@ -68,7 +70,7 @@ export function documentedPathsOf(definitions: Definitions, name: string): strin
   return pathsOf(name, '', []);
 }
 
-/** Without what follows of values: maps and lists of them are documented in part as such and in part as mere objects. */
+/** Strips map and list suffixes, because the document describes some of them as plain objects. */
 export const bare = (paths: readonly string[]): string[] => [
   ...new Set(paths.map((path) => path.replace(/(\.\*|\[\])+$/, ''))),
 ];

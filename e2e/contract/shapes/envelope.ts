@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 
-// All shapes are strict, in contrast to what the proxy reads with: here a field too many is news as well. They hold for
-// LXD 5.0.2 and Incus 6.0.4, and have every field that LXD documents.
+// Unlike the proxy's schemas, these are strict, so that new fields are detected. They match LXD 5.0.2 and
+// Incus 6.0.4 and include every field that LXD documents.
 
-/** Any answer that is not asynchronous. */
+/** Any synchronous response. */
 const Envelope = z.strictObject({
   type: z.enum(['sync', 'error']),
   status: z.string(),
@@ -22,7 +22,7 @@ export const Success = z.extend(Envelope, {
   error: z.literal(''),
 });
 
-/** The status is empty and its code 0 in an error: only `error_code` counts. */
+/** Errors have an empty status and a status code of 0. Only `error_code` is meaningful. */
 export const Failure = z.extend(Envelope, {
   type: z.literal('error'),
   status: z.literal(''),

@@ -2,7 +2,6 @@ import * as z from 'zod/mini';
 import { Operation } from './operation.ts';
 import { Timestamp } from './scalars.ts';
 
-/** Any event as it comes over the socket. */
 export const Event = z.strictObject({
   type: z.enum(['lifecycle', 'operation', 'logging']),
   timestamp: Timestamp,
@@ -21,7 +20,7 @@ export const LifecycleEvent = z.extend(Event, {
     requestor: z.optional(
       z.strictObject({ username: z.string(), protocol: z.string(), address: z.string() }),
     ),
-    /** Incus, of what has a name. */
+    /** Incus only, for named resources. */
     name: z.optional(z.string()),
     project: z.optional(z.string()),
   }),

@@ -9,9 +9,10 @@ import {
   type $ZodType,
 } from 'zod/v4/core';
 
-/** Every field of a shape that has no fields of its own, as a path: `cpu.sockets[].cores[].core`, with `*` for any key of
- *  a map: `storage_pools.*.space.used`. Of what may be of several kinds the fields of all of them, each once. In the order
- *  of the shape. */
+/**
+ * Lists a schema's leaf fields in order, such as `cpu.sockets[].cores[].core`. `*` stands for any map key. A
+ * union contributes each of its fields once.
+ */
 export function fieldPathsOf(shape: $ZodType): string[] {
   return pathsBelow(shape, '');
 }

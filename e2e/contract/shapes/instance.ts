@@ -3,7 +3,7 @@ import { Config, Timestamp } from './scalars.ts';
 
 const Devices = z.record(z.string(), Config);
 
-/** With recursion=1. Of one whose member is away only name, project, location and a status of Error are left. */
+/** With recursion=1. If the member is down, only the name, project, location and the status Error are set. */
 export const Instance = z.strictObject({
   name: z.string(),
   project: z.string(),
@@ -22,7 +22,7 @@ export const Instance = z.strictObject({
   devices: z.nullable(Devices),
   expanded_config: z.optional(Config),
   expanded_devices: z.optional(Devices),
-  /** Documented, and only there in what is sent. */
+  /** Documented, but only used in requests. */
   restore: z.optional(z.string()),
 });
 export type Instance = z.infer<typeof Instance>;

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { PoolResources } from './storage.ts';
 
-/** Bytes, but for the uptime (seconds, of the machine), the load and the processes. */
+/** Sizes are in bytes. The uptime is the machine's, in seconds. */
 export const MemberState = z.strictObject({
   sysinfo: z.strictObject({
     uptime: z.int(),

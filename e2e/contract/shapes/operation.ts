@@ -11,14 +11,14 @@ export const Operation = z.strictObject({
   updated_at: Timestamp,
   may_cancel: z.boolean(),
   err: z.string(),
-  /** `none` of what began before there was a cluster. */
+  /** `none` if the operation started before clustering was enabled. */
   location: z.string(),
   /** Paths by kind. */
   resources: z.nullable(z.record(z.string(), z.nullable(z.array(z.string())))),
-  /** Anything: progress, results, secrets. */
+  /** May contain progress, results or secrets. */
   metadata: z.nullable(z.record(z.string(), z.unknown())),
 });
 export type Operation = z.infer<typeof Operation>;
 
-/** With recursion=1: by status, in lower case. */
+/** With recursion=1, grouped by lowercase status. */
 export const Operations = z.record(z.string(), z.array(Operation));

@@ -10,7 +10,10 @@ import { Server } from './server.ts';
 import { PoolResources, StoragePool } from './storage.ts';
 import { Warning } from './warning.ts';
 
-/** The shape of what each endpoint that Rollcall reads has to say; of a list, that of one item (with recursion=1). */
+/**
+ * The response schema of each endpoint that Rollcall reads. For lists, this is the schema of one item
+ * (recursion=1).
+ */
 export const SHAPES = {
   '/1.0': Server,
   '/1.0/cluster': Cluster,

@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 
-/** RFC 3339, with up to nine decimals and any offset. What never happened is in the year 1 or 1970. */
+/** RFC 3339, with up to nine decimals and any offset. The years 1 and 1970 mean "never". */
 export const Timestamp = z.iso.datetime({ offset: true });
 
-/** Configuration of anything. */
 export const Config = z.record(z.string(), z.string());

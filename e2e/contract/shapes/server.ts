@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
 
-/** `true` and `false` as words. */
 const Features = z.record(z.string(), z.enum(['true', 'false']));
 
 const Environment = z.strictObject({
@@ -39,7 +38,7 @@ export const Server = z.strictObject({
   api_version: z.literal('1.0'),
   auth: z.literal('trusted'),
   auth_methods: z.array(z.string()),
-  /** Incus. */
+  /** Incus only. */
   auth_user_name: z.optional(z.string()),
   auth_user_method: z.optional(z.string()),
   public: z.literal(false),

@@ -3,7 +3,7 @@ import { Config } from './scalars.ts';
 
 const Usage = z.strictObject({ used: z.int(), total: z.int() });
 
-/** Bytes and counts, of one member. */
+/** Usage on one member, in bytes and inodes. */
 export const PoolResources = z.strictObject({ space: Usage, inodes: Usage });
 
 export const StoragePool = z.strictObject({
@@ -11,9 +11,9 @@ export const StoragePool = z.strictObject({
   driver: z.string(),
   description: z.string(),
   status: z.string(),
-  /** Null for whoever may not change it. */
+  /** Null for clients without write access. */
   config: z.nullable(Config),
-  /** Paths of those that the client may see. */
+  /** Includes only the resources that the client can see. */
   used_by: z.array(z.string()),
   /** Members, in any order. */
   locations: z.array(z.string()),

@@ -10,7 +10,7 @@ export const Warning = z.strictObject({
   first_seen_at: Timestamp,
   last_seen_at: Timestamp,
   last_message: z.string(),
-  /** The member that noticed it, which may be another than the one it is about. */
+  /** The member that raised the warning, which may be about another member. */
   location: z.string(),
   project: z.string(),
   entity_url: z.string(),

@@ -1,4 +1,4 @@
-/** The same without the field at this path, of each item where there is a list on the way. */
+/** Returns a copy without the field at `path`. Arrays along the path are mapped. */
 export function withoutField(value: unknown, path: readonly string[]): unknown {
   if (Array.isArray(value)) return value.map((item: unknown) => withoutField(item, path));
   if (typeof value !== 'object' || value === null) return value;

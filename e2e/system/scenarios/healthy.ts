@@ -11,7 +11,7 @@ const Total = z.looseObject({ total: z.number() });
 const Resources = z.object({ metadata: z.looseObject({ cpu: Total, memory: Total }) });
 
 export function healthyScenario(scene: () => Scene): void {
-  /** What LXD answers to the proxy's own certificate. */
+  /** Queries LXD directly with the proxy's certificate. */
   const askLxd = async (path: string): Promise<{ status: number; body: unknown }> => {
     const { cluster } = scene();
     const client = connectTo(cluster.endpoints[0] ?? '', cluster.restricted);
@@ -64,15 +64,15 @@ export function healthyScenario(scene: () => Scene): void {
         '/1.0/cluster/members',
         '/1.0/cluster/members?recursion=1',
         `/1.0/cluster/members/${name}`,
-        // Clients that have a project set name it everywhere.
+        // Clients with a configured project add it to every request.
         `/1.0/cluster/members/${name}?project=default`,
         '/1.0/cluster/members/nobody',
         '/1.0/cluster/groups',
         '/1.0/cluster/groups?recursion=1',
         '/1.0/cluster/groups/default',
-        // 5.0 does not have it: 501.
+        // LXD 5.0 returns 501.
         `/1.0/cluster/members/${name}/state`,
-        // Not for a restricted certificate: 403.
+        // A restricted certificate gets 403.
         '/1.0/warnings?recursion=1',
         '/1.0/resources?target=nobody',
         '/1.0/operations/31ad97bf-92b0-432f-b5cb-88faada719fb',
@@ -81,7 +81,7 @@ export function healthyScenario(scene: () => Scene): void {
         expect(forwarded, path).toEqual(await askLxd(path));
         expect(await getJson(`${proxy.url}/lxd/${KEY}${path}`), path).toEqual(forwarded);
       }
-      // Which of the members answers is the proxy's choice, and it is named.
+      // The response names the member that the proxy chose, so it cannot be compared in full.
       const { body } = await getJson(`${proxy.url}/1.0/cluster`);
       expect(body).toMatchObject({ type: 'sync', metadata: { enabled: true } });
     });
@@ -92,7 +92,7 @@ export function healthyScenario(scene: () => Scene): void {
         const path = `/1.0/resources?target=${name}`;
         const forwarded = Resources.parse((await getJson(proxy.url + path)).body).metadata;
         const { cpu, memory, ...rest } = Resources.parse((await askLxd(path)).body).metadata;
-        // What is used of them changes from one moment to the next.
+        // Usage figures change between requests.
         expect(forwarded).toMatchObject({
           ...rest,
           cpu: { total: cpu.total },
@@ -121,7 +121,7 @@ export function healthyScenario(scene: () => Scene): void {
         expect(text).not.toMatch(/-----BEGIN|PRIVATE KEY/);
         for (const secret of secrets) expect(text).not.toContain(secret);
       }
-      // LXD's own certificate is public and part of what is forwarded; nothing else is.
+      // LXD's public certificate is the only PEM block that may be forwarded.
       const server = await getText(`${proxy.url}/1.0`);
       expect(server.match(/-----BEGIN [A-Z ]+-----/g)).toEqual(['-----BEGIN CERTIFICATE-----']);
       for (const secret of secrets) expect(server).not.toContain(secret);

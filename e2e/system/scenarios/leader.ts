@@ -11,7 +11,7 @@ import {
   reasonIn,
 } from '../sightings.ts';
 
-/** How long each turn takes, and that of a crashed leader and of a follower, is held against LXD by the incident. */
+/** incident.system.ts covers the timing, and the failures of a crashed leader and a follower. */
 export function leaderScenario(scene: () => Scene): void {
   describe('a frozen leader', () => {
     it('is told as silent and as an election, then as Offline, while the others stay live, and is back by itself', async () => {
@@ -36,7 +36,9 @@ export function leaderScenario(scene: () => Scene): void {
           what: 'a list with another leader',
           sinceMs,
         });
-        expect(electing.atMs, 'it is told while LXD keeps everybody waiting').toBeLessThan(said.atMs);
+        expect(electing.atMs, 'the election is reported while LXD requests are still blocked').toBeLessThan(
+          said.atMs,
+        );
 
         const back = await live.until(
           (sighting) => isListed(sighting) && sighting.view.snapshot.leadership?.member !== gone,

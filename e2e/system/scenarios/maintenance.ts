@@ -34,7 +34,7 @@ export function maintenanceScenario(scene: () => Scene): void {
         expect(memberIn(dead, name)?.status).toBe('Evacuated');
       } finally {
         await cluster.start(name);
-        // Not before the others have heard from it.
+        // Fails until the other members have received its heartbeat.
         await eventually(() => cluster.restore(name));
       }
       await settled();

@@ -46,7 +46,7 @@ export function membershipScenario(scene: () => Scene): void {
           what: 'the cluster without it',
           sinceMs: 0,
         });
-        // And in the beats after the first, too.
+        // Also check the next few polls.
         await view.until(({ view: { seq } }) => seq > well.view.seq + 4, {
           what: 'more beats',
         });
@@ -73,7 +73,7 @@ export function membershipScenario(scene: () => Scene): void {
           sinceMs: 0,
         });
         expect(verdict.level).toBe('unknown');
-        // It has a certificate of its own again, and trusts no longer ours.
+        // The removed member has a new certificate and no longer trusts Rollcall.
         expect(['not-clustered', 'certificate-mismatch', 'not-trusted']).toContain(verdict.reasons[0]?.code);
       } finally {
         await view.close();

@@ -8,7 +8,7 @@ import { Cluster, Members } from '../../contract/shapes/cluster.ts';
 import { Success } from '../../contract/shapes/envelope.ts';
 import type { Scene } from '../scene.ts';
 
-/** Debian's own, for which the package python3-pylxd is; another one first in the path would not find it. */
+/** Only Debian's Python can import the python3-pylxd package. */
 const PYTHON = '/usr/bin/python3';
 const CLIENT = join(import.meta.dirname, '../pylxd_client.py');
 const LISTENER = join(import.meta.dirname, '../pylxd_events.py');
@@ -20,13 +20,13 @@ const Seen = z.object({
   get: z.record(z.string(), Attributes),
 });
 
-/** What every release of pylxd has of a member; later ones have all that LXD lists. */
+/** The member attributes that every pylxd release has. */
 const MEMBER_ATTRIBUTES = ['url', 'database', 'server_name', 'status', 'message'];
 
 const run = promisify(execFile);
 const HANGS = { timeout: 240_000 };
 
-/** Why it can't be used here, in words for the person who reads why a test was skipped; undefined when it can. */
+/** The reason to skip pylxd tests, or undefined if it is available. */
 export async function whyNoPylxd(): Promise<string | undefined> {
   const told = process.env['ROLLCALL_SKIP_PYLXD'];
   if (told !== undefined && told !== '') return told;

@@ -56,7 +56,7 @@ export function quorumScenario(scene: () => Scene): void {
           error: expect.stringMatching(/\S/),
         });
 
-        // In the middle of it, with a stream open and questions under way.
+        // Shutdown must work during the outage, with an open stream and pending requests.
         const { code } = await stopped.stop();
         expect(code).toBe(0);
         await open.ended;

@@ -9,7 +9,7 @@ import { isListed, isSilent, isWell } from '../sightings.ts';
 
 const NAME = 'prod-eu';
 
-/** The last one: it leaves the cluster with a member stopped. */
+/** Must run last: it leaves a member stopped. */
 export function restartScenario(scene: () => Scene): void {
   describe('a restarted proxy', () => {
     it('finds the cluster by the addresses it learned, when the configured one is gone for good', async () => {
@@ -25,7 +25,7 @@ export function restartScenario(scene: () => Scene): void {
       await cluster.stop(only);
       const stoppedAtMs = Date.now();
       await view.until((sighting) => isSilent(only)(sighting) && isListed(sighting), {
-        what: 'the cluster by the word of another member',
+        what: 'a member list from another member',
         sinceMs: stoppedAtMs,
       });
       const { code } = await before.stop();

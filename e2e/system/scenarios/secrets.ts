@@ -10,7 +10,7 @@ const Begun = z.object({
   metadata: z.object({ id: z.string(), metadata: z.object({ secret: z.string().check(z.minLength(32)) }) }),
 });
 
-/** A token that can be used as long as its operation is there. */
+/** A token is valid as long as its operation exists. */
 type Token = { what: string; id: string; secret: string };
 
 const PATIENCE = { timeout: 240_000 };
@@ -39,7 +39,7 @@ export function secretsScenario(scene: () => Scene): void {
         await recordSocket(proxy.url, '/1.0/events'),
         await recordSocket(proxy.url, `/lxd/${KEY}/1.0/events?${QUERY}`),
       );
-      // Whether the proxy itself listens already can't be seen from outside; what it hears can.
+      // The proxy's event subscription is not visible, so wait until it forwards an event.
       const [name = ''] = cluster.memberNames;
       await eventually(async () => {
         await cluster.setDescription(name, `heard at ${Date.now()}`);
@@ -68,7 +68,6 @@ export function secretsScenario(scene: () => Scene): void {
       const admin = as('admin');
       for (const { id } of tokens) await admin.ask(`/1.0/operations/${id}`, { method: 'DELETE' });
     };
-    /** Of each text whether it tells of every token, and that it has no secret. */
     const expectNoSecret = (where: string, text: string): void => {
       expect(text.length, where).toBeGreaterThan(0);
       for (const { what, secret } of tokens)
@@ -87,7 +86,7 @@ export function secretsScenario(scene: () => Scene): void {
     it('are in nothing that the proxy tells as it happens', async () => {
       for (const { text } of recordings) {
         await expect.poll(() => tellsOfAll(text()), PATIENCE).toBe(true);
-        expectNoSecret('what comes by itself', text());
+        expectNoSecret('a stream', text());
       }
     });
 

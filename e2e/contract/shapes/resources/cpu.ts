@@ -14,7 +14,7 @@ const Core = z.strictObject({
   die: z.int(),
   frequency: z.optional(z.int()),
   threads: z.array(Thread),
-  /** Incus. */
+  /** Incus only. */
   flags: z.optional(z.array(z.string())),
 });
 
@@ -36,7 +36,7 @@ export const Cpu = z.strictObject({
   total: z.int(),
 });
 
-/** Incus. */
+/** Incus only. */
 export const Load = z.strictObject({
   Average1Min: z.number(),
   Average5Min: z.number(),

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 
-/** What all cards say about themselves. */
+/** Fields shared by GPU and network cards. */
 export const Card = z.strictObject({
   driver: z.optional(z.string()),
   driver_version: z.optional(z.string()),

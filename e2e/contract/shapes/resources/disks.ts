@@ -8,7 +8,7 @@ const Partition = z.strictObject({
   size: z.int(),
 });
 
-/** Sizes in bytes. `rpm` is 0 of what does not turn, and may be 1 of what is virtual. */
+/** Sizes are in bytes. `rpm` is 0 for solid-state disks and may be 1 for virtual ones. */
 const Disk = z.strictObject({
   id: z.string(),
   device: z.string(),

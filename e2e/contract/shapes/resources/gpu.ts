@@ -30,7 +30,7 @@ const MediatedDevice = z.strictObject({
   devices: z.array(z.string()),
 });
 
-/** A virtual function has none of its own. */
+/** Virtual functions cannot be nested. */
 const GpuFunction = z.extend(Card, {
   drm: z.optional(Drm),
   nvidia: z.optional(Nvidia),

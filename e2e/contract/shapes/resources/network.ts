@@ -27,7 +27,7 @@ const Port = z.strictObject({
   infiniband: z.optional(Infiniband),
 });
 
-/** A virtual function has none of its own. */
+/** Virtual functions cannot be nested. */
 const NetworkFunction = z.extend(Card, {
   firmware_version: z.optional(z.string()),
   ports: z.optional(z.array(Port)),

@@ -7,7 +7,6 @@ import { Memory } from './memory.ts';
 import { Network } from './network.ts';
 import { System } from './system.ts';
 
-/** The machine of a member. */
 export const Resources = z.strictObject({
   cpu: Cpu,
   memory: Memory,

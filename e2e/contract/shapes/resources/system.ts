@@ -16,7 +16,7 @@ const Motherboard = z.strictObject({
   version: z.string(),
 });
 
-/** Empty, or null, where the machine tells nothing. */
+/** Values that the machine does not report are empty or null. */
 export const System = z.strictObject({
   uuid: z.string(),
   vendor: z.string(),
