@@ -34,7 +34,7 @@ it('fails on each package whose licence is not on the list, and says where the l
   const { status, stderr } = spawnSync(process.execPath, [join(ROOT, 'e2e/licences.ts'), lock]);
   rmSync(directory, { recursive: true });
   const lines = Object.entries(REFUSED).map(
-    ([name, licence = 'no licence']) =>
+    ([name, licence = 'no license']) =>
       `FAILED: ${name}@1.0.0: ${licence} is not on the list in e2e/licences.ts\n`,
   );
   expect(stderr.toString()).toBe(lines.join(''));
