@@ -146,8 +146,8 @@ describe('files that can not be used', () => {
   it.each([
     ['half a certificate', 'tls.crt', renewed.certPem.slice(0, 200), /tls\.cert: is not a PEM certificate/],
     ['nothing', 'tls.key', '', /tls\.key: is not a PEM private key/],
-    ['the key of another', 'tls.key', renewed.keyPem, /tls\.key: does not belong to the certificate/],
-    ['a file that is gone', 'tls.crt', null, /tls\.cert: can't read "tls\.crt": no such file/],
+    ['the key of another', 'tls.key', renewed.keyPem, /tls\.key: does not match the certificate/],
+    ['a file that is gone', 'tls.crt', null, /tls\.cert: cannot read "tls\.crt": no such file/],
   ])('leave the old pair, one warning, and are tried again: %s', async (_title, name, text, reason) => {
     await write(old);
     keep();
