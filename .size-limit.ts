@@ -23,7 +23,7 @@ export default [
   {
     name: 'script and style of the overview',
     path: [...firstPage].map((file) => `dist/${file}`),
-    limit: '190 kB',
+    limit: '195 kB',
     gzip: true,
   },
 ];

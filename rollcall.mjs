@@ -2,7 +2,7 @@
 // The `rollcall` command. It must run on Node 18, so that a checkout can download a newer Node.
 import { existsSync } from 'node:fs';
 import './bin/follow-npm.mjs';
-import { FLAGS, VARIABLES } from './bin/memory.mjs';
+import { FLAGS } from './bin/memory.mjs';
 import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
@@ -16,15 +16,14 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
     dependencies: 'production',
     builds: serves,
     programs: [[...FLAGS, packageFile(serves ? 'compiled/main.js' : 'proxy/main.ts'), ...args]],
-    defaultEnv: VARIABLES,
     input: readsStdin,
     cwd: process.cwd(),
   });
 } else if (isNewEnough()) {
-  // Npm installed us, with everything built. Only at its start can Node be told to take less memory; Windows can't begin anew.
+  // The npm package is prebuilt. V8 flags apply only at startup, so restart with them. Windows has no execve.
   const { argv, env, execArgv, execPath, execve } = process;
   if (argv[2] === 'start' && execve !== undefined && !FLAGS.every((flag) => execArgv.includes(flag)))
-    execve(execPath, [execPath, ...FLAGS, ...execArgv, ...argv.slice(1)], { ...VARIABLES, ...env });
+    execve(execPath, [execPath, ...FLAGS, ...execArgv, ...argv.slice(1)], env);
   // Without a listener, SIGUSR1 opens the inspector, which would expose the private key.
   process.on('SIGUSR1', () => {});
   await import('./compiled/main.js');

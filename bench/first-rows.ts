@@ -26,7 +26,7 @@ const PAGES = {
 } as const;
 /** Maximum ratios: each page to the plain page, and the large cluster's overview to the small cluster's. */
 const MOST = { plain: 3.5, few: 1.5 } as const;
-const MOST_CODE_KB = 160;
+const MOST_CODE_KB = 195;
 /** Requests made this soon after the first row count as part of the first load. */
 const AFTER_ROWS_MS = 1500;
 

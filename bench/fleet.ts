@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClustersAnswer } from '../proxy/wire/api.ts';
 import { type Actor, startActor } from './actors/actor.ts';
-import { PROGRAM } from './actors/rollcall.ts';
+import { PROXY_ARGS } from './actors/rollcall.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
@@ -44,9 +44,9 @@ async function startFleet(scope: Scope): Promise<Rollcall> {
   const actor = scope.own(
     await startActor({
       command: process.execPath,
-      args: PROGRAM.args,
+      args: PROXY_ARGS,
       cwd: dir,
-      env: { ...PROGRAM.env, ROLLCALL_LISTEN: '127.0.0.1:0', ROLLCALL_LOG_LEVEL: 'warn' },
+      env: { ROLLCALL_LISTEN: '127.0.0.1:0', ROLLCALL_LOG_LEVEL: 'warn' },
       cores: 'server',
       ready: /\bRollcall .* (http:\/\/127\.0\.0\.1:\d+)\s/,
     }),

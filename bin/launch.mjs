@@ -15,21 +15,18 @@ const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
  * @param {'production' | 'full'} plan.dependencies
  * @param {boolean} plan.builds whether to build the web app and the proxy first
  * @param {string[][]} plan.programs the Node arguments of each program; the programs run concurrently
- * @param {Record<string, string>} [plan.defaultEnv] environment variables to add unless they are already set
  * @param {boolean} [plan.input] whether the programs read stdin
  * @param {string} [plan.cwd] defaults to the package directory
  * @returns {Promise<number>} the exit code
  */
-export async function launch({ dependencies, builds, programs, defaultEnv = {}, input = false, cwd = ROOT }) {
+export async function launch({ dependencies, builds, programs, input = false, cwd = ROOT }) {
   try {
     const node = await ensureNode(ROOT);
     const env = environmentFor(node);
     await ensureDependencies(ROOT, dependencies, env);
     if (builds) await ensureBuilds(ROOT, { node, env });
     if (programs.length === 0) return 0;
-    return await superviseAll(
-      programs.map((args) => startNode(node, args, { cwd, env: { ...defaultEnv, ...env }, input })),
-    );
+    return await superviseAll(programs.map((args) => startNode(node, args, { cwd, env, input })));
   } catch (error) {
     return report(error);
   }

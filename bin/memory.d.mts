@@ -1,2 +1,1 @@
 export const FLAGS: readonly string[];
-export const VARIABLES: Readonly<Record<string, string>>;

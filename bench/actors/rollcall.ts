@@ -1,7 +1,7 @@
 /** Runs the compiled proxy in its own process, with one cluster. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { FLAGS, VARIABLES } from '../../bin/memory.mjs';
+import { FLAGS } from '../../bin/memory.mjs';
 import { ClusterAnswer } from '../../proxy/wire/api.ts';
 import type { Scope } from '../harness/scope.ts';
 import { type Actor, startActor } from './actor.ts';
@@ -13,11 +13,8 @@ export type Rollcall = Actor & {
   key: string;
 };
 
-/** The same arguments and environment that rollcall.mjs uses. */
-export const PROGRAM = {
-  args: [...FLAGS, join(import.meta.dirname, '../../compiled/main.js'), 'start'],
-  env: VARIABLES,
-};
+/** The same arguments that rollcall.mjs uses. */
+export const PROXY_ARGS = [...FLAGS, join(import.meta.dirname, '../../compiled/main.js'), 'start'];
 const KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
 
@@ -30,10 +27,9 @@ export async function startRollcall(scope: Scope, upstream: Upstream): Promise<R
   const actor = scope.own(
     await startActor({
       command: process.execPath,
-      args: PROGRAM.args,
+      args: PROXY_ARGS,
       cwd: dir,
       env: {
-        ...PROGRAM.env,
         ROLLCALL_LISTEN: '127.0.0.1:0',
         ROLLCALL_DATA: dir,
         ROLLCALL_LOG_LEVEL: 'warn',
