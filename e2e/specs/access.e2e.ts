@@ -82,7 +82,7 @@ test.describe('with accounts', () => {
       await expect(form.button).toHaveText('Log in');
       told = (await form.problem.textContent()) ?? '';
     }
-    await expect(form.problem).toContainText(/Too many failed log-ins\. Try again in \d+ s\./);
+    await expect(form.problem).toContainText(/Too many failed logins\. Try again in \d+ s\./);
     await expect(form.button).toBeDisabled();
     await expect(form.button).toBeEnabled();
     await form.fill('ana', 'correct horse');

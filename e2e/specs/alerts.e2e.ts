@@ -50,7 +50,7 @@ test('an operator sends a test, reads what was told, and has nobody told for a w
   await expect(panel, 'a browser that notifies of no page says so').toContainText('not supported on Android');
   await panel.getByRole('button', { name: 'Test all channels' }).click();
   await expect(panel.getByRole('status')).toHaveText('test sent');
-  expect(chat.told.join()).toContain('alerts of Rollcall arrive here');
+  expect(chat.told.join()).toContain('Rollcall alerts will be sent to this channel');
 
   await sim.control.freeze('node-2');
   await untilAlert(rollcall, 'ongoing');
