@@ -13,7 +13,7 @@ export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; now
   return (
     <section
       aria-label="Actions"
-      className="panel sticky bottom-3 z-10 max-h-[50dvh] shrink-0 overflow-y-auto rounded-md border border-edge bg-surface px-5 py-2.5 shadow-[0_0_20px_rgb(0_0_0/0.22)] max-md:bottom-16"
+      className="action-runs panel sticky bottom-3 z-10 max-h-[50dvh] shrink-0 overflow-y-auto rounded-md border border-edge bg-surface px-5 py-2.5 shadow-[0_0_20px_rgb(0_0_0/0.22)] max-md:bottom-16"
     >
       {/* Omits the progress, so that screen readers announce only the start and the end. */}
       <p role="status" className="sr-only">
