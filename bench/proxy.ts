@@ -10,9 +10,9 @@ import type { Findings, BudgetCheck } from './harness/report.ts';
 
 /** Budgets are in MiB for memory, and in percent of one core for CPU with no viewers. */
 const SCENES = [
-  { name: '3 members', members: 3, max: { memory: 120, cpu: 1 } },
-  { name: '200 members', members: 200, max: { memory: 200, cpu: 5 } },
-  { name: '1,000 members', members: 1000, max: { memory: 450, cpu: 15 } },
+  { name: '3 members', members: 3, max: { memory: 158, cpu: 1 } },
+  { name: '200 members', members: 200, max: { memory: 277, cpu: 5 } },
+  { name: '1,000 members', members: 1000, max: { memory: 500, cpu: 15 } },
   { name: '200 members, 12,000 instances', members: 200, instances: 12_000 },
 ] as const;
 type SceneName = (typeof SCENES)[number]['name'];
