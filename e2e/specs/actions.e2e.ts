@@ -143,7 +143,16 @@ test(
   },
 );
 
-test(
+const warnedTest = test.extend({
+  // Warnings are polled infrequently, so raise this one before the proxy's first poll.
+  async clusters({ clusters }, use) {
+    for (const { control } of clusters.values())
+      await control.raiseWarning({ member: 'node-1', type: 'No network', message: 'no carrier' });
+    await use(clusters);
+  },
+});
+
+warnedTest(
   'operations, warnings, instances and members have their own, by the same dialog',
   { tag: '@slow' },
   async ({ board, page, sim }) => {
@@ -156,7 +165,6 @@ test(
       seconds: 600,
       mayCancel: true,
     });
-    await control.raiseWarning({ member: 'node-1', type: 'No network', message: 'no carrier' });
     await board.open('/clusters/prod');
     const carryOut = async (name: string): Promise<void> => {
       const { dialog, preview, submit } = actionDialog(page, name);
