@@ -208,8 +208,8 @@ warnedTest(
     await page.getByRole('checkbox', { name: 'Select db-1' }).click();
     await page.getByRole('button', { name: 'Actions on selected instances' }).click();
     await page.getByRole('button', { name: 'Stop …' }).click();
-    await actionDialog(page, 'Stop db-1').typed.fill('db-1');
-    await carryOut('Stop db-1');
+    await actionDialog(page, 'Stop default/db-1').typed.fill('default/db-1');
+    await carryOut('Stop default/db-1');
     await expect(page.getByRole('row').filter({ hasText: 'db-1' })).toContainText('Stopped');
 
     await awaitKeyboard(page);
@@ -217,7 +217,7 @@ warnedTest(
     await page.keyboard.type('start db-1');
     await expect(page.locator('[role=option][data-highlighted]')).toHaveText('Start db-1node-2');
     await page.keyboard.press('Enter');
-    await carryOut('Start db-1');
+    await carryOut('Start default/db-1');
     await expect(page.getByRole('row').filter({ hasText: 'db-1' })).toContainText('Running');
 
     await page.goto('/clusters/prod/members/node-3');
