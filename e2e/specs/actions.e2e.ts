@@ -215,7 +215,7 @@ warnedTest(
     await awaitKeyboard(page);
     await page.keyboard.press('Control+k');
     await page.keyboard.type('start db-1');
-    await expect(page.locator('[role=option][data-highlighted]')).toHaveText('Start db-1node-2');
+    await expect(page.locator('[role=option][data-highlighted]')).toHaveText('Start default/db-1node-2');
     await page.keyboard.press('Enter');
     await carryOut('Start default/db-1');
     await expect(page.getByRole('row').filter({ hasText: 'db-1' })).toContainText('Running');
