@@ -5,8 +5,8 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
-import { firstAnswer } from './proxy/http/page/html-stream.ts';
-import { ClusterAnswer, ClustersAnswer } from './proxy/wire/api.ts';
+import { streamPage } from './proxy/http/page/html-stream.ts';
+import { ClusterResponse, ClustersResponse } from './proxy/wire/api.ts';
 import type { FirstPage } from './proxy/wire/first-page.ts';
 
 const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484';
@@ -160,19 +160,21 @@ function renderInDevelopment(): Plugin {
         if (server === undefined || key === undefined) return html;
         try {
           const at = new URL(url, proxyAddress).searchParams.get('at');
-          const response = ClusterAnswer.parse(await getJson(`/api/clusters/${key}${at ? `?at=${at}` : ''}`));
+          const response = ClusterResponse.parse(
+            await getJson(`/api/clusters/${key}${at ? `?at=${at}` : ''}`),
+          );
           const { verdict: _verdict, moment, ...view } = response;
           const cluster = moment === null ? view : { ...view, moment };
           const page: FirstPage = {
             url,
-            clusters: ClustersAnswer.parse(await getJson('/api/clusters')),
+            clusters: ClustersResponse.parse(await getJson('/api/clusters')),
             cluster,
             viewer: null,
             appearance: '',
           };
           const { attributesOf, renderPage } = await server.ssrLoadModule('/web/render.tsx');
           const rendering = { page, attributes: attributesOf(page), render: () => renderPage(page, '') };
-          const rendered = await text(firstAnswer(html, rendering, { nonce: '', words: () => '' }));
+          const rendered = await text(streamPage(html, rendering, { nonce: '', fallback: () => '' }));
           return rendered.replace('</head>', '<link rel="stylesheet" href="/web/styles.css"></head>');
         } catch (error) {
           server.config.logger.warn(`Server rendering of ${url} failed: ${String(error)}`);

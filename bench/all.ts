@@ -4,31 +4,31 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { machineLine } from './harness/machine.ts';
-import { type Report, formatBudgets } from './harness/report.ts';
+import { type BenchmarkReport, formatBudgets } from './harness/report.ts';
 import { inScope } from './harness/scope.ts';
 
 const BENCHMARKS = ['first-rows', 'scroll', 'proxy'];
 /** Stops a hung benchmark, so that the other results are still printed. */
-const LONGEST_MS = 5 * 60_000;
+const TIMEOUT_MS = 5 * 60_000;
 
 /** Returns null if the benchmark failed. It prints its own error. */
-async function run(name: string, json: string): Promise<Report | null> {
+async function run(name: string, json: string): Promise<BenchmarkReport | null> {
   const program = join(import.meta.dirname, `${name}.ts`);
   const child = spawn(process.execPath, [program, '--json', json], {
     stdio: ['ignore', 'ignore', 'inherit'],
-    timeout: LONGEST_MS,
+    timeout: TIMEOUT_MS,
   });
-  const ending = () => child.kill('SIGTERM');
-  process.once('exit', ending);
+  const stopChild = () => child.kill('SIGTERM');
+  process.once('exit', stopChild);
   const [code] = await once(child, 'exit');
-  process.off('exit', ending);
+  process.off('exit', stopChild);
   return code === 0 ? JSON.parse(await readFile(json, 'utf8')) : null;
 }
 
-const reports: Report[] = [];
+const reports: BenchmarkReport[] = [];
 const startedMs = performance.now();
 
-function tell(): void {
+function printSummary(): void {
   const [first] = reports;
   const missing = BENCHMARKS.filter((name) => reports.every(({ benchmark }) => benchmark !== name));
   if (missing.length > 0) {
@@ -45,7 +45,7 @@ function tell(): void {
 }
 
 // Prints partial results if the run is interrupted.
-process.once('exit', tell);
+process.once('exit', printSummary);
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
 
 await inScope(async (scope) => {

@@ -6,13 +6,13 @@ import { promisify } from 'node:util';
 import type { Browser } from 'playwright';
 import { z } from 'zod';
 import { goUntilRows, newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
-import { type Rollcall, startRollcall } from './actors/rollcall.ts';
+import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
-import { type Wire, recordWire } from './actors/wire.ts';
+import { type NetworkTotals, recordNetwork } from './actors/wire.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure, withRange } from './harness/format.ts';
-import type { Findings, BudgetCheck } from './harness/report.ts';
-import { warmInTurns } from './harness/rounds.ts';
+import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
+import { interleaveAfterWarmUp } from './harness/rounds.ts';
 import { inScope } from './harness/scope.ts';
 import { median, ratios, spreadOf } from './harness/statistics.ts';
 import { servePlainPage } from './page/plain-page.ts';
@@ -25,15 +25,15 @@ const PAGES = {
   wall: (key: string) => `/wall/${key}`,
 } as const;
 /** Maximum ratios: each page to the plain page, and the large cluster's overview to the small cluster's. */
-const MOST = { plain: 3.5, few: 1.5 } as const;
-const MOST_CODE_KB = 195;
+const MAX_RATIO = { plain: 3.5, few: 1.5 } as const;
+const MAX_CODE_KB = 195;
 /** Requests made this soon after the first row count as part of the first load. */
 const AFTER_ROWS_MS = 1500;
 
 const KINDS = ['cold', 'warm'] as const;
 /** Load times of the first and second visit, in milliseconds. */
 type Visit = Record<(typeof KINDS)[number], number>;
-type Found = { name: string; visits: Visit[]; plain: Visit[] };
+type PageTimings = { name: string; visits: Visit[]; plain: Visit[] };
 
 async function visit(browser: Browser, url: string): Promise<Visit> {
   const visitor = await newVisitor(browser);
@@ -45,14 +45,14 @@ async function visit(browser: Browser, url: string): Promise<Visit> {
 }
 
 /** Uses a separate visit, because recording slows the page down. */
-async function wireOf(browser: Browser, url: string): Promise<Wire> {
+async function measureNetwork(browser: Browser, url: string): Promise<NetworkTotals> {
   const visitor = await newVisitor(browser);
   const page = await visitor.newPage();
-  const wireSoFar = await recordWire(page);
+  const readTotals = await recordNetwork(page);
   await goUntilRows(page, url);
   await sleep(AFTER_ROWS_MS);
   await visitor.close();
-  return wireSoFar();
+  return readTotals();
 }
 
 /** The gzipped size of the first page's scripts and styles, as reported by size-limit. */
@@ -63,46 +63,46 @@ async function firstCodeBytes(): Promise<number> {
   const { stdout } = await promisify(execFile)(program, ['--json'], { cwd: root }).catch(
     (error: { stdout: string }) => error,
   );
-  return SizeAnswer.parse(JSON.parse(stdout))[0].size;
+  return SizeLimitOutput.parse(JSON.parse(stdout))[0].size;
 }
-const SizeAnswer = z.tuple([z.object({ size: z.number() })]);
+const SizeLimitOutput = z.tuple([z.object({ size: z.number() })]);
 
-const timesPlain = ({ visits, plain }: Found, kind: keyof Visit): number[] =>
+const timesPlain = ({ visits, plain }: PageTimings, kind: keyof Visit): number[] =>
   ratios(
     visits.map((each) => each[kind]),
     plain.map((each) => each[kind]),
   );
 
 function checkBudgets(
-  few: readonly Found[],
-  many: Found,
+  few: readonly PageTimings[],
+  many: PageTimings,
   codeKb: number,
-  wires: readonly Wire[],
+  traffic: readonly NetworkTotals[],
 ): BudgetCheck[] {
   const [overview] = few;
-  const [atRoot = 0, atCluster = 0] = wires.map(({ requests }) => requests);
-  const times = (metric: string, measured: number, max: number, than: string): BudgetCheck => ({
+  const [atRoot = 0, atCluster = 0] = traffic.map(({ requests }) => requests);
+  const times = (metric: string, measured: number, max: number, baseline: string): BudgetCheck => ({
     metric: `${metric}: time to first row`,
-    budget: `at most ${max} x ${than}`,
+    budget: `at most ${max} x ${baseline}`,
     measured: `${figure(measured)} x`,
     met: measured <= max,
   });
   return [
-    ...few.flatMap((found) =>
+    ...few.flatMap((timings) =>
       KINDS.map((kind) =>
-        times(`${found.name}, ${kind}`, median(timesPlain(found, kind)), MOST.plain, 'a plain page'),
+        times(`${timings.name}, ${kind}`, median(timesPlain(timings, kind)), MAX_RATIO.plain, 'a plain page'),
       ),
     ),
     ...KINDS.map((kind) => {
-      const usual = overview === undefined ? Number.NaN : median(timesPlain(overview, kind));
-      const measured = median(timesPlain(many, kind)) / usual;
-      return times(`overview of ${figure(MANY)} members, ${kind}`, measured, MOST.few, `that of ${FEW}`);
+      const baseline = overview === undefined ? Number.NaN : median(timesPlain(overview, kind));
+      const measured = median(timesPlain(many, kind)) / baseline;
+      return times(`overview of ${figure(MANY)} members, ${kind}`, measured, MAX_RATIO.few, `that of ${FEW}`);
     }),
     {
       metric: 'scripts and styles of the first page, gzipped',
-      budget: `at most ${MOST_CODE_KB} kB`,
+      budget: `at most ${MAX_CODE_KB} kB`,
       measured: `${codeKb.toFixed(1)} kB`,
-      met: codeKb <= MOST_CODE_KB,
+      met: codeKb <= MAX_CODE_KB,
     },
     {
       metric: 'requests to load `/`',
@@ -118,47 +118,47 @@ await runBenchmark({
   summary:
     'Time from navigation start to the first painted member row in headless Chromium, compared with a plain page.',
   option: ['rounds', 12],
-  async measure(rounds, scope, progress): Promise<Findings> {
+  async measure(rounds, scope, progress): Promise<BenchmarkResults> {
     const plainUrl = await servePlainPage(scope, FEW);
     const browser = await startBrowser(scope);
 
     const measure = async (
-      { url, key }: Rollcall,
+      { url, key }: RollcallActor,
       names: readonly (keyof typeof PAGES)[],
-    ): Promise<Found[]> => {
+    ): Promise<PageTimings[]> => {
       const contenders = [
         ...names.map((name) => ({ name, measure: () => visit(browser, url + PAGES[name](key)) })),
         { name: 'plain page', measure: () => visit(browser, plainUrl) },
       ];
-      const samples = [...(await warmInTurns(contenders, rounds, progress))];
+      const samples = [...(await interleaveAfterWarmUp(contenders, rounds, progress))];
       const plain = samples.at(-1)?.[1] ?? [];
       return samples.slice(0, -1).map(([name, visits]) => ({ name, visits, plain }));
     };
     const few = await inScope(async (own) => {
       const rollcall = await startRollcall(own, await startSimulated(own, FEW));
-      const found = await measure(rollcall, ['overview', 'member page', 'wall']);
-      const wires = [
-        await wireOf(browser, rollcall.url),
-        await wireOf(browser, rollcall.url + PAGES.overview(rollcall.key)),
+      const timings = await measure(rollcall, ['overview', 'member page', 'wall']);
+      const traffic = [
+        await measureNetwork(browser, rollcall.url),
+        await measureNetwork(browser, rollcall.url + PAGES.overview(rollcall.key)),
       ];
-      return { found, wires, codeKb: (await firstCodeBytes()) / 1000 };
+      return { found: timings, wires: traffic, codeKb: (await firstCodeBytes()) / 1000 };
     });
     const [many] = await inScope(async (own) =>
       measure(await startRollcall(own, await startSimulated(own, MANY)), ['overview']),
     );
     if (many === undefined) throw new Error('nothing was measured');
 
-    const rows: Found[] = [...few.found, { ...many, name: `overview, ${figure(MANY)} members` }];
+    const rows: PageTimings[] = [...few.found, { ...many, name: `overview, ${figure(MANY)} members` }];
     return {
       budgets: checkBudgets(few.found, many, few.codeKb, few.wires),
       tables: [
         {
           title: 'Navigation to rows visible',
           columns: ['', 'cold, ms', 'warm, ms', 'cold, x plain page', 'warm, x plain page'],
-          rows: rows.map((found) => [
-            found.name,
-            ...KINDS.map((kind) => withRange(spreadOf(found.visits.map((each) => each[kind])))),
-            ...KINDS.map((kind) => withRange(spreadOf(timesPlain(found, kind)))),
+          rows: rows.map((timings) => [
+            timings.name,
+            ...KINDS.map((kind) => withRange(spreadOf(timings.visits.map((each) => each[kind])))),
+            ...KINDS.map((kind) => withRange(spreadOf(timesPlain(timings, kind)))),
           ]),
         },
       ],

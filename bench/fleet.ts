@@ -1,13 +1,13 @@
 /** Measures Rollcall's CPU and memory usage with 100 clusters. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClustersAnswer } from '../proxy/wire/api.ts';
+import { ClustersResponse } from '../proxy/wire/api.ts';
 import { type Actor, startActor } from './actors/actor.ts';
 import { PROXY_ARGS } from './actors/rollcall.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
-import type { Findings } from './harness/report.ts';
+import type { BenchmarkResults } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
 import { spreadOf } from './harness/statistics.ts';
 
@@ -27,11 +27,11 @@ const SETTLE_MS = 120_000;
 const SETTLED_DEADLINE_MS = 120_000;
 
 /** `startMs` is the time until all clusters were OK, or until the deadline. */
-type Rollcall = Actor & { url: string; startMs: number };
+type FleetProxy = Actor & { url: string; startMs: number };
 /** `cpu` is a percentage of one core. */
-type Sample = { cpu: number; residentMiB: number; clustersOk: number; failures: number };
+type FleetSample = { cpu: number; residentMiB: number; clustersOk: number; failures: number };
 
-async function startFleet(scope: Scope): Promise<Rollcall> {
+async function startFleet(scope: Scope): Promise<FleetProxy> {
   const dir = await scope.directory();
   scope.own(
     await startActor({
@@ -51,7 +51,7 @@ async function startFleet(scope: Scope): Promise<Rollcall> {
       ready: /\bRollcall .* (http:\/\/127\.0\.0\.1:\d+)\s/,
     }),
   );
-  const [url, fromMs] = [actor.greeting[1] ?? '', Date.now()];
+  const [url, fromMs] = [actor.readyMatch[1] ?? '', Date.now()];
   // On an overloaded machine some clusters never become OK. The report shows how many did.
   while ((await countOk(url)) < CLUSTERS && Date.now() - fromMs < SETTLED_DEADLINE_MS) await sleep(500);
   const startMs = Date.now() - fromMs;
@@ -60,11 +60,11 @@ async function startFleet(scope: Scope): Promise<Rollcall> {
 }
 
 async function countOk(url: string): Promise<number> {
-  const { clusters } = ClustersAnswer.parse(await (await fetch(`${url}/api/clusters`)).json());
+  const { clusters } = ClustersResponse.parse(await (await fetch(`${url}/api/clusters`)).json());
   return clusters.filter(({ level }) => level === 'ok').length;
 }
 
-async function measure(rollcall: Rollcall, count: number): Promise<Sample> {
+async function measure(rollcall: FleetProxy, count: number): Promise<FleetSample> {
   const viewers = await startViewers({ url: rollcall.url, key: 'cluster-1', count });
   const [cpuBefore, fromMs] = [rollcall.cpuSeconds(), performance.now()];
   await sleep(WINDOW_MS);
@@ -75,7 +75,7 @@ async function measure(rollcall: Rollcall, count: number): Promise<Sample> {
   return { cpu, residentMiB, clustersOk: await countOk(rollcall.url), failures };
 }
 
-const FIGURES: { name: string; unit: string; of(sample: Sample): number }[] = [
+const FIGURES: { name: string; unit: string; of(sample: FleetSample): number }[] = [
   { name: 'CPU of Rollcall, % of a core', unit: '%', of: ({ cpu }) => cpu },
   { name: 'memory of Rollcall, MiB', unit: 'MiB', of: ({ residentMiB }) => residentMiB },
   { name: 'clusters that are OK', unit: 'count', of: ({ clustersOk }) => clustersOk },
@@ -83,45 +83,45 @@ const FIGURES: { name: string; unit: string; of(sample: Sample): number }[] = [
 ];
 
 /** Percentage of one core, with no viewers. */
-const MOST_CPU = 30;
+const MAX_CPU_PERCENT = 30;
 
 await runBenchmark({
   name: 'fleet',
   summary: `Memory and CPU usage of Rollcall for ${CLUSTERS} clusters of ${MEMBERS} members each, with and without viewers.`,
   option: ['viewers', 50],
-  async measure(viewers, scope, progress): Promise<Findings> {
+  async measure(viewers, scope, progress): Promise<BenchmarkResults> {
     progress('starting the fleet');
     const rollcall = await startFleet(scope);
-    const alone: Sample[] = [];
+    const idle: FleetSample[] = [];
     progress('measuring with no viewer');
-    while (alone.length < WINDOWS) alone.push(await measure(rollcall, 0));
+    while (idle.length < WINDOWS) idle.push(await measure(rollcall, 0));
     progress(`measuring with ${viewers} viewers`);
-    const scenes: [name: string, Sample[]][] = [
-      ['0 viewers', alone],
+    const scenarios: [name: string, FleetSample[]][] = [
+      ['0 viewers', idle],
       [`${viewers} viewers`, [await measure(rollcall, viewers)]],
     ];
-    const { min, max } = spreadOf(alone.map(({ cpu }) => cpu));
-    const mean = alone.reduce((sum, { cpu }) => sum + cpu, 0) / WINDOWS;
-    const ok = Math.min(...alone.map(({ clustersOk }) => clustersOk));
+    const { min, max } = spreadOf(idle.map(({ cpu }) => cpu));
+    const mean = idle.reduce((sum, { cpu }) => sum + cpu, 0) / WINDOWS;
+    const ok = Math.min(...idle.map(({ clustersOk }) => clustersOk));
     return {
       budgets: [
         {
           metric: `CPU with no viewers, ${CLUSTERS} clusters of ${MEMBERS} members`,
-          budget: `at most ${MOST_CPU} % of a core`,
+          budget: `at most ${MAX_CPU_PERCENT} % of a core`,
           measured: `${figure(mean)} % of a core; single minutes ${figure(min)} to ${figure(max)}${ok < CLUSTERS ? `, with ${ok} of them OK` : ''}`,
-          met: mean <= MOST_CPU && ok === CLUSTERS,
+          met: mean <= MAX_CPU_PERCENT && ok === CLUSTERS,
         },
       ],
       tables: [
         {
           title: `${CLUSTERS} clusters of ${MEMBERS} members`,
           columns: ['', ...FIGURES.map(({ name }) => name)],
-          rows: scenes.flatMap(([name, samples]) =>
+          rows: scenarios.flatMap(([name, samples]) =>
             samples.map((sample) => [name, ...FIGURES.map((each) => figure(each.of(sample)))]),
           ),
         },
       ],
-      series: scenes.flatMap(([name, samples]) =>
+      series: scenarios.flatMap(([name, samples]) =>
         FIGURES.map((each) => ({
           name: `${name}, ${each.name}`,
           unit: each.unit,

@@ -3,14 +3,14 @@ import { mock } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { pino } from 'pino';
-import { DAY_MS, tellStory } from '../e2e/fixtures/month/story.ts';
+import { DAY_MS, createScenario } from '../e2e/fixtures/month/story.ts';
 import { recordCluster } from '../proxy/cluster/recording.ts';
 import { createMemberDetails } from '../proxy/cluster/state/member-details.ts';
 import { DEFAULT_ALERTS } from '../proxy/config/alerts.ts';
 import { NOW_MS } from '../proxy/domain/testing/scenes.ts';
 import { startAlerts } from '../proxy/features/alerts/alerts.ts';
 import { createHub } from '../proxy/features/stream/hub.ts';
-import { readLast } from '../proxy/history/recall.ts';
+import { readSavedState } from '../proxy/history/recall.ts';
 import { DEFAULT_RETENTION } from '../proxy/history/retention.ts';
 import { startUpkeep } from '../proxy/history/upkeep.ts';
 import { openInThread } from '../proxy/history/worker.ts';
@@ -18,7 +18,7 @@ import { ok } from '../proxy/result.ts';
 import { createTestClusters } from '../proxy/testing/clusters.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
-import type { Findings } from './harness/report.ts';
+import type { BenchmarkResults } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
 
 const KEY = 'month';
@@ -29,7 +29,7 @@ const BEAT_MS = 20 * SECOND_MS;
 /** Memory grows until then, while the 24-hour charts fill. */
 const FULL_AFTER_DAYS = 2;
 /** Allowed growth, which covers measurement noise. */
-const MOST = 1;
+const MAX_GROWTH_MIB = 1;
 
 setFlagsFromString('--expose-gc');
 const collectGarbage: () => void = runInNewContext('gc');
@@ -38,7 +38,7 @@ const collectGarbage: () => void = runInNewContext('gc');
  * Returns the main thread's heap and buffer size after garbage collection, in MiB. The history worker has a
  * separate heap.
  */
-function held(): number {
+function retainedMiB(): number {
   // The second pass collects objects that were waiting for a finalizer.
   for (let time = 0; time < 2; time += 1) collectGarbage();
   const { heapUsed, external } = process.memoryUsage();
@@ -46,31 +46,31 @@ function held(): number {
 }
 
 /** Returns the retained memory at the end of each day. */
-async function liveThrough(
+async function simulateDays(
   days: number,
   scope: Scope,
-  onDay: (day: number, held: number) => void,
+  onDay: (day: number, retainedMiB: number) => void,
 ): Promise<number[]> {
   // Disk writes would dominate the run time.
-  const kept = scope.own(openInThread(':memory:'));
+  const workerStore = scope.own(openInThread(':memory:'));
   mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'], now: NOW_MS });
   scope.own({ close: async () => mock.timers.reset() });
   const now = Date.now;
 
   /** The worker runs in real time, so the fake clock pauses until its calls finish. */
-  const underWay = new Set<Promise<unknown>>();
-  const waited =
-    <Args extends unknown[], Answer>(ask: (...args: Args) => Promise<Answer>) =>
-    (...args: Args): Promise<Answer> => {
-      const answer = ask(...args);
-      underWay.add(answer);
-      void answer.finally(() => underWay.delete(answer));
-      return answer;
+  const pending = new Set<Promise<unknown>>();
+  const tracked =
+    <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
+    (...args: Args): Promise<Result> => {
+      const result = call(...args);
+      pending.add(result);
+      void result.finally(() => pending.delete(result));
+      return result;
     };
-  const store = { ...kept, write: waited(kept.write), upkeep: waited(kept.upkeep) };
+  const store = { ...workerStore, write: tracked(workerStore.write), upkeep: tracked(workerStore.upkeep) };
 
   const log = pino({ level: 'silent' });
-  const story = tellStory({ key: KEY, members: MEMBERS, seed: 1 });
+  const story = createScenario({ key: KEY, members: MEMBERS, seed: 1 });
   const first = story.at(now(), NOW_MS).snapshot;
   const clusters = createTestClusters([first]);
   const members = createMemberDetails();
@@ -85,7 +85,7 @@ async function liveThrough(
     log,
     now,
   });
-  recording.begin('run', await readLast(kept, KEY));
+  recording.start('run', await readSavedState(workerStore, KEY));
   const stopUpkeep = startUpkeep(store, DEFAULT_RETENTION, { now, steadyMs: now });
   const alerts = await startAlerts({
     settings: DEFAULT_ALERTS,
@@ -98,58 +98,58 @@ async function liveThrough(
   });
   const hub = createHub({ clusters, run: 'run', version: '1', build: null, beatMs: BEAT_MS, now });
   const reader = { write: () => true, on: () => reader, end: () => reader, destroy: () => reader };
-  hub.join(reader, { keys: [KEY], sight: 'all', lastEventId: undefined });
+  hub.join(reader, { keys: [KEY], visibleClusters: 'all', lastEventId: undefined });
 
-  const found: number[] = [];
+  const samples: number[] = [];
   for (let day = 1; day <= days; day += 1) {
     while (now() < NOW_MS + day * DAY_MS) {
       for (let passedMs = 0; passedMs < BEAT_MS; passedMs += SECOND_MS) {
         mock.timers.tick(SECOND_MS);
-        if (underWay.size > 0) await Promise.all(underWay);
+        if (pending.size > 0) await Promise.all(pending);
       }
       const { snapshot, events } = story.at(now(), NOW_MS);
       const { view, delta } = clusters.publish(snapshot, events);
       recording.add(view, delta);
       members.record(snapshot);
     }
-    const atItsEnd = held();
-    found.push(atItsEnd);
-    onDay(day, atItsEnd);
+    const endOfDayMiB = retainedMiB();
+    samples.push(endOfDayMiB);
+    onDay(day, endOfDayMiB);
   }
   hub.close();
   alerts.stop();
   stopUpkeep();
   await recording.stop();
-  return found;
+  return samples;
 }
 
 await runBenchmark({
   name: 'month',
   summary: `Retained memory at the end of each day of a simulated month, for ${MEMBERS} members with history, alerts and one stream client.`,
   option: ['days', 30],
-  async measure(days, scope, progress): Promise<Findings> {
-    const found = await liveThrough(days, scope, (day, atItsEnd) =>
-      progress(`day ${day} of ${days}: ${figure(atItsEnd)} MiB`),
+  async measure(days, scope, progress): Promise<BenchmarkResults> {
+    const samples = await simulateDays(days, scope, (day, endOfDayMiB) =>
+      progress(`day ${day} of ${days}: ${figure(endOfDayMiB)} MiB`),
     );
-    const full = found[Math.min(FULL_AFTER_DAYS, days) - 1] ?? Number.NaN;
-    const grown = (found.at(-1) ?? Number.NaN) - full;
+    const full = samples[Math.min(FULL_AFTER_DAYS, days) - 1] ?? Number.NaN;
+    const growth = (samples.at(-1) ?? Number.NaN) - full;
     return {
       budgets: [
         {
           metric: `memory growth from day ${FULL_AFTER_DAYS} to day ${days}`,
-          budget: `at most ${MOST} MiB`,
-          measured: grown <= 0 ? 'none' : `${figure(grown)} MiB`,
-          met: grown <= MOST,
+          budget: `at most ${MAX_GROWTH_MIB} MiB`,
+          measured: growth <= 0 ? 'none' : `${figure(growth)} MiB`,
+          met: growth <= MAX_GROWTH_MIB,
         },
       ],
       tables: [
         {
           title: 'Retained memory after garbage collection, MiB',
           columns: ['day', 'heap and buffers'],
-          rows: found.map((each, index) => [`${index + 1}`, figure(each)]),
+          rows: samples.map((each, index) => [`${index + 1}`, figure(each)]),
         },
       ],
-      series: [{ name: 'heap and buffers', unit: 'MiB', samples: found }],
+      series: [{ name: 'heap and buffers', unit: 'MiB', samples }],
       notes: ['Members fail, are evacuated and replaced, and hundreds of operations end each day.'],
     };
   },

@@ -1,35 +1,35 @@
 /** Measures Rollcall's memory and CPU usage, with no viewers and with 50. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { InstancesAnswer } from '../proxy/wire/detail.ts';
-import { type Rollcall, startRollcall } from './actors/rollcall.ts';
+import { InstancesResponse } from '../proxy/wire/detail.ts';
+import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
 import { startViewers } from './actors/viewers.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
-import type { Findings, BudgetCheck } from './harness/report.ts';
+import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
 
 /** Budgets are in MiB for memory, and in percent of one core for CPU with no viewers. */
-const SCENES = [
+const SCENARIOS = [
   { name: '3 members', members: 3, max: { memory: 158, cpu: 1 } },
   { name: '200 members', members: 200, max: { memory: 277, cpu: 5 } },
   { name: '1,000 members', members: 1000, max: { memory: 500, cpu: 15 } },
   { name: '200 members, 12,000 instances', members: 200, instances: 12_000 },
 ] as const;
-type SceneName = (typeof SCENES)[number]['name'];
+type ScenarioName = (typeof SCENARIOS)[number]['name'];
 
 const VIEWERS = 50;
 /** Excludes the first minute, when connections are opened and the long lists are first read. */
 const SETTLE_MS = 60_000;
 const WITH_VIEWERS_MS = 45_000;
 
-type Taken = {
+type ResourceUsage = {
   /** Peak resident memory in MiB, sampled once a second. */
   memory: number;
   /** Percentage of one core. */
   cpu: number;
 };
 
-async function watch({ cpuSeconds, residentBytes }: Rollcall, forMs: number): Promise<Taken> {
+async function watch({ cpuSeconds, residentBytes }: RollcallActor, forMs: number): Promise<ResourceUsage> {
   const [cpuBefore, fromMs] = [cpuSeconds(), performance.now()];
   let max = 0;
   while (performance.now() - fromMs < forMs) {
@@ -40,19 +40,21 @@ async function watch({ cpuSeconds, residentBytes }: Rollcall, forMs: number): Pr
   return { memory: max / 2 ** 20, cpu: ((cpuSeconds() - cpuBefore) / seconds) * 100 };
 }
 
-type Found = { alone: Taken; watched: Taken; bytesPerS: number };
+type ScenarioResult = { idle: ResourceUsage; watched: ResourceUsage; bytesPerS: number };
 
-async function requireInstances({ url, key }: Rollcall, count: number): Promise<void> {
-  const { value } = InstancesAnswer.parse(await (await fetch(`${url}/api/clusters/${key}/instances`)).json());
+async function requireInstances({ url, key }: RollcallActor, count: number): Promise<void> {
+  const { value } = InstancesResponse.parse(
+    await (await fetch(`${url}/api/clusters/${key}/instances`)).json(),
+  );
   if (value?.length !== count)
     throw new Error(`Rollcall has read ${value?.length ?? 0} of ${count} instances`);
 }
 
-async function measure(rollcall: Rollcall, aloneMs: number, instances?: number): Promise<Found> {
+async function measure(rollcall: RollcallActor, idleMs: number, instances?: number): Promise<ScenarioResult> {
   // Request a page first, so that the measurement includes the server rendering bundle.
   await (await fetch(`${rollcall.url}/clusters/${rollcall.key}`)).text();
   await sleep(SETTLE_MS);
-  const alone = await watch(rollcall, aloneMs);
+  const idle = await watch(rollcall, idleMs);
   const viewers = await startViewers({ url: rollcall.url, key: rollcall.key, count: VIEWERS });
   const before = await viewers.totals();
   const watched = await watch(rollcall, WITH_VIEWERS_MS);
@@ -61,7 +63,7 @@ async function measure(rollcall: Rollcall, aloneMs: number, instances?: number):
   if (after.failures > 0) throw new Error(`${after.failures} streams were disconnected`);
   const bytes = (after.streamBytes - before.streamBytes) / VIEWERS;
   if (instances !== undefined) await requireInstances(rollcall, instances);
-  return { alone, watched, bytesPerS: (bytes * 1000) / WITH_VIEWERS_MS };
+  return { idle, watched, bytesPerS: (bytes * 1000) / WITH_VIEWERS_MS };
 }
 
 const check = (metric: string, measured: number, max: number, unit: string): BudgetCheck => ({
@@ -71,32 +73,32 @@ const check = (metric: string, measured: number, max: number, unit: string): Bud
   met: measured <= max,
 });
 
-function checkBudgets(found: ReadonlyMap<SceneName, Found>): BudgetCheck[] {
-  const sized = SCENES.flatMap((scene) => {
-    const one = found.get(scene.name);
-    return 'max' in scene && one !== undefined ? [{ ...scene, ...one }] : [];
+function checkBudgets(results: ReadonlyMap<ScenarioName, ScenarioResult>): BudgetCheck[] {
+  const sized = SCENARIOS.flatMap((scenario) => {
+    const one = results.get(scenario.name);
+    return 'max' in scenario && one !== undefined ? [{ ...scenario, ...one }] : [];
   });
-  const [usual, full] = [found.get('200 members'), found.get('200 members, 12,000 instances')];
-  const large = found.get('1,000 members');
+  const [baseline, full] = [results.get('200 members'), results.get('200 members, 12,000 instances')];
+  const large = results.get('1,000 members');
   return [
-    ...sized.map(({ name, alone, max }) =>
-      check(`memory of Rollcall, ${name}`, alone.memory, max.memory, 'MiB'),
+    ...sized.map(({ name, idle, max }) =>
+      check(`memory of Rollcall, ${name}`, idle.memory, max.memory, 'MiB'),
     ),
-    ...(usual && full
+    ...(baseline && full
       ? [
           check(
             'extra memory for 12,000 instances, 200 members',
-            full.alone.memory - usual.alone.memory,
+            full.idle.memory - baseline.idle.memory,
             100,
             'MiB',
           ),
         ]
       : []),
-    ...sized.map(({ name, alone, max }) =>
-      check(`CPU with no viewers, ${name}`, alone.cpu, max.cpu, '% of a core'),
+    ...sized.map(({ name, idle, max }) =>
+      check(`CPU with no viewers, ${name}`, idle.cpu, max.cpu, '% of a core'),
     ),
-    ...sized.map(({ name, alone, watched }) =>
-      check(`extra CPU for ${VIEWERS} viewers, ${name}`, watched.cpu - alone.cpu, 5, '% of a core'),
+    ...sized.map(({ name, idle, watched }) =>
+      check(`extra CPU for ${VIEWERS} viewers, ${name}`, watched.cpu - idle.cpu, 5, '% of a core'),
     ),
     ...(large
       ? [check('stream bandwidth per viewer, 1,000 members', large.bytesPerS / 1000, 15, 'kB/s')]
@@ -108,10 +110,10 @@ await runBenchmark({
   name: 'proxy',
   summary: `Memory and CPU usage of Rollcall for several cluster sizes, with no viewers and with ${VIEWERS} viewers.`,
   option: ['minutes', 1],
-  async measure(minutes, scope, progress): Promise<Findings> {
-    const underWay: Promise<[SceneName, Found] | null>[] = [];
-    for (const { name, members, ...more } of SCENES) {
-      const leftOut = (error: unknown): null => {
+  async measure(minutes, scope, progress): Promise<BenchmarkResults> {
+    const pending: Promise<[ScenarioName, ScenarioResult] | null>[] = [];
+    for (const { name, members, ...more } of SCENARIOS) {
+      const skip = (error: unknown): null => {
         progress(`${name} was skipped: ${String(error)}`);
         return null;
       };
@@ -119,22 +121,22 @@ await runBenchmark({
       const instances = 'instances' in more ? more.instances : undefined;
       const rollcall = await startSimulated(scope, members, instances)
         .then((upstream) => startRollcall(scope, upstream))
-        .catch(leftOut);
+        .catch(skip);
       if (rollcall !== null)
-        underWay.push(measure(rollcall, minutes * 60_000, instances).then((taken) => [name, taken], leftOut));
+        pending.push(measure(rollcall, minutes * 60_000, instances).then((usage) => [name, usage], skip));
     }
     progress(`measuring all of them for ${figure(minutes + (SETTLE_MS + WITH_VIEWERS_MS) / 60_000)} minutes`);
-    const found = new Map((await Promise.all(underWay)).filter((each) => each !== null));
-    if (found.size === 0) throw new Error('nothing was measured');
+    const results = new Map((await Promise.all(pending)).filter((each) => each !== null));
+    if (results.size === 0) throw new Error('nothing was measured');
     return {
-      budgets: checkBudgets(found),
+      budgets: checkBudgets(results),
       tables: [
         {
           title: 'Resource usage',
           columns: ['', 'memory, MiB', 'with viewers', 'CPU, % of a core', 'with viewers', 'stream, kB/s'],
-          rows: [...found].map(([name, { alone, watched, bytesPerS }]) => [
+          rows: [...results].map(([name, { idle, watched, bytesPerS }]) => [
             name,
-            ...[alone.memory, watched.memory, alone.cpu, watched.cpu, bytesPerS / 1000].map(figure),
+            ...[idle.memory, watched.memory, idle.cpu, watched.cpu, bytesPerS / 1000].map(figure),
           ]),
         },
       ],

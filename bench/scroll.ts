@@ -6,15 +6,15 @@ import { startSimulated } from './actors/upstream.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure, percent } from './harness/format.ts';
 import { frameFigures } from './harness/frames.ts';
-import type { Findings } from './harness/report.ts';
-import { inTurns } from './harness/rounds.ts';
+import type { BenchmarkResults } from './harness/report.ts';
+import { interleave } from './harness/rounds.ts';
 import { servePlainPage } from './page/plain-page.ts';
 import { type ScrollFindings, scrollMembers } from './page/scroll.ts';
 
 const MEMBERS = 1000;
 const SCROLL = { forMs: 10_000, pxPerSecond: 4000 };
 
-type Sample = ScrollFindings & { heapBefore: number; heapAfter: number };
+type ScrollSample = ScrollFindings & { heapBefore: number; heapAfter: number };
 
 /** Returns the heap size in bytes after garbage collection. */
 async function usedHeap(page: Page): Promise<number> {
@@ -29,7 +29,7 @@ async function usedHeap(page: Page): Promise<number> {
 const STARTED = 'tbody[style]';
 
 /** Waits for the `after` selector before scrolling. */
-async function scroll(browser: Browser, url: string, after = 'tbody'): Promise<Sample> {
+async function scroll(browser: Browser, url: string, after = 'tbody'): Promise<ScrollSample> {
   const visitor = await newVisitor(browser);
   const { page } = await openUntilRows(visitor, url);
   await page.waitForSelector(after);
@@ -41,11 +41,11 @@ async function scroll(browser: Browser, url: string, after = 'tbody'): Promise<S
   return { ...findings, heapBefore, heapAfter };
 }
 
-function rowOf(name: string, samples: readonly Sample[]): string[] {
+function rowOf(name: string, samples: readonly ScrollSample[]): string[] {
   const { p50, p95, max, dropped } = frameFigures(samples.flatMap(({ frames }) => frames));
   const longTasks = samples.flatMap((sample) => sample.longTasks);
   const per = (sum: number): string => figure(sum / samples.length);
-  const mebibytes = (of: (sample: Sample) => number): string =>
+  const mebibytes = (of: (sample: ScrollSample) => number): string =>
     per(samples.reduce((sum, each) => sum + of(each), 0) / 2 ** 20);
   return [
     name,
@@ -65,22 +65,22 @@ await runBenchmark({
   name: 'scroll',
   summary: `Frames, long tasks and memory while ${MEMBERS} members are scrolled for ${SCROLL.forMs / 1000} s, live.`,
   option: ['rounds', 2],
-  async measure(rounds, scope, progress): Promise<Findings> {
+  async measure(rounds, scope, progress): Promise<BenchmarkResults> {
     const plainUrl = await servePlainPage(scope, MEMBERS);
     const rollcall = await startRollcall(scope, await startSimulated(scope, MEMBERS));
     const browser = await startBrowser(scope);
     const url = `${rollcall.url}/clusters/${rollcall.key}`;
-    const ours = [
+    const scenarios = [
       { name: 'after hydration', measure: () => scroll(browser, url, STARTED) },
       { name: 'from first paint', measure: () => scroll(browser, url) },
     ];
-    const samples = await inTurns(
-      [...ours, { name: 'plain page', measure: () => scroll(browser, plainUrl) }],
+    const samples = await interleave(
+      [...scenarios, { name: 'plain page', measure: () => scroll(browser, plainUrl) }],
       rounds,
       progress,
     );
     return {
-      budgets: ours.map(({ name }) => {
+      budgets: scenarios.map(({ name }) => {
         const tasks = (samples.get(name) ?? []).flatMap(({ longTasks }) => longTasks);
         return {
           metric: `longest task while ${figure(MEMBERS)} members are scrolled, ${name}`,

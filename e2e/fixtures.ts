@@ -9,51 +9,56 @@ import { test as base, type BrowserContextOptions, type TestInfo } from '@playwr
 import type { Sim } from '../proxy/sim/sim.ts';
 import type { TestCluster } from './clusters/cluster.ts';
 import { startLxd } from './clusters/lxd.ts';
-import { boardOf, type Board } from './fixtures/board.ts';
+import { dashboardOf, type Dashboard } from './fixtures/board.ts';
 import {
   closeClusters,
   startClusters,
   type Certificate,
   type ClusterPlans,
   type Clusters,
-  type ProxySettings,
+  type TestProxyConfig,
 } from './fixtures/clusters.ts';
-import { collectComplaints, expectNoSlipsIn } from './fixtures/complaints.ts';
-import { type PastPlan, writePast } from './fixtures/past.ts';
-import { makeProxySeat, type ProxySeat, type Rollcall } from './fixtures/rollcall.ts';
+import { collectBrowserErrors, expectNoLeakedValuesIn } from './fixtures/complaints.ts';
+import { type HistoryPlan, writeHistory } from './fixtures/past.ts';
+import { createReusableProxy, type ReusableProxy, type Rollcall } from './fixtures/rollcall.ts';
 import { type SingleSignOn, startSingleSignOn } from './fixtures/single-sign-on.ts';
 import { mountSmallDisk, type SmallDisk } from './system/small-disk.ts';
 
 export { expect } from '@playwright/test';
-export { accessSettings, logInPageOf, openAs } from './fixtures/access.ts';
+export { accessSettings, loginPageOf as logInPageOf, openAs } from './fixtures/access.ts';
 export { logInAtProvider } from './fixtures/single-sign-on.ts';
 export { expectAccessible } from './fixtures/accessibility.ts';
-export { checkedStep, expectNoSlips } from './fixtures/complaints.ts';
+export { checkedStep, expectNoLeakedValues as expectNoSlips } from './fixtures/complaints.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
-export type { Board } from './fixtures/board.ts';
-export { startStrangeCluster } from './fixtures/enrolment.ts';
-export { pasted } from './fixtures/clipboard.ts';
+export type { Dashboard as Board } from './fixtures/board.ts';
+export { startUnenrolledCluster as startStrangeCluster } from './fixtures/enrolment.ts';
+export { readClipboard as pasted } from './fixtures/clipboard.ts';
 export { awaitKeyboard, keyboardOf, pressAll } from './fixtures/keyboard.ts';
-export { type Hand, keysOn, mouseOn } from './fixtures/hand.ts';
-export { expectApart, expectInside, expectNoSidewaysScroll, scrollTopOf } from './fixtures/layout.ts';
-export { expectNoMarkupOfOthers } from './fixtures/markup.ts';
-export { goAndComeBack } from './fixtures/absence.ts';
+export { type InputDevice as Hand, keysOn, mouseOn } from './fixtures/hand.ts';
+export {
+  expectNoOverlap as expectApart,
+  expectInside,
+  expectNoHorizontalScroll as expectNoSidewaysScroll,
+  scrollTopOf,
+} from './fixtures/layout.ts';
+export { expectNoInjectedMarkup as expectNoMarkupOfOthers } from './fixtures/markup.ts';
+export { simulateOutage as goAndComeBack } from './fixtures/absence.ts';
 export { startOtherSite } from './fixtures/other-site.ts';
-export { coloursOf, hasOutline, recordText } from './fixtures/observe.ts';
+export { colorsOf as coloursOf, hasOutline, recordText } from './fixtures/observe.ts';
 export { whyNoLxd } from './system/lxd-here.ts';
 export { whyNoSmallDisk } from './system/small-disk.ts';
 export { recordRequests } from './fixtures/requests.ts';
 export { argumentsIn } from './fixtures/shell.ts';
 export {
-  type Stretch,
-  countDrawn,
-  momentIn,
+  type TimelineRange as Stretch,
+  countDomChanges as countDrawn,
+  timeInUrl as momentIn,
   openTimeline,
-  placeOn,
-  shownOn,
-  stretchIn,
-  stretchQuery,
+  laneCoordinates as placeOn,
+  visibleRange as shownOn,
+  rangeInUrl as stretchIn,
+  rangeQuery as stretchQuery,
   timelineOf,
 } from './fixtures/timeline.ts';
 export { fingersOn } from './fixtures/touch.ts';
@@ -82,19 +87,19 @@ type Fixtures = {
   /** The first cluster. */
   sim: Sim;
   rollcall: Rollcall;
-  board: Board;
+  board: Dashboard;
   /** Opens a page in a separate browser context. */
-  newVisitor(options?: BrowserContextOptions): Promise<Board>;
+  newVisitor(options?: BrowserContextOptions): Promise<Dashboard>;
   allClosed: void;
 };
 
-export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
+export const test = base.extend<Options & Fixtures, { proxySeat: ReusableProxy }>({
   proxySeat: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
     async ({}, use) => {
-      const seat = await makeProxySeat();
-      await use(seat);
-      await seat.close();
+      const proxy = await createReusableProxy();
+      await use(proxy);
+      await proxy.close();
     },
     { scope: 'worker' },
   ],
@@ -128,8 +133,8 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
   },
 
   async rollcall({ proxySeat, clusters, beatMs, certificate, acting, settings }, use, testInfo) {
-    const asked = { clusters, beatMs, certificate, acting, more: settings };
-    await withRollcall(proxySeat, asked, use, testInfo);
+    const config = { clusters, beatMs, certificate, acting, more: settings };
+    await withRollcall(proxySeat, config, use, testInfo);
   },
 
   async baseURL({ rollcall }, use) {
@@ -137,24 +142,24 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ProxySeat }>({
   },
 
   async context({ context, failedRequestsExpected }, use) {
-    const complaints = collectComplaints(context, failedRequestsExpected);
+    const errors = collectBrowserErrors(context, failedRequestsExpected);
     await use(context);
-    base.expect(complaints).toEqual([]);
-    await expectNoSlipsIn(context);
+    base.expect(errors).toEqual([]);
+    await expectNoLeakedValuesIn(context);
   },
 
   async board({ page }, use) {
-    await use(boardOf(page));
+    await use(dashboardOf(page));
   },
 
   async newVisitor({ browser, failedRequestsExpected }, use) {
-    const complaints: (readonly string[])[] = [];
+    const errors: (readonly string[])[] = [];
     await use(async (options) => {
       const context = await browser.newContext(options);
-      complaints.push(collectComplaints(context, failedRequestsExpected));
-      return boardOf(await context.newPage());
+      errors.push(collectBrowserErrors(context, failedRequestsExpected));
+      return dashboardOf(await context.newPage());
     });
-    base.expect(complaints.flat()).toEqual([]);
+    base.expect(errors.flat()).toEqual([]);
   },
 });
 
@@ -172,7 +177,7 @@ export const singleSignOnTest = test.extend<{ singleSignOn: SingleSignOn; public
   },
 
   async publicUrl({ singleSignOn, rollcall }, use) {
-    singleSignOn.leadTo(rollcall.url);
+    singleSignOn.forwardTo(rollcall.url);
     await use(singleSignOn.publicUrl);
   },
 });
@@ -211,19 +216,19 @@ export const diskTest = test.extend<{ disk: SmallDisk }>({
 
   async rollcall({ clusters, disk, beatMs, certificate }, use, testInfo) {
     // A reused proxy process would prevent unmounting the disk.
-    const seat = await makeProxySeat();
-    await withRollcall(seat, { clusters, beatMs, certificate, more: { data: disk.path } }, use, testInfo);
-    await seat.close();
+    const proxy = await createReusableProxy();
+    await withRollcall(proxy, { clusters, beatMs, certificate, more: { data: disk.path } }, use, testInfo);
+    await proxy.close();
   },
 });
 
 /** A `test` whose proxy starts with generated history. */
-export const pastTest = test.extend<{ past: PastPlan; dataDir: string }>({
+export const historyTest = test.extend<{ past: HistoryPlan; dataDir: string }>({
   past: [{ members: 60, days: 30 }, { option: true }],
 
   async dataDir({ past }, use) {
     const dir = await mkdtemp(join(tmpdir(), 'rollcall-past-'));
-    await writePast(dir, past, Date.now() - NOT_RUNNING_MS);
+    await writeHistory(dir, past, Date.now() - NOT_RUNNING_MS);
     await use(dir);
     await rm(dir, { recursive: true, force: true });
   },
@@ -234,12 +239,12 @@ export const pastTest = test.extend<{ past: PastPlan; dataDir: string }>({
 });
 
 async function withRollcall(
-  seat: ProxySeat,
-  settings: ProxySettings,
+  proxy: ReusableProxy,
+  settings: TestProxyConfig,
   use: (rollcall: Rollcall) => Promise<void>,
   testInfo: TestInfo,
 ): Promise<void> {
-  const run = await seat.run(settings);
+  const run = await proxy.run(settings);
   await use(run.rollcall);
   if (testInfo.status !== testInfo.expectedStatus) {
     await testInfo.attach('rollcall.log', { body: run.output(), contentType: 'text/plain' });

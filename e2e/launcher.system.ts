@@ -7,7 +7,13 @@ import type { TestCluster } from './clusters/cluster.ts';
 import { realLxd } from './contract/targets.ts';
 import { freshClone } from './launcher/fresh-clone.ts';
 import { nodeEighteen } from './launcher/old-node.ts';
-import { answers, expectDemoThenCluster, type Program, serving, start } from './launcher/program.ts';
+import {
+  isResponding,
+  expectDemoThenCluster,
+  type RunningProgram,
+  waitUntilServing,
+  start,
+} from './launcher/program.ts';
 
 const { version } = JSON.parse(readFileSync(join(import.meta.dirname, '../package.json'), 'utf8'));
 
@@ -23,7 +29,7 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
     let machine: Awaited<ReturnType<typeof nodeEighteen>>;
     let home: string;
     let cluster: TestCluster | undefined;
-    const running: Program[] = [];
+    const running: RunningProgram[] = [];
 
     beforeAll(async () => {
       home = await mkdtemp(join(tmpdir(), 'rollcall-home-'));
@@ -39,9 +45,9 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
       await rm(home, { recursive: true });
     });
 
-    function launch(args: string[], cwd: string, more: Record<string, string> = {}): Program {
-      const place = { cwd, env: { ...machine.env, HOME: home, ...more } };
-      const program = start(machine.node, [join(clone.path, 'rollcall.mjs'), ...args], place);
+    function launch(args: string[], cwd: string, more: Record<string, string> = {}): RunningProgram {
+      const options = { cwd, env: { ...machine.env, HOME: home, ...more } };
+      const program = start(machine.node, [join(clone.path, 'rollcall.mjs'), ...args], options);
       running.push(program);
       return program;
     }
@@ -79,7 +85,7 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
 
     test('the first start builds the pages and serves them, the demo, then a real cluster', async () => {
       const program = startServing();
-      const address = await serving(program);
+      const address = await waitUntilServing(program);
       expect(program.output().stderr).toMatch(/rollcall: building the web pages \.\.\. [\d.]+ s\n/);
       expect(await (await fetch(address)).text()).toContain('<script type="module"');
       if (cluster !== undefined)
@@ -90,12 +96,12 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
         );
       program.kill('SIGINT');
       expect(await program.ended).toBe(0);
-      expect(await answers(address)).toBe(false);
+      expect(await isResponding(address)).toBe(false);
     });
 
     test('a start with nothing changed installs and builds nothing', async () => {
       const program = startServing();
-      await serving(program);
+      await waitUntilServing(program);
       expect(program.output().stderr).not.toMatch(/fetching|installing|building/);
       program.kill('SIGTERM');
       expect(await program.ended).toBe(0);
@@ -103,9 +109,9 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
 
     test('nothing goes on when the launcher is killed', async () => {
       const program = startServing();
-      const address = await serving(program);
+      const address = await waitUntilServing(program);
       program.kill('SIGKILL');
-      await expect.poll(() => answers(address), { timeout: 240_000 }).toBe(false);
+      await expect.poll(() => isResponding(address), { timeout: 240_000 }).toBe(false);
     });
   },
 );

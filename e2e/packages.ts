@@ -102,40 +102,40 @@ export type Prepared = {
  */
 export async function preparePackages(
   needs: readonly Need[],
-  say: (line: string) => void,
+  log: (line: string) => void,
 ): Promise<Prepared> {
-  const prepared = await installMissing(needs, say);
-  if (needs.includes('chromium') && !prepared.missing.has('chromium')) await addHeadlessShell(say);
+  const prepared = await installMissing(needs, log);
+  if (needs.includes('chromium') && !prepared.missing.has('chromium')) await addHeadlessShell(log);
   return prepared;
 }
 
-async function installMissing(needs: readonly Need[], say: (line: string) => void): Promise<Prepared> {
+async function installMissing(needs: readonly Need[], log: (line: string) => void): Promise<Prepared> {
   const missing = await missingOf(needs);
   if (missing.length === 0) return { missing: new Map(), failures: [] };
   const packages = missing.flatMap((need) => REQUIREMENTS[need].debianPackages);
   const command = `apt-get install --no-install-recommends ${packages.join(' ')}`;
   if (!(await canInstall())) {
-    say(`Some optional test dependencies are missing. On Debian: sudo ${command}`);
+    log(`Some optional test dependencies are missing. On Debian: sudo ${command}`);
     return { missing: withReason(missing, 'is not installed'), failures: [] };
   }
-  say(`Installing ${packages.join(', ')} (${command})`);
-  const trouble = await install(packages);
+  log(`Installing ${packages.join(', ')} (${command})`);
+  const installError = await install(packages);
   await disable(missing.flatMap((need) => REQUIREMENTS[need].services ?? []));
   const stillMissing = withReason(await missingOf(missing), 'could not be installed');
-  const failure = `apt-get could not install ${packages.join(', ')}: ${trouble ?? 'still missing after the installation'}`;
+  const failure = `apt-get could not install ${packages.join(', ')}: ${installError ?? 'still missing after the installation'}`;
   return { missing: stillMissing, failures: stillMissing.size === 0 ? [] : [failure] };
 }
 
 /** The headless shell is optional, but speeds up browser tests. It is rarely installed with Chromium. */
-async function addHeadlessShell(say: (line: string) => void): Promise<void> {
+async function addHeadlessShell(log: (line: string) => void): Promise<void> {
   const shell = 'chromium-headless-shell';
   if (process.env['ROLLCALL_CHROMIUM'] !== undefined || !inPath('chromium') || inPath(shell)) return;
   const command = `apt-get install --no-install-recommends ${shell}`;
   if (await canInstall()) {
-    say(`Installing ${shell} (${command})`);
+    log(`Installing ${shell} (${command})`);
     await install([shell]);
   }
-  if (!inPath(shell)) say(`Browser tests take longer without ${shell}. On Debian: sudo ${command}`);
+  if (!inPath(shell)) log(`Browser tests take longer without ${shell}. On Debian: sudo ${command}`);
 }
 
 /** Environment variables that make tests skip, such as `ROLLCALL_SKIP_LXD=LXD is not installed`. */

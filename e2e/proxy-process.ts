@@ -14,7 +14,7 @@ export type ProxyOptions = {
 };
 
 /** `code` is null if a signal ended the process. */
-export type Ending = { code: number | null; stdout: string; stderr: string };
+export type ProcessResult = { code: number | null; stdout: string; stderr: string };
 
 export type ProxyProcess = {
   /** `http://127.0.0.1:PORT`, or `https:` if TLS is configured. */
@@ -28,11 +28,11 @@ export type ProxyProcess = {
    */
   servedAgain(): Promise<void>;
   /** Waits for the process to exit. */
-  ended(): Promise<Ending>;
+  ended(): Promise<ProcessResult>;
   /** Sends SIGTERM and waits for the exit. Safe to call after the process has exited. */
-  stop(): Promise<Ending>;
+  stop(): Promise<ProcessResult>;
   /** Sends SIGKILL and waits for the exit. */
-  kill(): Promise<Ending>;
+  kill(): Promise<ProcessResult>;
   /** Sends SIGSTOP. Connections stay open but get no response. */
   freeze(): void;
   thaw(): void;
@@ -47,7 +47,7 @@ const START_DEADLINE_MS = 240_000;
 /** The final startup line. Earlier log lines may also contain addresses. */
 const ADDRESS = /\bRollcall .*is at (https?:\/\/127\.0\.0\.1:\d+)\b.*\n/;
 const PORT_TAKEN = /listen: 127\.0\.0\.1:\d+ is in use/;
-const STUCK_MS = 240_000;
+const EXIT_TIMEOUT_MS = 240_000;
 
 /**
  * Starts Rollcall on a free port unless `env` sets one. Resolves when it is listening, and throws with its
@@ -82,7 +82,7 @@ export async function startProxy(options: ProxyOptions): Promise<ProxyProcess> {
 }
 
 /** Runs a command until it exits. If it starts a server instead, the server is stopped. */
-export async function runProxy(options: ProxyOptions): Promise<Ending> {
+export async function runProxy(options: ProxyOptions): Promise<ProcessResult> {
   const run = launch(options, await freePort());
   if ((await run.served) !== null) run.child.kill('SIGTERM');
   return run.ended();
@@ -145,17 +145,17 @@ function launch({ cwd, env = {}, args = ['start'] }: ProxyOptions, port: number)
     servedAgain() {
       const before = stdout().length;
       return new Promise<void>((resolve, reject) => {
-        const look = (): void => {
+        const check = (): void => {
           if (!ADDRESS.test(stdout().slice(before))) return;
-          child.stdout.off('data', look);
+          child.stdout.off('data', check);
           resolve();
         };
-        child.stdout.on('data', look);
+        child.stdout.on('data', check);
         void closed.then(() => reject(new Error(`the proxy ended:\n${stdout()}${stderr()}`)));
       });
     },
-    async ended(): Promise<Ending> {
-      const stuck = setTimeout(() => child.kill('SIGKILL'), STUCK_MS);
+    async ended(): Promise<ProcessResult> {
+      const stuck = setTimeout(() => child.kill('SIGKILL'), EXIT_TIMEOUT_MS);
       await closed;
       clearTimeout(stuck);
       return { code: child.exitCode, stdout: stdout(), stderr: stderr() };

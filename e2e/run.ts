@@ -3,10 +3,10 @@ import { type Need, preparePackages, skipEnvironment } from './packages.ts';
 import { changedTests } from './run/changed.ts';
 import { DAILY, FULL, type Phase, PHASES, type Selection } from './run/phases.ts';
 import { formatElapsed, heading, ROOT, run, untilInterrupted } from './run/program.ts';
-import { add, formatTotals, judge, NONE, type Totals } from './run/totals.ts';
+import { add, formatTotals, summarizeRun, NONE, type Totals } from './run/totals.ts';
 
 /** Only a hung phase reaches this timeout. */
-const LONGEST_PHASE_MS = 60 * 60_000;
+const PHASE_TIMEOUT_MS = 60 * 60_000;
 const ONE_FAILED: Totals = { ...NONE, failed: 1 };
 
 type Part = { phase: Phase; selection: Selection };
@@ -71,13 +71,13 @@ async function runPart(
   if (interrupted.aborted) return ONE_FAILED;
   process.stdout.write(heading(phase.title));
   const startedMs = performance.now();
-  if (phase.cannotDoWithout !== undefined && missing.has(phase.cannotDoWithout)) {
-    process.stdout.write(`--- ${phase.title}: skipped, ${missing.get(phase.cannotDoWithout)}\n`);
+  if (phase.requires !== undefined && missing.has(phase.requires)) {
+    process.stdout.write(`--- ${phase.title}: skipped, ${missing.get(phase.requires)}\n`);
     return { ...NONE, skipped: 1 };
   }
-  const signal = AbortSignal.any([interrupted, AbortSignal.timeout(LONGEST_PHASE_MS)]);
+  const signal = AbortSignal.any([interrupted, AbortSignal.timeout(PHASE_TIMEOUT_MS)]);
   const ending = await phase.run(selection, { env: skipEnvironment(missing), signal });
-  const { totals, failed } = judge(ending, missing.size > 0);
+  const { totals, failed } = summarizeRun(ending, missing.size > 0);
   for (const what of failed) process.stdout.write(`FAILED: ${phase.title}: ${what}\n`);
   process.stdout.write(`--- ${phase.title}: ${formatTotals(totals)} (${formatElapsed(startedMs)})\n`);
   return totals;

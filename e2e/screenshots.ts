@@ -3,13 +3,13 @@
  * Requires root on Linux.
  */
 import { argv, stderr } from 'node:process';
-import { takeBoard } from './screenshots/board.ts';
-import { takeReview } from './screenshots/review.ts';
-import { withScenery } from './screenshots/scenery.ts';
+import { captureDashboard } from './screenshots/board.ts';
+import { captureReview } from './screenshots/review.ts';
+import { withEnvironment } from './screenshots/scenery.ts';
 
 const SUBJECTS = new Map([
-  ['board', takeBoard],
-  ['review', takeReview],
+  ['board', captureDashboard],
+  ['review', captureReview],
 ]);
 
 const wanted = argv.slice(2);
@@ -20,6 +20,6 @@ if (unknown !== undefined) {
 } else {
   for (const [subject, take] of SUBJECTS) {
     // Each set starts with a new, healthy cluster.
-    if (wanted.length === 0 || wanted.includes(subject)) await withScenery(take);
+    if (wanted.length === 0 || wanted.includes(subject)) await withEnvironment(take);
   }
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { legible, legibleLines } from './escape-control-characters.ts';
+import { escapeControlCharacters, escapeLines } from './escape-control-characters.ts';
 
 it.each([
   ['node-1', 'node-1'],
@@ -14,16 +14,16 @@ it.each([
   ['\u{E0041}tag', '[U+E0041]tag'],
   ['half \uD83D', 'half [U+D83D]'],
 ])('%j reads %j', (text, line) => {
-  expect(legible(text)).toBe(line);
+  expect(escapeControlCharacters(text)).toBe(line);
 });
 
 it('is one line without controls, whatever comes, and once is enough', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
-      const line = legible(text);
+      const line = escapeControlCharacters(text);
       expect(line).not.toMatch(/[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/u);
-      expect(legible(line)).toBe(line);
-      expect(legibleLines(`${line}\n`)).toBe(`${line}\n`);
+      expect(escapeControlCharacters(line)).toBe(line);
+      expect(escapeLines(`${line}\n`)).toBe(`${line}\n`);
     }),
   );
 });

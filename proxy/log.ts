@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { type Logger, pino } from 'pino';
 import type * as pretty from 'pino-pretty';
 import type { LogLevel } from './config/config.ts';
-import { legible } from './escape-control-characters.ts';
+import { escapeControlCharacters } from './escape-control-characters.ts';
 
 export type LogOutput = { isTTY?: boolean; write(line: string): unknown };
 
@@ -25,10 +25,15 @@ const SECRETS: ReadonlySet<string> = new Set([
 ]);
 /** PEM blocks are redacted from all logged strings. */
 const PEM = /-----BEGIN [A-Z ]+-----.*?(?:-----END [A-Z ]+-----|$)/gs;
-const DEEPEST = 6;
+const MAX_DEPTH = 6;
 
 export function createLog(level: LogLevel, out: LogOutput): Logger {
-  const options = { level, base: null, serializers: { err: tellError }, formatters: { log: tellFields } };
+  const options = {
+    level,
+    base: null,
+    serializers: { err: serializeError },
+    formatters: { log: sanitizeFields },
+  };
   if (out.isTTY !== true) return pino({ ...options, timestamp: pino.stdTimeFunctions.isoTime }, out);
   // Loaded lazily to save memory when running as a service.
   const { prettyFactory }: typeof pretty = createRequire(import.meta.url)('pino-pretty');
@@ -36,45 +41,54 @@ export function createLog(level: LogLevel, out: LogOutput): Logger {
   return pino(options, { write: (line) => out.write(toLine(line)) });
 }
 
-const tellText = (text: string): string => legible(text.replaceAll(PEM, '(PEM not shown)'));
+const sanitizeText = (text: string): string =>
+  escapeControlCharacters(text.replaceAll(PEM, '(PEM not shown)'));
 
-type ToldError = { type: string; message: string; stack: string; code?: string; cause?: ToldError };
+type SerializedError = {
+  type: string;
+  message: string;
+  stack: string;
+  code?: string;
+  cause?: SerializedError;
+};
 
 /**
  * Logs only the type, message, stack, code and cause. Other properties that a library attached could contain
  * a private key.
  */
-function tellError(error: unknown, depth = 0): ToldError {
-  if (!(error instanceof Error)) return { type: typeof error, message: tellText(String(error)), stack: '' };
-  const [type, message] = [tellText(error.name), tellText(error.message)];
+function serializeError(error: unknown, depth = 0): SerializedError {
+  if (!(error instanceof Error))
+    return { type: typeof error, message: sanitizeText(String(error)), stack: '' };
+  const [type, message] = [sanitizeText(error.name), sanitizeText(error.message)];
   const frames = (error.stack ?? '').split('\n').filter((line) => /^\s+at /.test(line));
   return {
     type,
     message,
-    stack: [`${type}: ${message}`, ...frames.map(tellText)].join('\n'),
-    ...('code' in error && typeof error.code === 'string' && { code: tellText(error.code) }),
-    ...(error.cause instanceof Error && depth < DEEPEST && { cause: tellError(error.cause, depth + 1) }),
+    stack: [`${type}: ${message}`, ...frames.map(sanitizeText)].join('\n'),
+    ...('code' in error && typeof error.code === 'string' && { code: sanitizeText(error.code) }),
+    ...(error.cause instanceof Error &&
+      depth < MAX_DEPTH && { cause: serializeError(error.cause, depth + 1) }),
   };
 }
 
-const tellFields = (fields: object): Record<string, unknown> =>
+const sanitizeFields = (fields: object): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([name, value]) =>
-      SECRETS.has(name) ? [] : [[tellText(name), name === 'err' ? value : tellValue(value, 1)]],
+      SECRETS.has(name) ? [] : [[sanitizeText(name), name === 'err' ? value : sanitizeValue(value, 1)]],
     ),
   );
 
 /** Sanitizes the strings in plain data and omits class instances. */
-function tellValue(value: unknown, depth: number): unknown {
-  if (typeof value === 'string') return tellText(value);
+function sanitizeValue(value: unknown, depth: number): unknown {
+  if (typeof value === 'string') return sanitizeText(value);
   if (typeof value !== 'object' || value === null) return value;
-  if (value instanceof Error) return tellError(value);
-  if (depth >= DEEPEST) return undefined;
-  if (Array.isArray(value)) return value.map((item) => tellValue(item, depth + 1));
+  if (value instanceof Error) return serializeError(value);
+  if (depth >= MAX_DEPTH) return undefined;
+  if (Array.isArray(value)) return value.map((item) => sanitizeValue(item, depth + 1));
   if (Object.getPrototypeOf(value) !== Object.prototype) return undefined;
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, each]) =>
-      SECRETS.has(name) ? [] : [[tellText(name), tellValue(each, depth + 1)]],
+      SECRETS.has(name) ? [] : [[sanitizeText(name), sanitizeValue(each, depth + 1)]],
     ),
   );
 }

@@ -7,34 +7,34 @@ import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { z } from 'zod';
-import { check, formatWarnings, settingsRefused } from './cli/check.ts';
+import { check, formatWarnings, configErrorOutput } from './cli/check.ts';
 import { type CommandLine, parseCommandLine } from './cli/command-line.ts';
-import { listenRefused } from './cli/listen-refused.ts';
+import { listenErrorOutput } from './cli/listen-refused.ts';
 import { EXIT, type Output, dataInUse } from './cli/output.ts';
 import type { Config } from './config/config.ts';
-import { type Succession, enrollingInto } from './features/enroll/from-page.ts';
+import { type ServerHandover, createBrowserEnrollment } from './features/enroll/from-page.ts';
 import { systemFiles } from './config/files.ts';
 import { type ConfigResult, DEFAULT_FILE, parseConfig } from './config/parse-config.ts';
-import { whenChanged } from './config/when-changed.ts';
-import { createHandover } from './app/restart.ts';
-import { type Lock, takeLock } from './history/lock.ts';
+import { cacheUntilFilesChange } from './config/when-changed.ts';
+import { createRestarter } from './app/restart.ts';
+import { type Lock, acquireLock } from './history/lock.ts';
 import { openInThread } from './history/worker.ts';
-import { legibleLines } from './escape-control-characters.ts';
+import { escapeLines } from './escape-control-characters.ts';
 import { createLog } from './log.ts';
 import { err } from './result.ts';
 import { type Service, serve } from './app/serve.ts';
-import { successorOf } from './app/new-settings.ts';
+import { checkConfigChange } from './app/new-settings.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const IN_MEMORY = ':memory:';
 /** The process exits after this time even if a stream or a hung server blocks the shutdown. */
-const CLOSE_WITHIN_MS = 5000;
+const SHUTDOWN_TIMEOUT_MS = 5000;
 /**
  * Ctrl-C arrives twice, from the terminal and from the launcher. Only a Ctrl-C after this window forces an
  * exit.
  */
-const SAME_SIGNAL_MS = 1000;
-const ANOTHER_DIRECTORY =
+const DUPLICATE_SIGNAL_WINDOW_MS = 1000;
+const DATA_IN_USE_HINT =
   'stop that process, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
 
 const { version } = z
@@ -45,15 +45,15 @@ const { version } = z
  * Escapes control characters, because the output can contain untrusted names of clusters, files and servers.
  */
 function print({ exitCode, stdout, stderr }: Output): void {
-  process.stdout.write(legibleLines(stdout));
-  process.stderr.write(legibleLines(stderr));
+  process.stdout.write(escapeLines(stdout));
+  process.stderr.write(escapeLines(stderr));
   process.exitCode = exitCode;
 }
 
 async function start(readSettings: () => ConfigResult, configFile: string): Promise<void> {
   const settings = readSettings();
   if (!settings.ok) {
-    print(settingsRefused(settings));
+    print(configErrorOutput(settings));
     return;
   }
   process.stderr.write(formatWarnings(settings.warnings));
@@ -65,25 +65,25 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
   });
   // By default, SIGUSR1 opens the Node.js inspector, which would expose private keys in memory.
   process.on('SIGUSR1', () => log.warn('ignoring SIGUSR1: the inspector is disabled'));
-  const claims = createClaims(log);
-  const inUse = claims.take(config);
+  const dataLocks = createDataLocks(log);
+  const inUse = dataLocks.acquire(config);
   if (inUse !== null) {
-    print(dataInUse(config.dataDir, inUse, ANOTHER_DIRECTORY));
+    print(dataInUse(config.dataDir, inUse, DATA_IN_USE_HINT));
     return;
   }
   /** Reused across restarts so that browsers can reconnect. */
   let port: number | undefined;
-  const succession: Succession = {
+  const succession: ServerHandover = {
     successor(read) {
-      const next = successorOf(config, read);
+      const next = checkConfigChange(config, read);
       if (!next.ok) return next;
       const { dataDir } = next.value;
-      const pid = claims.take(next.value);
-      return pid === null ? next : err(`${dataDir} is in use by process ${pid}; ${ANOTHER_DIRECTORY}`);
+      const pid = dataLocks.acquire(next.value);
+      return pid === null ? next : err(`${dataDir} is in use by process ${pid}; ${DATA_IN_USE_HINT}`);
     },
     serveNext: (next) => void run(next),
   };
-  const runs = createHandover(async (served: Config): Promise<Service> => {
+  const restarter = createRestarter(async (served: Config): Promise<Service> => {
     const service = await serve({
       config: served,
       port,
@@ -98,7 +98,7 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
         succession.serveNext(next.value);
         return null;
       },
-      enrolling: enrollingInto({
+      enrolling: createBrowserEnrollment({
         configFile,
         endsDemo: served.clusters.length === 0,
         async enroll(draft) {
@@ -117,41 +117,41 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       random: Math.random,
     });
     port = Number(new URL(service.url).port) || served.listen.port;
-    claims.keepOnly(served);
-    process.stdout.write(greeting(served, service));
+    dataLocks.releaseOthers(served);
+    process.stdout.write(startupMessage(served, service));
     return service;
   });
   const run = async (next: Config): Promise<void> => {
     try {
-      await runs.serve(next);
+      await restarter.serve(next);
     } catch (error) {
-      const refused = listenRefused(error, { ...next.listen, port: port ?? next.listen.port });
-      if (refused === null) throw error;
-      print(refused);
+      const listenError = listenErrorOutput(error, { ...next.listen, port: port ?? next.listen.port });
+      if (listenError === null) throw error;
+      print(listenError);
     }
   };
   // Register the handlers first, so that a signal during startup also causes a clean shutdown.
-  closeOnSignal(runs);
+  closeOnSignal(restarter);
   await run(config);
 }
 
-type Claims = {
+type DataLocks = {
   /**
    * Locks the data directory. Returns the PID of another process that holds the lock, otherwise null. Other
    * failures are only logged.
    */
-  take(config: Config): number | null;
+  acquire(config: Config): number | null;
   /** Releases the locks on all other data directories. */
-  keepOnly(config: Config): void;
+  releaseOthers(config: Config): void;
 };
 
-function createClaims(log: Logger): Claims {
+function createDataLocks(log: Logger): DataLocks {
   const locks = new Map<string, Lock>();
   return {
-    take({ clusters, dataDir }) {
+    acquire({ clusters, dataDir }) {
       // The demo does not write to disk.
       if (clusters.length === 0 || locks.has(dataDir)) return null;
-      const lock = takeLock(dataDir, process.pid);
+      const lock = acquireLock(dataDir, process.pid);
       if (lock.ok) locks.set(dataDir, lock.value);
       else if (lock.error.kind === 'held') return lock.error.pid;
       else
@@ -161,7 +161,7 @@ function createClaims(log: Logger): Claims {
         );
       return null;
     },
-    keepOnly({ dataDir }) {
+    releaseOthers({ dataDir }) {
       for (const [held, lock] of locks) {
         if (held === dataDir) continue;
         lock.release();
@@ -171,26 +171,26 @@ function createClaims(log: Logger): Claims {
   };
 }
 
-function greeting({ clusters, source }: Config, { url }: Service): string {
-  const what =
+function startupMessage({ clusters, source }: Config, { url }: Service): string {
+  const summary =
     clusters.length === 0
       ? 'DEMO: no cluster is configured, so this is a simulated one. See README.md to connect your own.'
       : `Clusters from ${source}: ${clusters.map(({ name }) => name).join(', ')}.`;
-  return `${what}\nRollcall ${version} is at ${url} (Ctrl-C stops it)\n`;
+  return `${summary}\nRollcall ${version} is at ${url} (Ctrl-C stops it)\n`;
 }
 
 function closeOnSignal(running: Pick<Service, 'close'>): void {
   let firstAtMs: number | null = null;
   const stop = (signal: NodeJS.Signals): void => {
     if (firstAtMs !== null) {
-      const isLater = Date.now() - firstAtMs > SAME_SIGNAL_MS;
+      const isLater = Date.now() - firstAtMs > DUPLICATE_SIGNAL_WINDOW_MS;
       if (signal === 'SIGINT' && isLater) process.exit(EXIT.failed);
       return;
     }
     firstAtMs = Date.now();
-    const tooLate = setTimeout(() => process.exit(EXIT.failed), CLOSE_WITHIN_MS);
+    const forceExitTimer = setTimeout(() => process.exit(EXIT.failed), SHUTDOWN_TIMEOUT_MS);
     void running.close().then(() => {
-      clearTimeout(tooLate);
+      clearTimeout(forceExitTimer);
       process.exitCode = EXIT.ok;
     });
   };
@@ -210,7 +210,7 @@ async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run'
       nowMs: Date.now(),
     });
   if (command === 'start') {
-    await start(whenChanged(readSettings), resolve(cwd, given.values.config ?? DEFAULT_FILE));
+    await start(cacheUntilFilesChange(readSettings), resolve(cwd, given.values.config ?? DEFAULT_FILE));
     return;
   }
   const commands = await import('./cli/all-commands.ts');
@@ -242,7 +242,7 @@ async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run'
     return;
   }
   if (!settings.ok) {
-    print(settingsRefused(settings));
+    print(configErrorOutput(settings));
     return;
   }
   const { config } = settings;

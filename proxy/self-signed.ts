@@ -31,7 +31,7 @@ export type CertifiedKey = {
 export const fingerprintOf = (certificate: X509Certificate): string =>
   certificate.fingerprint256.replaceAll(':', '').toLowerCase();
 
-type Contents = {
+type CertificateFields = {
   commonName: string;
   organization?: string;
   notBefore: Date;
@@ -42,13 +42,13 @@ type Contents = {
 };
 
 /** Generates a key and a self-signed certificate for it. */
-export async function makeCertificate({
+export async function createCertificate({
   commonName,
   organization,
   extensions = [],
   algorithm = P384,
   ...valid
-}: Contents): Promise<CertifiedKey> {
+}: CertificateFields): Promise<CertifiedKey> {
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const certificate = await X509CertificateGenerator.createSelfSigned({
     // RFC 5280 requires a positive serial number.
@@ -69,7 +69,7 @@ export async function makeCertificate({
   };
 }
 
-type Wanted = Pick<Contents, 'commonName' | 'organization' | 'algorithm'> & {
+type SelfSignedOptions = Pick<CertificateFields, 'commonName' | 'organization' | 'algorithm'> & {
   usage: 'server' | 'client';
   fromMs: number;
   years: number;
@@ -79,13 +79,13 @@ type Wanted = Pick<Contents, 'commonName' | 'organization' | 'algorithm'> & {
  * Creates a certificate like those that the daemons and their clients generate. A real server certificate
  * never contains the member's address, so 127.0.0.1 is omitted to make host name checks fail here too.
  */
-export function selfSigned({ usage, fromMs, years, ...named }: Wanted): Promise<CertifiedKey> {
+export function selfSigned({ usage, fromMs, years, ...named }: SelfSignedOptions): Promise<CertifiedKey> {
   const names = new SubjectAlternativeNameExtension([
     { type: 'dns', value: 'sim' },
     { type: 'ip', value: '::1' },
   ]);
   const purpose = usage === 'server' ? ExtendedKeyUsage.serverAuth : ExtendedKeyUsage.clientAuth;
-  return makeCertificate({
+  return createCertificate({
     ...named,
     // Backdated, because server clocks may be behind.
     notBefore: new Date(fromMs - DAY_MS),

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createPatientClock, watchForLeaps } from './steady-clock.ts';
+import { createExpiryClock, watchClockJumps } from './steady-clock.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -14,7 +14,7 @@ it('tells by how much the clock was set, forward and back, once each', () => {
   const leaps: number[] = [];
   let wrongByMs = 0;
   const steady = (): number => Date.now() - 99 * DAY_MS;
-  const stop = watchForLeaps(
+  const stop = watchClockJumps(
     () => Date.now() + wrongByMs,
     (byMs) => leaps.push(byMs),
     steady,
@@ -37,7 +37,7 @@ it('has nothing end by a clock that has leapt, for an hour', () => {
   let steady = 0;
   let wrongByMs = 0;
   const right = (): number => 100 * DAY_MS + steady;
-  const clock = createPatientClock(
+  const clock = createExpiryClock(
     () => right() + wrongByMs,
     () => steady,
   );

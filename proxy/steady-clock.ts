@@ -8,43 +8,43 @@ import { uptime } from 'node:os';
 export const steadyMs = (): number => uptime() * 1000;
 
 /** Normal time synchronization adjusts the clock by less than this. */
-export const LEAP_MS = 5000;
+export const CLOCK_JUMP_MS = 5000;
 
-const LOOK_EVERY_MS = 250;
+const CHECK_INTERVAL_MS = 250;
 
 /** After this long, a jump has either been reverted or is accepted as correct. */
-const DOUBTED_FOR_MS = 60 * 60_000;
+const JUMP_GRACE_MS = 60 * 60_000;
 
 /**
  * A clock for expiry checks. For an hour after a jump it returns the earliest plausible time, so that a wrong
  * clock does not cause early expiry.
  */
-export function createPatientClock(now: () => number, steady: () => number = steadyMs): () => number {
+export function createExpiryClock(now: () => number, steady: () => number = steadyMs): () => number {
   let startedAtMs = now() - steady();
-  let doubted: { startedAtMs: number; untilMs: number }[] = [];
+  let previousClocks: { startedAtMs: number; untilMs: number }[] = [];
   return () => {
     const before = startedAtMs;
     startedAtMs = now() - steady();
-    doubted = doubted.filter(({ untilMs }) => steady() < untilMs);
-    if (Math.abs(startedAtMs - before) >= LEAP_MS)
-      doubted.push({ startedAtMs: before, untilMs: steady() + DOUBTED_FOR_MS });
-    return steady() + Math.min(startedAtMs, ...doubted.map((each) => each.startedAtMs));
+    previousClocks = previousClocks.filter(({ untilMs }) => steady() < untilMs);
+    if (Math.abs(startedAtMs - before) >= CLOCK_JUMP_MS)
+      previousClocks.push({ startedAtMs: before, untilMs: steady() + JUMP_GRACE_MS });
+    return steady() + Math.min(startedAtMs, ...previousClocks.map((each) => each.startedAtMs));
   };
 }
 
 /**
  * Reports each jump of the system clock in ms, negative if backward. Returns a function that stops watching.
  */
-export function watchForLeaps(
+export function watchClockJumps(
   now: () => number,
-  onLeap: (byMs: number) => void,
+  onJump: (byMs: number) => void,
   steady: () => number = steadyMs,
 ): () => void {
   let startedAtMs = now() - steady();
   const timer = setInterval(() => {
     const byMs = now() - steady() - startedAtMs;
     startedAtMs += byMs;
-    if (Math.abs(byMs) >= LEAP_MS) onLeap(byMs);
-  }, LOOK_EVERY_MS);
+    if (Math.abs(byMs) >= CLOCK_JUMP_MS) onJump(byMs);
+  }, CHECK_INTERVAL_MS);
   return () => clearInterval(timer);
 }

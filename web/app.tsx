@@ -4,15 +4,15 @@ import { type ComponentProps, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { type HydrationState, type RouteObject, RouterProvider, matchRoutes } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
-import { LiveContext, type Sources } from './api/live-context.tsx';
+import { LiveContext, type LiveSources } from './api/live-context.tsx';
 import { clusterQuery, clustersQuery } from './api/queries.ts';
 import { setLocalZone } from './lib/instant.ts';
 import { parseAt } from './url/at.tsx';
-import { type Appearance, OtherDisplay } from './url/display.tsx';
+import { type Appearance, DisplayOverride } from './url/display.tsx';
 
 type AppProps = {
   queryClient: QueryClient;
-  sources: Sources;
+  sources: LiveSources;
   /** The appearance used for server rendering. */
   display: Appearance;
   router: ComponentProps<typeof RouterProvider>['router'];
@@ -30,15 +30,15 @@ export function App({ queryClient, sources, display, router, onReady }: AppProps
   return (
     <QueryClientProvider client={queryClient}>
       <LiveContext value={sources}>
-        <OtherDisplay display={display}>
+        <DisplayOverride display={display}>
           <RouterProvider flushSync={flushSync} router={router} />
-        </OtherDisplay>
+        </DisplayOverride>
       </LiveContext>
     </QueryClientProvider>
   );
 }
 
-export const createCache = (): QueryClient =>
+export const createQueryClient = (): QueryClient =>
   new QueryClient({
     defaultOptions: {
       queries: {
@@ -55,7 +55,7 @@ export const createCache = (): QueryClient =>
   });
 
 /** Seeds the query cache with the data used for server rendering. */
-export function fillCache(
+export function seedQueryCache(
   queryClient: QueryClient,
   { url, clusters, cluster }: FirstPage,
   options: { gcTime?: number } = {},

@@ -7,12 +7,12 @@ import { type ReactNode, startTransition } from 'react';
 import { type Root, createRoot, hydrateRoot } from 'react-dom/client';
 import { type HydrationState, createBrowserRouter } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
-import { App, createCache, fillCache, loadPage } from './app.tsx';
+import { App, createQueryClient, seedQueryCache, loadPage } from './app.tsx';
 import { openPolledStream } from './api/polled-stream.ts';
-import { takeDisplayToken } from './api/display-token.ts';
-import { leaveWhatIsGone } from './api/leave-gone.ts';
+import { captureDisplayToken } from './api/display-token.ts';
+import { leaveRemovedCluster } from './api/leave-gone.ts';
 import { createLive } from './api/live.ts';
-import { reloadWhenAnswered } from './api/reload.ts';
+import { reloadWhenReachable } from './api/reload.ts';
 import { leaveIfLoggedOut } from './api/session.ts';
 import { shareStreams } from './api/share-streams.ts';
 import { createUpdates } from './api/updates.ts';
@@ -20,25 +20,25 @@ import { watchBrowser } from './api/watch-browser.ts';
 import { readBrowserClocks } from './lib/browser-clocks.ts';
 import { createProxyClock } from './lib/clock.ts';
 import { setLocalZone } from './lib/instant.ts';
-import { pressAgain } from './lib/pressed-early.ts';
-import { giveStylesBack } from './lib/rendered-styles.ts';
+import { replayEarlyEvents } from './lib/pressed-early.ts';
+import { restoreInlineStyles } from './lib/rendered-styles.ts';
 import { appRoutes } from './routes.tsx';
-import { parseDisplay, takeAskedDisplay, tellProxy } from './url/display.tsx';
-import { ROOT, goBelowRoot, onHost, pagePath } from './url/root.ts';
+import { parseDisplay, importAppearanceFromUrl, syncAppearanceCookie } from './url/display.tsx';
+import { BASE_PATH, redirectToBasePath, withBasePath, pagePath } from './url/root.ts';
 import './styles.css';
 
-goBelowRoot();
+redirectToBasePath();
 // Must run before the first request. A display link changes the tab's identity, so the server-rendered data
 // does not apply.
-const firstPage = takeDisplayToken() ? null : readFirstPage();
-takeAskedDisplay();
-tellProxy();
+const firstPage = captureDisplayToken() ? null : readFirstPage();
+importAppearanceFromUrl();
+syncAppearanceCookie();
 
-const queryClient = createCache();
+const queryClient = createQueryClient();
 const clock = createProxyClock(readBrowserClocks);
-const updates = createUpdates(reloadWhenAnswered, clock.nowMs);
+const updates = createUpdates(reloadWhenReachable, clock.nowMs);
 const announceStream = shareStreams(new BroadcastChannel('rollcall-streams'), String(Math.random()), () =>
-  live.giveWay(),
+  live.fallBackToPolling(),
 );
 const live = createLive({
   queryClient,
@@ -50,13 +50,13 @@ const live = createLive({
     return new EventSource(url);
   },
   random: Math.random,
-  suspectLogOut: (begun) => void leaveIfLoggedOut(begun),
-  outdated: (unreadable) => (unreadable ? updates.take() : updates.found()),
+  onPossibleLogout: (begun) => void leaveIfLoggedOut(begun),
+  onOutdated: (unreadable) => (unreadable ? updates.apply() : updates.markAvailable()),
 });
 live.subscribe(() => {
   const connection = live.connection();
   if (connection.state === 'lost')
-    void leaveWhatIsGone(queryClient, clock.nowMs() - (connection.sinceMs ?? -Infinity));
+    void leaveRemovedCluster(queryClient, clock.nowMs() - (connection.sinceMs ?? -Infinity));
 });
 watchBrowser(live, clock);
 
@@ -67,17 +67,20 @@ if (root === null) throw new Error('index.html has no #root element.');
 void startApp(root, firstPage);
 
 async function startApp(container: HTMLElement, page: FirstPage | null): Promise<void> {
-  const routes = appRoutes(queryClient, live.told);
+  const routes = appRoutes(queryClient, live.initClock);
   let hydrationData: HydrationState | null = null;
   if (page !== null) {
-    live.told(page.clusters.nowMs);
-    history.replaceState(history.state, '', onHost(page.url));
+    live.initClock(page.clusters.nowMs);
+    history.replaceState(history.state, '', withBasePath(page.url));
     // If a chunk fails to load, the router retries and shows the error.
     hydrationData = await loadPage(routes, pagePath()).catch(() => null);
-    fillCache(queryClient, page);
+    seedQueryCache(queryClient, page);
     setLocalZone(document.documentElement.dataset['zone']);
   }
-  const router = createBrowserRouter(routes, { basename: ROOT, ...(hydrationData && { hydrationData }) });
+  const router = createBrowserRouter(routes, {
+    basename: BASE_PATH,
+    ...(hydrationData && { hydrationData }),
+  });
   let isReady = false;
   const app = (): ReactNode => (
     <App
@@ -87,7 +90,7 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
       router={router}
       onReady={() => {
         isReady = true;
-        void pressAgain();
+        void replayEarlyEvents();
       }}
     />
   );
@@ -115,6 +118,6 @@ function readFirstPage(): FirstPage | null {
   const data = document.getElementById('first-page');
   const styles = document.getElementById('first-styles');
   if (data === null || !(styles instanceof HTMLStyleElement)) return null;
-  giveStylesBack(styles);
+  restoreInlineStyles(styles);
   return JSON.parse(data.textContent);
 }

@@ -3,21 +3,21 @@ import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { createMemoryRouter } from 'react-router';
 import type { FirstPage, RenderedPage } from '~wire/first-page.ts';
-import { App, createCache, fillCache, loadPage } from './app.tsx';
-import type { Sources } from './api/live-context.tsx';
+import { App, createQueryClient, seedQueryCache, loadPage } from './app.tsx';
+import type { LiveSources } from './api/live-context.tsx';
 import { createLive } from './api/live.ts';
 import { createUpdates } from './api/updates.ts';
 import { createProxyClock } from './lib/clock.ts';
 import { type Zone, setLocalZone, toZone } from './lib/instant.ts';
-import { takeStyles } from './lib/rendered-styles.ts';
+import { extractInlineStyles } from './lib/rendered-styles.ts';
 import { appRoutes } from './routes.tsx';
 import { type Appearance, parseDisplay } from './url/display.tsx';
 import { parseWallSettings } from './url/wall-settings.ts';
 
 export async function renderPage(page: FirstPage, root: string): Promise<RenderedPage> {
-  const queryClient = createCache();
+  const queryClient = createQueryClient();
   // Server rendering does not subscribe to queries, so they could expire during a slow render.
-  fillCache(queryClient, page, { gcTime: Infinity });
+  seedQueryCache(queryClient, page, { gcTime: Infinity });
   const [path = '/'] = page.url.split('?');
   const routes = appRoutes(queryClient, () => {});
   const hydrationData = await loadPage(routes, path);
@@ -31,7 +31,7 @@ export async function renderPage(page: FirstPage, root: string): Promise<Rendere
     <App queryClient={queryClient} sources={staticSources(page)} display={display} router={router} />
   );
   try {
-    return takeStyles(await renderInZone(app, localZone));
+    return extractInlineStyles(await renderInZone(app, localZone));
   } finally {
     router.dispose();
     queryClient.clear();
@@ -39,18 +39,18 @@ export async function renderPage(page: FirstPage, root: string): Promise<Rendere
 }
 
 /** Creates data sources with a stopped clock and no stream. */
-function staticSources({ clusters: { nowMs }, viewer }: FirstPage): Sources {
+function staticSources({ clusters: { nowMs }, viewer }: FirstPage): LiveSources {
   const clock = createProxyClock(() => ({ monotonicMs: 0, wallMs: nowMs }));
   const live = createLive({
-    queryClient: createCache(),
+    queryClient: createQueryClient(),
     clock,
     viewer,
     open() {
       throw new Error('cannot open a stream during server rendering');
     },
     random: Math.random,
-    suspectLogOut() {},
-    outdated() {},
+    onPossibleLogout() {},
+    onOutdated() {},
   });
   return { live, clock, updates: createUpdates(() => {}, clock.nowMs), renderedAtMs: nowMs };
 }

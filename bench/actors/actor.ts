@@ -21,7 +21,7 @@ export type Cores = 'server' | 'load';
 
 export type Actor = {
   /** The match of the `ready` pattern. */
-  readonly greeting: RegExpExecArray;
+  readonly readyMatch: RegExpExecArray;
   /** User and system time of the process and its children. */
   cpuSeconds(): number;
   residentBytes(): number;
@@ -49,14 +49,14 @@ export async function startActor(options: ActorOptions): Promise<Actor> {
     env: { PATH: process.env['PATH'], ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const orphaned = () => child.kill('SIGKILL');
-  process.once('exit', orphaned);
-  const closed = once(child, 'close').then(() => process.off('exit', orphaned));
-  const greeting = await greetingOf(child, ready, closed);
+  const killChild = () => child.kill('SIGKILL');
+  process.once('exit', killChild);
+  const closed = once(child, 'close').then(() => process.off('exit', killChild));
+  const readyMatch = await waitUntilReady(child, ready, closed);
   const { pid } = child;
   if (pid === undefined) throw new Error(`${options.command} has no process id`);
   return {
-    greeting,
+    readyMatch,
     cpuSeconds: () => cpuSecondsOf(pid),
     residentBytes: () => residentBytesOf(pid),
     async close() {
@@ -68,7 +68,7 @@ export async function startActor(options: ActorOptions): Promise<Actor> {
   };
 }
 
-async function greetingOf(
+async function waitUntilReady(
   child: ChildProcess,
   ready: RegExp,
   closed: Promise<unknown>,
@@ -90,11 +90,11 @@ async function greetingOf(
   const failed = closed.then((): never => {
     throw new Error(`${child.spawnargs.join(' ')} ended:\n${output}`);
   });
-  const late = setTimeout(() => child.kill('SIGKILL'), READY_DEADLINE_MS);
+  const timer = setTimeout(() => child.kill('SIGKILL'), READY_DEADLINE_MS);
   try {
     return await Promise.race([found, failed]);
   } finally {
-    clearTimeout(late);
+    clearTimeout(timer);
     // Avoids an unhandled rejection when the process exits later.
     failed.catch(() => {});
   }

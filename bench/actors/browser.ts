@@ -5,7 +5,7 @@ import type { Scope } from '../harness/scope.ts';
 import { reportFirstRow } from '../page/first-row.ts';
 import { CHROMIUM } from './programs.ts';
 
-const QUIET = [
+const CHROMIUM_FLAGS = [
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -26,7 +26,7 @@ export async function startBrowser(scope: Scope): Promise<Browser> {
   requireBuiltPage();
   // Chromium's sandbox does not work as root.
   const asRoot = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
-  return scope.own(await chromium.launch({ executablePath: CHROMIUM, args: [...QUIET, ...asRoot] }));
+  return scope.own(await chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_FLAGS, ...asRoot] }));
 }
 
 /** Creates a browser context with an empty cache and storage. */
@@ -47,7 +47,7 @@ const FIRST_ROW = 'bench: first row painted, ms';
  * has a spare process, but only for pages without cross-origin opener isolation, which would skew the
  * comparison.
  */
-const OWN_PAGE = 'chrome://version/';
+const START_PAGE = 'chrome://version/';
 
 /** Opens the URL in a new tab and measures the time from navigation start to the first painted member row. */
 export async function openUntilRows(
@@ -55,7 +55,7 @@ export async function openUntilRows(
   url: string,
 ): Promise<{ page: Page; ms: number }> {
   const page = await visitor.newPage();
-  await page.goto(OWN_PAGE);
+  await page.goto(START_PAGE);
   return { page, ms: await goUntilRows(page, url) };
 }
 

@@ -1,7 +1,7 @@
 /** Runs many simulated clusters in one process and writes a Rollcall configuration for them. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { startClusters, writeSettings } from '../../e2e/fixtures/clusters.ts';
+import { startClusters, writeConfig } from '../../e2e/fixtures/clusters.ts';
 
 const [dir = '', clusters = '', members = ''] = process.argv.slice(2);
 const plans = Object.fromEntries(
@@ -12,7 +12,7 @@ const plans = Object.fromEntries(
 );
 const own = join(dir, 'own');
 await mkdir(own);
-await writeSettings(dir, own, {
+await writeConfig(dir, own, {
   clusters: await startClusters(plans),
   beatMs: 2000,
   certificate: 'viewer',

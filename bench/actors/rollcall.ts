@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { FLAGS } from '../../bin/memory.mjs';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { Scope } from '../harness/scope.ts';
 import { type Actor, startActor } from './actor.ts';
 import type { Upstream } from './upstream.ts';
 
-export type Rollcall = Actor & {
+export type RollcallActor = Actor & {
   url: string;
   /** The cluster's key. */
   key: string;
@@ -19,10 +19,10 @@ const KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
 
 /** Below 1, so that a single late probe does not fail a benchmark. */
-const MOST_ANSWER = 0.99;
+const MIN_RESPONDING_SHARE = 0.99;
 
 /** Resolves when the member list is loaded and nearly all members have responded to a probe. */
-export async function startRollcall(scope: Scope, upstream: Upstream): Promise<Rollcall> {
+export async function startRollcall(scope: Scope, upstream: Upstream): Promise<RollcallActor> {
   const dir = await scope.directory();
   const actor = scope.own(
     await startActor({
@@ -43,7 +43,7 @@ export async function startRollcall(scope: Scope, upstream: Upstream): Promise<R
       ready: /\bRollcall .* (http:\/\/127\.0\.0\.1:\d+)\s/,
     }),
   );
-  const url = actor.greeting[1] ?? '';
+  const url = actor.readyMatch[1] ?? '';
   const deadlineAtMs = Date.now() + SETTLED_DEADLINE_MS;
   while (!(await isSettled(url))) {
     if (Date.now() > deadlineAtMs)
@@ -54,9 +54,9 @@ export async function startRollcall(scope: Scope, upstream: Upstream): Promise<R
 }
 
 async function isSettled(url: string): Promise<boolean> {
-  const answer = await fetch(`${url}/api/clusters/${KEY}`);
-  const { snapshot } = ClusterAnswer.parse(await answer.json());
+  const response = await fetch(`${url}/api/clusters/${KEY}`);
+  const { snapshot } = ClusterResponse.parse(await response.json());
   const { parts, members } = snapshot;
-  const answering = members.filter(({ probe }) => probe.state === 'answering');
-  return parts.members.status === 'ok' && answering.length >= MOST_ANSWER * members.length;
+  const responding = members.filter(({ probe }) => probe.state === 'answering');
+  return parts.members.status === 'ok' && responding.length >= MIN_RESPONDING_SHARE * members.length;
 }

@@ -31,7 +31,7 @@ export async function startSimulated(scope: Scope, members: number, instances?: 
   );
   const identity = instances === undefined ? 'restricted' : 'viewer';
   return {
-    endpoints: sim.greeting.input.match(MEMBER)?.slice(0, 3) ?? [],
+    endpoints: sim.readyMatch.input.match(MEMBER)?.slice(0, 3) ?? [],
     clientCert: join(dir, `${identity}.crt`),
     clientKey: join(dir, `${identity}.key`),
     serverCert: join(dir, 'cluster.crt'),

@@ -16,19 +16,19 @@ export async function startViewers(task: ViewersTask): Promise<Viewers> {
   const [command, args] = pinned('load', process.execPath, [program, JSON.stringify(task)]);
   const child = spawn(command, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
   const ended = once(child, 'exit');
-  const said = (): Promise<unknown> =>
+  const nextMessage = (): Promise<unknown> =>
     Promise.race([
       once(child, 'message').then(([message]) => message),
       ended.then(() => {
         throw new Error('the viewers process exited');
       }),
     ]);
-  await said();
+  await nextMessage();
   return {
     async totals() {
-      const answer = said();
+      const reply = nextMessage();
       child.send('totals');
-      return ViewersTotals.parse(await answer);
+      return ViewersTotals.parse(await reply);
     },
     async close() {
       child.disconnect();

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright';
 
 /** Transferred bytes, compressed and including response headers. */
-export type Wire = {
+export type NetworkTotals = {
   requests: number;
   script: number;
   style: number;
@@ -12,7 +12,7 @@ export type Wire = {
   data: number;
 };
 
-type Kind = Exclude<keyof Wire, 'requests'>;
+type Kind = Exclude<keyof NetworkTotals, 'requests'>;
 
 const KINDS: Readonly<Record<string, Kind>> = {
   Script: 'script',
@@ -22,7 +22,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
 };
 
 /** Starts recording. The returned function reports the totals so far. */
-export async function recordWire(page: Page): Promise<() => Wire> {
+export async function recordNetwork(page: Page): Promise<() => NetworkTotals> {
   const loads = new Map<string, { kind: Kind; bytes: number }>();
   const session = await page.context().newCDPSession(page);
   session.on('Network.requestWillBeSent', ({ requestId, type }) => {

@@ -21,9 +21,9 @@ export type Machine = {
 
 export async function describeMachine(): Promise<Machine> {
   const [chromium, commit, changes] = await Promise.all([
-    said(CHROMIUM, ['--version']),
-    said('git', ['rev-parse', '--short', 'HEAD']),
-    said('git', ['status', '--porcelain']),
+    outputOf(CHROMIUM, ['--version']),
+    outputOf('git', ['rev-parse', '--short', 'HEAD']),
+    outputOf('git', ['status', '--porcelain']),
   ]);
   return {
     cpu: cpus()[0]?.model.trim() ?? 'unknown',
@@ -40,7 +40,7 @@ export async function describeMachine(): Promise<Machine> {
 const version = (text: string | null): string | null => /\d+(?:\.\d+)+/.exec(text ?? '')?.[0] ?? null;
 
 /** Returns stdout and stderr combined, or null if the command fails. */
-async function said(command: string, args: readonly string[]): Promise<string | null> {
+async function outputOf(command: string, args: readonly string[]): Promise<string | null> {
   try {
     const { stdout, stderr } = await run(command, args, { cwd: import.meta.dirname });
     return (stdout + stderr).trim();

@@ -1,23 +1,28 @@
 import { markdownTable } from './format.ts';
 import { type Machine, machineLine } from './machine.ts';
 
-export type Table = { title: string; columns: string[]; rows: string[][] };
+export type ReportTable = { title: string; columns: string[]; rows: string[][] };
 
 /** Samples are in round order. */
-export type Series = { name: string; unit: string; samples: number[] };
+export type SampleSeries = { name: string; unit: string; samples: number[] };
 
 /** A formatted measurement and its budget. */
 export type BudgetCheck = { metric: string; budget: string; measured: string; met: boolean };
 
-export type Findings = {
+export type BenchmarkResults = {
   budgets: BudgetCheck[];
-  tables: Table[];
+  tables: ReportTable[];
   /** Measurement conditions, printed below the tables. */
   notes: string[];
-  series: Series[];
+  series: SampleSeries[];
 };
 
-export type Report = Findings & { benchmark: string; machine: Machine; atMs: number; tookMs: number };
+export type BenchmarkReport = BenchmarkResults & {
+  benchmark: string;
+  machine: Machine;
+  atMs: number;
+  tookMs: number;
+};
 
 export const formatBudgets = (budgets: readonly BudgetCheck[]): string =>
   markdownTable(
@@ -30,7 +35,15 @@ export const formatBudgets = (budgets: readonly BudgetCheck[]): string =>
     ]),
   );
 
-export function formatReport({ benchmark, machine, atMs, tookMs, budgets, tables, notes }: Report): string {
+export function formatReport({
+  benchmark,
+  machine,
+  atMs,
+  tookMs,
+  budgets,
+  tables,
+  notes,
+}: BenchmarkReport): string {
   const when = new Date(atMs).toISOString().slice(0, 16).replace('T', ' ');
   const parts = [
     `### ${benchmark}`,

@@ -3,7 +3,7 @@
 export type Contender<Name extends string, Sample> = { name: Name; measure(): Promise<Sample> };
 
 /** Returns each contender's samples in round order. */
-export async function inTurns<Name extends string, Sample>(
+export async function interleave<Name extends string, Sample>(
   contenders: readonly Contender<Name, Sample>[],
   rounds: number,
   progress: (text: string) => void,
@@ -19,11 +19,11 @@ export async function inTurns<Name extends string, Sample>(
 }
 
 /** Runs one discarded warm-up round first, to exclude JIT compilation. */
-export async function warmInTurns<Name extends string, Sample>(
+export async function interleaveAfterWarmUp<Name extends string, Sample>(
   contenders: readonly Contender<Name, Sample>[],
   rounds: number,
   progress: (text: string) => void,
 ): Promise<Map<Name, Sample[]>> {
-  await inTurns(contenders, 1, (text) => progress(`warming up: ${text}`));
-  return inTurns(contenders, rounds, progress);
+  await interleave(contenders, 1, (text) => progress(`warming up: ${text}`));
+  return interleave(contenders, rounds, progress);
 }

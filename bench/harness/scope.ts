@@ -25,11 +25,11 @@ export async function inScope<T>(work: (scope: Scope) => Promise<T>): Promise<T>
       async directory() {
         const path = await mkdtemp(join(tmpdir(), 'rollcall-bench-'));
         // Must be synchronous, because the event loop does not run after process.exit().
-        const abandoned = () => rmSync(path, { recursive: true, force: true });
-        process.once('exit', abandoned);
+        const removeSync = () => rmSync(path, { recursive: true, force: true });
+        process.once('exit', removeSync);
         own({
           async close() {
-            process.off('exit', abandoned);
+            process.off('exit', removeSync);
             await rm(path, { recursive: true, force: true });
           },
         });

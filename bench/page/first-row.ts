@@ -4,7 +4,7 @@
  */
 export function reportFirstRow(label: string): void {
   const { pathname } = location;
-  const wanted = pathname.startsWith('/wall')
+  const selector = pathname.startsWith('/wall')
     ? '[data-form] li'
     : pathname.includes('/members/')
       ? 'main section h1'
@@ -15,11 +15,12 @@ export function reportFirstRow(label: string): void {
   }).observe({ type: 'element' });
   // Runs before each frame. Element Timing reports the block that contains the text, so mark every
   // descendant.
-  const look = (): void => {
-    const first = document.querySelector(wanted)?.closest('tr, li, h1');
-    if (first === null || first === undefined || first.textContent === '') requestAnimationFrame(look);
+  const markFirstRow = (): void => {
+    const first = document.querySelector(selector)?.closest('tr, li, h1');
+    if (first === null || first === undefined || first.textContent === '')
+      requestAnimationFrame(markFirstRow);
     else
       for (const each of [first, ...first.querySelectorAll('*')]) each.setAttribute('elementtiming', 'row');
   };
-  requestAnimationFrame(look);
+  requestAnimationFrame(markFirstRow);
 }

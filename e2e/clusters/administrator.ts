@@ -10,10 +10,10 @@ export type Administrator = {
    * Returns the response's metadata, which is the operation for an async request. Throws on an error
    * response.
    */
-  ask(demand: Demand): Promise<unknown>;
+  request(demand: Demand): Promise<unknown>;
 };
 
-type Place = {
+type AdminConnection = {
   /** The address of a running member. */
   endpoint(): string | Promise<string>;
   admin: Identity;
@@ -22,9 +22,9 @@ type Place = {
 
 const Answer = z.object({ error: z.string(), metadata: z.unknown() });
 
-export function makeAdministrator({ endpoint, admin, serverCertPem }: Place): Administrator {
+export function makeAdministrator({ endpoint, admin, serverCertPem }: AdminConnection): Administrator {
   return {
-    async ask({ method, path, json }) {
+    async request({ method, path, json }) {
       const agent = new Agent({
         connect: {
           ca: serverCertPem,

@@ -1,45 +1,45 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TestCluster } from './cluster.ts';
-import { obey, startLine } from './command.ts';
+import { runCommand, startLine } from './command.ts';
 import { startSimulated } from './simulated.ts';
 
 describe('obey', () => {
   let cluster: TestCluster;
   beforeAll(async () => {
-    cluster = await startSimulated({ guise: 'lxd-5.0', speed: 50 });
+    cluster = await startSimulated({ version: 'lxd-5.0', speed: 50 });
   });
   afterAll(() => cluster.close());
 
   it('names the leader and the members', async () => {
-    const leader = await obey(cluster, 'leader');
+    const leader = await runCommand(cluster, 'leader');
     expect(cluster.memberNames).toContain(leader);
-    expect(await obey(cluster, ' members ')).toContain(`${leader}  ${cluster.endpointOf(leader)}`);
+    expect(await runCommand(cluster, ' members ')).toContain(`${leader}  ${cluster.endpointOf(leader)}`);
   });
 
   it('does to a member what it is told', async () => {
     const [name = ''] = cluster.memberNames;
-    expect(await obey(cluster, `rename ${name} other`)).toBe('done');
+    expect(await runCommand(cluster, `rename ${name} other`)).toBe('done');
     expect(cluster.memberNames[0]).toBe('other');
-    expect(await obey(cluster, 'add fourth')).toBe('done');
+    expect(await runCommand(cluster, 'add fourth')).toBe('done');
     expect(cluster.memberNames.at(-1)).toBe('fourth');
-    expect(await obey(cluster, 'remove fourth')).toBe('done');
+    expect(await runCommand(cluster, 'remove fourth')).toBe('done');
     expect(cluster.memberNames).not.toContain('fourth');
   });
 
   it('makes and deletes instances', async () => {
     const [member = ''] = cluster.memberNames;
-    expect(await obey(cluster, `instance web-1 ${member}`)).toBe('done');
-    await expect(obey(cluster, `instance web-1 ${member}`)).rejects.toThrow('web-1');
-    expect(await obey(cluster, 'delete web-1')).toBe('done');
-    await expect(obey(cluster, 'delete web-1')).rejects.toThrow('web-1');
+    expect(await runCommand(cluster, `instance web-1 ${member}`)).toBe('done');
+    await expect(runCommand(cluster, `instance web-1 ${member}`)).rejects.toThrow('web-1');
+    expect(await runCommand(cluster, 'delete web-1')).toBe('done');
+    await expect(runCommand(cluster, 'delete web-1')).rejects.toThrow('web-1');
   });
 
   it('says what is missing', async () => {
-    expect(await obey(cluster, 'freeze')).toContain('needs a member name');
-    expect(await obey(cluster, 'instance web-1')).toContain('Try help');
-    expect(await obey(cluster, 'explode x')).toContain('Unknown command: explode');
-    expect(await obey(cluster, '')).toBe('');
-    await expect(obey(cluster, 'stop nobody')).rejects.toThrow('nobody');
+    expect(await runCommand(cluster, 'freeze')).toContain('needs a member name');
+    expect(await runCommand(cluster, 'instance web-1')).toContain('Try help');
+    expect(await runCommand(cluster, 'explode x')).toContain('Unknown command: explode');
+    expect(await runCommand(cluster, '')).toBe('');
+    await expect(runCommand(cluster, 'stop nobody')).rejects.toThrow('nobody');
   });
 });
 

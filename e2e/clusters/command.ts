@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { listenToLxd } from '../system/lxd-truth.ts';
+import { observeLxd } from '../system/lxd-truth.ts';
 import type { TestCluster } from './cluster.ts';
-import { describeHappening, playIncident } from './incident.ts';
+import { describeIncidentEvent, playIncident } from './incident.ts';
 import { environmentOf } from './environment.ts';
 
 const ON_MEMBER = [
@@ -35,7 +35,7 @@ export const HELP = `  stop NAME             stop a member (SIGTERM)
 `;
 
 /** Runs one command line and returns its output. Cluster errors are thrown. */
-export async function obey(cluster: TestCluster, line: string): Promise<string> {
+export async function runCommand(cluster: TestCluster, line: string): Promise<string> {
   const [verb = '', name, second] = line.trim().split(/\s+/);
   if (verb === '') return '';
   if (verb === 'help') return HELP;
@@ -75,12 +75,12 @@ export function startLine({ endpoints, files }: Pick<TestCluster, 'endpoints' | 
 const LINGER_MS = 15_000;
 
 async function stageIncident(cluster: TestCluster): Promise<string> {
-  const truth = listenToLxd(cluster);
+  const observer = observeLxd(cluster);
   try {
     const linger = () => sleep(LINGER_MS);
-    const happenings = await playIncident({ cluster, truth, watch: null, linger });
-    return happenings.map(describeHappening).join('\n');
+    const events = await playIncident({ cluster, truth: observer, watch: null, linger });
+    return events.map(describeIncidentEvent).join('\n');
   } finally {
-    await truth.close();
+    await observer.close();
   }
 }

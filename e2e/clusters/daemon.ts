@@ -29,7 +29,7 @@ export type Daemon = {
   listening(): Promise<void>;
 };
 
-const HANGS_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 /**
  * A private mount namespace releases the daemon's mounts when it exits. `unshare` calls exec(), so the
@@ -86,7 +86,7 @@ export function makeDaemon(options: DaemonOptions): Daemon {
       frozen = false;
     },
     async listening() {
-      const deadlineAtMs = Date.now() + HANGS_MS;
+      const deadlineAtMs = Date.now() + TIMEOUT_MS;
       while (!(await accepts(options.host, options.port))) {
         if (!alive())
           throw new Error(`the daemon at ${options.host} exited unexpectedly: see ${options.outputFile}`);

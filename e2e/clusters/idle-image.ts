@@ -13,13 +13,13 @@ trap 'sleep \${STOPS_AFTER_S:-0}; exit 0' PWR TERM INT
 while :; do sleep 60 & wait $!; done
 `;
 const PROGRAMS = ['/bin/sh', '/bin/sleep'];
-const PLACES = ['dev', 'proc', 'sys', 'sbin', 'tmp'];
+const MOUNT_POINTS = ['dev', 'proc', 'sys', 'sbin', 'tmp'];
 
 /** Imports `idle`, a 2 MB container image that only sleeps. Its files are created in `dir`. */
 export async function importIdleImage(agent: Member, dir: string): Promise<void> {
   const content = join(dir, 'idle-image');
   const rootfs = join(content, 'rootfs');
-  for (const place of PLACES) await mkdir(join(rootfs, place), { recursive: true });
+  for (const place of MOUNT_POINTS) await mkdir(join(rootfs, place), { recursive: true });
   const libraries = (await run(['ldd', ...PROGRAMS], process.env)).match(/(?<=\s)\/\S+(?= \()/g) ?? [];
   await run(['cp', '--parents', '-L', ...PROGRAMS, ...new Set(libraries), rootfs], process.env);
   const init = join(rootfs, 'sbin/init');

@@ -2,7 +2,7 @@
  * Runs a scripted incident on a three-member cluster, and records each fault and when the cluster reported
  * it.
  */
-import { isGood, statusIn, type Truth, type Word } from '../system/lxd-truth.ts';
+import { isReliable, statusIn, type LxdObserver, type MemberListSample } from '../system/lxd-truth.ts';
 import type { TestCluster } from './cluster.ts';
 
 /**
@@ -10,28 +10,28 @@ import type { TestCluster } from './cluster.ts';
  * or when the daemon accepts connections again. `status` and `leader` events are timed when the member list
  * first shows them.
  */
-export type Happening =
+export type IncidentEvent =
   | { atMs: number; kind: 'daemon'; member: string; word: 'silent' | 'answering' }
   | { atMs: number; kind: 'status'; member: string; word: string }
   | { atMs: number; kind: 'leader'; member: string; word: 'leads' }
   | { atMs: number; kind: 'rollcall'; member: null; word: 'stopped' | 'killed' | 'started' };
 
 /** Controls the Rollcall under test. `noticed` resolves when its live state reflects the event. */
-export type Watch = {
+export type ProxyControl = {
   stop(): Promise<unknown>;
   kill(): Promise<unknown>;
   start(): Promise<unknown>;
-  noticed(happening: Happening): Promise<unknown>;
+  noticed(event: IncidentEvent): Promise<unknown>;
 };
 
-export type Stage = {
+export type IncidentOptions = {
   cluster: TestCluster;
-  truth: Truth;
+  truth: LxdObserver;
   /** Null if Rollcall is managed externally. */
-  watch: Watch | null;
+  watch: ProxyControl | null;
   /** Awaited before each recovery or new fault. By default, a fault lasts only until it is detected. */
   linger?: () => Promise<unknown>;
-  tell?: (happening: Happening) => void;
+  tell?: (event: IncidentEvent) => void;
 };
 
 /**
@@ -39,19 +39,28 @@ export type Stage = {
  * while Rollcall is stopped. Rollcall crashes, and a member stops before Rollcall restarts. All members start
  * and end Online. Takes about 90 s plus ten calls of `linger`.
  */
-export async function playIncident({ cluster, truth, watch, linger, tell }: Stage): Promise<Happening[]> {
-  const happenings: Happening[] = [];
-  let missed: Happening[] = [];
+export async function playIncident({
+  cluster,
+  truth,
+  watch,
+  linger,
+  tell,
+}: IncidentOptions): Promise<IncidentEvent[]> {
+  const events: IncidentEvent[] = [];
+  let missed: IncidentEvent[] = [];
   let watching = watch !== null;
-  const record = async (happening: Happening): Promise<number> => {
-    happenings.push(happening);
-    tell?.(happening);
-    if (watching) await watch?.noticed(happening);
-    else missed.push(happening);
-    return happening.atMs;
+  const record = async (event: IncidentEvent): Promise<number> => {
+    events.push(event);
+    tell?.(event);
+    if (watching) await watch?.noticed(event);
+    else missed.push(event);
+    return event.atMs;
   };
-  const says = (what: string, sinceMs: number, condition: (word: Word) => boolean): Promise<Word> =>
-    truth.until(condition, { what, sinceMs });
+  const waitForList = (
+    what: string,
+    sinceMs: number,
+    condition: (word: MemberListSample) => boolean,
+  ): Promise<MemberListSample> => truth.until(condition, { what, sinceMs });
 
   /** Take the timestamp before sending the signal, so that no effect can precede it. */
   const silence = async (member: string, how: 'freeze' | 'kill' | 'stop'): Promise<number> => {
@@ -59,15 +68,16 @@ export async function playIncident({ cluster, truth, watch, linger, tell }: Stag
     await cluster[how](member);
     return record({ atMs, kind: 'daemon', member, word: 'silent' });
   };
-  const mend = async (member: string, how: 'thaw' | 'start'): Promise<number> => {
+  const recover = async (member: string, how: 'thaw' | 'start'): Promise<number> => {
     await linger?.();
     await cluster[how](member);
     return record({ atMs: Date.now(), kind: 'daemon', member, word: 'answering' });
   };
   const becomes = async (member: string, status: string, sinceMs: number): Promise<void> => {
     const gone = status === 'Offline' ? member : '';
-    const right = (word: Word): boolean => isGood(word, gone) && statusIn(word, member) === status;
-    const { atMs } = await says(`${member} is ${status}`, sinceMs, right);
+    const right = (word: MemberListSample): boolean =>
+      isReliable(word, gone) && statusIn(word, member) === status;
+    const { atMs } = await waitForList(`${member} is ${status}`, sinceMs, right);
     await record({ atMs, kind: 'status', member, word: status });
   };
   const others = async (...not: string[]): Promise<string[]> => {
@@ -87,22 +97,24 @@ export async function playIncident({ cluster, truth, watch, linger, tell }: Stag
     await watch.start();
     watching = true;
     await record({ atMs: Date.now(), kind: 'rollcall', member: null, word: 'started' });
-    for (const happening of missed) await watch.noticed(happening);
+    for (const event of missed) await watch.noticed(event);
     missed = [];
   };
 
   const [hangs = ''] = await others();
   await becomes(hangs, 'Offline', await silence(hangs, 'freeze'));
-  await becomes(hangs, 'Online', await mend(hangs, 'thaw'));
+  await becomes(hangs, 'Online', await recover(hangs, 'thaw'));
 
   await linger?.();
   const leader = await cluster.leader();
   const killedAtMs = await silence(leader, 'kill');
-  const next = await says('a list with another leader', killedAtMs, (word) => isGood(word, leader));
+  const next = await waitForList('a list with another leader', killedAtMs, (word) =>
+    isReliable(word, leader),
+  );
   const heir = next.list.find(({ roles }) => roles.includes('database-leader'))?.server_name ?? '';
   await record({ atMs: next.atMs, kind: 'leader', member: heir, word: 'leads' });
   await becomes(leader, 'Offline', killedAtMs);
-  await becomes(leader, 'Online', await mend(leader, 'start'));
+  await becomes(leader, 'Online', await recover(leader, 'start'));
 
   await linger?.();
   const [leaves = ''] = await others(leader);
@@ -123,12 +135,12 @@ export async function playIncident({ cluster, truth, watch, linger, tell }: Stag
   const [falls = ''] = await others();
   await becomes(falls, 'Offline', await silence(falls, 'stop'));
   await begin();
-  await becomes(falls, 'Online', await mend(falls, 'start'));
-  return happenings;
+  await becomes(falls, 'Online', await recover(falls, 'start'));
+  return events;
 }
 
 /** For example: `18:03:12.481 lxd-2 Offline`. */
-export function describeHappening({ atMs, kind, member, word }: Happening): string {
+export function describeIncidentEvent({ atMs, kind, member, word }: IncidentEvent): string {
   const subject = kind === 'rollcall' ? 'Rollcall' : member;
   return `${new Date(atMs).toISOString().slice(11, 23)} ${subject} ${word}`;
 }

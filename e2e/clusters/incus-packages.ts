@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readFile, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DOWNLOADS } from '../downloads.ts';
-import { run, type Found } from './software.ts';
+import { run, type MaybeAvailable } from './software.ts';
 
 /** Caches the unpacked releases, one directory per major version. */
 const INCUS_CACHE = join(DOWNLOADS, 'incus');
@@ -20,7 +20,10 @@ const PACKAGES = ['incus-base', 'incus-client', 'coreutils', 'dash', 'gzip', 'ta
  * Returns the `/usr` directory of a Debian system with this Incus. The first call downloads 80 MB with a
  * private apt configuration, and installs no packages.
  */
-export async function unpackedIncus(major: IncusMajor, cache = INCUS_CACHE): Promise<Found<{ usr: string }>> {
+export async function unpackedIncus(
+  major: IncusMajor,
+  cache = INCUS_CACHE,
+): Promise<MaybeAvailable<{ usr: string }>> {
   const target = join(cache, String(major));
   const usr = join(target, 'usr');
   if (await exists(usr)) return { usr };

@@ -1,6 +1,6 @@
 import { type IncusMajor, unpackedIncus } from './incus-packages.ts';
 import { whyNoDaemons } from './privilege.ts';
-import { run, type Found, type Software } from './software.ts';
+import { run, type MaybeAvailable, type Software } from './software.ts';
 
 /**
  * Runs a command with its first argument mounted over `/usr`, because Incus needs the C library and programs
@@ -12,7 +12,7 @@ const WITH_USR = [
 ];
 
 /** Returns a private copy of Incus, and downloads it on first use. */
-export async function findIncus(major: IncusMajor): Promise<Found<Software>> {
+export async function findIncus(major: IncusMajor): Promise<MaybeAvailable<Software>> {
   const reason = await whyNoDaemons();
   if (reason !== undefined) return { missing: reason };
   const unpacked = await unpackedIncus(major);

@@ -1,9 +1,9 @@
 import type { TestCluster } from './cluster.ts';
 import { whyNoDaemons } from './privilege.ts';
 import { startReal, type RealOptions } from './real.ts';
-import { run, type Found, type Software } from './software.ts';
+import { run, type MaybeAvailable, type Software } from './software.ts';
 
-export async function findLxd(): Promise<Found<Software>> {
+export async function findLxd(): Promise<MaybeAvailable<Software>> {
   const reason = await whyNoDaemons();
   if (reason !== undefined) return { missing: reason };
   let version: string;

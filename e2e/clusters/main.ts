@@ -2,7 +2,7 @@
 import { stderr, stdin, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { HELP, obey, startLine } from './command.ts';
+import { HELP, runCommand, startLine } from './command.ts';
 import { findIncus } from './incus.ts';
 import { findLxd } from './lxd.ts';
 import { startReal } from './real.ts';
@@ -44,14 +44,14 @@ async function main(): Promise<number> {
     ...(values.dir !== undefined && { dir: values.dir }),
   });
   try {
-    stdout.write(`${await obey(cluster, 'members')}\n\n${startLine(cluster)}\n\n${HELP}\n`);
+    stdout.write(`${await runCommand(cluster, 'members')}\n\n${startLine(cluster)}\n\n${HELP}\n`);
     // The loop ends on `quit`, end of input or Ctrl-C, which readline handles in a terminal.
     const lines = createInterface({ input: stdin, output: stdout, prompt: '> ', terminal: stdin.isTTY });
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => lines.close());
     lines.prompt();
     for await (const line of lines) {
       if (line.trim() === 'quit') break;
-      const reply = await obey(cluster, line).catch((error: unknown) => String(error));
+      const reply = await runCommand(cluster, line).catch((error: unknown) => String(error));
       if (reply !== '') stdout.write(`${reply}\n`);
       lines.prompt();
     }

@@ -17,10 +17,10 @@ export type Member = {
   init(preseed: string): Promise<void>;
 };
 
-export type MemberPlace = Address & { name: string; dir: string };
+export type MemberOptions = Address & { name: string; dir: string };
 
 /** Creates the directory and starts a standalone daemon. */
-export function startMember(software: Software, { name, dir, host, port }: MemberPlace): Member {
+export function startMember(software: Software, { name, dir, host, port }: MemberOptions): Member {
   mkdirSync(dir, { recursive: true });
   const env = {
     ...process.env,

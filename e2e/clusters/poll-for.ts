@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const HANGS_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 /** Polls until a value is returned. After four minutes, throws "the cluster" followed by `timeoutMessage`. */
-export async function pollFor<T>(ask: () => Promise<T | undefined>, lacks: string): Promise<T> {
-  const deadlineAtMs = Date.now() + HANGS_MS;
+export async function pollFor<T>(attempt: () => Promise<T | undefined>, timeoutMessage: string): Promise<T> {
+  const deadlineAtMs = Date.now() + TIMEOUT_MS;
   for (;;) {
-    const answer = await ask();
-    if (answer !== undefined) return answer;
-    if (Date.now() > deadlineAtMs) throw new Error(`the cluster ${lacks}`);
+    const result = await attempt();
+    if (result !== undefined) return result;
+    if (Date.now() > deadlineAtMs) throw new Error(`the cluster ${timeoutMessage}`);
     await sleep(100);
   }
 }

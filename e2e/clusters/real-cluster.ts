@@ -9,7 +9,7 @@ import { fingerprintOf, makeIdentity } from './identity.ts';
 import { pollFor } from './poll-for.ts';
 import type { Member } from './member.ts';
 import { realInstances } from './real-instances.ts';
-import { downloadForLong } from './real-long-operation.ts';
+import { startSlowDownload } from './real-long-operation.ts';
 import type { Roster } from './roster.ts';
 import type { Software } from './software.ts';
 import { tokenHandles } from './tokens.ts';
@@ -91,7 +91,7 @@ export function realCluster({ software, roster, credentials, startNext, close }:
       await roster.agent().client(['cluster', 'update-certificate', certFile, keyFile]);
       return fingerprintOf(certPem);
     },
-    startLongOperation: () => downloadForLong(administrator, software.product),
+    startLongOperation: () => startSlowDownload(administrator, software.product),
     close,
   };
 }

@@ -9,13 +9,16 @@ const Operation = z.object({ id: z.string(), status_code: z.int(), may_cancel: z
 const FINAL = 200;
 
 /** Starts a slow image download and resolves when it can be canceled. */
-export async function downloadForLong(administrator: Administrator, product: Product): Promise<Cancellable> {
+export async function startSlowDownload(
+  administrator: Administrator,
+  product: Product,
+): Promise<Cancellable> {
   const image = await serveSlowImage(product);
   const source = { type: 'url', url: image.url };
-  const begun = await administrator.ask({ method: 'POST', path: '/1.0/images', json: { source } });
+  const begun = await administrator.request({ method: 'POST', path: '/1.0/images', json: { source } });
   const download = cancellable(administrator, Operation.parse(begun).id);
   const current = async () =>
-    Operation.parse(await administrator.ask({ method: 'GET', path: download.operation }));
+    Operation.parse(await administrator.request({ method: 'GET', path: download.operation }));
   await pollFor(async () => (await current()).may_cancel || undefined, 'did not start the image download');
   return {
     operation: download.operation,

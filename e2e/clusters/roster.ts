@@ -36,9 +36,9 @@ export function makeRoster(founder: Member): Roster {
     named,
     agent,
     async join(member) {
-      const answer = await agent().client(['cluster', 'add', member.name, '--quiet']);
+      const output = await agent().client(['cluster', 'add', member.name, '--quiet']);
       // LXD prints a sentence before the token, even with --quiet.
-      const token = answer.trim().split('\n').at(-1) ?? '';
+      const token = output.trim().split('\n').at(-1) ?? '';
       await member.init(joinPreseed(member.address, token));
       present = [...present, member];
     },

@@ -11,9 +11,9 @@ import { pollFor } from './poll-for.ts';
 import { tokenHandles } from './tokens.ts';
 
 /** The simulated versions that can be compared with real daemons. */
-export type SimulatedGuise = 'lxd-5.0' | 'incus-6';
+export type ContractVersion = 'lxd-5.0' | 'incus-6';
 
-export type SimulatedOptions = Pick<SimOptions, 'members' | 'speed' | 'seed'> & { guise: SimulatedGuise };
+export type SimulatedOptions = Pick<SimOptions, 'members' | 'speed' | 'seed'> & { version: ContractVersion };
 
 const LONG_S = 86_400;
 
@@ -23,11 +23,11 @@ type Place = { name: string; readonly url: string };
  * Starts a simulated cluster with the same interface as a real one. Defaults to 3 members with no instances.
  */
 export async function startSimulated({
-  guise,
+  version,
   members = 3,
   ...options
 }: SimulatedOptions): Promise<TestCluster> {
-  const sim = await startSim({ guise, members, instances: 0, ...options });
+  const sim = await startSim({ version, members, instances: 0, ...options });
   const { control, serverCertPem, serverFingerprint, admin, restricted, restrictedWithProjects } = sim;
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-simulated-'));
   const files = await writeFiles(dir, restricted, serverCertPem);
@@ -39,11 +39,15 @@ export async function startSimulated({
     return found;
   };
 
-  const administrator = makeAdministrator({ admin, serverCertPem, endpoint: () => ableMember(control) });
+  const administrator = makeAdministrator({
+    admin,
+    serverCertPem,
+    endpoint: () => runningMemberAddress(control),
+  });
 
   return {
-    label: `simulated ${guise}`,
-    product: guise === 'incus-6' ? 'incus' : 'lxd',
+    label: `simulated ${version}`,
+    product: version === 'incus-6' ? 'incus' : 'lxd',
     serverCertPem,
     serverFingerprint,
     admin,
@@ -104,7 +108,7 @@ export async function startSimulated({
   };
 }
 
-async function ableMember(control: SimControl): Promise<string> {
+async function runningMemberAddress(control: SimControl): Promise<string> {
   const able = (await control.members()).find((each) => each.power === 'up' && !each.frozen);
   if (!able) throw new Error('no member of the simulation is running');
   return able.url;

@@ -20,9 +20,9 @@ export type Software = {
 };
 
 /** A value, or the reason to skip the tests that need it. */
-export type Found<T> = T | { missing: string };
+export type MaybeAvailable<T> = T | { missing: string };
 
-const HANGS_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 export type RunOptions = { cwd?: string; input?: string };
 
@@ -37,7 +37,7 @@ export async function run(
     ...(cwd !== undefined && { cwd }),
     env,
     stdio: 'pipe',
-    timeout: HANGS_MS,
+    timeout: TIMEOUT_MS,
   });
   const ended = new Promise<number | null>((resolve, reject) => {
     child.once('error', reject);

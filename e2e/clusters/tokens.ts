@@ -16,19 +16,19 @@ export function tokenHandles(
   administrator: Administrator,
 ): Pick<TestCluster, 'makeJoinToken' | 'makeTrustToken' | 'printTrustToken' | 'distrust'> {
   const make = async (path: string, json: object): Promise<Token> => {
-    const { id, metadata } = Begun.parse(await administrator.ask({ method: 'POST', path, json }));
+    const { id, metadata } = Begun.parse(await administrator.request({ method: 'POST', path, json }));
     return { ...cancellable(administrator, id), secret: metadata.secret };
   };
   return {
     makeJoinToken: (memberName) => make('/1.0/cluster/members', { server_name: memberName }),
     makeTrustToken: (clientName) => make('/1.0/certificates', trustRequest(clientName, [])),
     async distrust(certPem) {
-      await administrator.ask({ method: 'DELETE', path: `/1.0/certificates/${fingerprintOf(certPem)}` });
+      await administrator.request({ method: 'DELETE', path: `/1.0/certificates/${fingerprintOf(certPem)}` });
     },
     async printTrustToken(clientName, projects) {
       const json = trustRequest(clientName, projects);
       const { metadata } = Printable.parse(
-        await administrator.ask({ method: 'POST', path: '/1.0/certificates', json }),
+        await administrator.request({ method: 'POST', path: '/1.0/certificates', json }),
       );
       const token = { client_name: clientName, ...metadata, expires_at: NEVER };
       return Buffer.from(JSON.stringify(token)).toString('base64');

@@ -9,7 +9,7 @@ import {
   type ActionRequest,
   type ActionRun,
   ActionStarted,
-  ActionsAnswer,
+  ActionsResponse,
 } from '../../proxy/wire/action.ts';
 import type { Identity } from '../clusters/cluster.ts';
 import { eventually } from './eventually.ts';
@@ -33,11 +33,11 @@ export type ActingRollcall = {
   run(id: string): Promise<ActionRun>;
   ended(id: string): Promise<ActionRun>;
   /** Runs the action to completion. */
-  carryOut(action: Action): Promise<ActionRun>;
+  runAction(action: Action): Promise<ActionRun>;
   /** Runs the action and asserts that it succeeds. */
   done(action: Action): Promise<void>;
   /** Returns the response body of a path below the cluster's API URL. */
-  answerOf(path: string): Promise<string>;
+  getText(path: string): Promise<string>;
 };
 
 /** Call inside a `describe` block. */
@@ -85,13 +85,13 @@ export function useActingRollcall(subject: () => Subject): ActingRollcall {
   afterAll(() => service.close());
 
   const post = async (path: string, payload: object): Promise<{ status: number; body: unknown }> => {
-    const answer = await service.app.inject({
+    const response = await service.app.inject({
       method: 'POST',
       url: URL_OF_ACTIONS + path,
       headers: HEADERS,
       payload: JSON.stringify(payload),
     });
-    return { status: answer.statusCode, body: answer.json() };
+    return { status: response.statusCode, body: response.json() };
   };
   const ask = (action: Action, guards: Guards = {}) => post('', { id: randomUUID(), action, ...guards });
   const begin = async (action: Action): Promise<string> => {
@@ -100,7 +100,7 @@ export function useActingRollcall(subject: () => Subject): ActingRollcall {
     return ActionStarted.parse(body).id;
   };
   const run = async (id: string): Promise<ActionRun> => {
-    const { runs } = ActionsAnswer.parse((await service.app.inject(URL_OF_ACTIONS)).json());
+    const { runs } = ActionsResponse.parse((await service.app.inject(URL_OF_ACTIONS)).json());
     const found = runs.find((each) => each.id === id);
     if (found === undefined) throw new Error(`action ${id} was not found`);
     return found;
@@ -111,7 +111,7 @@ export function useActingRollcall(subject: () => Subject): ActingRollcall {
       if (found.endedAtMs === null) throw new Error(`${id} is still running`);
       return found;
     });
-  const carryOut = async (action: Action): Promise<ActionRun> => ended(await begin(action));
+  const runAction = async (action: Action): Promise<ActionRun> => ended(await begin(action));
   return {
     async restart(actor) {
       await service.close();
@@ -122,10 +122,10 @@ export function useActingRollcall(subject: () => Subject): ActingRollcall {
     begin,
     run,
     ended,
-    carryOut,
+    runAction,
     async done(action) {
-      expect(await carryOut(action)).toMatchObject({ state: 'done', message: null });
+      expect(await runAction(action)).toMatchObject({ state: 'done', message: null });
     },
-    answerOf: async (path) => (await service.app.inject(`/api/clusters/prod/${path}`)).payload,
+    getText: async (path) => (await service.app.inject(`/api/clusters/prod/${path}`)).payload,
   };
 }

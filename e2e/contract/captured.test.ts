@@ -57,10 +57,10 @@ it.each(ENDPOINTS)('LXD 6.9 answered as the shape has it: %s', (endpoint) => {
   expect(fitting(endpoint, seen[endpoint])).toBeTruthy();
 });
 
-describe.each(['lxd-5.21', 'lxd-6'] as const)('the simulated %s', (guise) => {
+describe.each(['lxd-5.21', 'lxd-6'] as const)('the simulated %s', (version) => {
   let sim: Sim;
   beforeAll(async () => {
-    sim = await startSim({ guise, members: 3 });
+    sim = await startSim({ version, members: 3 });
     await sim.control.startOperation({
       member: 'node-1',
       description: 'Creating instance',
@@ -79,7 +79,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('the simulated %s', (guise) => {
       endpoint === '/1.0/operations' ? Object.values(Object(metadata)).flat() : [metadata].flat();
     const item = Item.parse(first);
     expect(fitting(endpoint, item)).toBeTruthy();
-    if (guise !== 'lxd-6') return;
+    if (version !== 'lxd-6') return;
     const real = seen[endpoint] ?? {};
     expect(Object.keys(item).toSorted()).toEqual(Object.keys(real).toSorted());
     const [ours, theirs] = [item, real].map((each) => Object.keys(Object(each['environment'])).toSorted());

@@ -52,5 +52,5 @@ const LATER_FIELDS = {
 } as const;
 
 /** Removes the later fields from a response or list, so that it matches the strict schemas. */
-export const withoutLaterFields = (answer: unknown, of: keyof typeof LATER_FIELDS): unknown =>
-  LATER_FIELDS[of].reduce((rest: unknown, field) => withoutField(rest, field.split('.')), answer);
+export const withoutLaterFields = (response: unknown, of: keyof typeof LATER_FIELDS): unknown =>
+  LATER_FIELDS[of].reduce((rest: unknown, field) => withoutField(rest, field.split('.')), response);

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const PAUSE_MS = 100;
 
 /** Shorter than the test runner's timeout, so that failures show the last assertion error. */
-const HANGS_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 /**
  * Retries `attempt` every `pauseMs` until it succeeds, and returns its result. After `withinMs`, throws the
@@ -11,7 +11,7 @@ const HANGS_MS = 240_000;
  */
 export async function eventually<T>(
   attempt: () => T | Promise<T>,
-  { withinMs = HANGS_MS, pauseMs = PAUSE_MS }: { withinMs?: number; pauseMs?: number } = {},
+  { withinMs = TIMEOUT_MS, pauseMs = PAUSE_MS }: { withinMs?: number; pauseMs?: number } = {},
 ): Promise<T> {
   const startedAtMs = Date.now();
   for (;;) {

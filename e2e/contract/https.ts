@@ -1,7 +1,7 @@
 import { Agent, request } from 'undici';
 import type { Identity } from '../clusters/cluster.ts';
 
-export type Answer = {
+export type HttpsResponse = {
   status: number;
   headers: Record<string, string | string[] | undefined>;
   /** The parsed JSON body, or the raw text if it is not JSON. */
@@ -10,7 +10,7 @@ export type Answer = {
   tookMs: number;
 };
 
-export type Asking = {
+export type HttpsRequestOptions = {
   method?: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   json?: unknown;
   headers?: Record<string, string>;
@@ -22,7 +22,7 @@ export type Asking = {
 export type Client = {
   readonly endpoint: string;
   readonly agent: Agent;
-  ask(path: string, options?: Asking): Promise<Answer>;
+  ask(path: string, options?: HttpsRequestOptions): Promise<HttpsResponse>;
   close(): Promise<void>;
 };
 

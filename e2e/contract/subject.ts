@@ -53,8 +53,8 @@ export async function makeSubject(
     has: (difference) => differences.includes(difference),
     as,
     async list(member) {
-      const answer = await as('restricted', member).ask('/1.0/cluster/members?recursion=1');
-      return Members.parse(Success.parse(answer.body).metadata);
+      const response = await as('restricted', member).ask('/1.0/cluster/members?recursion=1');
+      return Members.parse(Success.parse(response.body).metadata);
     },
     async close() {
       await Promise.all([...clients.values()].map((client) => client.close()));

@@ -3,8 +3,8 @@ import type { IncusMajor } from '../clusters/incus-packages.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { startReal } from '../clusters/real.ts';
-import { startSimulated, type SimulatedGuise } from '../clusters/simulated.ts';
-import type { Found, Software } from '../clusters/software.ts';
+import { startSimulated, type ContractVersion } from '../clusters/simulated.ts';
+import type { MaybeAvailable, Software } from '../clusters/software.ts';
 import { type Difference, INCUS_6, INCUS_7, SIMULATED } from './differences.ts';
 import type { Traits } from './subject.ts';
 
@@ -16,7 +16,11 @@ type Startable = { product: Product; real: boolean; start(): Promise<TestCluster
 /** The minimum that LXD and Incus accept. The default is 20 s. */
 const SHORT_THRESHOLD_S = 11;
 
-const real = (product: string, software: Found<Software>, differences: readonly Difference[] = []): Target =>
+const real = (
+  product: string,
+  software: MaybeAvailable<Software>,
+  differences: readonly Difference[] = [],
+): Target =>
   'missing' in software
     ? { title: `real ${product}`, missing: software.missing }
     : {
@@ -34,11 +38,11 @@ export const realIncus = async (major: IncusMajor): Promise<Target> =>
 
 const SIMULATED_SPEED = 10;
 
-export const simulated = (guise: SimulatedGuise): Target => ({
-  title: `simulated ${guise}`,
-  product: guise === 'incus-6' ? 'incus' : 'lxd',
+export const simulated = (version: ContractVersion): Target => ({
+  title: `simulated ${version}`,
+  product: version === 'incus-6' ? 'incus' : 'lxd',
   real: false,
-  start: () => startSimulated({ guise, speed: SIMULATED_SPEED }),
+  start: () => startSimulated({ version, speed: SIMULATED_SPEED }),
   // The simulator uses the default of 20 s.
   traits: { offlineThresholdMs: 20_000 / SIMULATED_SPEED, differences: SIMULATED },
 });

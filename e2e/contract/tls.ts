@@ -9,12 +9,12 @@ export type Handshake =
   | { outcome: 'silent' }
   | { outcome: 'refused' };
 
-const HANGS_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 /** Attempts a TLS handshake and returns the outcome. Set `silentAfterMs` if no response is expected. */
 export async function shakeHands(
   endpoint: string,
-  { identity, silentAfterMs = HANGS_MS }: { identity?: Identity; silentAfterMs?: number } = {},
+  { identity, silentAfterMs = TIMEOUT_MS }: { identity?: Identity; silentAfterMs?: number } = {},
 ): Promise<Handshake> {
   const { hostname, port } = new URL(endpoint);
   const socket = connect({

@@ -25,8 +25,8 @@ it.skipIf(process.platform !== 'linux').each(['SIGTERM', 'SIGKILL'] as const)(
       stdio: ['ignore', 'pipe', 'inherit'],
       env: { ...process.env, NODE: process.execPath, PROGRAM },
     });
-    const [said] = await once(npm.stdout, 'data');
-    expect(String(said)).toBe('up\n');
+    const [output] = await once(npm.stdout, 'data');
+    expect(String(output)).toBe('up\n');
     npm.kill(signal);
     // The close event fires only after every process that inherited stdout has exited.
     await once(npm, 'close');

@@ -6,7 +6,7 @@ import type { TestCluster } from '../clusters/cluster.ts';
 import { run } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 
-export type Instance = {
+export type DebianInstance = {
   /** Runs a shell command as root. Returns its output, or throws if it fails. */
   run(command: string): Promise<string>;
   /** Forwards an address on the host member to 127.0.0.1:8484 in the instance. */
@@ -14,7 +14,11 @@ export type Instance = {
 };
 
 /** Resolves when the instance has booted. `rootfs` is the path of a tar archive. */
-export async function launchInstance(cluster: TestCluster, name: string, rootfs: string): Promise<Instance> {
+export async function launchInstance(
+  cluster: TestCluster,
+  name: string,
+  rootfs: string,
+): Promise<DebianInstance> {
   const { dir } = cluster.files;
   // Connect to the first member's Unix socket.
   const env = { ...process.env, LXD_DIR: join(dir, 'm1'), LXD_CONF: `${rootfs}.client` };

@@ -7,7 +7,7 @@ const RUNTIME = join(import.meta.dirname, '../../bin/node-runtime.mjs');
 const { failureOf }: { failureOf(executable: string): string | null } = await import(RUNTIME);
 
 /** Writes a script that replaces the downloaded Node executable. */
-function fetched(text: string): string {
+function fakeNode(text: string): string {
   const dir = mkdtempSync(join(tmpdir(), 'rollcall-node-'));
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const path = join(dir, 'node');
@@ -29,5 +29,5 @@ it.skipIf(process.platform === 'win32').each([
   ],
   ['that says nothing itself', '#!/bin/sh\nexit 3', 'exit code 3'],
 ])("says why a Node can't run: one %s", (_what, text, why) => {
-  expect(failureOf(fetched(text))).toBe(why);
+  expect(failureOf(fakeNode(text))).toBe(why);
 });

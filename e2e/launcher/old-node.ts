@@ -27,16 +27,16 @@ export async function nodeEighteen(): Promise<{ node: string; env: NodeJS.Proces
     ]);
   }
   const path = [join(node, '..'), join(HOME, 'node_modules/.bin'), '/usr/bin', '/bin'].join(delimiter);
-  return { node, env: { ...strangerEnvironment(), PATH: path } };
+  return { node, env: { ...cleanEnvironment(), PATH: path } };
 }
 
 /**
  * Returns the environment without test runner and Rollcall variables. Registry access and the npm cache are
  * preserved.
  */
-export function strangerEnvironment(): NodeJS.ProcessEnv {
-  const foreign = Object.entries(process.env).filter(
+export function cleanEnvironment(): NodeJS.ProcessEnv {
+  const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(?:NODE_ENV|NODE_OPTIONS|VITEST|LXD_|ROLLCALL_|npm_)/.test(name),
   );
-  return { ...Object.fromEntries(foreign), npm_config_cache: join(homedir(), '.npm') };
+  return { ...Object.fromEntries(inherited), npm_config_cache: join(homedir(), '.npm') };
 }

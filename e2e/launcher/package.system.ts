@@ -8,16 +8,23 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
-import { AUTHORITIES, installDebian, runInDebian } from './debian.ts';
+import { CA_BUNDLE, installDebian, runInDebian } from './debian.ts';
 import { commitClone, packRollcall } from './fresh-clone.ts';
 import { launchInstance } from './instance.ts';
-import { nodeEighteen, strangerEnvironment } from './old-node.ts';
+import { nodeEighteen, cleanEnvironment } from './old-node.ts';
 import { podmanIn } from './podman.ts';
-import { HANGS_MS, answers, expectCluster, expectDemoThenCluster, serving, start } from './program.ts';
+import {
+  TIMEOUT_MS,
+  isResponding,
+  expectCluster,
+  expectDemoThenCluster,
+  waitUntilServing,
+  start,
+} from './program.ts';
 
 const run = promisify(execFile);
 const ROOT = join(import.meta.dirname, '../..');
-const isUsualPc = process.platform === 'linux' && process.arch === 'x64';
+const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64';
 
 const lxd = await realLxd();
 let home = '';
@@ -39,16 +46,18 @@ test('the package is small, with the manual that commands point at, and without 
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
   expect(names.length).toBeLessThanOrEqual(70);
-  expect(names).toEqual(expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']));
+  expect(names).toEqual(
+    expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
+  );
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
   expect((await stat(file)).size).toBeLessThan(2_100_000);
 });
 
 /** Installs the package in a new directory and returns the command that runs it. */
 async function install(source: string): Promise<string[]> {
-  const place = await mkdtemp(join(home, 'place-'));
-  await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', place, source], { cwd: place });
-  return [join(place, 'node_modules/.bin/rollcall')];
+  const directory = await mkdtemp(join(home, 'place-'));
+  await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', directory, source], { cwd: directory });
+  return [join(directory, 'node_modules/.bin/rollcall')];
 }
 
 describe.skipIf('missing' in lxd)('by npm', () => {
@@ -60,13 +69,13 @@ describe.skipIf('missing' in lxd)('by npm', () => {
       'by npx alone',
       async () => ['sh', '-c', `exec npx --yes --package ${file} --call "exec rollcall $*"`, ''],
     ],
-  ])('%s it serves from any directory, and builds nothing more', async (_way, prepare) => {
+  ])('%s it serves from any directory, and builds nothing more', async (_method, prepare) => {
     const [program = '', ...before] = await prepare();
     const cwd = await mkdtemp(join(home, 'elsewhere-'));
-    const env = { ...strangerEnvironment(), HOME: cwd, ROLLCALL_LISTEN: '127.0.0.1:0' };
+    const env = { ...cleanEnvironment(), HOME: cwd, ROLLCALL_LISTEN: '127.0.0.1:0' };
 
     const rollcall = start(program, [...before, 'start'], { cwd, env });
-    const address = await serving(rollcall);
+    const address = await waitUntilServing(rollcall);
     expect(await (await fetch(address)).text()).toContain('<script type="module"');
     await expectDemoThenCluster(address, cluster, (...args) =>
       run(program, [...before, 'enroll', ...args], { cwd, env }),
@@ -77,12 +86,12 @@ describe.skipIf('missing' in lxd)('by npm', () => {
   });
 });
 
-const whyNot =
-  process.getuid?.() === 0 && isUsualPc
+const skipReason =
+  process.getuid?.() === 0 && isLinuxX64
     ? process.env['ROLLCALL_SKIP_DEBOOTSTRAP']
     : 'it takes root on an x86-64 Linux to make a Debian';
 
-describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', () => {
+describe.skipIf(skipReason !== undefined || 'missing' in lxd)('on a clean Debian', () => {
   let debian = '';
   let startService = '';
   beforeAll(async () => {
@@ -105,7 +114,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
       const page = `127.0.0.1:${await freePort()}`;
       await instance.publishAt(page);
       const address = `http://${page}`;
-      await expect.poll(() => answers(address), { timeout: HANGS_MS }).toBe(true);
+      await expect.poll(() => isResponding(address), { timeout: TIMEOUT_MS }).toBe(true);
       const asService = 'runuser -u rollcall -- rollcall enroll --config /etc/rollcall/rollcall.yaml';
       await expectDemoThenCluster(address, cluster, (...args) =>
         instance.run([asService, ...args].join(' ')),
@@ -116,7 +125,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
 
       // Installing again simulates an upgrade.
       await instance.run(startService);
-      await expect.poll(() => answers(address), { timeout: HANGS_MS }).toBe(true);
+      await expect.poll(() => isResponding(address), { timeout: TIMEOUT_MS }).toBe(true);
       await expectCluster(address);
 
       await instance.run('rollcall service remove');
@@ -135,7 +144,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
       // Node and npm are all that the documented image has.
       const rootfs = `${debian}-with-node.tar`;
       await run('tar', ['--create', '--file', rootfs, '--exclude=rollcall*', '--directory', debian, '.']);
-      await podman('import', `--change=ENV NPM_CONFIG_CAFILE=${AUTHORITIES}`, rootfs, 'localhost/node');
+      await podman('import', `--change=ENV NPM_CONFIG_CAFILE=${CA_BUNDLE}`, rootfs, 'localhost/node');
       const context = join(home, 'context');
       await mkdir(context);
       for (const path of [file, join(ROOT, 'Containerfile')])
@@ -151,7 +160,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
       await podman('run', ...documented, ...limits, ...data, 'rollcall');
       try {
         const address = `http://${listen}`;
-        await expect.poll(() => answers(address), { timeout: HANGS_MS }).toBe(true);
+        await expect.poll(() => isResponding(address), { timeout: TIMEOUT_MS }).toBe(true);
         await podman('healthcheck', 'run', 'rollcall');
         expect(await podman('exec', 'rollcall', 'id', '--user')).toBe('10001\n');
         await expect(podman('exec', 'rollcall', 'touch', '/etc/rollcall')).rejects.toThrow('Read-only');
@@ -165,7 +174,7 @@ describe.skipIf(whyNot !== undefined || 'missing' in lxd)('on a clean Debian', (
   );
 });
 
-test.runIf(isUsualPc)('with an older Node it says how to get a new one', async () => {
+test.runIf(isLinuxX64)('with an older Node it says how to get a new one', async () => {
   const { node, env } = await nodeEighteen();
   const rollcall = start(node, [...installed, '--version'], { cwd: home, env });
   expect(await rollcall.ended).toBe(1);

@@ -8,11 +8,11 @@ const execute = promisify(execFile);
 export type Podman = (command: string, ...args: readonly string[]) => Promise<string>;
 
 export function podmanIn(directory: string): Podman {
-  const place = [`--root=${directory}/store`, `--runroot=${directory}/run`];
+  const storageFlags = [`--root=${directory}/store`, `--runroot=${directory}/run`];
   // These options work on any kernel and without systemd.
-  const way = ['--runtime=runc', '--cgroup-manager=cgroupfs'];
+  const runtimeFlags = ['--runtime=runc', '--cgroup-manager=cgroupfs'];
   return async (command, ...args) => {
-    const { stdout } = await execute('podman', [...place, ...way, command, ...args], {
+    const { stdout } = await execute('podman', [...storageFlags, ...runtimeFlags, command, ...args], {
       maxBuffer: 64 * 1024 * 1024,
     });
     return stdout;

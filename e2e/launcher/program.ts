@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { expect } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 
-export type Place = { cwd: string; env: NodeJS.ProcessEnv };
+export type ProgramOptions = { cwd: string; env: NodeJS.ProcessEnv };
 
-export type Program = {
+export type RunningProgram = {
   pid: number;
   output(): { stdout: string; stderr: string };
   kill(signal: NodeJS.Signals): void;
@@ -13,29 +13,33 @@ export type Program = {
   ended: Promise<number | NodeJS.Signals | null>;
 };
 
-export function start(program: string, args: readonly string[], { cwd, env }: Place): Program {
+export function start(
+  program: string,
+  args: readonly string[],
+  { cwd, env }: ProgramOptions,
+): RunningProgram {
   const child = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
-  const said = { stdout: '', stderr: '' };
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (said.stdout += text));
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (said.stderr += text));
+  const output = { stdout: '', stderr: '' };
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (output.stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (output.stderr += text));
   return {
     pid: child.pid ?? 0,
-    output: () => ({ ...said }),
+    output: () => ({ ...output }),
     kill: (signal) => void child.kill(signal),
     ended: new Promise((resolve) => child.once('close', (code, signal) => resolve(code ?? signal))),
   };
 }
 
-export const HANGS_MS = 240_000;
+export const TIMEOUT_MS = 240_000;
 
 /** Waits until the program prints its URL and responds there. Returns the URL. */
-export async function serving(program: Program): Promise<string> {
+export async function waitUntilServing(program: RunningProgram): Promise<string> {
   const addressOf = (): string => /http:\/\/127\.0\.0\.1:\d+/.exec(program.output().stdout)?.[0] ?? '';
-  await expect.poll(() => answers(addressOf()), { timeout: HANGS_MS, interval: 20 }).toBe(true);
+  await expect.poll(() => isResponding(addressOf()), { timeout: TIMEOUT_MS, interval: 20 }).toBe(true);
   return addressOf();
 }
 
-export async function answers(address: string): Promise<boolean> {
+export async function isResponding(address: string): Promise<boolean> {
   try {
     const response = await fetch(`${address}/healthz`, { headers: { connection: 'close' } });
     await response.arrayBuffer();
@@ -61,8 +65,8 @@ export async function expectDemoThenCluster(
 
 export async function expectCluster(address: string): Promise<void> {
   const members = async (): Promise<number> => {
-    const answer = await fetch(`${address}/api/clusters/prod`);
-    return answer.ok ? ClusterAnswer.parse(await answer.json()).snapshot.members.length : 0;
+    const response = await fetch(`${address}/api/clusters/prod`);
+    return response.ok ? ClusterResponse.parse(await response.json()).snapshot.members.length : 0;
   };
-  await expect.poll(members, { timeout: HANGS_MS }).toBe(3);
+  await expect.poll(members, { timeout: TIMEOUT_MS }).toBe(3);
 }

@@ -8,10 +8,10 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { presentedAt } from '../../proxy/http/tls/testing/handshake.ts';
+import { fetchServerFingerprint } from '../../proxy/http/tls/testing/handshake.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { freePort } from '../proxy-process.ts';
-import type { Kind, Place } from './kinds.ts';
+import type { Kind, FrontLayout } from './kinds.ts';
 
 export const DOCS = join(import.meta.dirname, '../../docs/reverse-proxy');
 
@@ -36,8 +36,8 @@ const SEARCHED = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', 
 
 /** The reason to skip this reverse proxy, or undefined if it is available. */
 export function whyNot({ program, need }: Kind): string | undefined {
-  const told = process.env[`ROLLCALL_SKIP_${need.toUpperCase()}`];
-  if (told !== undefined && told !== '') return told;
+  const reason = process.env[`ROLLCALL_SKIP_${need.toUpperCase()}`];
+  if (reason !== undefined && reason !== '') return reason;
   return find(program) === undefined ? `${program} is not installed` : undefined;
 }
 
@@ -48,7 +48,7 @@ const find = (program: string): string | undefined =>
 export async function startFront(kind: Kind, options: FrontOptions): Promise<Front> {
   const dir = await mkdtemp(join(tmpdir(), `rollcall-${kind.program}-`));
   const [httpsPort, httpPort] = [await freePort(), await freePort()];
-  const place: Place = { dir, httpsPort, httpPort };
+  const place: FrontLayout = { dir, httpsPort, httpPort };
   await writeFile(join(dir, 'fullchain.pem'), options.cert);
   await writeFile(join(dir, 'privkey.pem'), options.key);
   await writeFile(join(dir, 'rollcall.pem'), `${options.cert}\n${options.key}`);
@@ -73,16 +73,16 @@ export async function startFront(kind: Kind, options: FrontOptions): Promise<Fro
   const stop = async (): Promise<void> => {
     child.kill('SIGTERM');
     // Some reverse proxies wait for open streams before they exit.
-    const impatience = setTimeout(orphaned, 3000);
+    const killTimer = setTimeout(orphaned, 3000);
     await closed;
-    clearTimeout(impatience);
+    clearTimeout(killTimer);
     await rm(dir, { recursive: true, force: true });
   };
   const servername = 'rollcall.example.org';
   try {
     await pollFor(async () => {
       if (child.exitCode !== null) throw new Error(`${kind.program} ended:\n${said()}`);
-      return presentedAt(httpsPort, { servername }).catch(() => undefined);
+      return fetchServerFingerprint(httpsPort, { servername }).catch(() => undefined);
     }, `serves nothing:\n${said()}`);
   } catch (error) {
     await stop();

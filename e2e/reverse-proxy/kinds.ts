@@ -1,7 +1,7 @@
 /** The documented reverse proxies and their test overrides: ports, files and system defaults. */
 import type { Need } from '../packages.ts';
 
-export type Place = {
+export type FrontLayout = {
   /** Contains `fullchain.pem`, `privkey.pem` and both combined as `rollcall.pem`. */
   dir: string;
   httpsPort: number;
@@ -20,10 +20,10 @@ export type Kind = {
    */
   upstream: { written: string; lines(addresses: readonly string[]): string };
   /** Other replacements in the documented configuration. */
-  changes(place: Place): (readonly [from: string, to: string])[];
+  changes(layout: FrontLayout): (readonly [from: string, to: string])[];
   /** File contents to write to `dir`, by name. */
-  files(config: string, place: Place): Record<string, string>;
-  args(place: Place): string[];
+  files(config: string, layout: FrontLayout): Record<string, string>;
+  args(layout: FrontLayout): string[];
   /**
    * The documented per-address connection limit (200) and a lower one for tests. Null if there is no limit.
    */
@@ -60,7 +60,7 @@ defaults
     timeout server  1s
 `;
 
-const caddyGlobal = ({ dir, httpPort, httpsPort }: Place): string => `{
+const caddyGlobal = ({ dir, httpPort, httpsPort }: FrontLayout): string => `{
 	admin off
 	http_port ${httpPort}
 	https_port ${httpsPort}
@@ -116,7 +116,7 @@ export const KINDS: readonly Kind[] = [
     file: 'Caddyfile',
     upstream: { written: ' 127.0.0.1:8484 {', lines: (addresses) => ` ${addresses.join(' ')} {` },
     changes: ({ dir }) => [['/etc/ssl/rollcall/', `${dir}/`]],
-    files: (config, place) => ({ Caddyfile: caddyGlobal(place) + config }),
+    files: (config, layout) => ({ Caddyfile: caddyGlobal(layout) + config }),
     args: ({ dir }) => ['run', '--config', `${dir}/Caddyfile`, '--adapter', 'caddyfile'],
     limit: null,
   },

@@ -114,8 +114,8 @@ export const AREAS: readonly Area[] = [
 
 /** Returns the tests affected by the changed files. A file outside every area selects all tests. */
 export function testsOf(changed: readonly string[], testFiles: readonly string[]): string[] {
-  const startsWithAny = (path: string, beginnings: readonly string[]): boolean =>
-    beginnings.some((beginning) => path.startsWith(beginning));
+  const startsWithAny = (path: string, prefixes: readonly string[]): boolean =>
+    prefixes.some((prefix) => path.startsWith(prefix));
   const wanted = changed.flatMap((path) => {
     if (testFiles.includes(path)) return [path];
     return AREAS.find((area) => startsWithAny(path, area.changed))?.tests ?? [''];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Need } from '../packages.ts';
 import { dependencyBin, ROOT, run, type RunOptions } from './program.ts';
 import { readPlaywright, readReport, readVitest } from './reports.ts';
-import type { Ending } from './totals.ts';
+import type { RunnerResult } from './totals.ts';
 
 export type Selection = {
   /** Includes `*.slow.*` files, which `npm test` skips. */
@@ -20,10 +20,10 @@ export type Phase = {
   /** Optional dependencies. Tests that need a missing one are skipped. */
   needs: readonly Need[];
   /** A dependency that every test in the phase needs. */
-  cannotDoWithout?: Need;
+  requires?: Need;
   /** Whether the phase needs the web build. */
   web: boolean;
-  run(selection: Selection, options: RunOptions): Promise<Ending>;
+  run(selection: Selection, options: RunOptions): Promise<RunnerResult>;
 };
 
 const REPORTS = join(ROOT, '.cache/reports');
@@ -51,7 +51,7 @@ const BROWSER: Phase = {
   title: 'browser tests',
   suffix: /\.e2e\.ts$/,
   needs: ['chromium', 'lxd'],
-  cannotDoWithout: 'chromium',
+  requires: 'chromium',
   web: true,
   run: playwright,
 };
@@ -103,7 +103,7 @@ function vitest(...projects: readonly string[]): Phase['run'] {
   };
 }
 
-async function playwright({ slow, filters }: Selection, options: RunOptions): Promise<Ending> {
+async function playwright({ slow, filters }: Selection, options: RunOptions): Promise<RunnerResult> {
   const report = await freshReport('specs');
   const env = { ...options.env, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
   const projects = slow ? [] : ['--project=daily'];

@@ -101,12 +101,12 @@ function specsOf(suite: z.infer<typeof PlaywrightSuite>): z.infer<typeof Playwri
   return [...suite.specs, ...(suite.suites ?? []).flatMap(specsOf)];
 }
 
-const LONGEST_SAYING = 400;
+const MAX_MESSAGE_LENGTH = 400;
 
 /** Formats a test and its error on one line. */
 function describe(test: string, message = ''): string {
-  const saying = stripVTControlCharacters(message).replaceAll(/\s+/g, ' ').trim();
-  return saying === '' ? test : `${test}: ${saying.slice(0, LONGEST_SAYING)}`;
+  const summary = stripVTControlCharacters(message).replaceAll(/\s+/g, ' ').trim();
+  return summary === '' ? test : `${test}: ${summary.slice(0, MAX_MESSAGE_LENGTH)}`;
 }
 
 /** Returns null if the file is missing or truncated. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from './program.ts';
 import { readPlaywright, readVitest } from './reports.ts';
-import { add, formatTotals, judge } from './totals.ts';
+import { add, formatTotals, summarizeRun } from './totals.ts';
 
 const some = { passed: 3, failed: 0, skipped: 1 };
 const nothing = { passed: 0, failed: 0, skipped: 0 };
@@ -35,11 +35,11 @@ test.each([
     0,
   ],
 ])('%s', (_title, ending, maySkipAll, failed) => {
-  expect(judge(ending, maySkipAll).totals.failed).toBe(failed);
+  expect(summarizeRun(ending, maySkipAll).totals.failed).toBe(failed);
 });
 
 test('reports a crash as a failed test', () => {
-  expect(judge({ exitCode: 137, report: null }, false).failed).toEqual([
+  expect(summarizeRun({ exitCode: 137, report: null }, false).failed).toEqual([
     'the test runner exited with code 137 and no report',
   ]);
 });

@@ -21,20 +21,20 @@ export function formatTotals({ passed, failed, skipped }: Totals): string {
 }
 
 /** `report` is null if the test runner crashed or was stopped. */
-export type Ending = { exitCode: number; report: Report | null };
+export type RunnerResult = { exitCode: number; report: Report | null };
 
 /**
  * Counts a crash, a load error or an empty run as one failure. `maySkipAll` allows every test to be skipped
  * when a dependency is known to be missing.
  */
-export function judge({ exitCode, report }: Ending, maySkipAll: boolean): Report {
+export function summarizeRun({ exitCode, report }: RunnerResult, maySkipAll: boolean): Report {
   const { totals, failed } = report ?? { totals: NONE, failed: [] };
-  const trouble = troubleOf(exitCode, report?.totals, maySkipAll);
-  if (trouble === undefined) return { totals, failed };
-  return { totals: { ...totals, failed: totals.failed + 1 }, failed: [...failed, trouble] };
+  const problem = problemOf(exitCode, report?.totals, maySkipAll);
+  if (problem === undefined) return { totals, failed };
+  return { totals: { ...totals, failed: totals.failed + 1 }, failed: [...failed, problem] };
 }
 
-function troubleOf(exitCode: number, totals: Totals | undefined, maySkipAll: boolean): string | undefined {
+function problemOf(exitCode: number, totals: Totals | undefined, maySkipAll: boolean): string | undefined {
   if (totals === undefined) return `the test runner exited with code ${exitCode} and no report`;
   if (exitCode !== 0 && totals.failed === 0) return `the test runner exited with code ${exitCode}`;
   const ranNothing = totals.passed + totals.failed === 0;

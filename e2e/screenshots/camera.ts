@@ -3,33 +3,40 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 
-const PICTURES = join(import.meta.dirname, '../../docs/screenshots');
+const OUTPUT_DIR = join(import.meta.dirname, '../../docs/screenshots');
 
-export type Look = { colorScheme: 'dark' | 'light'; width: number; height: number };
-export const WIDE_DARK: Look = { colorScheme: 'dark', width: 1440, height: 900 };
-export const WALL_DARK: Look = { colorScheme: 'dark', width: 1920, height: 1080 };
-export const LOOKS: readonly Look[] = [
+export type ScreenshotVariant = { colorScheme: 'dark' | 'light'; width: number; height: number };
+export const WIDE_DARK: ScreenshotVariant = { colorScheme: 'dark', width: 1440, height: 900 };
+export const WALL_DARK: ScreenshotVariant = { colorScheme: 'dark', width: 1920, height: 1080 };
+export const VARIANTS: readonly ScreenshotVariant[] = [
   WIDE_DARK,
   { colorScheme: 'light', width: 1440, height: 900 },
   { colorScheme: 'dark', width: 390, height: 844 },
 ];
 
 /** Captures the full page in each variant, as `SUBJECT-dark-1440.png` and so on. */
-export async function photograph(page: Page, subject: string, looks: readonly Look[]): Promise<void> {
-  await mkdir(PICTURES, { recursive: true });
-  for (const look of looks) {
-    await dress(page, look);
-    await expose(page, `${subject}-${look.colorScheme}-${look.width}.png`, true);
+export async function captureVariants(
+  page: Page,
+  subject: string,
+  variants: readonly ScreenshotVariant[],
+): Promise<void> {
+  await mkdir(OUTPUT_DIR, { recursive: true });
+  for (const variant of variants) {
+    await applyVariant(page, variant);
+    await capture(page, `${subject}-${variant.colorScheme}-${variant.width}.png`, true);
   }
 }
 
-export async function dress(page: Page, { colorScheme, width, height }: Look): Promise<void> {
+export async function applyVariant(
+  page: Page,
+  { colorScheme, width, height }: ScreenshotVariant,
+): Promise<void> {
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
   await page.setViewportSize({ width, height });
 }
 
-export async function expose(page: Page, file: string, fullPage: boolean): Promise<void> {
-  const path = join(PICTURES, file);
+export async function capture(page: Page, file: string, fullPage: boolean): Promise<void> {
+  const path = join(OUTPUT_DIR, file);
   const size = page.viewportSize();
   if (fullPage && size !== null) {
     // Resize the viewport so that fixed elements, such as the mobile menu, appear at the edge of the image.
@@ -42,8 +49,8 @@ export async function expose(page: Page, file: string, fullPage: boolean): Promi
 }
 
 /** Captures without finishing animations, whose end state would be misleading for the wall's data age bar. */
-export async function exposeInMotion(page: Page, file: string): Promise<void> {
-  const path = join(PICTURES, file);
+export async function captureAnimated(page: Page, file: string): Promise<void> {
+  const path = join(OUTPUT_DIR, file);
   await page.screenshot({ path });
   process.stdout.write(`${path}\n`);
 }

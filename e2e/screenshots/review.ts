@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describeHappening, type Happening, playIncident } from '../clusters/incident.ts';
-import { listenToLxd } from '../system/lxd-truth.ts';
-import { takePast } from './review-pictures.ts';
-import { CLUSTER, type Scenery } from './scenery.ts';
+import { describeIncidentEvent, type IncidentEvent, playIncident } from '../clusters/incident.ts';
+import { observeLxd } from '../system/lxd-truth.ts';
+import { captureIncident } from './review-pictures.ts';
+import { CLUSTER, type ScreenshotEnvironment } from './scenery.ts';
 
 /** How long each failure lasts after the cluster detects it, so that it is visible on the timeline. */
 const LINGER_MS = 20_000;
@@ -10,27 +10,27 @@ const LINGER_MS = 20_000;
 const QUIET_MS = 40_000;
 
 /** Causes an incident, then takes the screenshots for docs/incident-review.md. */
-export async function takeReview({ cluster, watch, page, url }: Scenery): Promise<void> {
-  const isWell = (): Promise<void> =>
+export async function captureReview({ cluster, watch, page, url }: ScreenshotEnvironment): Promise<void> {
+  const waitUntilHealthy = (): Promise<void> =>
     page.getByRole('heading', { level: 1, name: 'All 3 members are online and reachable.' }).waitFor();
   await page.goto(`${url}/clusters/${CLUSTER}`);
-  await isWell();
+  await waitUntilHealthy();
   const beganAtMs = Date.now();
   await sleep(QUIET_MS);
-  const truth = listenToLxd(cluster);
-  let happenings: Happening[];
+  const truth = observeLxd(cluster);
+  let happenings: IncidentEvent[];
   try {
     happenings = await playIncident({
       cluster,
       truth,
       watch,
       linger: () => sleep(LINGER_MS),
-      tell: (happening) => process.stdout.write(`${describeHappening(happening)}\n`),
+      tell: (happening) => process.stdout.write(`${describeIncidentEvent(happening)}\n`),
     });
   } finally {
     await truth.close();
   }
-  await isWell();
+  await waitUntilHealthy();
   await sleep(QUIET_MS);
-  await takePast(page, url, { beganAtMs, endedAtMs: Date.now(), happenings });
+  await captureIncident(page, url, { beganAtMs, endedAtMs: Date.now(), happenings });
 }

@@ -9,35 +9,42 @@ import { chromium, type Page } from '@playwright/test';
 import { fullBrowser } from '../fixtures/full-browser.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startLxd } from '../clusters/lxd.ts';
-import { startWatch, type Watcher } from '../system/watch.ts';
-import { cast } from './cast.ts';
+import { startRestartableProxy, type RestartableProxy } from '../system/watch.ts';
+import { nameMembers } from './cast.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 export const CLUSTER = 'prod-eu';
 
-export type Scenery = { cluster: TestCluster; watch: Watcher; page: Page; url: string };
+export type ScreenshotEnvironment = {
+  cluster: TestCluster;
+  watch: RestartableProxy;
+  page: Page;
+  url: string;
+};
 
 const STARTED_MS = 12_000;
 /** Longer than LXD needs to detect a failure or recover from it. */
-const NOTICED_WITHIN_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
-export async function withScenery(work: (scenery: Scenery) => Promise<void>): Promise<void> {
+export async function withEnvironment(
+  work: (environment: ScreenshotEnvironment) => Promise<void>,
+): Promise<void> {
   const undo: (() => Promise<unknown>)[] = [];
   try {
     const cwd = await mkdtemp(join(tmpdir(), 'rollcall-screenshots-'));
     undo.push(() => rm(cwd, { recursive: true, force: true }));
     const cluster = await startLxd();
     undo.push(() => cluster.close());
-    await cast(cluster);
+    await nameMembers(cluster);
     // Wait for LXD's startup operations to drop out of the operation list.
     await sleep(STARTED_MS);
     const env = { LXD_CLUSTER_NAME: CLUSTER, ...environmentOf(cluster) };
-    const watch = await startWatch({ key: CLUSTER, cwd, env });
+    const watch = await startRestartableProxy({ key: CLUSTER, cwd, env });
     undo.push(() => watch.stop());
     const browser = await chromium.launch(fullBrowser);
     undo.push(() => browser.close());
     const page = await browser.newPage({ deviceScaleFactor: 1, timezoneId: 'UTC' });
-    page.setDefaultTimeout(NOTICED_WITHIN_MS);
+    page.setDefaultTimeout(TIMEOUT_MS);
     await work({ cluster, watch, page, url: watch.url });
   } finally {
     for (const step of undo.toReversed()) await step();

@@ -17,7 +17,7 @@ const sessionOf = (page: Page) => ({
   menu: page.getByRole('group', { name: 'Session' }),
 });
 
-async function leave(page: Page, how: 'Log out' | 'Log out everywhere'): Promise<void> {
+async function logOut(page: Page, how: 'Log out' | 'Log out everywhere'): Promise<void> {
   const { button, menu } = sessionOf(page);
   await button.click();
   await menu.getByRole('button', { name: how, exact: how === 'Log out' }).click();
@@ -76,11 +76,11 @@ test.describe('with accounts', () => {
     // Focus returns to the password field for the next attempt.
     await expect(form.password).toBeFocused();
     // From the fifth failure on, the lockout grows until it outlasts one attempt.
-    let told = '';
-    while (!told.includes('Too many')) {
+    let message = '';
+    while (!message.includes('Too many')) {
       await form.fill('ana', 'wrong');
       await expect(form.button).toHaveText('Log in');
-      told = (await form.problem.textContent()) ?? '';
+      message = (await form.problem.textContent()) ?? '';
     }
     await expect(form.problem).toContainText(/Too many failed logins\. Try again in \d+ s\./);
     await expect(form.button).toBeDisabled();
@@ -123,7 +123,7 @@ test.describe('with accounts', () => {
       await openAs(page, 'ana');
       await board.open('/clusters/prod?sort=name');
       await expect(sessionOf(page).button).toBeVisible();
-      await leave(page, 'Log out');
+      await logOut(page, 'Log out');
       const form = logInPageOf(page);
       await expect(form.title).toBeVisible();
       // Either dashboard URL is possible, because the previous page may have redirected to the login page
@@ -146,7 +146,7 @@ test.describe('with accounts', () => {
       await openAs(ben.page, 'ben');
       await openAs(page, 'ana');
       for (const each of [board, other, ben]) await expect(each.header).toContainText('live');
-      await leave(page, 'Log out everywhere');
+      await logOut(page, 'Log out everywhere');
       await expect(logInPageOf(page).title).toBeVisible();
       await expect(logInPageOf(other.page).title).toBeVisible();
       await expect(other.page).toHaveURL(`/login?next=${encodeURIComponent('/clusters/prod?sort=name')}`);
@@ -200,11 +200,11 @@ test.describe('with accounts', () => {
 });
 
 test('without accounts there is nothing of it', { tag: '@slow' }, async ({ page, board }) => {
-  const asked = recordRequests(page);
+  const requests = recordRequests(page);
   await board.open();
   await expect(board.header).toContainText('live');
   await expect(sessionOf(page).button).toHaveCount(0);
-  expect(asked.filter((url) => /session|login/i.test(url))).toEqual([]);
+  expect(requests.filter((url) => /session|login/i.test(url))).toEqual([]);
   await page.goto('/login?next=/clusters/prod?sort=name');
   await expect(page).toHaveURL('/clusters/prod?sort=name');
   await expect(board.names.first()).toBeVisible();

@@ -150,7 +150,7 @@ test('an evacuation that would crash the daemon is blocked, with the table and t
 });
 
 test.describe('on LXD 6', () => {
-  test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, guise: 'lxd-6' } } });
+  test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version: 'lxd-6' } } });
 
   test('an edit conflict keeps the user’s changes and merges them after a reload', async ({
     page,

@@ -45,11 +45,11 @@ test('a member is evacuated by mouse and restored by keyboard, and everybody see
   }
   await evacuation.submit.click();
   await expect(evacuation.dialog).toBeHidden();
-  const told = /An operator (?:is evacuating|evacuated) node-2/;
-  await expect(page.getByRole('region', { name: 'Actions' })).toContainText(told);
+  const progress = /An operator (?:is evacuating|evacuated) node-2/;
+  await expect(page.getByRole('region', { name: 'Actions' })).toContainText(progress);
   expect(await topOfTitle(), 'nothing moves below the pointer').toBe(before);
-  await expect(wall.page.getByRole('region', { name: 'Actions' })).toContainText(told);
-  await expect(board.lxdSays('node-2')).toContainText('Evacuated');
+  await expect(wall.page.getByRole('region', { name: 'Actions' })).toContainText(progress);
+  await expect(board.statusCell('node-2')).toContainText('Evacuated');
 
   await awaitKeyboard(page);
   await board.textFilter.focus();
@@ -68,7 +68,7 @@ test('a member is evacuated by mouse and restored by keyboard, and everybody see
   await page.keyboard.press('Enter');
   await expect(restoring.dialog).toBeHidden();
   await expect(board.textFilter).toBeFocused();
-  await expect(board.lxdSays('node-2')).toContainText('Online');
+  await expect(board.statusCell('node-2')).toContainText('Online');
 
   await board.row('node-2').getByRole('button', { name: 'Actions on node-2' }).click();
   await expect(page.getByRole('group', { name: 'Actions on node-2' })).toContainText(
@@ -98,16 +98,19 @@ test.describe('an evacuation that takes a while', () => {
     await wall.page.goto('/wall/prod');
     const evacuate = { kind: 'evacuate', member: 'node-2', mode: 'migrate' };
     clock.hold();
-    const begun = await page.request.post('/api/clusters/prod/actions', {
+    const started = await page.request.post('/api/clusters/prod/actions', {
       headers: { 'x-rollcall': '1' },
       data: { id: randomUUID(), action: evacuate },
     });
-    expect(begun.status()).toBe(202);
+    expect(started.status()).toBe(202);
     clock.pass(HALF_MS);
-    const told = /^An operator is evacuating node-2, \d of 5; web-\d moves to node-[13]/;
+    const progress = /^An operator is evacuating node-2, \d of 5; web-\d moves to node-[13]/;
     const here = page.getByRole('region', { name: 'Actions' });
     const onWall = wall.page.getByRole('region', { name: 'Actions' });
-    await Promise.all([expect(here.getByRole('listitem')).toHaveText(told), expect(onWall).toHaveText(told)]);
+    await Promise.all([
+      expect(here.getByRole('listitem')).toHaveText(progress),
+      expect(onWall).toHaveText(progress),
+    ]);
     clock.go();
     await expect(here).toContainText('An operator evacuated node-2: 5 instances moved');
     await page.goto('/clusters/prod/timeline?as=table');
@@ -166,18 +169,18 @@ warnedTest(
       mayCancel: true,
     });
     await board.open('/clusters/prod');
-    const carryOut = async (name: string): Promise<void> => {
+    const confirmAction = async (name: string): Promise<void> => {
       const { dialog, preview, submit } = actionDialog(page, name);
       await expect(preview).toBeVisible();
       await submit.click();
       await expect(dialog).toBeHidden();
     };
-    const told = page.getByRole('region', { name: 'Actions' });
+    const progress = page.getByRole('region', { name: 'Actions' });
 
     const operation = page.getByRole('region', { name: 'Operations' }).getByRole('listitem');
     await operation.filter({ hasText: 'Copying it' }).getByRole('button', { name: 'Cancel' }).click();
-    await carryOut('Cancel Copying it');
-    await expect(told).toContainText('An operator canceled an operation');
+    await confirmAction('Cancel Copying it');
+    await expect(progress).toContainText('An operator canceled an operation');
 
     await page.getByRole('button', { name: 'Actions on the cluster' }).click();
     await expect(page.getByRole('link', { name: /^Open the LXD UI/ })).toHaveAttribute(
@@ -201,15 +204,15 @@ warnedTest(
 
     const warning = page.getByRole('region', { name: 'Warnings' }).getByRole('listitem');
     await warning.filter({ hasText: 'No network' }).getByRole('button', { name: 'Acknowledge' }).click();
-    await carryOut('Acknowledge No network');
-    await expect(told).toContainText('An operator acknowledged a warning');
+    await confirmAction('Acknowledge No network');
+    await expect(progress).toContainText('An operator acknowledged a warning');
 
     await page.goto('/clusters/prod/instances?q=db-1+node-2');
     await page.getByRole('checkbox', { name: 'Select db-1' }).click();
     await page.getByRole('button', { name: 'Actions on selected instances' }).click();
     await page.getByRole('button', { name: 'Stop …' }).click();
     await actionDialog(page, 'Stop default/db-1').typed.fill('default/db-1');
-    await carryOut('Stop default/db-1');
+    await confirmAction('Stop default/db-1');
     await expect(page.getByRole('row').filter({ hasText: 'db-1' })).toContainText('Stopped');
 
     await awaitKeyboard(page);
@@ -217,7 +220,7 @@ warnedTest(
     await page.keyboard.type('start db-1');
     await expect(page.locator('[role=option][data-highlighted]')).toHaveText('Start default/db-1node-2');
     await page.keyboard.press('Enter');
-    await carryOut('Start default/db-1');
+    await confirmAction('Start default/db-1');
     await expect(page.getByRole('row').filter({ hasText: 'db-1' })).toContainText('Running');
 
     await page.goto('/clusters/prod/members/node-3');
@@ -254,26 +257,29 @@ test.describe('two operators', () => {
           .click();
         return page.getByRole('group', { name: `Actions on ${member}` });
       };
-      const ask = async (who: Board, member: string) => {
+      const prepareEvacuation = async (who: Board, member: string) => {
         await (await menuOf(who, member)).getByRole('button', { name: /^Evacuate/ }).click();
-        const asked = actionDialog(who.page, `Evacuate ${member}`);
-        await asked.typed.fill(member);
-        await expect(asked.submit).toBeEnabled();
-        return asked;
+        const evacuation = actionDialog(who.page, `Evacuate ${member}`);
+        await evacuation.typed.fill(member);
+        await expect(evacuation.submit).toBeEnabled();
+        return evacuation;
       };
-      const asked = { ana: await ask(boards.ana, 'node-2'), ben: await ask(boards.ben, 'node-2') };
+      const evacuation = {
+        ana: await prepareEvacuation(boards.ana, 'node-2'),
+        ben: await prepareEvacuation(boards.ben, 'node-2'),
+      };
       clock.hold();
-      await Promise.all([asked.ana.submit.click(), asked.ben.submit.click()]);
+      await Promise.all([evacuation.ana.submit.click(), evacuation.ben.submit.click()]);
 
-      const toldOn = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
+      const actionsPanel = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
       // The dialog closes for the operator whose request is accepted.
-      const haveIt = async (): Promise<boolean[]> =>
-        Promise.all([asked.ana.dialog.isHidden(), asked.ben.dialog.isHidden()]);
-      await expect.poll(async () => (await haveIt()).filter(Boolean)).toHaveLength(1);
-      const [isAna] = await haveIt();
+      const dialogsClosed = async (): Promise<boolean[]> =>
+        Promise.all([evacuation.ana.dialog.isHidden(), evacuation.ben.dialog.isHidden()]);
+      await expect.poll(async () => (await dialogsClosed()).filter(Boolean)).toHaveLength(1);
+      const [isAna] = await dialogsClosed();
       const [first, second] = isAna ? (['ana', 'ben'] as const) : (['ben', 'ana'] as const);
-      await expect(toldOn(boards[first])).toContainText(`${first} is evacuating node-2`);
-      await expect(asked[second].dialog).toContainText(`${first} is evacuating node-2.`);
+      await expect(actionsPanel(boards[first])).toContainText(`${first} is evacuating node-2`);
+      await expect(evacuation[second].dialog).toContainText(`${first} is evacuating node-2.`);
       await boards[second].page.keyboard.press('Escape');
 
       // After a reload, the menu shows the running action instead of buttons.
@@ -284,9 +290,9 @@ test.describe('two operators', () => {
       await boards[second].page.keyboard.press('Escape');
 
       clock.go();
-      await (await ask(boards[second], 'node-3')).submit.click();
+      await (await prepareEvacuation(boards[second], 'node-3')).submit.click();
       for (const each of Object.values(boards))
-        await expect(toldOn(each)).toContainText(`${second} evacuated node-3`);
+        await expect(actionsPanel(each)).toContainText(`${second} evacuated node-3`);
       await board.page.goto('/clusters/prod/timeline?as=table');
       const timeline = board.page.getByRole('table', { name: 'Timeline' });
       await expect(timeline).toContainText(`${first} evacuated node-2`);
@@ -306,8 +312,8 @@ test.describe('an answer that is lost', () => {
       if (route.request().method() !== 'POST') return route.continue();
       ids.push(route.request().postDataJSON().id);
       // The first request reaches the proxy, but its response is dropped.
-      const answer = await route.fetch();
-      return ids.length === 1 ? route.abort() : route.fulfill({ response: answer });
+      const response = await route.fetch();
+      return ids.length === 1 ? route.abort() : route.fulfill({ response });
     });
     await page.getByRole('button', { name: 'Actions on node-2' }).click();
     await page.getByRole('button', { name: /^Evacuate/ }).click();

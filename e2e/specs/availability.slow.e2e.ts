@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, pastTest, test } from '../fixtures.ts';
+import { expect, expectAccessible, historyTest, test } from '../fixtures.ts';
 
 const availabilityOf = (page: Page) => {
   const panel = page.getByRole('region', { name: 'Availability', exact: true });
@@ -18,8 +18,8 @@ const availabilityOf = (page: Page) => {
 test('is told of each member by both witnesses, and day by day by the keys', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.freeze('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Offline');
-  await expect(board.weSee('node-3')).toContainText('no response');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
+  await expect(board.probeCell('node-3')).toContainText('no response');
   await sim.control.thaw('node-3');
   await expect(board.title).toHaveText('All 3 members are online and reachable.');
   await page.goto('/clusters/prod/timeline?range=all');
@@ -53,10 +53,10 @@ test('is told of each member by both witnesses, and day by day by the keys', asy
   await expect(page).toHaveURL(/[?&]from=.*&to=/);
 });
 
-pastTest.describe('of a time that was recorded in part', () => {
-  pastTest.use({ past: { members: 3, days: 0.5 } });
+historyTest.describe('of a time that was recorded in part', () => {
+  historyTest.use({ past: { members: 3, days: 0.5 } });
 
-  pastTest('has the share that was not beside it', async ({ page }) => {
+  historyTest('has the share that was not beside it', async ({ page }) => {
     await page.goto('/clusters/prod/timeline?range=24h');
     const { panel, row } = availabilityOf(page);
     // Rollcall was stopped for 10 minutes out of 12 hours.

@@ -5,9 +5,9 @@ test('the overview says what our certificate may, once what it lacks, and until 
   sim,
 }) => {
   await board.open();
-  const said = board.page.getByText("No access to warnings: Rollcall's certificate lacks permission.");
-  await expect(said).toHaveCount(1);
-  await expect(said).toContainText('Use a view-only identity for read-only access.');
+  const notice = board.page.getByText("No access to warnings: Rollcall's certificate lacks permission.");
+  await expect(notice).toHaveCount(1);
+  await expect(notice).toContainText('Use a view-only identity for read-only access.');
   await expect(board.page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
 
   const button = board.totals.getByRole('button', { name: 'restricted' });

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
 
-test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10, guise: 'incus-6' } } });
+test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 1, speed: 10, version: 'incus-6' } } });
 
 test('several clusters have a card each, the worst first', async ({ board, page, sim }) => {
   await page.goto('/');
@@ -62,9 +62,9 @@ test('a cluster that hangs does not disturb the other', async ({ board, page, cl
   const menu = page.getByRole('navigation', { name: 'Clusters' });
   await expect(menu.getByRole('link', { name: /^lab/ })).toContainText('Unknown');
   await expect(board.header).toContainText(/live · [0-2] s ago/);
-  await expect(board.oldData).toBeHidden();
+  await expect(board.staleBanner).toBeHidden();
 
   await sim.control.evacuate('node-2');
-  await expect(board.lxdSays('node-2')).toContainText('Evacuated');
+  await expect(board.statusCell('node-2')).toContainText('Evacuated');
   await expect(board.title).toContainText('node-2 is in maintenance');
 });

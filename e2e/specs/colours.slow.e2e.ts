@@ -6,11 +6,11 @@ import type { Locator, Page } from '@playwright/test';
 import { type Board, expect, expectAccessible } from '../fixtures.ts';
 import { fullBrowserTest, fullContext } from '../fixtures/full-browser.ts';
 import {
-  type MadeBoards,
+  type FakeServer,
   type Serve,
   TOO_OLD_MS,
   blocked,
-  boardsTest,
+  fakeClustersTest,
   evacuated,
   failed,
   memberRow,
@@ -20,30 +20,30 @@ import {
   vitals,
 } from '../fixtures/made-boards.ts';
 import {
-  type Drawn,
+  type PixelSample,
   contrast,
-  drawnForEyes,
-  drawnIn,
-  formsDiffer,
+  sampleByVisionType,
+  sampleElements,
+  shapeDistance,
   lightness,
   pairs,
   textsOf,
   withoutScripts,
 } from '../fixtures/sight.ts';
-import { expectWhole, wallOf } from '../fixtures/wall.ts';
+import { expectValidLayout, wallOf } from '../fixtures/wall.ts';
 
 /** The minimum difference in L* between two status icons. */
-const APART = 5;
+const MIN_ICON_DIFFERENCE = 5;
 /** The minimum difference in L* between the worst status's background and any other. */
-const GROUND_APART = 12;
+const MIN_BACKGROUND_DIFFERENCE = 12;
 /** The minimum share of pixels in which two shapes differ. */
-const FORM_APART = 0.3;
+const MIN_SHAPE_DIFFERENCE = 0.3;
 
 const WIDE = { width: 1920, height: 1080 };
 const THEMES = ['dark', 'light'] as const;
 
 /** The headless shell renders colors differently. */
-const test = boardsTest.extend({ context: fullContext });
+const test = fakeClustersTest.extend({ context: fullContext });
 
 test.use({
   viewport: WIDE,
@@ -67,10 +67,10 @@ const prodRow = memberRow(5, (name, number) => {
   if (name === MEMBERS.offline) return offline(name, undefined, { roles: [] });
   return online(name, rolesOf(number), { vitals: vitals() });
 });
-const nobody = failed('timeout', TOO_OLD_MS);
+const timedOut = failed('timeout', TOO_OLD_MS);
 
 /** Serves one cluster for each level. prod has one member for each status. */
-const serveEach = (serve: Serve): Promise<MadeBoards> =>
+const serveEach = (serve: Serve): Promise<FakeServer> =>
   serve([
     { key: 'calm', members: memberRow(3, (name, number) => online(name, rolesOf(number))) },
     { key: 'lost', members: lostRow, parts: { members: failed('lxd-error', 0) } },
@@ -78,7 +78,7 @@ const serveEach = (serve: Serve): Promise<MadeBoards> =>
     {
       key: 'silent',
       members: memberRow(3, (name, number) => online(name, rolesOf(number), { probe: silent() })),
-      parts: { server: nobody, members: nobody },
+      parts: { server: timedOut, members: timedOut },
     },
   ]);
 
@@ -113,19 +113,19 @@ async function openSilentWall(page: Page, url: string): Promise<Locator> {
 }
 
 /** Opens the overview of prod and returns a cell for each status. */
-async function openProdTable({ page, lxdSays }: Board, url: string): Promise<Record<string, Locator>> {
+async function openProdTable({ page, statusCell }: Board, url: string): Promise<Record<string, Locator>> {
   await page.goto(url);
-  await expect(lxdSays(MEMBERS.offline)).toContainText('Offline');
-  await expect(lxdSays(MEMBERS.evacuated)).toContainText('Evacuated');
-  await expect(lxdSays(MEMBERS.attention)).toContainText('Blocked');
+  await expect(statusCell(MEMBERS.offline)).toContainText('Offline');
+  await expect(statusCell(MEMBERS.evacuated)).toContainText('Evacuated');
+  await expect(statusCell(MEMBERS.attention)).toContainText('Blocked');
   await expect(page).toHaveTitle(/Degraded/);
-  return Object.fromEntries(Object.entries(MEMBERS).map(([status, name]) => [status, lxdSays(name)]));
+  return Object.fromEntries(Object.entries(MEMBERS).map(([status, name]) => [status, statusCell(name)]));
 }
 
-async function openSilentTable({ page, lxdSays }: Board, url: string): Promise<Locator> {
+async function openSilentTable({ page, statusCell }: Board, url: string): Promise<Locator> {
   await page.goto(url);
   await expect(page).toHaveTitle(/Unknown/);
-  return lxdSays('node-1');
+  return statusCell('node-1');
 }
 
 /** Opens the wall of all clusters and returns an element for each level. */
@@ -146,43 +146,53 @@ async function openLevels(page: Page, url: string): Promise<Record<string, Locat
   return places;
 }
 
-const leastApart = (drawn: ReadonlyMap<string, Drawn>, of: 'ground' | 'mark'): number =>
+const minLightnessDifference = (drawn: ReadonlyMap<string, PixelSample>, of: 'ground' | 'mark'): number =>
   Math.min(...pairs(drawn).map(({ a, b }) => Math.abs(lightness(a[of]) - lightness(b[of]))));
 
-function expectMarksApart(drawn: ReadonlyMap<string, Drawn>, where: string): void {
+function expectDistinctIcons(drawn: ReadonlyMap<string, PixelSample>, where: string): void {
   for (const { names, a, b } of pairs(drawn)) {
     const apart = Math.abs(lightness(a.mark) - lightness(b.mark));
-    expect(apart, `${names}, ${where}: ${a.mark.join()} and ${b.mark.join()}`).toBeGreaterThanOrEqual(APART);
+    expect(apart, `${names}, ${where}: ${a.mark.join()} and ${b.mark.join()}`).toBeGreaterThanOrEqual(
+      MIN_ICON_DIFFERENCE,
+    );
   }
   for (const [name, { mark, ground }] of drawn) {
     expect(contrast(mark, ground), `${name} on its ground, ${where}`).toBeGreaterThanOrEqual(3);
   }
 }
 
-function expectFormsApart(drawn: ReadonlyMap<string, Drawn>, where: string): void {
+function expectDistinctShapes(drawn: ReadonlyMap<string, PixelSample>, where: string): void {
   for (const { names, a, b } of pairs(drawn)) {
-    expect(formsDiffer(a.form, b.form), `forms of ${names}, ${where}`).toBeGreaterThanOrEqual(FORM_APART);
+    expect(shapeDistance(a.form, b.form), `forms of ${names}, ${where}`).toBeGreaterThanOrEqual(
+      MIN_SHAPE_DIFFERENCE,
+    );
   }
 }
 
-function expectGround(drawn: ReadonlyMap<string, Drawn>, worst: string, where: string): void {
+function expectDistinctBackground(
+  drawn: ReadonlyMap<string, PixelSample>,
+  worst: string,
+  where: string,
+): void {
   const strongest = drawn.get(worst)?.ground ?? [0, 0, 0];
   for (const [name, { ground }] of drawn) {
     if (name === worst) continue;
     const apart = Math.abs(lightness(strongest) - lightness(ground));
-    expect(apart, `the grounds of ${worst} and ${name}, ${where}`).toBeGreaterThanOrEqual(GROUND_APART);
+    expect(apart, `the grounds of ${worst} and ${name}, ${where}`).toBeGreaterThanOrEqual(
+      MIN_BACKGROUND_DIFFERENCE,
+    );
   }
 }
 
-type Seen = Awaited<ReturnType<typeof drawnForEyes>>;
+type SamplesByVisionType = Awaited<ReturnType<typeof sampleByVisionType>>;
 
 /** Checks all five statuses, which are spread over two pages. */
-function expectStatusesApart(seen: Seen, others: Seen, where: string): void {
-  for (const [eyes, drawn] of seen) {
-    const all = new Map([...drawn, ...(others.get(eyes) ?? [])]);
+function expectDistinctStatuses(seen: SamplesByVisionType, others: SamplesByVisionType, where: string): void {
+  for (const [visionType, drawn] of seen) {
+    const all = new Map([...drawn, ...(others.get(visionType) ?? [])]);
     expect([...all.keys()]).toHaveLength(5);
-    expectMarksApart(all, `${where}, ${eyes}`);
-    expectFormsApart(all, `${where}, ${eyes}`);
+    expectDistinctIcons(all, `${where}, ${visionType}`);
+    expectDistinctShapes(all, `${where}, ${visionType}`);
   }
   // Verify that the simulation is active: achromatopsia must produce gray.
   const grey = seen.get('achromatopsia')?.get('offline')?.mark ?? [0, 1, 2];
@@ -198,23 +208,23 @@ test('each status and level differs by lightness and form, and the worst by its 
   for (const theme of THEMES) {
     await page.emulateMedia({ colorScheme: theme });
     const tiles = await openProdWall(page, `${boards.url}/wall/prod?shift=off&theme=${theme}`);
-    const onWall = await drawnForEyes(page, shapesIn(tiles));
-    for (const [eyes, drawn] of await drawnForEyes(page, tiles))
-      expectGround(drawn, 'offline', `${theme}, ${eyes}`);
+    const onWall = await sampleByVisionType(page, shapesIn(tiles));
+    for (const [visionType, drawn] of await sampleByVisionType(page, tiles))
+      expectDistinctBackground(drawn, 'offline', `${theme}, ${visionType}`);
     const silentTile = await openSilentWall(page, `${boards.url}/wall/silent?shift=off&theme=${theme}`);
-    const unknown = await drawnForEyes(page, { unknown: shapeIn(silentTile) });
-    expectStatusesApart(onWall, unknown, `on a wall, ${theme}`);
+    const unknown = await sampleByVisionType(page, { unknown: shapeIn(silentTile) });
+    expectDistinctStatuses(onWall, unknown, `on a wall, ${theme}`);
 
     const levels = await openLevels(page, `${boards.url}/wall?shift=off&theme=${theme}`);
-    for (const [eyes, drawn] of await drawnForEyes(page, levels))
-      expectGround(drawn, 'critical', `${theme}, ${eyes}`);
-    for (const [eyes, drawn] of await drawnForEyes(page, shapesIn(levels)))
-      expectMarksApart(drawn, `levels, ${theme}, ${eyes}`);
+    for (const [visionType, drawn] of await sampleByVisionType(page, levels))
+      expectDistinctBackground(drawn, 'critical', `${theme}, ${visionType}`);
+    for (const [visionType, drawn] of await sampleByVisionType(page, shapesIn(levels)))
+      expectDistinctIcons(drawn, `levels, ${theme}, ${visionType}`);
 
     const silentCell = await openSilentTable(board, `${boards.url}/clusters/silent`);
-    const unknownCell = await drawnForEyes(page, { unknown: shapeIn(silentCell) });
+    const unknownCell = await sampleByVisionType(page, { unknown: shapeIn(silentCell) });
     const cells = shapesIn(await openProdTable(board, `${boards.url}/clusters/prod`));
-    expectStatusesApart(await drawnForEyes(page, cells), unknownCell, `in a table, ${theme}`);
+    expectDistinctStatuses(await sampleByVisionType(page, cells), unknownCell, `in a table, ${theme}`);
 
     // Verify that the check can fail, by giving two statuses the same color.
     await page
@@ -222,7 +232,7 @@ test('each status and level differs by lightness and form, and the worst by its 
       .evaluate((root: { style: { setProperty(name: string, value: string): void } }) =>
         root.style.setProperty('--color-attention-mark', 'var(--color-evacuated-mark)'),
       );
-    expect(leastApart(await drawnIn(page, cells), 'mark')).toBeLessThan(1);
+    expect(minLightnessDifference(await sampleElements(page, cells), 'mark')).toBeLessThan(1);
   }
 });
 
@@ -253,7 +263,7 @@ test('high contrast is 7:1 on plain grounds: of a wall by its address, of other 
     await expectHighContrast(page, `a wall, ${theme}`);
     await expectAccessible(page, `a wall, ${theme}, high contrast`);
     await expect(tiles.online).toHaveCSS('border-top-width', '2px');
-    await expectWhole(page, WIDE, `high contrast, ${theme}`);
+    await expectValidLayout(page, WIDE, `high contrast, ${theme}`);
     // Verify that the default theme is below this ratio.
     await openProdWall(page, `${boards.url}/wall/prod${wall}`);
     const usual = (await textsOf(page)).map(({ ground, ink }) => contrast(ground, ink));
@@ -281,7 +291,7 @@ fullBrowserTest(
     await board.open();
     await sim.control.evacuate('node-2');
     await sim.control.kill('node-3');
-    await expect(board.lxdSays('node-3')).toContainText('Offline');
+    await expect(board.statusCell('node-3')).toContainText('Offline');
     await page.emulateMedia({ contrast: 'more' });
     for (const colorScheme of THEMES) {
       await page.emulateMedia({ colorScheme });
@@ -300,9 +310,9 @@ fullBrowserTest(
 );
 
 /** Checks that all five statuses have distinct shapes and high contrast. */
-function expectFormsLeft(drawn: ReadonlyMap<string, Drawn>, where: string): void {
+function expectShapesVisible(drawn: ReadonlyMap<string, PixelSample>, where: string): void {
   expect([...drawn.keys()]).toHaveLength(5);
-  expectFormsApart(drawn, where);
+  expectDistinctShapes(drawn, where);
   for (const [name, { ground, mark }] of drawn)
     expect(contrast(ground, mark), `${name}, ${where}`).toBeGreaterThanOrEqual(7);
 }
@@ -312,24 +322,24 @@ test('forms and borders are left where the system takes the colours away', async
   for (const colorScheme of THEMES) {
     await page.emulateMedia({ colorScheme, forcedColors: 'active' });
     const silentTile = await openSilentWall(page, `${boards.url}/wall/silent?shift=off`);
-    const unknown = await drawnIn(page, { unknown: shapeIn(silentTile) });
+    const unknown = await sampleElements(page, { unknown: shapeIn(silentTile) });
     const tiles = await openProdWall(page, `${boards.url}/wall/prod?shift=off`);
-    const onWall = await drawnIn(page, shapesIn(tiles));
-    expectFormsLeft(new Map([...unknown, ...onWall]), `on a wall, ${colorScheme}`);
+    const onWall = await sampleElements(page, shapesIn(tiles));
+    expectShapesVisible(new Map([...unknown, ...onWall]), `on a wall, ${colorScheme}`);
     // The worst status uses inverted colors. The others are set off by their borders.
     const { offline: worst, online: well } = tiles;
-    expect(leastApart(await drawnIn(page, { worst, well }), 'ground')).toBeGreaterThan(80);
+    expect(minLightnessDifference(await sampleElements(page, { worst, well }), 'ground')).toBeGreaterThan(80);
     await expect(tiles.online).toHaveCSS('border-top-style', 'solid');
     await expect(wallOf(page).drain).toBeVisible();
 
     const silentCell = await openSilentTable(board, `${boards.url}/clusters/silent`);
-    const unknownCell = await drawnIn(page, { unknown: shapeIn(silentCell) });
+    const unknownCell = await sampleElements(page, { unknown: shapeIn(silentCell) });
     const cells = await openProdTable(board, `${boards.url}/clusters/prod`);
-    const inTable = await drawnIn(page, shapesIn(cells));
-    expectFormsLeft(new Map([...unknownCell, ...inTable]), `in a table, ${colorScheme}`);
+    const inTable = await sampleElements(page, shapesIn(cells));
+    expectShapesVisible(new Map([...unknownCell, ...inTable]), `in a table, ${colorScheme}`);
     await expect(board.verdict).toHaveCSS('border-top-style', 'solid');
     const bar = board.cell(MEMBERS.online, 'Memory').locator('[aria-hidden]').first();
-    for (const { ground, mark } of (await drawnIn(page, { bar })).values())
+    for (const { ground, mark } of (await sampleElements(page, { bar })).values())
       expect(contrast(ground, mark), `a bar, ${colorScheme}`).toBeGreaterThanOrEqual(1.5);
   }
 });

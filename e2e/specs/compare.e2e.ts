@@ -28,8 +28,8 @@ test('two moments are told apart field by field, and what lies between them is s
   await expect(board.title).toHaveText('All 3 members are online and reachable.');
   const before = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   await sim.control.freeze('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Offline');
-  await expect(board.weSee('node-3')).toContainText('no response');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
+  await expect(board.probeCell('node-3')).toContainText('no response');
   const seen = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   // Let the outage last long enough to appear in the summary.
   await expect

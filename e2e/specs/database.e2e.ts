@@ -1,7 +1,7 @@
 import { expect, expectAccessible, expectApart, recordText, test } from '../fixtures.ts';
 
 /** Matches a probe latency. */
-const ANSWERED = /^[\d.]+\sm?s/;
+const LATENCY = /^[\d.]+\sm?s/;
 
 // After the leader crashes, the member list blocks for 2.5 s and then briefly reports all members as Offline.
 test.use({ plans: { prod: { members: 4, speed: 2 } } });
@@ -10,13 +10,13 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
   await board.open();
   await expect(board.voters.getByRole('listitem').filter({ hasText: 'leader' })).toContainText('node-1');
   const survivors = ['node-2', 'node-3', 'node-4'];
-  for (const name of survivors) await expect(board.weSee(name)).toContainText(ANSWERED);
+  for (const name of survivors) await expect(board.probeCell(name)).toContainText(LATENCY);
   const records = await Promise.all(survivors.map((name) => recordText(board.row(name))));
-  const reached = await Promise.all(survivors.map((name) => recordText(board.weSee(name))));
+  const reached = await Promise.all(survivors.map((name) => recordText(board.probeCell(name))));
   const titles = await recordText(board.title);
 
   await sim.control.kill('node-1');
-  await expect(board.weSee('node-1')).toContainText('connection refused');
+  await expect(board.probeCell('node-1')).toContainText('connection refused');
   await expect(board.voters).toContainText('QuorumUnknown');
   await expect
     .poll(async () => (await titles()).join('\n'))
@@ -35,7 +35,7 @@ test('an election is called an election, and no outage', { tag: '@slow' }, async
     }
   }
   for (const record of reached) {
-    for (const text of await record()) expect(text.trim()).toMatch(ANSWERED);
+    for (const text of await record()) expect(text.trim()).toMatch(LATENCY);
   }
   expect((await titles()).join('\n')).not.toMatch(/every member|Quorum is lost/);
 });
@@ -59,7 +59,7 @@ test.describe('quicker', () => {
     await expect(help.getByRole('link', { name: /recover/ })).toHaveAttribute('href', /\/cluster_recover\/$/);
     for (const name of killed) await expect(help.getByRole('link', { name, exact: true })).toBeVisible();
     for (const { name, power } of await sim.control.members()) {
-      await expect(board.weSee(name)).toContainText(power === 'up' ? ' ms' : 'connection refused');
+      await expect(board.probeCell(name)).toContainText(power === 'up' ? ' ms' : 'connection refused');
     }
     await expectAccessible(board.page, 'quorum is lost');
     await board.page.setViewportSize({ width: 390, height: 844 });

@@ -19,7 +19,7 @@ test.use({
   failedRequestsExpected: true,
 });
 
-const WELL = /^(Both|All \d) members are online and reachable\.$/;
+const HEALTHY = /^(Both|All \d) members are online and reachable\.$/;
 
 const displaysOf = (page: Page) => {
   const section = page.getByRole('region', { name: 'Display links' });
@@ -67,32 +67,32 @@ test('a link made by an operator opens a wall that is live, leaves nothing of it
 
   const { page: screen } = await newVisitor({ viewport: { width: 1280, height: 720 } });
   const urls: string[] = [];
-  const asked: string[] = [];
+  const requests: string[] = [];
   screen.on('request', (request) => {
     urls.push(request.url(), ...Object.values(request.headers()));
-    asked.push(`${request.method()} ${new URL(request.url()).pathname}`);
+    requests.push(`${request.method()} ${new URL(request.url()).pathname}`);
   });
   screen.on('console', (message) => urls.push(message.text(), message.location().url));
   await screen.goto(`${address}?rotate=5s#display=${token}`);
-  await expect(wallOf(screen).title).toHaveText(WELL);
+  await expect(wallOf(screen).title).toHaveText(HEALTHY);
   await expect(screen).toHaveURL(`${address}?rotate=5s`);
   expect(await screen.evaluate('location.hash + document.referrer + history.length')).toBe('2');
   expect(await screen.evaluate('JSON.stringify({ ...sessionStorage, ...localStorage })')).toBe('{}');
   expect(await screen.evaluate('document.cookie')).toBe('');
   // The display authenticates before it requests any cluster data.
-  const data = asked.filter((each) => each.includes(' /api/'));
+  const data = requests.filter((each) => each.includes(' /api/'));
   expect(data.slice(0, 2)).toEqual(['POST /api/displays/session', 'GET /api/clusters']);
   expect(urls.join('\n')).not.toContain(token);
 
   // The session survives a page reload and a proxy restart.
   await screen.reload();
-  await expect(wallOf(screen).title).toHaveText(WELL);
+  await expect(wallOf(screen).title).toHaveText(HEALTHY);
   // Wait for lazy-loaded scripts before stopping the proxy.
   await awaitKeyboard(screen);
   await rollcall.kill();
-  await expect(wallOf(screen).title).not.toHaveText(WELL);
+  await expect(wallOf(screen).title).not.toHaveText(HEALTHY);
   await rollcall.start();
-  await expect(wallOf(screen).title).toHaveText(WELL);
+  await expect(wallOf(screen).title).toHaveText(HEALTHY);
   // The wall shows no links, because a display cannot open other pages.
   await expect(screen.getByRole('main')).toHaveCSS('cursor', 'none');
   await screen.mouse.move(200, 200);
@@ -106,7 +106,7 @@ test('a link made by an operator opens a wall that is live, leaves nothing of it
   await screen.goto('/clusters/prod/members/node-1');
   await expect(screen.getByText('Your role does not allow this.').first()).toBeVisible();
   await screen.goto('/wall?theme=light');
-  await expect(wallOf(screen).title).toHaveText(WELL);
+  await expect(wallOf(screen).title).toHaveText(HEALTHY);
 
   const { rows } = displaysOf(page);
   await expect(rows).toHaveText([/Hall, left.*all clusters.*by ana.*seen in the last hour/]);
@@ -188,8 +188,8 @@ test(
   async ({ page, rollcall, launchOptions }) => {
     const link = await makeLink(page);
     const kiosk = await startKiosk(launchOptions.executablePath ?? chromium.executablePath(), link);
-    const screen = await kiosk.look();
-    await expect(wallOf(screen).title).toHaveText(WELL);
+    const screen = await kiosk.attach();
+    await expect(wallOf(screen).title).toHaveText(HEALTHY);
     expect(screen.url()).toBe(`${rollcall.url}/wall`);
     await kiosk.close();
   },
@@ -203,7 +203,7 @@ test(
     const { page: screen } = await newVisitor();
     await screen.clock.install();
     await screen.goto(link);
-    await expect(wallOf(screen).title).toHaveText(WELL);
+    await expect(wallOf(screen).title).toHaveText(HEALTHY);
     const shown = screen.waitForResponse(
       (response) => response.request().method() === 'HEAD' && response.url().endsWith('/api/clusters'),
     );

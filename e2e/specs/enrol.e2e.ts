@@ -11,9 +11,9 @@ import {
   test as base,
 } from '../fixtures.ts';
 
-type StrangeCluster = Awaited<ReturnType<typeof startStrangeCluster>>;
+type NewCluster = Awaited<ReturnType<typeof startStrangeCluster>>;
 
-const test = base.extend<{ strange: StrangeCluster }>({
+const test = base.extend<{ strange: NewCluster }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async strange({}, use) {
     const strange = await startStrangeCluster();
@@ -23,17 +23,17 @@ const test = base.extend<{ strange: StrangeCluster }>({
 });
 
 const tokenField = (page: Page) => page.getByRole('textbox', { name: 'Trust token' });
-const enrolButton = (page: Page) => page.getByRole('button', { name: 'Add cluster' });
+const enrollButton = (page: Page) => page.getByRole('button', { name: 'Add cluster' });
 const outcomeOn = (page: Page) => page.getByRole('region', { name: 'Result' });
 
-async function enrol(page: Page, token: string, name = 'prod-eu'): Promise<void> {
+async function enroll(page: Page, token: string, name = 'prod-eu'): Promise<void> {
   await tokenField(page).fill(token);
   await page.getByRole('textbox', { name: 'Cluster name' }).fill(name);
-  await enrolButton(page).click();
+  await enrollButton(page).click();
 }
 
 /** Merges keys into the running proxy's configuration file and returns its path. */
-async function changeSettings(page: Page, more: object): Promise<string> {
+async function changeConfig(page: Page, more: object): Promise<string> {
   const path = await page
     .getByRole('main')
     .getByText(/rollcall\.yaml$/)
@@ -43,7 +43,7 @@ async function changeSettings(page: Page, more: object): Promise<string> {
   return path;
 }
 
-async function expectLiveBoard({ page, rows, verdict }: Board, key = 'prod-eu'): Promise<void> {
+async function expectLiveDashboard({ page, rows, verdict }: Board, key = 'prod-eu'): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`/clusters/${key}$`));
   await expect(rows).toHaveCount(3);
   await expect(verdict).not.toContainText('unknown');
@@ -70,38 +70,38 @@ test.describe('with no cluster configured', () => {
     await page.getByRole('link', { name: 'Add your own' }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'Add a cluster' })).toBeVisible();
     await expect(page).toHaveTitle(/Add a cluster/);
-    const ways = page
+    const commands = page
       .getByRole('main')
       .locator('code')
       .filter({ hasText: /auth identity create|trust add/ });
-    await expect(ways.first(), 'an identity that may only view').toContainText(
+    await expect(commands.first(), 'an identity that may only view').toContainText(
       'lxc auth identity create tls/rollcall --group viewers',
     );
-    await expect(ways.filter({ hasText: '--restricted' }).first()).toBeVisible();
-    await expect(enrolButton(page)).toBeDisabled();
+    await expect(commands.filter({ hasText: '--restricted' }).first()).toBeVisible();
+    await expect(enrollButton(page)).toBeDisabled();
 
     await tokenField(page).fill('bm90IGEgdG9rZW4=');
-    await enrolButton(page).click();
+    await enrollButton(page).click();
     await expect(page.getByRole('alert')).toContainText('This is not a trust token.');
     await expect(tokenField(page)).toBeFocused();
     await expectAccessible(page, 'a refusal');
 
     // The name is not URL-safe, so the cluster key is derived from it.
-    await enrol(page, await strange.token([]), 'Büro Süd');
-    await expectLiveBoard(board, 'buro-sud');
+    await enroll(page, await strange.token([]), 'Büro Süd');
+    await expectLiveDashboard(board, 'buro-sud');
     await expect(board.header).toContainText('Büro Süd');
     // Open demo pages switch to the new cluster automatically.
-    await expectLiveBoard(other, 'buro-sud');
+    await expectLiveDashboard(other, 'buro-sud');
     await expect(wall.page).toHaveURL(/\/wall$/);
     await expect(wall.page.getByText('DEMO')).toHaveCount(0);
 
     await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
-    await enrol(page, await strange.token([]), 'Prod EU');
-    await expectLiveBoard(board);
+    await enroll(page, await strange.token([]), 'Prod EU');
+    await expectLiveDashboard(board);
     await page.getByRole('button', { name: /Prod EU/ }).click();
     const clusters = page.getByRole('navigation', { name: 'Clusters' });
     await clusters.getByRole('link', { name: /^Büro Süd / }).click();
-    await expectLiveBoard(board, 'buro-sud');
+    await expectLiveDashboard(board, 'buro-sud');
   });
 
   test(
@@ -111,7 +111,7 @@ test.describe('with no cluster configured', () => {
       const { page } = board;
       await page.goto('/enrol');
       const secret = await strange.token(null);
-      await enrol(page, secret);
+      await enroll(page, secret);
       const outcome = outcomeOn(page);
       await expect(outcome).toContainText('prod-eu added: LXD 5.0.2, 3 members');
       await expect(outcome).toContainText('protect its key');
@@ -124,7 +124,7 @@ test.describe('with no cluster configured', () => {
       expect(await readFile(config, 'utf8')).toContain('name: prod-eu');
       expect((await stat(key)).mode & 0o777).toBe(0o600);
       await outcome.getByRole('link', { name: 'Open the overview' }).click();
-      await expectLiveBoard(board);
+      await expectLiveDashboard(board);
     },
   );
 
@@ -134,11 +134,11 @@ test.describe('with no cluster configured', () => {
     async ({ board, strange }) => {
       const { page } = board;
       await page.goto('/enrol');
-      await changeSettings(page, accessSettings);
-      await enrol(page, await strange.token([]));
+      await changeConfig(page, accessSettings);
+      await enroll(page, await strange.token([]));
       await expect(page).toHaveURL(/\/login\?next=%2Fclusters%2Fprod-eu$/);
       await logInPageOf(page).fill('ana', 'correct horse');
-      await expectLiveBoard(board);
+      await expectLiveDashboard(board);
     },
   );
 
@@ -151,7 +151,7 @@ test.describe('with no cluster configured', () => {
       await page.goto('/enrol');
       await expect(tokenField(page)).toBeVisible();
       await page.route('**/api/clusters', (route) => route.abort());
-      await enrol(page, await strange.token([]));
+      await enroll(page, await strange.token([]));
       const outcome = outcomeOn(page);
       await expect(outcome).toContainText('Rollcall is connecting');
       await expect(outcome.getByRole('link')).toHaveCount(0);
@@ -159,7 +159,7 @@ test.describe('with no cluster configured', () => {
       await expect(outcome).toContainText('The cluster is not available yet');
       await expectAccessible(page, 'does not come back');
       await page.unroute('**/api/clusters');
-      await expectLiveBoard(board);
+      await expectLiveDashboard(board);
     },
   );
 
@@ -169,8 +169,8 @@ test.describe('with no cluster configured', () => {
     async ({ board, strange, rollcall }) => {
       const { page } = board;
       await page.goto('/enrol');
-      await changeSettings(page, { tls: { cert: 'nowhere.crt', key: 'nowhere.key' } });
-      await enrol(page, await strange.token([]));
+      await changeConfig(page, { tls: { cert: 'nowhere.crt', key: 'nowhere.key' } });
+      await enroll(page, await strange.token([]));
       const outcome = outcomeOn(page);
       await expect(outcome).toContainText('Restart Rollcall');
       await expect(outcome).toContainText('The configuration is invalid: rollcall.yaml');
@@ -186,8 +186,8 @@ test('a cluster is added beside one from the settings', { tag: '@slow' }, async 
   const { page } = board;
   await board.open();
   await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Add cluster' }).click();
-  await enrol(page, await strange.token([]));
-  await expectLiveBoard(board);
+  await enroll(page, await strange.token([]));
+  await expectLiveDashboard(board);
   await page.getByRole('button', { name: /prod-eu/ }).click();
   const first = page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: /^prod / });
   await first.click();

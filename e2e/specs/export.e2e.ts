@@ -6,8 +6,8 @@ test('the range in view is exported in each form', async ({ board, page, sim }) 
   await sim.control.setDescription('node-2', 'rack B2');
   await expect(board.activity).toContainText('rack B2');
   await page.goto('/clusters/prod/timeline?range=all&zone=Europe/Berlin');
-  const linkTo = (form: string) =>
-    page.getByRole('group', { name: 'Export all as' }).getByRole('link', { name: form, exact: true });
+  const linkTo = (format: string) =>
+    page.getByRole('group', { name: 'Export all as' }).getByRole('link', { name: format, exact: true });
   // Retry until the range, which advances with the clock, includes the change.
   await expect(async () => {
     const download = page.waitForEvent('download');
@@ -20,14 +20,14 @@ test('the range in view is exported in each form', async ({ board, page, sim }) 
     expect(text).toContain('Europe/Berlin');
   }).toPass();
   // The other formats use the same kind of link, so fetch them directly.
-  for (const form of ['CSV', 'JSON']) {
-    const answer = await page.request.get((await linkTo(form).getAttribute('href')) ?? '');
-    const kind = form.toLowerCase();
-    expect(answer.headers()['content-disposition']).toMatch(
+  for (const format of ['CSV', 'JSON']) {
+    const response = await page.request.get((await linkTo(format).getAttribute('href')) ?? '');
+    const kind = format.toLowerCase();
+    expect(response.headers()['content-disposition']).toMatch(
       new RegExp(`^attachment; filename="[\\w.-]*prod[\\w.-]*\\.${kind}"$`),
     );
-    const text = await answer.text();
+    const text = await response.text();
     expect(text).toContain('rack B2');
-    if (form === 'JSON') expect(() => JSON.parse(text) as unknown).not.toThrow();
+    if (format === 'JSON') expect(() => JSON.parse(text) as unknown).not.toThrow();
   }
 });

@@ -36,9 +36,9 @@ async function failEvacuation(page: Page, sim: Sim): Promise<Locator> {
   return panel;
 }
 
-for (const guise of ['lxd-5.21', 'lxd-6'] as const) {
-  test.describe(guise, () => {
-    test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, guise } } });
+for (const version of ['lxd-5.21', 'lxd-6'] as const) {
+  test.describe(version, () => {
+    test.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version } } });
 
     test('the panel shows where the instances are, and retries in the same mode', async ({ page, sim }) => {
       const panel = await failEvacuation(page, sim);

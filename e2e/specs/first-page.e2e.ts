@@ -1,22 +1,22 @@
 /** Server rendering: pages without JavaScript, and hydration. */
 import type { Page } from '@playwright/test';
-import { boardOf } from '../fixtures/board.ts';
-import { WELL, whenWell } from '../fixtures/well.ts';
+import { dashboardOf } from '../fixtures/board.ts';
+import { HEALTHY, waitUntilHealthy } from '../fixtures/well.ts';
 import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } } });
 
 const AS_OF = /as of \d\d:\d\d:\d\d UTC/;
 /** The refresh interval in browsers that cannot run the app. */
-const ASKED_EVERY_MS = 10_000;
+const REFRESH_INTERVAL_MS = 10_000;
 
 /**
  * `gone` counts the frames in which the title was missing after it first appeared. `movedPx` is the largest
  * shift of the member table while the content was unchanged.
  */
-type Takeover = { gone: number; movedPx: number };
+type HydrationStats = { gone: number; movedPx: number };
 
-async function watchTakeover(page: Page): Promise<() => Promise<Takeover>> {
+async function watchHydration(page: Page): Promise<() => Promise<HydrationStats>> {
   await page.addInitScript(`
     window.takeover = { gone: 0, movedPx: 0 };
     let seen = false;
@@ -37,7 +37,7 @@ async function watchTakeover(page: Page): Promise<() => Promise<Takeover>> {
     };
     look();
   `);
-  return () => page.evaluate<Takeover>('window.takeover');
+  return () => page.evaluate<HydrationStats>('window.takeover');
 }
 
 test.describe('without JavaScript', () => {
@@ -47,10 +47,10 @@ test.describe('without JavaScript', () => {
     page,
     rollcall,
   }) => {
-    const board = boardOf(page);
-    await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toBe(WELL);
+    const board = dashboardOf(page);
+    await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toBe(HEALTHY);
     await page.goto('/clusters/prod');
-    await expect(board.title).toHaveText(WELL);
+    await expect(board.title).toHaveText(HEALTHY);
     await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3']);
     await expect(board.header).toContainText(AS_OF);
 
@@ -59,7 +59,7 @@ test.describe('without JavaScript', () => {
     await expect(board.verdict).toContainText('node-2 is online and responds');
 
     await page.goto('/wall/prod');
-    await expect(board.title).toHaveText(WELL);
+    await expect(board.title).toHaveText(HEALTHY);
     await expect(page.getByRole('list', { name: 'Members' }).getByRole('listitem')).toHaveCount(3);
     await expect(page.getByRole('paragraph').filter({ hasText: AS_OF })).toBeVisible();
 
@@ -70,7 +70,7 @@ test.describe('without JavaScript', () => {
   });
 
   test('a board is asked for again by itself', { tag: '@slow' }, async ({ page, sim }) => {
-    const board = boardOf(page);
+    const board = dashboardOf(page);
     await page.goto('/clusters/prod');
     await expect(board.title).toBeVisible();
     await sim.control.freeze('node-3');
@@ -95,7 +95,7 @@ for (const [name, options, appearance, tag] of [
       await page.goto('/help');
       await expect.poll(() => page.evaluate('document.cookie')).toContain('rollcall-appearance');
     }
-    const takeover = await watchTakeover(page);
+    const takeover = await watchHydration(page);
     for (const path of ['/wall/prod', '/clusters/prod/members/node-1', '/clusters/prod']) {
       await page.goto(path);
       await expect(page.getByText(/^live · /).first()).toBeVisible();
@@ -115,16 +115,16 @@ test(
   'what was is there at once, too, and stays as it was',
   { tag: '@slow' },
   async ({ page, board, rollcall, sim }) => {
-    const atMs = await whenWell(rollcall);
+    const atMs = await waitUntilHealthy(rollcall);
     await sim.control.freeze('node-3');
     await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
     const path = `/clusters/prod?at=${new Date(atMs).toISOString()}`;
     const html = await (await fetch(rollcall.url + path)).text();
-    expect(html).toContain(WELL);
-    const takeover = await watchTakeover(page);
+    expect(html).toContain(HEALTHY);
+    const takeover = await watchHydration(page);
     await page.goto(path);
     await expect(board.header).toContainText(/now/);
-    await expect(board.title).toHaveText(WELL);
+    await expect(board.title).toHaveText(HEALTHY);
     expect((await takeover()).gone).toBe(0);
   },
 );
@@ -158,16 +158,16 @@ test(
     const page = await browser.newPage();
     await page.addInitScript('delete Map.groupBy');
     await page.clock.install();
-    const board = boardOf(page);
+    const board = dashboardOf(page);
     await page.goto(`${rollcall.url}/clusters/prod`);
     await expect(board.names).toHaveCount(3);
     await expect(page.getByText('This browser may be too old.')).toContainText('Firefox 125');
     await sim.control.freeze('node-3');
     await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toContain('node-3');
-    await page.clock.fastForward(ASKED_EVERY_MS);
+    await page.clock.fastForward(REFRESH_INTERVAL_MS);
     await expect(board.verdict).toContainText('node-3');
     await page.route('**/healthz', (route) => route.abort());
-    await page.clock.fastForward(ASKED_EVERY_MS);
+    await page.clock.fastForward(REFRESH_INTERVAL_MS);
     await expect(page.getByText('Rollcall is not responding')).toBeVisible();
   },
 );

@@ -1,13 +1,13 @@
 /** The overview and timeline of all clusters. */
 import { awaitKeyboard, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
-import { boardsTest } from '../fixtures/made-boards.ts';
-import { madeFleet } from '../fixtures/made-fleet.ts';
+import { fakeClustersTest } from '../fixtures/made-boards.ts';
+import { fakeFleet } from '../fixtures/made-fleet.ts';
 
-boardsTest(
+fakeClustersTest(
   'a hundred clusters: the worst in full, groups by a label, and any member by its name',
   { tag: '@slow' },
   async ({ page, serve }) => {
-    const boards = await serve(madeFleet(100, 7));
+    const boards = await serve(fakeFleet(100, 7));
     const main = page.getByRole('main');
     await page.goto(boards.url);
     await expect(main.getByText('100 clusters, 1,000 members')).toBeVisible();

@@ -1,17 +1,17 @@
 import { expect, expectAccessible } from '../fixtures.ts';
-import { boardsTest as test } from '../fixtures/made-boards.ts';
-import { madeFleet } from '../fixtures/made-fleet.ts';
-import { SCREENS, cutOff, expectNothingBeyond, expectWellFitted, resizeWall } from '../fixtures/wall.ts';
+import { fakeClustersTest as test } from '../fixtures/made-boards.ts';
+import { fakeFleet } from '../fixtures/made-fleet.ts';
+import { SCREENS, cutOff, expectNoOverflow, expectReadableLayout, resizeWall } from '../fixtures/wall.ts';
 
 test('a wall of a hundred clusters names the worst, counts the others and fits', async ({ page, serve }) => {
-  const boards = await serve(madeFleet(100, 30));
+  const boards = await serve(fakeFleet(100, 30));
   const others = page.getByRole('complementary', { name: 'Other clusters' });
   await page.goto(`${boards.url}/wall?shift=off`);
   for (const screen of SCREENS) {
     await resizeWall(page, screen);
-    await expectWellFitted(page, screen, `${screen.width} wide`);
+    await expectReadableLayout(page, screen, `${screen.width} wide`);
     await expect.poll(() => cutOff(others.locator('h2, p, li')), `${screen.width} wide`).toEqual([]);
-    await expectNothingBeyond(others.getByRole('list'), `${screen.width} wide`);
+    await expectNoOverflow(others.getByRole('list'), `${screen.width} wide`);
     const shown = await others.getByRole('heading').count();
     const rest = /and (\d+) more/.exec(await others.innerText())?.[1];
     expect(shown + Number(rest)).toBe(99);
@@ -26,7 +26,7 @@ test('a wall of a hundred clusters names the worst, counts the others and fits',
 
 for (const count of [2, 5, 13]) {
   test(`${count} clusters have a page that fits any window`, async ({ page, serve }) => {
-    const boards = await serve(madeFleet(count, 1));
+    const boards = await serve(fakeFleet(count, 1));
     await page.goto(`${boards.url}/?group=site`);
     const main = page.getByRole('main');
     // Up to 12 clusters each get a card.

@@ -15,7 +15,7 @@ const WIDE = { width: 1440, height: 900 };
 /** axe runs at the last size. */
 const SCREENS = [WIDE, { width: 1920, height: 1080 }, { width: 390, height: 844 }];
 
-type Place = {
+type PageCase = {
   path: string;
   /** A selector that matches once the content has loaded. */
   contents: string;
@@ -37,7 +37,7 @@ const inMain = ({ page }: Board): Locator => {
 const CLUSTER = '/clusters/prod';
 
 /** Pages that list all members. */
-const OF_ALL: readonly Place[] = [
+const CLUSTER_PAGES: readonly PageCase[] = [
   { path: CLUSTER, contents: 'role=rowheader', controls: inTable },
   { path: `${CLUSTER}?view=domains`, contents: 'role=group[name="Failure domains"]', controls: inTable },
   { path: `${CLUSTER}?view=groups`, contents: 'role=group[name="Cluster groups"]', controls: inTable },
@@ -52,7 +52,7 @@ const OF_ALL: readonly Place[] = [
   { path: `${CLUSTER}/instances`, contents: 'role=rowheader', controls: inMain },
 ];
 
-const ofMember = (member: string): Place[] =>
+const memberPages = (member: string): PageCase[] =>
   [
     // A member that failed before its first poll has no charts or hardware data.
     ['', 'role=region[name="Status over time"]'],
@@ -68,7 +68,7 @@ const ofMember = (member: string): Place[] =>
   }));
 
 /** Pages that do not depend on the cluster's state. */
-const OF_NONE: readonly Place[] = [
+const STATIC_PAGES: readonly PageCase[] = [
   {
     path: '/help',
     contents: 'role=heading[level=1]',
@@ -80,23 +80,23 @@ const OF_NONE: readonly Place[] = [
 
 async function expectToFit(
   board: Board,
-  places: readonly Place[],
+  pages: readonly PageCase[],
   state: string,
-  look?: (seen: string) => Promise<void>,
+  check?: (label: string) => Promise<void>,
 ): Promise<void> {
   const { page } = board;
-  for (const { path, contents, controls } of places) {
+  for (const { path, contents, controls } of pages) {
     await page.setViewportSize(WIDE);
     await page.goto(path);
     await expect(page.locator(contents).first()).toBeVisible();
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
-      const seen = `${path}, ${state}, ${screen.width} wide`;
-      await expect(board.title, seen).toBeInViewport();
-      await expectNoSidewaysScroll(page, seen);
-      await expectApart(controls(board), seen);
+      const label = `${path}, ${state}, ${screen.width} wide`;
+      await expect(board.title, label).toBeInViewport();
+      await expectNoSidewaysScroll(page, label);
+      await expectApart(controls(board), label);
     }
-    await look?.(`${path}, ${state}`);
+    await check?.(`${path}, ${state}`);
   }
 }
 
@@ -121,20 +121,20 @@ async function openBroken(board: Board, sim: Sim, last: string): Promise<void> {
 
 test.describe('5 members', () => {
   test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
-  const ALL_PLACES = [...OF_ALL, ...ofMember('node-5'), ...OF_NONE];
+  const ALL_PAGES = [...CLUSTER_PAGES, ...memberPages('node-5'), ...STATIC_PAGES];
 
   // axe is the slowest step, so it runs once per page and state: dark when healthy and light when broken.
   test('every page fits every screen while all is well', { tag: '@slow' }, async ({ board, page }) => {
     await page.emulateMedia({ colorScheme: 'dark' });
     await board.open();
     await expect(page).toHaveTitle(/OK/);
-    await expectToFit(board, ALL_PLACES, 'well', (seen) => expectAccessible(page, seen));
+    await expectToFit(board, ALL_PAGES, 'well', (label) => expectAccessible(page, label));
   });
 
   test('every page fits every screen while much is broken', async ({ board, page, sim }) => {
     await page.emulateMedia({ colorScheme: 'light' });
     await openBroken(board, sim, 'node-5');
-    await expectToFit(board, ALL_PLACES, 'broken', (seen) => expectAccessible(page, seen));
+    await expectToFit(board, ALL_PAGES, 'broken', (label) => expectAccessible(page, label));
   });
 });
 
@@ -145,11 +145,11 @@ for (const members of [1, 60]) {
     test('fit every screen on the pages on which all are, well and broken', async ({ board, page, sim }) => {
       await board.open();
       await expect(page).toHaveTitle(/OK/);
-      await expectToFit(board, OF_ALL, 'well');
+      await expectToFit(board, CLUSTER_PAGES, 'well');
       await openBroken(board, sim, `node-${members}`);
       // When the whole cluster's status is unknown, its member's status is also unknown.
-      const places = members === 1 ? [...OF_ALL, ...ofMember('node-1')] : OF_ALL;
-      await expectToFit(board, places, 'broken');
+      const pages = members === 1 ? [...CLUSTER_PAGES, ...memberPages('node-1')] : CLUSTER_PAGES;
+      await expectToFit(board, pages, 'broken');
     });
   });
 }

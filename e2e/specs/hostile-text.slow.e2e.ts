@@ -71,7 +71,7 @@ async function expectOnlyText({ page }: Board, state: string): Promise<void> {
   await expectNoSlips(page);
 }
 
-async function lookAtTable(board: Board): Promise<void> {
+async function checkTable(board: Board): Promise<void> {
   await board.open(
     '/clusters/prod?columns=name,status,seen,database,roles,failure-domain,groups,version,architecture,description,url',
   );
@@ -87,7 +87,7 @@ async function lookAtTable(board: Board): Promise<void> {
   await expectOnlyText(board, 'all columns');
 }
 
-async function lookAtPalette(board: Board): Promise<void> {
+async function checkPalette(board: Board): Promise<void> {
   const { page } = board;
   const palette = page.getByRole('dialog', { name: 'Find' });
   await awaitKeyboard(page);
@@ -103,7 +103,7 @@ async function lookAtPalette(board: Board): Promise<void> {
   await expect(board.title).toHaveText(MARKUP);
 }
 
-async function lookAtFacts(board: Board): Promise<void> {
+async function checkDetails(board: Board): Promise<void> {
   const { page } = board;
   for (const [member, text] of [
     [MARKUP, LONG],
@@ -120,7 +120,7 @@ async function lookAtFacts(board: Board): Promise<void> {
   await expectAccessible(page, 'the page of a member with hostile text');
 }
 
-async function lookAtTabs(board: Board, member: string): Promise<void> {
+async function checkTabs(board: Board, member: string): Promise<void> {
   const { page } = board;
   const tabs = page.getByRole('navigation', { name: 'About this member' });
   const openTab = async (name: string): Promise<void> => {
@@ -142,13 +142,13 @@ async function lookAtTabs(board: Board, member: string): Promise<void> {
   await expectInside(page.getByRole('listitem'), page.getByRole('main'));
 }
 
-async function lookAtTimeline(board: Board): Promise<void> {
+async function checkTimeline(board: Board): Promise<void> {
   const { page } = board;
   await page.setViewportSize(WIDE);
-  const { lanes, reading, entries } = await openTimeline(page);
+  const { lanes, cursorDetails, entries } = await openTimeline(page);
   for (const name of NAMES) await expect(lanes.getByRole('link', { name, exact: true })).toBeVisible();
   await goToLane(page, INHERITED);
-  await expect(reading).toContainText(/constructor\s*Online/);
+  await expect(cursorDetails).toContainText(/constructor\s*Online/);
   await expectOnlyText(board, 'lanes');
   await page.getByRole('button', { name: 'Table', exact: true }).click();
   await expect(entries.filter({ hasText: MARKUP }).first()).toBeVisible();
@@ -157,7 +157,7 @@ async function lookAtTimeline(board: Board): Promise<void> {
 }
 
 /** Checks the overview and the wall while the member with the longest name is down. */
-async function lookAtVerdicts(board: Board): Promise<void> {
+async function checkVerdicts(board: Board): Promise<void> {
   const { page } = board;
   await page.setViewportSize(WIDE);
   await board.open();
@@ -184,13 +184,13 @@ test('names and texts of a cluster are text and nothing else', async ({ board, p
     dialogs.push(dialog.message());
     void dialog.dismiss();
   });
-  await lookAtTable(board);
-  await lookAtPalette(board);
-  await lookAtFacts(board);
-  for (const member of [MARKUP, BACKWARDS, LONG_NAME]) await lookAtTabs(board, member);
+  await checkTable(board);
+  await checkPalette(board);
+  await checkDetails(board);
+  for (const member of [MARKUP, BACKWARDS, LONG_NAME]) await checkTabs(board, member);
   await expectAccessible(page, 'the events of a member with hostile text');
-  await lookAtTimeline(board);
+  await checkTimeline(board);
   await sim.control.kill(LONG_NAME);
-  await lookAtVerdicts(board);
+  await checkVerdicts(board);
   expect(dialogs).toEqual([]);
 });

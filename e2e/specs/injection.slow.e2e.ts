@@ -103,9 +103,9 @@ test('code among our own can make no more code of texts', async ({ browser, base
   });
   await page.goto('/clusters/prod');
   await expect(page.getByRole('row', { name: /node-1/ })).toBeVisible();
-  const came = await page.evaluate<Record<string, string>>('window.came');
-  expect(Object.keys(came).length).toBe(16);
-  expect(Object.entries(came).filter(([, ending]) => ending === 'done')).toEqual([]);
+  const results = await page.evaluate<Record<string, string>>('window.came');
+  expect(Object.keys(results).length).toBe(16);
+  expect(Object.entries(results).filter(([, ending]) => ending === 'done')).toEqual([]);
   await expect(page).not.toHaveTitle(/ran/);
   await page.context().close();
 });

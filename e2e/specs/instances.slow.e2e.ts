@@ -43,9 +43,9 @@ test('ten thousand instances', async ({ board, page, rollcall, sim }) => {
     await expect(address ?? first).toHaveText(/^10\.42\.\d+\.\d+$/);
     await expect(address ?? first).toBeInViewport({ ratio: 1 });
     const name = await first.getByRole('rowheader').innerText();
-    const told = all.filter((each) => each.name === name);
-    expect(told.map((each) => each.project)).toContain(await project?.innerText());
-    expect(told.map((each) => each.type.replace('-', ' '))).toContain(await type?.innerText());
+    const matches = all.filter((each) => each.name === name);
+    expect(matches.map((each) => each.project)).toContain(await project?.innerText());
+    expect(matches.map((each) => each.type.replace('-', ' '))).toContain(await type?.innerText());
   });
 
   await test.step('can be scrolled through to the last', async () => {
@@ -57,7 +57,7 @@ test('ten thousand instances', async ({ board, page, rollcall, sim }) => {
 
   const one = all.find(({ member, status }) => member === 'node-5' && status === 'Running');
   if (one === undefined) throw new Error('nothing runs on node-5');
-  const wellMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
+  const healthyMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
 
   await test.step('are found by name, and by state', async () => {
     await filter.fill(one.name);
@@ -75,7 +75,7 @@ test('ten thousand instances', async ({ board, page, rollcall, sim }) => {
     const found = rows.filter({ has: page.getByRole('rowheader', { name: one.name, exact: true }) }).first();
     await expect(found).not.toContainText(/node-5.*Running/);
     await page.goto(
-      `/clusters/prod/instances?q=${one.name}&status=Running&at=${new Date(wellMs).toISOString()}`,
+      `/clusters/prod/instances?q=${one.name}&status=Running&at=${new Date(healthyMs).toISOString()}`,
     );
     await expect(found).toContainText(/node-5.*Running/);
     await expect(board.header).toContainText(/history · .+ ago/);

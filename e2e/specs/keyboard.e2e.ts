@@ -123,11 +123,11 @@ test('the page of a member can be walked through', { tag: '@slow' }, async ({ bo
 
 test('everything that a mouse can do to the table, keys can', { tag: '@slow' }, async ({ board, page }) => {
   await board.open();
-  await board.columnHead('Name').focus();
+  await board.columnHeader('Name').focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
   await expect(board.names).toHaveText(['node-3', 'node-2', 'node-1']);
-  await expect(board.columnHead('Name')).toBeFocused();
+  await expect(board.columnHeader('Name')).toBeFocused();
 
   const columns = page.getByRole('button', { name: 'Columns' });
   const menu = page.getByRole('group', { name: 'Columns' });

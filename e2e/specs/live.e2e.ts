@@ -18,7 +18,7 @@ test('a member that hangs, and comes back, is seen without asking for anything',
   await expect(board.title).toHaveText(/^node-6 unreachable for \d+\ss; LXD reports Online\.\s*$/);
   await expect(board.row('node-6')).toContainText('LXD reports Online; unreachable for');
   clock.go();
-  await expect(board.lxdSays('node-6')).toContainText('Offline');
+  await expect(board.statusCell('node-6')).toContainText('Offline');
   await expect(board.names.first()).toHaveText('node-6');
   await expect(board.page).toHaveTitle('▲ Degraded · prod · Rollcall');
   await expect(board.row('node-6')).toContainText('Last heartbeat');
@@ -27,9 +27,9 @@ test('a member that hangs, and comes back, is seen without asking for anything',
   // The probe also detects the recovery first.
   clock.hold();
   await sim.control.thaw('node-6');
-  await expect(board.weSee('node-6')).toContainText('ms');
+  await expect(board.probeCell('node-6')).toContainText('ms');
   clock.go();
-  await expect(board.lxdSays('node-6')).toContainText('Online');
+  await expect(board.statusCell('node-6')).toContainText('Online');
   await expect(board.names.last()).toHaveText('node-6');
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
 

@@ -28,20 +28,20 @@ test.use({
 /** A restore can start and end within the same second. */
 const TIME = String.raw`(?:From \d\d:\d\d:\d\d to|At) \d\d:\d\d:\d\d UTC`;
 
-async function choose({ page, row }: Board, { press }: Hand, word: string): Promise<void> {
+async function selectAction({ page, row }: Board, { press }: Hand, word: string): Promise<void> {
   await press(row('node-2').getByRole('button', { name: 'Actions on node-2' }));
   await press(page.getByRole('group', { name: 'Actions on node-2' }).getByRole('button', { name: word }));
 }
 
-const toldOn = (page: Page) => page.getByRole('region', { name: 'Actions' });
+const actionsRegion = (page: Page) => page.getByRole('region', { name: 'Actions' });
 
-type Left = { moved: string; stopped: string };
+type EvacuationCounts = { moved: string; stopped: string };
 
 /** Evacuates node-2 and checks the progress halfway through. */
-async function evacuate(board: Board, hand: Hand): Promise<Left> {
-  const { page, lxdSays } = board;
-  const told = toldOn(page);
-  await choose(board, hand, 'Evacuate');
+async function evacuate(board: Board, hand: Hand): Promise<EvacuationCounts> {
+  const { page, statusCell } = board;
+  const actions = actionsRegion(page);
+  await selectAction(board, hand, 'Evacuate');
   const evacuation = page.getByRole('dialog', { name: 'Evacuate node-2' });
   const outcomes = evacuation.getByRole('group', { name: 'Filter by outcome' });
   await expect(outcomes).toContainText(/Stops \d+/);
@@ -51,36 +51,36 @@ async function evacuate(board: Board, hand: Hand): Promise<Left> {
   await hand.write(evacuation.getByRole('textbox', { name: /to confirm$/ }), 'node-2');
   clock.hold();
   await hand.press(evacuation.getByRole('button', { name: 'Evacuate' }));
-  await expect(told).toContainText('ana is evacuating node-2');
+  await expect(actions).toContainText('ana is evacuating node-2');
   clock.pass(EVACUATION_MS / 2);
-  await expect(told).toContainText(/ana is evacuating node-2, [1-9]\d* of \d+/);
+  await expect(actions).toContainText(/ana is evacuating node-2, [1-9]\d* of \d+/);
   await expectNoSidewaysScroll(page, 'while it goes on');
   clock.pass(EVACUATION_MS);
   const sentence = /ana evacuated node-2: (\d+) instances moved, (\d+) stopped/;
-  await expect(told).toContainText(sentence);
+  await expect(actions).toContainText(sentence);
   clock.go();
-  const [, moved = '', stopped = ''] = sentence.exec(await told.innerText()) ?? [];
-  await expect(lxdSays('node-2')).toContainText('Evacuated');
+  const [, moved = '', stopped = ''] = sentence.exec(await actions.innerText()) ?? [];
+  await expect(statusCell('node-2')).toContainText('Evacuated');
   return { moved, stopped };
 }
 
-async function restore(board: Board, hand: Hand, { moved, stopped }: Left): Promise<void> {
-  const { page, lxdSays } = board;
-  await choose(board, hand, 'Restore');
+async function restore(board: Board, hand: Hand, { moved, stopped }: EvacuationCounts): Promise<void> {
+  const { page, statusCell } = board;
+  await selectAction(board, hand, 'Restore');
   const restoring = page.getByRole('dialog', { name: 'Restore node-2' });
   const targets = restoring
     .getByRole('table', { name: 'Instances' })
     .getByRole('cell', { name: 'node-2', exact: true });
   await expect(targets).toHaveCount(Number(moved));
   await hand.press(restoring.getByRole('button', { name: 'Restore' }));
-  await expect(toldOn(page)).toContainText(
+  await expect(actionsRegion(page)).toContainText(
     `ana restored node-2: ${moved} instances moved back, ${stopped} started`,
   );
-  await expect(lxdSays('node-2')).toContainText('Online');
+  await expect(statusCell('node-2')).toContainText('Online');
 }
 
 /** Exports the last hour and returns the paragraph about operator actions. */
-async function paragraphOfHour(page: Page, { press }: Hand): Promise<string | undefined> {
+async function exportedActionsParagraph(page: Page, { press }: Hand): Promise<string | undefined> {
   await press(page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }));
   await press(
     page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h', exact: true }),
@@ -114,6 +114,6 @@ for (const { by, size, handOn } of [
         `${TIME} ana restored node-2: ${moved} instances moved back, ${stopped} started\\.$`,
     );
     // Retry, because the exported range ends slightly before the current time.
-    await expect(async () => expect(await paragraphOfHour(page, hand)).toMatch(paragraph)).toPass();
+    await expect(async () => expect(await exportedActionsParagraph(page, hand)).toMatch(paragraph)).toPass();
   });
 }

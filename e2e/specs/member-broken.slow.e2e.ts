@@ -5,7 +5,7 @@ const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as c
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${encodeURIComponent(name)}${tab}`;
 
 test.describe('a server that does not tell load', () => {
-  test.use({ plans: { prod: { speed: 10, guise: 'lxd-5.0' } } });
+  test.use({ plans: { prod: { speed: 10, version: 'lxd-5.0' } } });
 
   test('is said to lack it where it would stand', async ({ page }) => {
     await page.goto(member('node-1'));

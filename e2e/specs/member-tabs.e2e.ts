@@ -64,11 +64,11 @@ fullTest(
 
     await parts.getByRole('link', { name: 'Raw' }).click();
     const { snapshot } = await rollcall.cluster('prod');
-    const held = snapshot.members.find(({ server_name }) => server_name === 'node-1');
-    if (held === undefined) throw new Error('the API does not have node-1');
-    const { probe: _probe, vitals: _vitals, message: _message, ...lasting } = held;
+    const listed = snapshot.members.find(({ server_name }) => server_name === 'node-1');
+    if (listed === undefined) throw new Error('the API does not have node-1');
+    const { probe: _probe, vitals: _vitals, message: _message, ...stableFields } = listed;
     const shown: unknown = JSON.parse(await page.getByLabel('Raw JSON', { exact: true }).innerText());
-    expect(shown).toMatchObject(lasting);
+    expect(shown).toMatchObject(stableFields);
 
     await page.getByText('Server, state and pools').click();
     const detail: unknown = JSON.parse(
@@ -78,13 +78,13 @@ fullTest(
     await expectAccessible(page, 'a member with its raw JSON');
 
     for (const [name, expected] of [
-      ['Member (cluster API)', { server_name: 'node-1', roles: lasting.roles }],
+      ['Member (cluster API)', { server_name: 'node-1', roles: stableFields.roles }],
       ['State (cluster API)', { sysinfo: expect.any(Object) }],
       ['Hardware (cluster API)', { cpu: expect.any(Object) }],
     ] as const) {
       const address = await page.getByRole('link', { name }).getAttribute('href');
-      const answer: unknown = await (await page.request.get(address ?? '')).json();
-      expect(answer, name).toMatchObject({ type: 'sync', metadata: expected });
+      const response: unknown = await (await page.request.get(address ?? '')).json();
+      expect(response, name).toMatchObject({ type: 'sync', metadata: expected });
     }
   },
 );

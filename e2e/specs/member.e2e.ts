@@ -163,22 +163,22 @@ test('charts can be read in every way', { tag: '@slow' }, async ({ page }) => {
   await checkedStep(page, 'they share one crosshair, which keys move, and each has its table', async () => {
     await page.goto(member('node-1'));
     const sliderOf = (title: string): Locator => chartOf(page, title).getByRole('slider');
-    const said = async (title: string): Promise<string> =>
+    const valueText = async (title: string): Promise<string> =>
       (await sliderOf(title).getAttribute('aria-valuetext')) ?? '';
     for (const title of ['Load', 'Memory', 'Storage used', 'Latency']) {
       await expect(chartOf(page, title).locator('canvas')).toBeVisible();
-      expect(await said(title), title).toMatch(/^latest, /);
+      expect(await valueText(title), title).toMatch(/^latest, /);
     }
     await sliderOf('Latency').focus();
     await page.keyboard.press('End');
     await page.keyboard.press('ArrowLeft');
-    await expect.poll(() => said('Latency')).toMatch(/^\S+ UTC, mean .*, max /);
-    const [time = ''] = (await said('Latency')).split(',');
-    expect(await said('Load')).toContain(time);
-    expect(await said('Memory')).toContain(time);
+    await expect.poll(() => valueText('Latency')).toMatch(/^\S+ UTC, mean .*, max /);
+    const [time = ''] = (await valueText('Latency')).split(',');
+    expect(await valueText('Load')).toContain(time);
+    expect(await valueText('Memory')).toContain(time);
     await page.keyboard.press('Home');
     await expect(sliderOf('Load')).toHaveValue('0');
-    expect(await said('Latency')).toMatch(/mean –, max –$/);
+    expect(await valueText('Latency')).toMatch(/mean –, max –$/);
 
     await page.getByRole('button', { name: 'Show as table: Latency' }).click();
     const rows = chartOf(page, 'Latency').getByRole('row');

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { type Board, expect, expectApart, test } from '../fixtures.ts';
 
 /** Menu labels and the headings of their pages. */
-const PLACES = [
+const NAV_ITEMS = [
   ['Instances', 'Instances'],
   ['Timeline', 'Timeline'],
   ['Add cluster', 'Add a cluster'],
@@ -13,7 +13,7 @@ const PLACES = [
 const PHONE = { width: 390, height: 844 };
 
 /** The links on the help page and the headings of their pages. */
-const LISTED = {
+const HELP_LINKS = {
   Overview: 'All 3 members are online and reachable.',
   Instances: 'Instances',
   Timeline: 'Timeline',
@@ -46,7 +46,7 @@ test('every page is one press away from every other, in every width, and from th
 
   for (const size of [{ width: 1440, height: 900 }, PHONE]) {
     await page.setViewportSize(size);
-    for (const [word, title] of PLACES) {
+    for (const [word, title] of NAV_ITEMS) {
       await menu.getByRole('link', { name: word }).click();
       await expect(board.title).toHaveText(title);
       await expect(menu.getByRole('link', { name: word })).toHaveAttribute('aria-current', 'page');
@@ -65,8 +65,8 @@ test('every page is one press away from every other, in every width, and from th
   await test.step('the help lists every page, and leads to it', async () => {
     await menu.getByRole('link', { name: 'Help' }).click();
     const links = page.getByRole('region', { name: 'Pages' }).getByRole('link');
-    await expect(links).toHaveText(Object.keys(LISTED));
-    for (const [word, title] of Object.entries(LISTED)) {
+    await expect(links).toHaveText(Object.keys(HELP_LINKS));
+    for (const [word, title] of Object.entries(HELP_LINKS)) {
       await expect(board.title).toHaveText('Help');
       await links.filter({ hasText: word }).first().click();
       await expect(board.title, word).toHaveText(title);
@@ -91,7 +91,7 @@ async function expectAtTheBottom(page: Page): Promise<void> {
 }
 
 /** The link target of each menu item for the cluster `prod`. */
-const ENDS = {
+const NAV_HREFS = {
   Overview: '/clusters/prod',
   Instances: '/clusters/prod/instances',
   Timeline: '/clusters/prod/timeline',
@@ -101,8 +101,8 @@ const ENDS = {
   Help: '/help',
 };
 
-const OF_NO_CLUSTER = ['/settings', '/help', '/help/wall', '/enrol', '/nowhere', '/clusters/nosuch'];
-const OF_A_CLUSTER = [
+const GLOBAL_PATHS = ['/settings', '/help', '/help/wall', '/enrol', '/nowhere', '/clusters/nosuch'];
+const CLUSTER_PATHS = [
   '/clusters/prod',
   '/clusters/prod/members/node-2',
   '/clusters/prod/members/node-2/storage',
@@ -116,7 +116,7 @@ test.describe('opened directly', () => {
   test.use({ failedRequestsExpected: true });
 
   /** Checks the menu links and the cluster switcher on the page at `path`. */
-  async function expectPlaces(board: Board, path: string, ends: Record<string, string>): Promise<void> {
+  async function expectNavItems(board: Board, path: string, ends: Record<string, string>): Promise<void> {
     const { page, title, header } = board;
     await page.goto(path);
     await expect(title, path).toBeVisible();
@@ -132,7 +132,7 @@ test.describe('opened directly', () => {
   }
 
   test('every page leads to every place', { tag: '@slow' }, async ({ board }) => {
-    for (const path of [...OF_NO_CLUSTER, ...OF_A_CLUSTER]) await expectPlaces(board, path, ENDS);
+    for (const path of [...GLOBAL_PATHS, ...CLUSTER_PATHS]) await expectNavItems(board, path, NAV_HREFS);
   });
 
   test.describe('with several clusters', () => {
@@ -146,11 +146,11 @@ test.describe('opened directly', () => {
         await page.goto('/');
         await expect(board.title).toHaveText('1 cluster degraded.');
         // Pages that cover all clusters link to the combined timeline and wall.
-        const ofAll = { ...ENDS, Timeline: '/timeline', Wall: '/wall' };
-        for (const path of ['/', '/timeline']) await expectPlaces(board, path, ofAll);
+        const ofAll = { ...NAV_HREFS, Timeline: '/timeline', Wall: '/wall' };
+        for (const path of ['/', '/timeline']) await expectNavItems(board, path, ofAll);
         // One path of each kind: global page, unknown page, unknown cluster and cluster page.
         const kinds = ['/settings', '/nowhere', '/clusters/nosuch', '/clusters/prod/members/node-2/storage'];
-        for (const path of kinds) await expectPlaces(board, path, ENDS);
+        for (const path of kinds) await expectNavItems(board, path, NAV_HREFS);
 
         await page.getByRole('navigation', { name: 'Clusters' }).getByRole('link', { name: /^lab/ }).click();
         await expect(page).toHaveURL(/\/clusters\/lab$/);

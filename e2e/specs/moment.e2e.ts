@@ -8,7 +8,7 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
-import { WELL, whenWell } from '../fixtures/well.ts';
+import { HEALTHY, waitUntilHealthy } from '../fixtures/well.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
@@ -17,15 +17,15 @@ const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as c
 const FIRST = 'description none → first';
 
 const rfc = (atMs: number): string => new Date(atMs).toISOString();
-const band = ({ page }: Board) => page.getByRole('region', { name: 'Selected time' });
-const steps = (board: Board) => band(board).getByRole('navigation', { name: 'Time navigation' });
+const timeBanner = ({ page }: Board) => page.getByRole('region', { name: 'Selected time' });
+const steps = (board: Board) => timeBanner(board).getByRole('navigation', { name: 'Time navigation' });
 /** An open dialog hides the rest of the page from role queries. */
 const behindDialog = ({ page }: Board) => page.locator('body');
 
 /** Runs `die` and waits until LXD reports node-3 as offline. */
 async function loseMember(board: Board, die: () => Promise<void>): Promise<void> {
   await die();
-  await expect(board.lxdSays('node-3')).toContainText('Offline');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
 }
 
 test('a page is as it was, for everybody who has its link, while the present goes on', async ({
@@ -37,8 +37,8 @@ test('a page is as it was, for everybody who has its link, while the present goe
 }) => {
   await page.context().grantPermissions(['clipboard-write']);
   await board.open('/clusters/prod');
-  const wellMs = await whenWell(rollcall);
-  await expect(board.title).toHaveText(WELL);
+  const wellMs = await waitUntilHealthy(rollcall);
+  await expect(board.title).toHaveText(HEALTHY);
   await board.header.getByRole('button', { name: 'Go to time' }).click();
   const copyLink = page.getByRole('button', { name: 'Copy permalink' });
   await expect(copyLink).toBeVisible();
@@ -54,18 +54,18 @@ test('a page is as it was, for everybody who has its link, while the present goe
   await test.step('the link shows others all that was there to see, and nothing that came after', async () => {
     const other = await newVisitor();
     await other.page.goto(linkToThen);
-    await expect(band(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
-    await expect(other.title).toHaveText(WELL);
+    await expect(timeBanner(other)).toContainText(/Viewing \d+ \w+ \d{4}/);
+    await expect(other.title).toHaveText(HEALTHY);
     await expect(other.activity).toContainText(FIRST);
-    await expect(other.lxdSays('node-3')).toContainText('Online');
+    await expect(other.statusCell('node-3')).toContainText('Online');
   });
 
   await page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
-  await expect(board.title).toHaveText(WELL);
-  await expect(board.lxdSays('node-3')).toContainText('Online');
-  await expect(board.weSee('node-3')).toContainText(/ ms|responding/);
-  await expect(band(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
-  await expect(band(board)).toContainText(/ago · data was \d s old/);
+  await expect(board.title).toHaveText(HEALTHY);
+  await expect(board.statusCell('node-3')).toContainText('Online');
+  await expect(board.probeCell('node-3')).toContainText(/ ms|responding/);
+  await expect(timeBanner(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
+  await expect(timeBanner(board)).toContainText(/ago · data was \d s old/);
   await expect(page).toHaveTitle(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC · ● OK · prod · Rollcall$/);
   await expect(board.header).toContainText(/history · .+ ago/);
   await expect(board.header).not.toContainText('live');
@@ -76,11 +76,11 @@ test('a page is as it was, for everybody who has its link, while the present goe
     const step = (name: RegExp) => steps(board).getByRole('link', { name });
     await step(/^Next change: node-2 description none → first, /).click();
     await expect(board.activity.getByRole('listitem').first()).toContainText(FIRST);
-    await expect(board.title).toHaveText(WELL);
+    await expect(board.title).toHaveText(HEALTHY);
     await step(/^Next change: node-3 /).click();
-    await expect(board.title).not.toHaveText(WELL);
+    await expect(board.title).not.toHaveText(HEALTHY);
     await step(/^Previous change: node-2 /).click();
-    await expect(board.title).toHaveText(WELL);
+    await expect(board.title).toHaveText(HEALTHY);
   });
 
   await test.step('durations are those of then, and stay', async () => {
@@ -88,34 +88,34 @@ test('a page is as it was, for everybody who has its link, while the present goe
     const lost = snapshot.members.find(({ server_name }) => server_name === 'node-3');
     // The duration starts at `statusSince`, which is slightly earlier than the change event.
     await page.goto(`/clusters/prod?at=${rfc((lost?.statusSince.atMs ?? 0) + 900)}`);
-    await expect(board.lxdSays('node-3')).toHaveText(/Offline\s*0 s/);
+    await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
     await expect(board.header).toContainText(/history · ([5-9]|\d\d) s ago|history · \d+ min ago/);
-    await expect(board.lxdSays('node-3')).toHaveText(/Offline\s*0 s/);
+    await expect(board.statusCell('node-3')).toHaveText(/Offline\s*0 s/);
   });
 
   await test.step('the present is where it was', async () => {
-    await band(board).getByRole('link', { name: 'Return to live' }).click();
+    await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
     await expect(page).toHaveURL('/clusters/prod');
-    await expect(band(board)).toBeHidden();
-    await expect(board.lxdSays('node-3')).toContainText('Offline');
+    await expect(timeBanner(board)).toBeHidden();
+    await expect(board.statusCell('node-3')).toContainText('Offline');
     await expect(board.header).toContainText(/live · \d s ago/);
   });
 
   await test.step('a report links to both its ends, as they were', async () => {
-    await expect(board.weSee('node-3')).toContainText('no response');
+    await expect(board.probeCell('node-3')).toContainText('no response');
     const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
     const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
     const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
     expect(report).toMatch(/\n\n\*\*node-3 did not respond for /);
     const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
     expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
-    const [, said = ''] = /\| degraded \| (.+?\.) /.exec(report) ?? [];
+    const [, headline = ''] = /\| degraded \| (.+?\.) /.exec(report) ?? [];
     for (const [[, url = ''] = [], status, title] of [
-      [links[0], 'Online', WELL],
-      [links[1], 'Offline', said],
+      [links[0], 'Online', HEALTHY],
+      [links[1], 'Offline', headline],
     ] as const) {
       await page.goto(url);
-      await expect(board.lxdSays('node-3')).toContainText(status);
+      await expect(board.statusCell('node-3')).toContainText(status);
       await expect(board.title).toHaveText(title);
     }
   });
@@ -128,13 +128,13 @@ test.describe('a certificate that may see instances', () => {
     await board.open('/clusters/prod');
     await expect(board.cell('node-3', 'Memory')).toContainText('%');
     await expect(board.cell('node-3', 'Instances')).not.toHaveText('–');
-    const wellMs = await whenWell(rollcall);
+    const wellMs = await waitUntilHealthy(rollcall);
     await loseMember(board, () => sim.control.freeze('node-3'));
 
     for (const tab of TABS) {
       await page.goto(`/clusters/prod/members/node-3${tab}?at=${rfc(wellMs)}`);
       await expect(board.verdict, tab).toContainText('node-3 is online and responds in');
-      await expect(band(board)).toContainText('Viewing');
+      await expect(timeBanner(board)).toContainText('Viewing');
       await expect(page.getByRole('main'), tab).not.toContainText(
         /could not be loaded|Failed to load|Loading…/,
       );
@@ -156,7 +156,7 @@ test.describe('a certificate that may see instances', () => {
       .first()
       .click();
     await expect(page).toHaveURL(/at=/);
-    await expect(band(board)).toContainText('Viewing');
+    await expect(timeBanner(board)).toContainText('Viewing');
   });
 });
 
@@ -166,16 +166,16 @@ test.describe('before the first record', () => {
 
   test('nothing is known, and it says so', async ({ board, page, rollcall }) => {
     await board.open('/clusters/prod');
-    await whenWell(rollcall);
+    await waitUntilHealthy(rollcall);
     await page.goto('/clusters/prod?at=2020-01-01T00:00:00Z');
     await expect(board.title).toHaveText('No data for this time');
-    await expect(band(board)).toContainText('no data before');
+    await expect(timeBanner(board)).toContainText('no data before');
     await expectAccessible(page, 'before the first record');
     await page.goto('/clusters/prod/members/node-1/storage?at=2020-01-01T00:00:00Z');
     await expect(board.title).toHaveText('No data for this time');
     await page.getByRole('main').getByRole('link', { name: 'Go to the first record' }).click();
     await expect(board.title).not.toHaveText('No data for this time');
-    await expect(band(board)).toContainText('Viewing');
+    await expect(timeBanner(board)).toContainText('Viewing');
   });
 });
 
@@ -187,19 +187,19 @@ test.describe('a proxy that was away', () => {
     { tag: '@slow' },
     async ({ board, page, rollcall, sim }) => {
       await board.open('/clusters/prod');
-      await whenWell(rollcall);
+      await waitUntilHealthy(rollcall);
       await awaitKeyboard(page);
       await rollcall.kill();
-      const blindMs = Date.now();
+      const stoppedAtMs = Date.now();
       await sim.control.freeze('node-3');
-      await expect.poll(() => Date.now() - blindMs).toBeGreaterThan(4000);
+      await expect.poll(() => Date.now() - stoppedAtMs).toBeGreaterThan(4000);
       const backMs = Date.now();
       await rollcall.start();
-      await expect(board.lxdSays('node-3')).toContainText('Offline');
+      await expect(board.statusCell('node-3')).toContainText('Offline');
       await expect(board.activity).toContainText(/between .* and .* UTC, during a data gap/);
 
       await page.goto(`/clusters/prod?at=${rfc(backMs)}`);
-      await expect(band(board)).toContainText(
+      await expect(timeBanner(board)).toContainText(
         /Rollcall was stopped from .* to .*: showing the last known state/,
       );
       await expect(board.title).toHaveText(/^No data for \d+\ss\.\s*$/);
@@ -215,24 +215,24 @@ test.describe('what is no moment', () => {
 
   test('is the present, or leads back to it', { tag: '@slow' }, async ({ board, page }) => {
     await board.open('/clusters/prod?at=yesterday');
-    await expect(band(board)).toContainText('Showing live data.');
-    await expect(band(board)).toContainText('“yesterday”');
+    await expect(timeBanner(board)).toContainText('Showing live data.');
+    await expect(timeBanner(board)).toContainText('“yesterday”');
     await expect(board.header).toContainText(/live · \d s ago/);
     await expectAccessible(page, 'a moment that makes no sense');
-    await band(board).getByRole('link', { name: 'Stay live' }).click();
+    await timeBanner(board).getByRole('link', { name: 'Stay live' }).click();
     await expect(page).toHaveURL('/clusters/prod');
 
     await page.goto('/clusters/prod?at=2199-01-01T00:00:00Z');
-    await expect(band(board)).toContainText('This time is in the future.');
+    await expect(timeBanner(board)).toContainText('This time is in the future.');
     await expect(board.title).toHaveText('This page could not be loaded');
-    await band(board).getByRole('link', { name: 'Return to live' }).click();
-    await expect(board.title).toHaveText(WELL);
+    await timeBanner(board).getByRole('link', { name: 'Return to live' }).click();
+    await expect(board.title).toHaveText(HEALTHY);
   });
 });
 
 test('keys lead to a moment and back', { tag: '@slow' }, async ({ board, page, rollcall }) => {
   await board.open('/clusters/prod');
-  await whenWell(rollcall);
+  await waitUntilHealthy(rollcall);
   await awaitKeyboard(page);
 
   await pressAll(page, 'g m');
@@ -243,25 +243,25 @@ test('keys lead to a moment and back', { tag: '@slow' }, async ({ board, page, r
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   await expect(page).toHaveURL('/clusters/prod?at=2020-01-01T03%3A12%3A07Z');
-  await expect(band(board)).toContainText('1 Jan 2020, 03:12:07 UTC');
+  await expect(timeBanner(board)).toContainText('1 Jan 2020, 03:12:07 UTC');
 
   await pressAll(page, 'g m');
-  await expect(band(board).getByRole('textbox')).toBeFocused();
+  await expect(timeBanner(board).getByRole('textbox')).toBeFocused();
   await page.keyboard.type('2020-01-02');
   await page.keyboard.press('Enter');
-  await expect(band(board)).toContainText('2 Jan 2020, 00:00:00 UTC');
+  await expect(timeBanner(board)).toContainText('2 Jan 2020, 00:00:00 UTC');
 
   await board.header.getByRole('link', { name: 'Rollcall' }).focus();
   await pressAll(page, 'g l');
   await expect(page).toHaveURL('/clusters/prod');
-  await expect(board.title).toHaveText(WELL);
+  await expect(board.title).toHaveText(HEALTHY);
 
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type('go to ti');
   await page.keyboard.press('Enter');
   await dialog.getByRole('button', { name: '7 days ago' }).click();
-  await expect(band(board)).toContainText(/ago · no data before/);
+  await expect(timeBanner(board)).toContainText(/ago · no data before/);
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.type('return to live');
@@ -287,20 +287,20 @@ test(
     await expect(page.getByRole('dialog')).toBeHidden();
 
     await page.goto(await pasted(page));
-    await expect(band(board)).toContainText('Viewing');
+    await expect(timeBanner(board)).toContainText('Viewing');
     await expect(board.activity).toContainText(FIRST);
   },
 );
 
 test('a finger steps through time', { tag: '@slow' }, async ({ newVisitor, rollcall }) => {
-  const wellMs = await whenWell(rollcall);
+  const wellMs = await waitUntilHealthy(rollcall);
   const other = await newVisitor({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   await other.page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
-  await expect(other.title).toHaveText(WELL);
+  await expect(other.title).toHaveText(HEALTHY);
   await steps(other).getByRole('link', { name: '−1 min' }).tap();
   await expect(other.title).toHaveText('No data for this time');
   await steps(other).getByRole('link', { name: '+1 min' }).tap();
-  await expect(other.title).toHaveText(WELL);
+  await expect(other.title).toHaveText(HEALTHY);
   await steps(other).getByRole('link', { name: '+1 min' }).tap();
   await expect(other.page).toHaveURL('/clusters/prod');
 });
@@ -310,15 +310,15 @@ test.describe('several clusters', () => {
 
   test('are listed as they were', { tag: '@slow' }, async ({ board, page, rollcall, sim }) => {
     await board.open('/clusters/prod');
-    const wellMs = await whenWell(rollcall);
+    const wellMs = await waitUntilHealthy(rollcall);
     await loseMember(board, () => sim.control.freeze('node-3'));
     await page.goto(`/?at=${rfc(wellMs)}`);
     const card = page.getByRole('article').filter({ hasText: 'prod' });
-    await expect(card).toContainText(WELL);
-    await expect(band(board)).toContainText('Viewing');
+    await expect(card).toContainText(HEALTHY);
+    await expect(timeBanner(board)).toContainText('Viewing');
     await expectAccessible(page, 'clusters of a moment');
     await card.getByRole('link').click();
     await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
-    await expect(board.title).toHaveText(WELL);
+    await expect(board.title).toHaveText(HEALTHY);
   });
 });

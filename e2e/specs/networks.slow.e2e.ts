@@ -40,7 +40,7 @@ for (const [what, network] of [
 
     test('reads right from its token to the wall', async ({ board }) => {
       const { page } = board;
-      const cluster = await startStrangeCluster({ guise: 'lxd-6', ...network });
+      const cluster = await startStrangeCluster({ version: 'lxd-6', ...network });
       try {
         await page.goto('/enrol');
         await page.getByRole('textbox', { name: 'Trust token' }).fill(await cluster.token([]));

@@ -4,14 +4,14 @@ import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
 test.use({ failedRequestsExpected: true });
 
 /** `linkName` is the link that leads back to the overview. */
-const NOWHERE = [
+const NOT_FOUND_CASES = [
   {
     what: 'a path',
     path: '/nowhere/at/all',
     status: 404,
     title: 'Page not found',
     shown: '/nowhere/at/all',
-    way: 'prod',
+    linkName: 'prod',
   },
   {
     what: 'a path of a cluster',
@@ -19,7 +19,7 @@ const NOWHERE = [
     status: 404,
     title: 'Page not found',
     shown: '/clusters/prod/nonsense',
-    way: 'prod',
+    linkName: 'prod',
   },
   {
     what: 'a cluster',
@@ -27,7 +27,7 @@ const NOWHERE = [
     status: 200,
     title: 'Cluster not found',
     shown: 'nosuch',
-    way: 'prod',
+    linkName: 'prod',
   },
   {
     what: 'a member',
@@ -35,12 +35,12 @@ const NOWHERE = [
     status: 200,
     title: 'Member not found',
     shown: 'nosuch',
-    way: 'All members',
+    linkName: 'All members',
   },
 ];
 
 test('what does not exist has a page that says so, and leads on', async ({ board, page, sim }) => {
-  for (const { what, path, status, title, shown, way } of NOWHERE) {
+  for (const { what, path, status, title, shown, linkName } of NOT_FOUND_CASES) {
     await test.step(what, async () => {
       const response = await page.goto(path);
       expect(response?.status()).toBe(status);
@@ -51,7 +51,7 @@ test('what does not exist has a page that says so, and leads on', async ({ board
       await expectAccessible(page, title);
       await expectNoSlips(page);
 
-      await main.getByRole('link', { name: way, exact: true }).click();
+      await main.getByRole('link', { name: linkName, exact: true }).click();
       await expect(board.rows).toHaveCount(3);
     });
   }

@@ -26,7 +26,7 @@ async function write(notes: ReturnType<typeof notesOf>, text: string): Promise<v
   await expect(notes.text).toBeHidden();
 }
 
-const ASKED_EVERY_MS = 5000;
+const POLL_INTERVAL_MS = 5000;
 
 const act = (item: Locator, name: string): Promise<void> => item.getByRole('button', { name }).click();
 
@@ -52,23 +52,23 @@ test.describe('two at a time', () => {
     await expect(notes.items).toHaveCount(1);
     await expect(notes.items.locator('strong')).toHaveText('Power');
     await expect(notes.items.locator('code')).toHaveText('rack B2');
-    await other.page.clock.fastForward(ASKED_EVERY_MS);
+    await other.page.clock.fastForward(POLL_INTERVAL_MS);
     await expect(others.items.locator('strong')).toHaveText('Power');
 
     await act(others.items, 'Edit');
     await act(notes.items, 'Edit');
     await expect(notes.text).toHaveValue(written);
     // Changing the query refetches the notes, as happens every full hour. The draft must survive.
-    const answered = page.waitForResponse(/\/notes\?.*deleted/);
+    const refetched = page.waitForResponse(/\/notes\?.*deleted/);
     await act(notes.panel, 'Show deleted');
-    await answered;
+    await refetched;
     await expect(notes.text).toHaveValue(written);
 
     await others.text.fill('what they say');
     await others.save.click();
     await expect(others.items).toContainText('what they say');
     await notes.text.fill('what I say');
-    await page.clock.fastForward(ASKED_EVERY_MS);
+    await page.clock.fastForward(POLL_INTERVAL_MS);
     await expect(notes.panel.getByRole('alert').filter({ hasText: 'changed this note' })).toContainText(
       'what they say',
     );

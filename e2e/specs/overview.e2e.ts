@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSlips, pastTest, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoSlips, historyTest, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
 
@@ -24,8 +24,8 @@ test('says how the cluster is, who votes, who is there by both witnesses, and wh
 
   await expect(board.table).toHaveAttribute('aria-rowcount', '6');
   for (const { name } of await sim.control.members()) {
-    await expect(board.lxdSays(name)).toContainText('Online');
-    await expect(board.weSee(name)).toHaveText(/^\d+(\.\d)? m?s$/);
+    await expect(board.statusCell(name)).toContainText('Online');
+    await expect(board.probeCell(name)).toHaveText(/^\d+(\.\d)? m?s$/);
   }
   await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/(?:Monitoring|Recorded) since/);
   await expectAccessible(page, 'all is well');
@@ -88,7 +88,7 @@ test.describe('the numbers', () => {
     await expect(board.totals).toContainText(/Fullest pool\s*83%\s*local on node-2/);
     await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
 
-    await board.columnHead('Storage').click();
+    await board.columnHeader('Storage').click();
     await expect(board.page).toHaveURL(/sort=-storage/);
     await expect(board.names.first()).toHaveText('node-2');
     await expectAccessible(board.page, 'numbers');
@@ -131,7 +131,7 @@ test.describe('the numbers', () => {
 });
 
 test.describe('an old server', () => {
-  test.use({ plans: { prod: { members: 3, speed: 10, guise: 'lxd-5.0' } } });
+  test.use({ plans: { prod: { members: 3, speed: 10, version: 'lxd-5.0' } } });
 
   test('is said to report no load, once', async ({ board }) => {
     await board.open();
@@ -144,10 +144,10 @@ test.describe('an old server', () => {
   });
 });
 
-pastTest.describe('a cluster that is known for long', () => {
-  pastTest.use({ past: { members: 3, days: 95 } });
+historyTest.describe('a cluster that is known for long', () => {
+  historyTest.use({ past: { members: 3, days: 95 } });
 
-  pastTest(
+  historyTest(
     'says for how much of 24 h, 30 and 90 days it was there, and each member',
     async ({ board, page }) => {
       // The history ends with a 10-minute data gap, which must not hide the availability figures.

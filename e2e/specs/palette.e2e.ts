@@ -3,7 +3,7 @@ import { awaitKeyboard, checkedStep, expect, expectAccessible, recordRequests, t
 
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Find' });
 const options = (page: Page) => palette(page).getByRole('option');
-const chosen = (page: Page) => palette(page).locator('[role=option][data-highlighted]');
+const highlighted = (page: Page) => palette(page).locator('[role=option][data-highlighted]');
 
 async function openPalette(page: Page): Promise<void> {
   await awaitKeyboard(page);
@@ -25,7 +25,7 @@ test.describe('two clusters', () => {
       await board.open('/clusters/prod');
       await openPalette(page);
       await page.keyboard.type('lab node');
-      await expect(chosen(page)).toHaveText('node-1lab');
+      await expect(highlighted(page)).toHaveText('node-1lab');
       expect(requests.filter((path) => path.includes('/clusters/lab'))).toEqual([]);
       await page.keyboard.press('Enter');
       await expect(page).toHaveURL(/\/clusters\/lab\/members\/node-1$/);
@@ -34,7 +34,7 @@ test.describe('two clusters', () => {
       const [instance] = (await clusters.get('prod')?.control.instances()) ?? [];
       await openPalette(page);
       await page.keyboard.type(`prod ${instance?.name}`);
-      await expect(chosen(page)).toHaveText(`${instance?.name}${instance?.member}, prod`);
+      await expect(highlighted(page)).toHaveText(`${instance?.name}${instance?.member}, prod`);
       await page.keyboard.press('Control+a');
       await page.keyboard.type('prod');
       await page.keyboard.press('Enter');
@@ -71,12 +71,12 @@ test('it leads to the parts of a member', async ({ board, page }) => {
     await expectAccessible(page, `the palette, ${colorScheme}`);
   }
   await page.keyboard.press('ArrowDown');
-  await expect(chosen(page)).toHaveText('Hardwarenode-2');
+  await expect(highlighted(page)).toHaveText('Hardwarenode-2');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
-  await expect(chosen(page)).toHaveText('Keyboard shortcutshelp');
+  await expect(highlighted(page)).toHaveText('Keyboard shortcutshelp');
   await page.keyboard.type('stor');
-  await expect(chosen(page)).toHaveText('Storagenode-2');
+  await expect(highlighted(page)).toHaveText('Storagenode-2');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/members\/node-2\/storage$/);
 });
@@ -106,7 +106,7 @@ test.describe('on a page that is of no cluster', () => {
           ] as const) {
             await page.keyboard.press('Control+a');
             await page.keyboard.type(typed);
-            await expect(chosen(page), typed).toHaveText(found);
+            await expect(highlighted(page), typed).toHaveText(found);
           }
           await page.keyboard.press('Enter');
           await expect(page).toHaveURL(/\/clusters\/prod\/instances\?q=/);
@@ -152,13 +152,13 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     await member.click({ modifiers: ['Control'] });
     // Playwright misses some tabs opened with Ctrl+click, so list them through CDP.
     const session = await browser.newBrowserCDPSession();
-    const tabsBeside = async () =>
+    const memberTabs = async () =>
       (await session.send('Target.getTargets')).targetInfos.filter(({ url }) =>
         url.endsWith('/members/node-2'),
       );
-    await expect.poll(tabsBeside).toHaveLength(1);
+    await expect.poll(memberTabs).toHaveLength(1);
     await expect(palette(page)).toBeVisible();
-    for (const { targetId } of await tabsBeside()) await session.send('Target.closeTarget', { targetId });
+    for (const { targetId } of await memberTabs()) await session.send('Target.closeTarget', { targetId });
   });
 
   await checkedStep(page, 'it does what can be done anywhere', async () => {
@@ -166,7 +166,7 @@ test('it opens, closes and acts', { tag: '@slow' }, async ({ board, page, contex
     await board.open('/clusters/prod?q=node-1');
     await openPalette(page);
     await page.keyboard.type('dark');
-    await expect(chosen(page)).toHaveText('Dark themecolors');
+    await expect(highlighted(page)).toHaveText('Dark themecolors');
     await page.keyboard.press('Enter');
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
     await expect(page).toHaveURL(/q=node-1$/);
@@ -221,10 +221,10 @@ test.describe('a thousand members', () => {
     // The highlighted option must survive the re-render after each poll.
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('ArrowDown');
-    await expect(chosen(page)).toHaveText('node-71prod');
+    await expect(highlighted(page)).toHaveText('node-71prod');
     await sim.control.setDescription('node-999', 'changed');
     await expect(page.getByText('description none → changed')).toBeVisible();
-    await expect(chosen(page)).toHaveText('node-71prod');
+    await expect(highlighted(page)).toHaveText('node-71prod');
 
     await page.keyboard.type('77');
     await expect(options(page)).toHaveText(['node-777prod']);
@@ -234,7 +234,7 @@ test.describe('a thousand members', () => {
     await expect(palette(page).getByRole('status')).toHaveText('No results.');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Backspace');
-    await expect(chosen(page)).toHaveText('node-777prod');
+    await expect(highlighted(page)).toHaveText('node-777prod');
     await page.keyboard.press('Enter');
     await expect(board.title).toHaveText('node-777');
   });

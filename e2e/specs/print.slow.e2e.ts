@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures.ts';
 test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.freeze('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Offline');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
   await page.goto('/clusters/prod/timeline?range=all&theme=dark&zone=Europe/Berlin');
   await page.getByRole('button', { name: 'Add note' }).click();
   await page
@@ -39,9 +39,9 @@ test('no list of the overview is cut on paper', async ({ board, page, sim }) => 
   await page.setViewportSize({ width: 700, height: 250 });
   await board.open();
   await sim.control.kill('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Offline');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
   await sim.control.start('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Online');
+  await expect(board.statusCell('node-3')).toContainText('Online');
   const countCut = () =>
     page.evaluate<number>(`
       [...document.querySelectorAll('main *')].filter(

@@ -10,7 +10,7 @@ test('the page tells what becomes of a real cluster', async ({ board, real }) =>
   const [follower = '', survivor = ''] = real.memberNames.filter((name) => name !== leader);
   await board.open();
   await expect(board.title).toHaveText(WELL);
-  for (const name of [follower, survivor]) await expect(board.weSee(name)).toContainText(/\d\sm?s/);
+  for (const name of [follower, survivor]) await expect(board.probeCell(name)).toContainText(/\d\sm?s/);
 
   await test.step('a dead leader is missed long before LXD says so; its successor is elected meanwhile, and our probes are live', async () => {
     const titles = await recordText(board.title);
@@ -34,10 +34,10 @@ test('the page tells what becomes of a real cluster', async ({ board, real }) =>
   await test.step('with a frozen follower the quorum is lost: it is critical, each member by our own word', async () => {
     await real.freeze(follower);
     await expect(board.title).toContainText('Quorum is lost: 1 of 3 voters reachable, 2 needed.');
-    await expect(board.weSee(leader)).toContainText('connection refused');
-    await expect(board.weSee(follower)).toContainText('no response');
-    await expect(board.weSee(survivor)).toContainText(/\d ms|\d\.\d s/);
-    await expect(board.lxdSays(survivor)).toContainText('Unknown');
+    await expect(board.probeCell(leader)).toContainText('connection refused');
+    await expect(board.probeCell(follower)).toContainText('no response');
+    await expect(board.probeCell(survivor)).toContainText(/\d ms|\d\.\d s/);
+    await expect(board.statusCell(survivor)).toContainText('Unknown');
   });
 
   await test.step('it is back by itself', async () => {

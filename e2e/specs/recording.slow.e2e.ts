@@ -11,11 +11,11 @@ test.skip(missing !== undefined, missing);
 
 test('a full disk is told on the board, which stays live', async ({ board, page, disk, sim }) => {
   const note = page.getByRole('region', { name: 'Recording' });
-  let told = 0;
+  let revision = 0;
   /** Makes a change that the proxy must record. */
   const change = async (): Promise<void> => {
-    told += 1;
-    await sim.control.setDescription('node-1', `v${told}`);
+    revision += 1;
+    await sim.control.setDescription('node-1', `v${revision}`);
   };
   await board.open('/clusters/prod');
   await expect(page.getByRole('region', { name: 'Activity' })).toContainText('Recorded since');
@@ -29,7 +29,7 @@ test('a full disk is told on the board, which stays live', async ({ board, page,
   await expect(note).toContainText(/History is not being recorded since \d\d:\d\d:\d\d UTC: .*\bfull\b/);
   await expect(board.header).toContainText(/live · \d s ago/);
   await change();
-  await expect(board.activity).toContainText(`→ v${told}`);
+  await expect(board.activity).toContainText(`→ v${revision}`);
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
     await expectAccessible(page, `not recording, ${colorScheme}`);

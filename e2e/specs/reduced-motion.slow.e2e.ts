@@ -10,11 +10,11 @@ const RECORDER = `{
   document.addEventListener('transitionrun', ({ propertyName }) => window.moved.push(propertyName), true);
 }`;
 
-const ADDRESSES = ['/wall', '/clusters/prod', '/clusters/prod/members/node-3', '/clusters/prod/timeline'];
+const PATHS = ['/wall', '/clusters/prod', '/clusters/prod/members/node-3', '/clusters/prod/timeline'];
 
 test('nothing moves on any page for those who do not want it to', async ({ context, sim }) => {
   await context.addInitScript(RECORDER);
-  for (const address of ADDRESSES) await (await context.newPage()).goto(address);
+  for (const address of PATHS) await (await context.newPage()).goto(address);
   const expectTitles = (level: RegExp) =>
     Promise.all(context.pages().map((page) => expect(page).toHaveTitle(level)));
   await expectTitles(/OK/);
@@ -25,10 +25,10 @@ test('nothing moves on any page for those who do not want it to', async ({ conte
   for (const page of context.pages()) {
     const isWall = page.url().endsWith('/wall');
     await page.mouse.move(300, 300);
-    const begun = await page.evaluate<string[]>('[...new Set(window.moved)]');
+    const started = await page.evaluate<string[]>('[...new Set(window.moved)]');
     // Two animations are allowed: `show-at-last` only reveals the fallback content, and `wall-drain` shows
     // the data age.
-    const moved = begun.filter((name) => name !== 'show-at-last' && !(isWall && name === 'wall-drain'));
+    const moved = started.filter((name) => name !== 'show-at-last' && !(isWall && name === 'wall-drain'));
     expect(moved, page.url()).toEqual([]);
     if (isWall)
       await expect(wallOf(page).drain).toHaveCSS('animation-timing-function', 'steps(6, jump-none)');
@@ -38,10 +38,10 @@ test('nothing moves on any page for those who do not want it to', async ({ conte
 test('rows move only for those who want it', async ({ board, page, sim }) => {
   await board.open();
   await sim.control.evacuate('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Evacuated');
+  await expect(board.statusCell('node-3')).toContainText('Evacuated');
   await expect(board.row('node-3')).toHaveCSS('animation-name', 'none');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await sim.control.restore('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Online');
+  await expect(board.statusCell('node-3')).toContainText('Online');
   await expect(board.row('node-3')).not.toHaveCSS('animation-name', 'none');
 });

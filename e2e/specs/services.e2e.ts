@@ -8,7 +8,7 @@ test.use({
     prod: {
       members: 3,
       speed: 10,
-      guise: 'lxd-6',
+      version: 'lxd-6',
       services: {
         links: [{ name: 'site-b', description: 'Second site', type: 'bidirectional', isReachable: false }],
         replicators: [

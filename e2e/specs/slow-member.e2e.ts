@@ -11,13 +11,13 @@ test(
     await board.open('/clusters/prod');
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
     // The baseline is the mean latency. Wait until slow responses at startup no longer inflate it.
-    const answers = new Map<number, number>();
+    const latencies = new Map<number, number>();
     await expect
       .poll(async () => {
         const { observedAtMs, latencyMs } = (await rollcall.cluster('prod')).snapshot.members[2]?.probe ?? {};
-        if (observedAtMs && latencyMs) answers.set(observedAtMs, latencyMs);
-        const sumMs = [...answers.values()].reduce((sum, each) => sum + each, 0);
-        return answers.size < 3 || sumMs / answers.size > SLOW_MS / 20;
+        if (observedAtMs && latencyMs) latencies.set(observedAtMs, latencyMs);
+        const sumMs = [...latencies.values()].reduce((sum, each) => sum + each, 0);
+        return latencies.size < 3 || sumMs / latencies.size > SLOW_MS / 20;
       }, 'what is usual is not known yet')
       .toBe(false);
     await sim.control.slow('node-3', SLOW_MS);

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { whenWell } from '../fixtures/well.ts';
+import { waitUntilHealthy } from '../fixtures/well.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
@@ -12,16 +12,16 @@ const loadingOn = (page: Page) => page.getByText('Loading …', { exact: true })
  * Delays a script chunk and returns a function that releases it. That function times out if the chunk is
  * never requested.
  */
-async function holdBack(page: Page, name: string): Promise<() => Promise<void>> {
-  const { promise: letGo, resolve } = Promise.withResolvers<void>();
-  const { promise: asked, resolve: ask } = Promise.withResolvers<void>();
+async function delayChunk(page: Page, name: string): Promise<() => Promise<void>> {
+  const { promise: released, resolve } = Promise.withResolvers<void>();
+  const { promise: requested, resolve: markRequested } = Promise.withResolvers<void>();
   await page.route(`**/assets/${name}-*.js`, async (route) => {
-    ask();
-    await letGo;
+    markRequested();
+    await released;
     await route.continue();
   });
   return async () => {
-    await asked;
+    await requested;
     resolve();
   };
 }
@@ -56,7 +56,7 @@ test('other pages can be read before any script is there, and do not say that th
   rollcall,
 }) => {
   await board.open();
-  await whenWell(rollcall);
+  await waitUntilHealthy(rollcall);
   const timeline = `${rollcall.url}/clusters/prod/timeline`;
   await page.route('**/*.js', () => {});
   // The blocked scripts prevent the load event from firing.
@@ -82,8 +82,8 @@ for (const [button, tag] of [
     `the first press on "${button}" acts, however late its code comes`,
     { tag: [...tag] },
     async ({ board, page }) => {
-      const loadKeyboard = await holdBack(page, 'common');
-      const loadDialogs = await holdBack(page, 'dialogs');
+      const loadKeyboard = await delayChunk(page, 'common');
+      const loadDialogs = await delayChunk(page, 'dialogs');
       await board.open('/clusters/prod');
       await board.header.getByRole('button', { name: button }).click();
       await loadKeyboard();
@@ -99,7 +99,7 @@ test(
   'what is long on its way does not keep the rest from being live',
   { tag: '@slow' },
   async ({ board, page }) => {
-    const loadParts = await holdBack(page, 'common');
+    const loadParts = await delayChunk(page, 'common');
     await board.open('/clusters/prod');
     await expect(page.getByText(/^live · /).first()).toBeVisible();
     await expect(board.names).toHaveCount(3);
@@ -112,8 +112,8 @@ test(
   'what is typed right after Ctrl+K is searched for, and is no shortcut',
   { tag: '@slow' },
   async ({ board, page }) => {
-    const loadKeyboard = await holdBack(page, 'common');
-    const loadDialogs = await holdBack(page, 'dialogs');
+    const loadKeyboard = await delayChunk(page, 'common');
+    const loadDialogs = await delayChunk(page, 'dialogs');
     await board.open('/clusters/prod');
     await page.evaluate(
       `addEventListener('keydown', (event) => { if (event.ctrlKey) window.left = !event.defaultPrevented; })`,
@@ -148,7 +148,7 @@ test(
   'a press in the menu is answered while the page is on its way',
   { tag: '@slow' },
   async ({ board, page }) => {
-    const loadTimeline = await holdBack(page, 'timeline');
+    const loadTimeline = await delayChunk(page, 'timeline');
     await board.open();
     await board.started();
     await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
@@ -170,7 +170,7 @@ test.describe('more members than are drawn at once', () => {
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await expect.poll(async () => (await rollcall.cluster('prod')).snapshot.members).toHaveLength(61);
-      const loadRest = await holdBack(page, 'common');
+      const loadRest = await delayChunk(page, 'common');
       await board.open('/clusters/prod?sort=name');
       const linkOf = (member: string) => board.row(member).getByRole('link');
       await expect(board.rows).toHaveCount(60);

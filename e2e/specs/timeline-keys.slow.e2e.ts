@@ -4,7 +4,7 @@ import {
   expect,
   momentIn,
   openTimeline,
-  pastTest as test,
+  historyTest as test,
   shownOn,
   stretchIn,
   stretchQuery,
@@ -34,12 +34,12 @@ const TIME = /\d\d:\d\d:\d\d UTC/;
 
 test('keys work the lanes', async ({ page, rollcall }) => {
   await checkedStep(page, 'go from change to change, in a lane and in all of them', async () => {
-    const { reading } = await openByKeys(page, rollcall);
-    await expect(reading).toContainText(/Cluster status/);
-    const read = async (): Promise<string> => (await reading.innerText()).match(TIME)?.[0] ?? '';
+    const { cursorDetails } = await openByKeys(page, rollcall);
+    await expect(cursorDetails).toContainText(/Cluster status/);
+    const read = async (): Promise<string> => (await cursorDetails.innerText()).match(TIME)?.[0] ?? '';
     const last = await read();
     for (let row = 0; row < 7; row += 1) await page.keyboard.press('ArrowDown');
-    await expect(reading).toContainText('node-3');
+    await expect(cursorDetails).toContainText('node-3');
     await page.keyboard.press('ArrowLeft');
     await expect.poll(read).not.toBe(last);
     await page.keyboard.press('End');
@@ -50,7 +50,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
       stops.add(await read());
     }
     expect(stops.size).toBe(6);
-    await expect(reading).toContainText('node-3');
+    await expect(cursorDetails).toContainText('node-3');
     const there = await read();
     await page.keyboard.press('p');
     await page.keyboard.press('n');
@@ -86,32 +86,32 @@ test('keys work the lanes', async ({ page, rollcall }) => {
   });
 
   await checkedStep(page, 'choose a moment, mark, go there, and let go of one after the other', async () => {
-    const { chosen, marked, reading } = await openByKeys(page, rollcall);
+    const { selectedTime, selection, cursorDetails } = await openByKeys(page, rollcall);
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('Enter');
-    await expect(chosen).toBeVisible();
+    await expect(selectedTime).toBeVisible();
     await page.keyboard.press('s');
-    await expect(reading).toContainText('selecting');
+    await expect(cursorDetails).toContainText('selecting');
     await page.keyboard.press('Home');
     await page.keyboard.press('s');
-    await expect(marked).toBeVisible();
-    await expect(reading).not.toContainText('selecting');
+    await expect(selection).toBeVisible();
+    await expect(cursorDetails).not.toContainText('selecting');
     await page.keyboard.press('z');
     const [from = '', to = ''] = (new URL(page.url()).searchParams.get('sel') ?? '').split('..');
     await expect.poll(() => stretchIn(page)).toEqual({ fromMs: Date.parse(from), toMs: Date.parse(to) });
 
     await page.keyboard.press('Escape');
-    await expect(marked).toBeHidden();
-    await expect(chosen).toBeVisible();
+    await expect(selection).toBeHidden();
+    await expect(selectedTime).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(chosen).toBeHidden();
+    await expect(selectedTime).toBeHidden();
     expect(momentIn(page)).toBeNaN();
     await page.keyboard.press('Escape');
-    await expect(reading).toContainText('Hover for details');
+    await expect(cursorDetails).toContainText('Hover for details');
   });
 
   await checkedStep(page, 'open the member, and are all in the help', async () => {
-    const { reading } = await openByKeys(page, rollcall);
+    const { cursorDetails } = await openByKeys(page, rollcall);
     await awaitKeyboard(page);
     await page.keyboard.press('?');
     const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
@@ -127,7 +127,7 @@ test('keys work the lanes', async ({ page, rollcall }) => {
     await page.keyboard.press('Escape');
     await page.getByRole('application').focus();
     for (let row = 0; row < 6; row += 1) await page.keyboard.press('ArrowDown');
-    await expect(reading).toContainText('node-2');
+    await expect(cursorDetails).toContainText('node-2');
     await page.keyboard.press('m');
     await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-2$/);
   });

@@ -5,7 +5,7 @@ import {
   expect,
   momentIn,
   openTimeline,
-  pastTest as test,
+  historyTest as test,
   placeOn,
   recordRequests,
   stretchIn,
@@ -66,29 +66,29 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
 
   await checkedStep(page, 'dragging marks a stretch of time, which can be gone to and let go', async () => {
     const before = await halfADay(rollcall);
-    const { lanes, marked } = await openTimeline(page, stretchQuery(before));
+    const { lanes, selection } = await openTimeline(page, stretchQuery(before));
     const place = await placeOn(page, lanes);
     const [from, to] = [place(0.75), place(0.5)];
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 4 });
     await page.mouse.up();
-    await expect(marked).toContainText('3 h');
+    await expect(selection).toContainText('3 h');
     const sel = new URL(page.url()).searchParams.get('sel') ?? '';
     const [fromMs = NaN, toMs = NaN] = sel.split('..').map(Date.parse);
     expect(Math.abs(fromMs - (before.fromMs + 6 * HOUR_MS))).toBeLessThan(0.01 * lengthOf(before));
     expect(Math.abs(toMs - (before.fromMs + 9 * HOUR_MS))).toBeLessThan(0.01 * lengthOf(before));
 
-    await marked.getByRole('button', { name: 'Zoom to selection' }).click();
+    await selection.getByRole('button', { name: 'Zoom to selection' }).click();
     await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
-    await marked.getByRole('button', { name: 'Clear selection' }).click();
-    await expect(marked).toBeHidden();
+    await selection.getByRole('button', { name: 'Clear selection' }).click();
+    await expect(selection).toBeHidden();
     expect(new URL(page.url()).searchParams.has('sel')).toBe(false);
   });
 
   await checkedStep(page, 'a press chooses the moment, of which the other pages then are', async () => {
     const before = await halfADay(rollcall);
-    const { lanes, chosen } = await openTimeline(page, stretchQuery(before));
+    const { lanes, selectedTime } = await openTimeline(page, stretchQuery(before));
     const { x, y } = (await placeOn(page, lanes))(0.5);
     await page.mouse.click(x, y);
     await expect
@@ -99,10 +99,10 @@ test('the wheel, a drag and a press work the lanes', async ({ page, rollcall }) 
       'href',
       /\/members\/node-1\?at=2/,
     );
-    await chosen.getByRole('button', { name: 'Clear' }).click();
-    await expect(chosen).toBeHidden();
+    await selectedTime.getByRole('button', { name: 'Clear' }).click();
+    await expect(selectedTime).toBeHidden();
     await page.mouse.click(x, y);
-    await chosen.getByRole('link', { name: 'View cluster at this time' }).click();
+    await selectedTime.getByRole('link', { name: 'View cluster at this time' }).click();
     await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
     expect(momentIn(page)).toBe(atMs);
   });
@@ -133,12 +133,12 @@ test('dragging with Shift, with the middle button or by choice moves, without dr
   await page.mouse.move(start.x, start.y);
   await page.mouse.down();
   await page.mouse.move(further.x, further.y, { steps: 2 });
-  const asked = recordRequests(page);
+  const requests = recordRequests(page);
   const drawn = await countDrawn(lanes);
   const to = place(0.6);
   await page.mouse.move(to.x, to.y, { steps: 20 });
   expect(await drawn()).toBe(0);
-  expect(asked.filter((path) => /trails|changes|events\?/.test(path))).toEqual([]);
+  expect(requests.filter((path) => /trails|changes|events\?/.test(path))).toEqual([]);
   expect(stretchIn(page)).toEqual(before);
   await page.mouse.up();
   await page.keyboard.up('Shift');

@@ -5,10 +5,10 @@ import {
   expectApart,
   expectNoSidewaysScroll,
   openTimeline,
-  pastTest as test,
+  historyTest as test,
   stretchQuery,
 } from '../fixtures.ts';
-import { storeForeignEvent } from '../fixtures/past.ts';
+import { storeUnreadableEvent } from '../fixtures/past.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -24,18 +24,18 @@ test.describe('a month of sixty members', () => {
 
   test('can be gone through and read', async ({ page }) => {
     await checkedStep(page, 'is there at once, and only what is in sight is in the document', async () => {
-      const { lanes, reading, ranges } = await openTimeline(page, '?range=30d');
+      const { lanes, cursorDetails, ranges } = await openTimeline(page, '?range=30d');
       await expect(ranges.getByRole('link', { name: '30 d' })).toHaveAttribute('aria-current', 'true');
       await expect(page.getByText('Loading history…')).toBeHidden();
       await expect(lanes.getByRole('link').first()).toHaveText('node-1');
       expect(await lanes.getByRole('link').count()).toBeLessThan(50);
       await lanes.focus();
       for (let pages = 0; pages < 7; pages += 1) await page.keyboard.press('PageDown');
-      await expect(reading).toContainText('node-60');
+      await expect(cursorDetails).toContainText('node-60');
       await expect(lanes.getByRole('link', { name: 'node-60' })).toBeInViewport();
       await page.keyboard.press('Home');
       await page.keyboard.press('ArrowRight');
-      await expect(reading).toContainText(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC\s*node-60/);
+      await expect(cursorDetails).toContainText(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC\s*node-60/);
       await expectAccessible(page, 'a month');
     });
 
@@ -66,14 +66,16 @@ test.describe('a past that is known', () => {
     await checkedStep(page, 'says where nobody looked and why, and where there is no record', async () => {
       const { snapshot } = await rollcall.cluster('prod');
       const firstMs = snapshot.recording.firstMs ?? NaN;
-      const { lanes, reading } = await openTimeline(page);
+      const { lanes, cursorDetails } = await openTimeline(page);
       await expect(page.getByText('Loading history…')).toBeHidden();
       // The proxy has just started, so the history ends with a data gap.
       await lanes.focus();
       await page.keyboard.press('End');
       await page.keyboard.press('ArrowLeft');
       await page.keyboard.press('ArrowLeft');
-      await expect(reading).toContainText(/Rollcall was stopped.*\d\d:\d\d:\d\d to .*\d\d:\d\d:\d\d, 10 min/);
+      await expect(cursorDetails).toContainText(
+        /Rollcall was stopped.*\d\d:\d\d:\d\d to .*\d\d:\d\d:\d\d, 10 min/,
+      );
       await expect(lanes).toContainText('Rollcall was stopped');
 
       // The generated history has a two-hour gap five days after its start.
@@ -86,12 +88,12 @@ test.describe('a past that is known', () => {
       await expect(lanes).toContainText('before recording started');
       await lanes.focus();
       await page.keyboard.press('Home');
-      await expect(reading).toContainText('before history starts');
+      await expect(cursorDetails).toContainText('before history starts');
       await expectAccessible(page, 'before the first record');
     });
 
     await checkedStep(page, 'keeps the lane of a member that left, and marks it', async () => {
-      const { lanes, reading } = await openTimeline(page);
+      const { lanes, cursorDetails } = await openTimeline(page);
       await sim.control.remove('node-3');
       const label = lanes.getByRole('link', { name: 'node-3' }).locator('../..');
       await expect(label).toContainText('left');
@@ -99,14 +101,14 @@ test.describe('a past that is known', () => {
       await lanes.focus();
       await page.keyboard.press('End');
       for (let row = 0; row < 7; row += 1) await page.keyboard.press('ArrowDown');
-      await expect(reading).toContainText(/node-3\s*not a member/);
+      await expect(cursorDetails).toContainText(/node-3\s*not a member/);
       await page.keyboard.press('ArrowLeft');
       await page.keyboard.press('ArrowLeft');
-      await expect(reading).toContainText(/node-3/);
+      await expect(cursorDetails).toContainText(/node-3/);
     });
 
     await checkedStep(page, 'says how much of it cannot be read', async () => {
-      storeForeignEvent(dataDir);
+      storeUnreadableEvent(dataDir);
       await openTimeline(page, '?range=7d');
       await expect(
         page.getByText('cannot read 1 record in this time range, so the timeline is incomplete'),

@@ -5,7 +5,7 @@ import {
   fingersOn,
   momentIn,
   openTimeline,
-  pastTest as test,
+  historyTest as test,
   placeOn,
   scrollTopOf,
   stretchIn,
@@ -71,14 +71,14 @@ test('fingers work the lanes', async ({ page, rollcall }) => {
 
   await checkedStep(page, 'a finger that stays marks', async () => {
     const { before, place, fingers } = await openHalfADay(page, rollcall);
-    const { marked } = timelineOf(page);
+    const { selection } = timelineOf(page);
     await expect(async () => {
       await fingers.down(place(0.25, 1));
       // A long press has no visible effect to wait for, so wait on the browser's timer.
       await page.evaluate('new Promise((resolve) => setTimeout(resolve, 600))');
       await fingers.move(place(0.75, 1));
       await fingers.up();
-      await expect(marked).toContainText('6 h', { timeout: 1000 });
+      await expect(selection).toContainText('6 h', { timeout: 1000 });
     }).toPass();
     expect(stretchIn(page)).toEqual(before);
   });

@@ -3,7 +3,7 @@ import {
   expectAccessible,
   goAndComeBack,
   openTimeline,
-  pastTest,
+  historyTest,
   placeOn,
   stretchIn,
   test,
@@ -12,27 +12,27 @@ import { goToLane } from '../fixtures/timeline.ts';
 
 test('tells who was away, from when to when, by the keys alone', async ({ board, page, sim }) => {
   await goAndComeBack(board, sim.control);
-  const { reading } = await openTimeline(page);
+  const { cursorDetails } = await openTimeline(page);
   await expect(page.getByRole('main')).toContainText('Recorded since');
   await expectAccessible(page, 'lanes');
 
   await goToLane(page, 'node-3');
-  await expect(reading).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
-  await expect(reading).toHaveAttribute('aria-live', 'polite');
-  const told: string[] = [];
+  await expect(cursorDetails).toContainText(/node-3\s*Online\s*since \d\d:\d\d:\d\d, \d+ s/);
+  await expect(cursorDetails).toHaveAttribute('aria-live', 'polite');
+  const readings: string[] = [];
   for (let step = 0; step < 8; step += 1) {
     await page.keyboard.press('ArrowLeft');
-    told.push(await reading.innerText());
+    readings.push(await cursorDetails.innerText());
   }
   expect(
-    told.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
-    told.join('\n'),
+    readings.some((text) => /Offline\s*\d\d:\d\d:\d\d to \d\d:\d\d:\d\d, \d+ s/.test(text)),
+    readings.join('\n'),
   ).toBe(true);
   expect(
-    told.some((text) => text.includes('unreachable')),
-    told.join('\n'),
+    readings.some((text) => text.includes('unreachable')),
+    readings.join('\n'),
   ).toBe(true);
-  expect(told.at(-1)).toContain('at least');
+  expect(readings.at(-1)).toContain('at least');
 
   await page.keyboard.press('m');
   await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
@@ -94,24 +94,24 @@ test(
 );
 
 test('a pointer reads what it is at', async ({ page }) => {
-  const { lanes, reading } = await openTimeline(page);
-  await expect(reading).toContainText('Hover for details');
+  const { lanes, cursorDetails } = await openTimeline(page);
+  await expect(cursorDetails).toContainText('Hover for details');
   const place = await placeOn(page, lanes);
   const { x, y } = place(0.99);
   await page.mouse.move(x, y);
-  await expect(reading).toContainText(/\d\d:\d\d:\d\d UTC\s*node-1\s*Online\s*since/);
-  await expect(reading).toContainText('database leader');
-  await expect(reading).toHaveAttribute('aria-live', 'off');
+  await expect(cursorDetails).toContainText(/\d\d:\d\d:\d\d UTC\s*node-1\s*Online\s*since/);
+  await expect(cursorDetails).toContainText('database leader');
+  await expect(cursorDetails).toHaveAttribute('aria-live', 'off');
   const verdict = await lanes.getByText('Cluster status', { exact: true }).boundingBox();
   await page.mouse.move(x, (verdict?.y ?? 0) + 10);
-  await expect(reading).toContainText(/Cluster status\s*OK/);
+  await expect(cursorDetails).toContainText(/Cluster status\s*OK/);
   await page.mouse.move(x, 5);
-  await expect(reading).toContainText('Hover for details');
+  await expect(cursorDetails).toContainText('Hover for details');
 });
 
-pastTest.describe('a short outage', () => {
+historyTest.describe('a short outage', () => {
   const MINUTE_MS = 60_000;
-  pastTest.use({ past: { members: 3, days: 0.1, lostQuorumMs: 4 * MINUTE_MS } });
+  historyTest.use({ past: { members: 3, days: 0.1, lostQuorumMs: 4 * MINUTE_MS } });
 
   type Drawn = {
     textContent: string;
@@ -121,7 +121,7 @@ pastTest.describe('a short outage', () => {
   };
 
   for (const width of [1440, 390]) {
-    pastTest(`is seen within an hour, and no word lies over it, ${width} wide`, async ({ page }) => {
+    historyTest(`is seen within an hour, and no word lies over it, ${width} wide`, async ({ page }) => {
       await page.setViewportSize({ width, height: 900 });
       const { lanes } = await openTimeline(page, '?range=1h');
       await expect(lanes.locator('path.tone-offline').first()).toBeVisible();
@@ -150,32 +150,32 @@ test.describe('what nobody saw', () => {
   test.use({ failedRequestsExpected: true });
 
   test('is not known, and stays so', { tag: '@slow' }, async ({ page, rollcall }) => {
-    const { reading } = await openTimeline(page, '?range=all');
+    const { cursorDetails } = await openTimeline(page, '?range=all');
     await goToLane(page, 'node-2');
-    await expect(reading).toContainText(/node-2\s*Online/);
+    await expect(cursorDetails).toContainText(/node-2\s*Online/);
     rollcall.freeze();
     await expect(page.getByRole('region', { name: 'Stale data' })).toBeVisible();
     await page.keyboard.press('End');
-    await expect(reading).toContainText('status unknown');
-    await expect(reading).toContainText('not probed');
+    await expect(cursorDetails).toContainText('status unknown');
+    await expect(cursorDetails).toContainText('not probed');
     await expectAccessible(page, 'old data');
 
     // Wait until the pause is long enough to be recorded as a data gap.
-    await expect(reading).toContainText(/status unknown\s*since \d\d:\d\d:\d\d, (?:[5-9]|\d\d) s/, {
+    await expect(cursorDetails).toContainText(/status unknown\s*since \d\d:\d\d:\d\d, (?:[5-9]|\d\d) s/, {
       timeout: 30_000,
     });
     rollcall.thaw();
     await expect(page.getByRole('region', { name: 'Stale data' })).toBeHidden();
     await expect(async () => {
       await page.keyboard.press('End');
-      await expect(reading).toContainText(/node-2\s*Online\s*since/, { timeout: 500 });
+      await expect(cursorDetails).toContainText(/node-2\s*Online\s*since/, { timeout: 500 });
     }).toPass();
     await expect(async () => {
       await page.keyboard.press('End');
       // The member list and the probes can recover at different times, which adds a step.
-      for (let step = 0; step < 4 && !(await reading.innerText()).includes('status unknown'); step += 1)
+      for (let step = 0; step < 4 && !(await cursorDetails.innerText()).includes('status unknown'); step += 1)
         await page.keyboard.press('ArrowLeft');
-      await expect(reading).toContainText('status unknown', { timeout: 500 });
+      await expect(cursorDetails).toContainText('status unknown', { timeout: 500 });
     }).toPass();
   });
 });

@@ -6,8 +6,8 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
 }) => {
   await board.open();
   await sim.control.block('node-3');
-  await expect(board.lxdSays('node-3')).toContainText('Blocked');
-  await expect(board.weSee('node-3')).toContainText(' ms');
+  await expect(board.statusCell('node-3')).toContainText('Blocked');
+  await expect(board.probeCell('node-3')).toContainText(' ms');
   await expect(board.title).toHaveText('node-3 is blocked: LXD version is older than other members.');
   await expect(board.names.first()).toHaveText('node-3');
   await expectNoSlips(board.page);
@@ -15,14 +15,14 @@ test('a member that LXD blocks asks for attention, and one in maintenance does n
   await sim.control.unblock('node-3');
   await sim.control.evacuate('node-3');
   await expect(board.title).toHaveText('2 of 3 members are online and reachable; node-3 is in maintenance.');
-  await expect(board.lxdSays('node-3')).toContainText('Evacuated');
-  await expect(board.weSee('node-3')).toContainText(' ms');
+  await expect(board.statusCell('node-3')).toContainText('Evacuated');
+  await expect(board.probeCell('node-3')).toContainText(' ms');
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
   await expectAccessible(board.page, 'a member is evacuated');
 
   await sim.control.kill('node-3');
-  await expect(board.weSee('node-3')).toContainText('connection refused');
-  await expect(board.lxdSays('node-3')).toContainText('Evacuated');
+  await expect(board.probeCell('node-3')).toContainText('connection refused');
+  await expect(board.statusCell('node-3')).toContainText('Evacuated');
   await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
   await expect(board.page.getByRole('region', { name: 'What to do' })).toHaveCount(0);
   await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
@@ -34,13 +34,13 @@ test(
   async ({ board, sim }) => {
     await board.open();
     await sim.control.garbage('node-3', 'not-json');
-    await expect(board.weSee('node-3')).toContainText('invalid response');
-    await expect(board.lxdSays('node-3')).toContainText('Online');
+    await expect(board.probeCell('node-3')).toContainText('invalid response');
+    await expect(board.statusCell('node-3')).toContainText('Online');
     await expect(board.title).toHaveText('Unexpected response from node-3: invalid response.');
-    await expect(board.weSee('node-1')).toContainText(' ms');
+    await expect(board.probeCell('node-1')).toContainText(' ms');
 
     for (const { name } of await sim.control.members()) await sim.control.garbage(name, 'html-502');
-    await expect(board.oldData).toContainText('Stale data: last update');
+    await expect(board.staleBanner).toContainText('Stale data: last update');
     await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
 

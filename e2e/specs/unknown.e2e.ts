@@ -1,6 +1,6 @@
 import type { Board } from '../fixtures.ts';
 import { coloursOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
-import { whenWell } from '../fixtures/well.ts';
+import { waitUntilHealthy } from '../fixtures/well.ts';
 
 const BEAT_MS = 1000;
 
@@ -20,10 +20,10 @@ async function expectNothingOnline({ page, rows, voters, header }: Board, well: 
  * Returns the color of the Online icon. Waits for live data first, because the server-rendered data may be
  * stale.
  */
-async function onlineColours({ header, lxdSays }: Board): Promise<string[]> {
+async function onlineColours({ header, statusCell }: Board): Promise<string[]> {
   await expect(header).toContainText(/(?<!not )live · /);
-  await expect(lxdSays('node-1')).toContainText('Online');
-  const colours = await coloursOf(lxdSays('node-1').locator('svg'));
+  await expect(statusCell('node-1')).toContainText('Online');
+  const colours = await coloursOf(statusCell('node-1').locator('svg'));
   expect(colours).toHaveLength(1);
   return colours;
 }
@@ -38,8 +38,8 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
   await awaitKeyboard(board.page);
   rollcall.freeze();
 
-  await expect(board.oldData).toContainText('Stale data: last update');
-  await expect(board.oldData).toContainText('cannot reach Rollcall');
+  await expect(board.staleBanner).toContainText('Stale data: last update');
+  await expect(board.staleBanner).toContainText('cannot reach Rollcall');
   await expect(board.header).toContainText('Rollcall unreachable');
   await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
   await expect(board.title).toHaveText(/^No data for \d+\ss: this page cannot reach Rollcall\.\s*$/);
@@ -48,24 +48,24 @@ test('a proxy that hangs, and a cluster of which nobody answers, are unknown and
 
   rollcall.thaw();
   await expect(board.title).toHaveText('All 3 members are online and reachable.');
-  await expect(board.oldData).toBeHidden();
+  await expect(board.staleBanner).toBeHidden();
   await expect(board.header).toContainText(/live · \d s ago/);
 
   for (const { name } of await sim.control.members()) await sim.control.freeze(name);
 
-  await expect(board.oldData).toContainText('Stale data: last update');
-  await expect(board.oldData).toContainText('Rollcall is running but cannot read the member list');
+  await expect(board.staleBanner).toContainText('Stale data: last update');
+  await expect(board.staleBanner).toContainText('Rollcall is running but cannot read the member list');
   await expect(board.header).toContainText('not live');
   await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
   await expect(board.title).toHaveText(/^No member of the cluster has responded for \d+\ss\.\s*$/);
-  await expect(board.weSee('node-2')).toContainText('no response');
+  await expect(board.probeCell('node-2')).toContainText('no response');
   await expectNothingOnline(board, well);
   await expect(board.rows.filter({ hasText: 'Offline' })).toHaveCount(0);
   await expectAccessible(board.page, 'the cluster hangs');
 
   await sim.control.mend();
   await expect(board.title).toHaveText('All 3 members are online and reachable.');
-  await expect(board.oldData).toBeHidden();
+  await expect(board.staleBanner).toBeHidden();
 });
 
 test(
@@ -75,10 +75,10 @@ test(
     await board.open();
     const well = await onlineColours(board);
     const settings = await context.newPage();
-    const away = settings.getByText('This page may be out of date');
+    const staleWarning = settings.getByText('This page may be out of date');
     await settings.goto('/settings');
     await expect(settings.getByRole('heading', { level: 1 })).toHaveText('Settings');
-    await expect(away).toBeHidden();
+    await expect(staleWarning).toBeHidden();
     // Use a separate context, because opening the settings has already cached the palette's code in this one.
     const { page: searching } = await newVisitor();
     await searching.goto('/clusters/prod');
@@ -87,17 +87,17 @@ test(
     const requests = recordRequests(board.page);
     await rollcall.kill();
 
-    await expect(board.oldData).toContainText('cannot reach Rollcall');
+    await expect(board.staleBanner).toContainText('cannot reach Rollcall');
     await expectNothingOnline(board, well);
-    await expect(away).toBeVisible();
+    await expect(staleWarning).toBeVisible();
     await searching.keyboard.press('Control+k');
     await expect(searching.getByRole('alert')).toContainText('Rollcall is unreachable');
     await expectAccessible(searching, 'the palette could not be loaded');
 
     await rollcall.start();
     await expect(board.title).toHaveText('All 3 members are online and reachable.');
-    await expect(board.oldData).toBeHidden();
-    await expect(away).toBeHidden();
+    await expect(board.staleBanner).toBeHidden();
+    await expect(staleWarning).toBeHidden();
     expect(requests.filter((path) => !path.startsWith('/api/stream?cluster=prod'))).toEqual([]);
   },
 );
@@ -130,15 +130,15 @@ test(
   'a proxy that hangs before the scripts of a page are there: it is said that nobody answers',
   { tag: '@slow' },
   async ({ page, rollcall }) => {
-    const told = page.getByText('Rollcall is not responding. This page is out of date.');
-    let bring = (): void => {};
-    const awaited = new Promise<void>((resolve) => (bring = resolve));
+    const warning = page.getByText('Rollcall is not responding. This page is out of date.');
+    let releaseScripts = (): void => {};
+    const scriptsReleased = new Promise<void>((resolve) => (releaseScripts = resolve));
     await page.route('**/assets/*.js', async (route) => {
-      await awaited;
+      await scriptsReleased;
       await route.continue();
     });
     // Without scripts the page never updates, so the cluster must be healthy before it is rendered.
-    await whenWell(rollcall);
+    await waitUntilHealthy(rollcall);
     await page.goto('/clusters/prod', { waitUntil: 'commit' });
     await expect(
       page.getByRole('heading', { name: 'All 3 members are online and reachable.' }),
@@ -146,10 +146,10 @@ test(
     // The fallback heading is hidden once the style sheet has loaded.
     await expect(page.getByRole('heading', { name: 'Rollcall has not started' })).toBeHidden();
     rollcall.freeze();
-    await expect(told).toBeVisible();
+    await expect(warning).toBeVisible();
     rollcall.thaw();
-    await expect(told).toBeHidden();
-    bring();
+    await expect(warning).toBeHidden();
+    releaseScripts();
     await expect.poll(() => page.evaluate('window.pressedEarly')).toBe(null);
   },
 );

@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
 
-async function expectChosenView(board: Board): Promise<void> {
+async function expectSelectedView(board: Board): Promise<void> {
   await expect(board.names).toHaveText(['node-5', 'node-3', 'node-1']);
   await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'Reachable', 'URL']);
   await expect(board.table.getByRole('columnheader', { name: 'Name' })).toHaveAttribute(
@@ -35,10 +35,10 @@ test.describe('somebody in Tokyo', () => {
     newVisitor,
   }) => {
     await board.open();
-    const { page, columnHead } = board;
-    await columnHead('Name').click();
+    const { page, columnHeader } = board;
+    await columnHeader('Name').click();
     await expect(page).toHaveURL(/[?&]sort=name$/);
-    await columnHead('Name').click();
+    await columnHeader('Name').click();
     await expect(page).toHaveURL(/[?&]sort=-name$/);
     await board.textFilter.fill('rack-1');
     await expect(page).toHaveURL(/[?&]q=rack-1\b/);
@@ -55,11 +55,11 @@ test.describe('somebody in Tokyo', () => {
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Dark theme' }).click();
     await page.getByRole('button', { name: 'local', exact: true }).click();
-    await expectChosenView(board);
+    await expectSelectedView(board);
     await expectDisplay(board, 'dark', 'GMT\\+9');
 
     await page.reload();
-    await expectChosenView(board);
+    await expectSelectedView(board);
     await expectDisplay(board, 'dark', 'GMT\\+9');
     const another = await page.context().newPage();
     await another.goto('/clusters/prod');
@@ -67,7 +67,7 @@ test.describe('somebody in Tokyo', () => {
 
     const other = await newVisitor({ timezoneId: 'Asia/Tokyo', colorScheme: 'light' });
     await other.open(page.url());
-    await expectChosenView(other);
+    await expectSelectedView(other);
     await expectDisplay(other, 'light', 'UTC');
   });
 
@@ -90,8 +90,8 @@ test(
   async ({ board }) => {
     await board.open();
     const { page } = board;
-    await board.columnHead('Name').click();
-    await board.columnHead('Name').click();
+    await board.columnHeader('Name').click();
+    await board.columnHeader('Name').click();
     await page.getByRole('button', { name: 'Dark theme' }).click();
     await board.row('node-4').click();
     await expect(page).toHaveURL(/\/members\/node-4$/);

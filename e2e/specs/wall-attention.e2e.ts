@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, awaitKeyboard, test } from '../fixtures.ts';
-import { boardsTest, memberRow, offline, online } from '../fixtures/made-boards.ts';
-import { awaitSettled, expectWellFitted, wallOf } from '../fixtures/wall.ts';
+import { fakeClustersTest, memberRow, offline, online } from '../fixtures/made-boards.ts';
+import { awaitSettled, expectReadableLayout, wallOf } from '../fixtures/wall.ts';
 
 const WELL = 'All 3 members are online and reachable.';
 const tileOf = (page: Page, name: string) => wallOf(page).tiles.filter({ hasText: name });
@@ -63,7 +63,7 @@ test('flapping is named as flapping, in one line', { tag: '@slow' }, async ({ pa
   await expectAccessible(page, 'flapping');
 });
 
-boardsTest(
+fakeClustersTest(
   'many that flap are named as that, each on its tile, and all in one line',
   { tag: '@slow' },
   async ({ page, serve }) => {
@@ -84,7 +84,7 @@ boardsTest(
     await expect(changes.getByRole('listitem').filter({ hasText: 'flapped' })).toHaveText([
       /node-\d+ and 39 others flapped 6x in 10 min$/,
     ]);
-    await expectWellFitted(page, { width: 1920, height: 1080 }, 'flapping');
+    await expectReadableLayout(page, { width: 1920, height: 1080 }, 'flapping');
     // The flap count survives a reload.
     await page.reload();
     await expect(tiles.filter({ hasText: 'flapped 6x' })).toHaveCount(40);
@@ -117,15 +117,15 @@ test.describe('a tab on a desk', () => {
         await expect(page).toHaveTitle(/^▲ Degraded/);
         await expect(icon).toHaveAttribute('href', /\/mark-degraded-/);
       }
-      const answer = await request.get((await icon.getAttribute('href')) ?? '');
-      expect(answer.headers()['content-type']).toContain('image/svg+xml');
+      const response = await request.get((await icon.getAttribute('href')) ?? '');
+      expect(response.headers()['content-type']).toContain('image/svg+xml');
       // With the proxy down, the icon must come from the browser cache.
       await awaitKeyboard(page);
       await rollcall.kill();
       await expect(page).toHaveTitle(/^\? Unknown/);
       await expect(icon).toHaveAttribute('href', /\/mark-unknown-/);
-      const kept = `fetch(document.querySelector('link[rel=icon]').href, { cache: 'force-cache' }).then(({ ok }) => ok)`;
-      expect(await page.evaluate(kept)).toBe(true);
+      const fetchCachedIcon = `fetch(document.querySelector('link[rel=icon]').href, { cache: 'force-cache' }).then(({ ok }) => ok)`;
+      expect(await page.evaluate(fetchCachedIcon)).toBe(true);
       await rollcall.start();
       await expect(icon).toHaveAttribute('href', /\/mark-degraded-/);
     },

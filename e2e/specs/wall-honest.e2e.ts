@@ -1,25 +1,25 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, keyboardOf } from '../fixtures.ts';
-import { boardsTest } from '../fixtures/made-boards.ts';
+import { fakeClustersTest } from '../fixtures/made-boards.ts';
 import {
   BEAT_MS,
   UNREADABLE,
   WALL_FAULTS,
-  WELL,
+  HEALTHY,
   coverOf,
   isMarked,
   mark,
   test,
-  visitor,
+  openUncheckedPage,
 } from '../fixtures/wall-faults.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
 test.use(WALL_FAULTS);
 
 /** Three missed polls, plus the page's one-second check interval. */
-const TURNS_WITHIN_MS = 3 * BEAT_MS + 1000;
+const STALE_WITHIN_MS = 3 * BEAT_MS + 1000;
 
-async function expectTurned(page: Page): Promise<void> {
+async function expectStale(page: Page): Promise<void> {
   const { verdict, tiles, age } = wallOf(page);
   await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
   await expect(tiles.first()).toContainText('was Online');
@@ -34,17 +34,17 @@ async function expectTurned(page: Page): Promise<void> {
  * Checks that the wall is marked stale in time after `fault`. Requires `page.clock.install()`. The page clock
  * is paused, so machine load does not affect the result.
  */
-async function expectToTurnInTime(page: Page, fault: () => unknown): Promise<void> {
+async function expectStaleInTime(page: Page, fault: () => unknown): Promise<void> {
   // Wait until live data replaces the server-rendered page.
   await expect(wallOf(page).age).toContainText(/^live/);
   await page.clock.pauseAt((await page.evaluate<number>('Date.now()')) + 1000);
   await fault();
-  await page.clock.runFor(TURNS_WITHIN_MS);
+  await page.clock.runFor(STALE_WITHIN_MS);
   await expect(page.locator('main[data-stale]')).toBeVisible();
   // The age is at least three poll intervals.
   await expect(wallOf(page).age).toContainText(/^not live · (?:[3-9]|\d\d) s old/);
   await page.clock.resume();
-  await expectTurned(page);
+  await expectStale(page);
 }
 
 test('a proxy that hangs, and one that is gone, turn the board; it comes back by itself', async ({
@@ -54,15 +54,15 @@ test('a proxy that hangs, and one that is gone, turn the board; it comes back by
   const { title, age } = wallOf(page);
   await page.clock.install();
   await page.goto('/wall');
-  await expect(title).toHaveText(WELL);
+  await expect(title).toHaveText(HEALTHY);
   await mark(page);
-  await expectToTurnInTime(page, () => rollcall.freeze());
+  await expectStaleInTime(page, () => rollcall.freeze());
   await expectAccessible(page, 'old data');
   rollcall.thaw();
-  await expect(title).toHaveText(WELL);
-  await expectToTurnInTime(page, () => rollcall.kill());
+  await expect(title).toHaveText(HEALTHY);
+  await expectStaleInTime(page, () => rollcall.kill());
   await rollcall.start();
-  await expect(title).toHaveText(WELL);
+  await expect(title).toHaveText(HEALTHY);
   await expect(age).toContainText(/live · \d s old/);
   expect(await isMarked(page)).toBe(true);
 });
@@ -75,19 +75,19 @@ test(
     const keyboard = keyboardOf(page);
     await page.clock.install();
     await page.goto(`${relay.url}/wall`);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     await keyboard.arrived();
-    await expectToTurnInTime(page, () => relay.cut());
-    relay.mend();
-    await expect(title).toHaveText(WELL);
+    await expectStaleInTime(page, () => relay.cut());
+    relay.restore();
+    await expect(title).toHaveText(HEALTHY);
     // Repeat in offline mode. It blocks only new connections, so the relay must cut the open one.
-    await expectToTurnInTime(page, async () => {
+    await expectStaleInTime(page, async () => {
       relay.cut();
       await page.context().setOffline(true);
     });
-    relay.mend();
+    relay.restore();
     await page.context().setOffline(false);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
   },
 );
 
@@ -97,12 +97,12 @@ test(
   async ({ page, rollcall, sim }) => {
     const { title, verdict, age, tiles, database } = wallOf(page);
     await page.goto('/wall');
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     const members = await sim.control.members();
     await Promise.all(members.map(({ name }) => sim.control.freeze(name)));
-    await expectTurned(page);
+    await expectStale(page);
     for (const { name } of members) await sim.control.thaw(name);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     // The remaining member responds to probes, so only the member list is stale.
     await sim.control.loseQuorum();
     await expect(verdict).toContainText('Critical');
@@ -122,7 +122,7 @@ test(
   },
 );
 
-boardsTest(
+fakeClustersTest(
   'a list without members is not called old, until it is',
   { tag: '@slow' },
   async ({ page, serve }) => {
@@ -154,13 +154,13 @@ test(
   'frames that cannot be read turn the board, until they can',
   { tag: '@slow' },
   async ({ browser, relay }) => {
-    const page = await visitor(browser);
+    const page = await openUncheckedPage(browser);
     const { title } = wallOf(page);
     await page.clock.install();
     await page.goto(`${relay.url}/wall`);
-    await expect(title).toHaveText(WELL);
-    await expectToTurnInTime(page, () => relay.rewrite(UNREADABLE));
+    await expect(title).toHaveText(HEALTHY);
+    await expectStaleInTime(page, () => relay.rewrite(UNREADABLE));
     relay.rewrite(null);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
   },
 );

@@ -26,7 +26,7 @@ test('a screen that is started as the recipe says shows the wall, alone, and may
 }) => {
   const kiosk = await start('/wall?sound=on&scale=1.2');
   await expect.poll(() => kiosk.titles()).toEqual([expect.stringMatching(/^● OK\b/)]);
-  const page = await kiosk.look();
+  const page = await kiosk.attach();
   const { title, age } = wallOf(page);
   await expect(title).toHaveText(WELL);
   await expect(age).toContainText(/^live · \d s old/);
@@ -40,7 +40,7 @@ test('a screen that was there before Rollcall was finds it by itself', async ({ 
   const kiosk = await start('/wall');
   // Attaching before the browser has shown a page would hang.
   await expect.poll(() => kiosk.titles()).toEqual(['127.0.0.1']);
-  const page = await kiosk.look();
+  const page = await kiosk.attach();
   await expect(page.getByText('ERR_CONNECTION_REFUSED')).toBeVisible();
   await rollcall.start();
   // The browser retries after 1, 5 and 30 seconds.

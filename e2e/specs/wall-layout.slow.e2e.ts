@@ -2,7 +2,7 @@ import { expect, expectAccessible } from '../fixtures.ts';
 import {
   TOO_OLD_MS,
   blocked,
-  boardsTest as test,
+  fakeClustersTest as test,
   evacuated,
   failed,
   memberRow,
@@ -17,9 +17,9 @@ import {
   PHONE,
   SCREENS,
   cutOff,
-  expectNothingBeyond,
-  expectWellFitted,
-  expectWhole,
+  expectNoOverflow,
+  expectReadableLayout,
+  expectValidLayout,
   resizeWall,
   wallOf,
 } from '../fixtures/wall.ts';
@@ -27,15 +27,15 @@ import {
 const rolesOf = (number: number): string[] =>
   number === 1 ? ['database-leader', 'database'] : number <= 3 ? ['database'] : [];
 
-const wellRow = (count: number) =>
+const healthyMembers = (count: number) =>
   memberRow(count, (name, number) => online(name, rolesOf(number), { vitals: vitals() }));
 
 /**
  * Like `healthyMembers`, but each of the last four members has a different problem. In smaller clusters only
  * the last one does.
  */
-const brokenRow = (count: number) =>
-  wellRow(count).map((member, index) => {
+const membersWithProblems = (count: number) =>
+  healthyMembers(count).map((member, index) => {
     const { server_name: name, roles } = member;
     if (index === count - 1) return offline(name, undefined, { roles });
     if (count < 4) return member;
@@ -44,14 +44,14 @@ const brokenRow = (count: number) =>
     return index === count - 4 ? { ...member, probe: silent() } : member;
   });
 
-const nobody = failed('timeout', TOO_OLD_MS);
+const timedOut = failed('timeout', TOO_OLD_MS);
 /** One member count for each layout that shows text. */
 const FOR_AXE: readonly number[] = [12, 60, 200];
 
 for (const count of [1, 3, 12, 60, 200, 1000]) {
   test(`${count} members fit every screen, well and broken`, async ({ page, serve }) => {
-    const boards = await serve([{ key: 'prod', members: wellRow(count) }]);
-    const { title, tiles, members, named } = wallOf(page);
+    const boards = await serve([{ key: 'prod', members: healthyMembers(count) }]);
+    const { title, tiles, members, problems } = wallOf(page);
     await page.goto(`${boards.url}/wall?shift=off`);
     await expect(title).toHaveText(/online and reachable/);
     await expect(tiles).toHaveCount(count);
@@ -59,30 +59,30 @@ for (const count of [1, 3, 12, 60, 200, 1000]) {
     const screens = count === 12 ? [...ALL_SCREENS, LARGEST_SCREEN] : ALL_SCREENS;
     for (const screen of screens) {
       await resizeWall(page, screen);
-      await expectWellFitted(page, screen, `well, ${screen.width} wide`);
+      await expectReadableLayout(page, screen, `well, ${screen.width} wide`);
     }
-    await expect(named).toHaveCount(0);
+    await expect(problems).toHaveCount(0);
     if (FOR_AXE.includes(count)) await expectAccessible(page, 'well');
 
     // If the only member is down, all requests to the cluster fail.
-    const parts = count === 1 ? { server: nobody, members: nobody } : {};
-    boards.show([{ key: 'prod', members: brokenRow(count), parts }]);
+    const parts = count === 1 ? { server: timedOut, members: timedOut } : {};
+    boards.show([{ key: 'prod', members: membersWithProblems(count), parts }]);
     await expect(page).toHaveTitle(count === 1 ? /Unknown/ : /Degraded/);
     await expect(title).toContainText(count === 1 ? 'respond' : `node-${count} has been offline`);
     for (const screen of screens) {
       await resizeWall(page, screen);
-      await expectWellFitted(page, screen, `broken, ${screen.width} wide`);
+      await expectReadableLayout(page, screen, `broken, ${screen.width} wide`);
     }
     if (count >= 200) {
-      await expect(named).toContainText(`node-${count - 1}Evacuated`);
-      await expect(named).toContainText(`node-${count - 2}Blocked`);
+      await expect(problems).toContainText(`node-${count - 1}Evacuated`);
+      await expect(problems).toContainText(`node-${count - 2}Blocked`);
     }
     if (count === 1000) await expect(members).toHaveAttribute('data-form', 'heat');
     if (FOR_AXE.includes(count)) await expectAccessible(page, 'broken');
   });
 }
 
-const TROUBLES = [
+const PROBLEMS = [
   (name: string) => offline(name),
   (name: string) => online(name, [], { probe: silent() }),
   (name: string) => evacuated(name),
@@ -93,7 +93,7 @@ const TROUBLES = [
 const allBroken = (count: number, length: number) =>
   memberRow(count, (_name, number) => {
     const name = String(number).padStart(length, 'prod-eu-central-1-compute-rack-');
-    const troubled = TROUBLES[number % TROUBLES.length]?.(name) ?? offline(name);
+    const troubled = PROBLEMS[number % PROBLEMS.length]?.(name) ?? offline(name);
     return { ...troubled, roles: rolesOf(number) };
   });
 
@@ -110,20 +110,20 @@ test.describe('all members in trouble', () => {
       serve,
     }) => {
       const boards = await serve([{ key: 'prod-eu-central-1', members: allBroken(count, length) }]);
-      const { title, members, tiles, named } = wallOf(page);
+      const { title, members, tiles, problems } = wallOf(page);
       await page.setViewportSize({ width: 1920, height: 1080 });
       await page.goto(`${boards.url}/wall?shift=off`);
       await expect(title).toContainText(/unreachable|been offline/);
       await expect(tiles).toHaveCount(count);
       for (const screen of SCREENS) {
         await resizeWall(page, screen);
-        await expectWellFitted(page, screen, `${screen.width} wide`);
-        const listed = await named.getByRole('listitem').allTextContents();
+        await expectReadableLayout(page, screen, `${screen.width} wide`);
+        const listed = await problems.getByRole('listitem').allTextContents();
         const rest = listed.at(-1)?.match(/^and (\d+) more( affected)?$/)?.[1];
         if (listed.length > 0)
           expect(listed.length + (rest === undefined ? 0 : Number(rest) - 1)).toBe(count);
         // Truncated names must remain distinct.
-        const all = (await members.getAttribute('data-form')) === 'heat' ? named : members;
+        const all = (await members.getAttribute('data-form')) === 'heat' ? problems : members;
         const names = await all.locator('bdi.font-semibold').allTextContents();
         expect(names.length).toBeGreaterThan(0);
         expect(new Set(names).size).toBe(names.length);
@@ -142,10 +142,10 @@ test.describe('all members in trouble', () => {
     await expect(others.getByRole('heading')).not.toHaveCount(0);
     for (const screen of SCREENS) {
       await resizeWall(page, screen);
-      await expectWellFitted(page, screen, `${screen.width} wide`);
-      const said = others.locator('h2, p, li');
-      await expect.poll(() => cutOff(said), `cut off, ${screen.width} wide`).toEqual([]);
-      await expectNothingBeyond(others.getByRole('list'), `${screen.width} wide`);
+      await expectReadableLayout(page, screen, `${screen.width} wide`);
+      const texts = others.locator('h2, p, li');
+      await expect.poll(() => cutOff(texts), `cut off, ${screen.width} wide`).toEqual([]);
+      await expectNoOverflow(others.getByRole('list'), `${screen.width} wide`);
       const shown = await others.getByRole('heading').count();
       const rest = /and (\d+) more/.exec(await others.innerText())?.[1] ?? '0';
       expect(shown + Number(rest)).toBe(11);
@@ -174,13 +174,13 @@ test('more voters than three are beside how many of them may go', async ({ page,
     await expect(database.locator('svg')).toHaveCount(voters > 7 ? 0 : voters);
     for (const screen of SCREENS) {
       await resizeWall(page, screen);
-      await expectWellFitted(page, screen, `${voters} voters, ${screen.width} wide`);
+      await expectReadableLayout(page, screen, `${voters} voters, ${screen.width} wide`);
     }
   }
 });
 
 test('what many members do at once is one line, whoever they are', async ({ page, serve }) => {
-  const well = wellRow(1000);
+  const well = healthyMembers(1000);
   const boards = await serve([{ key: 'prod', members: well }]);
   const { title, changes } = wallOf(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
@@ -205,19 +205,19 @@ test('what many members do at once is one line, whoever they are', async ({ page
 });
 
 test('what does not fit is left out, whatever is asked for, and nothing is cut', async ({ page, serve }) => {
-  const boards = await serve([{ key: 'prod', members: wellRow(12) }]);
+  const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
   const { title, tiles, changes, database, clock, age } = wallOf(page);
   await page.goto(`${boards.url}/wall`);
   await expect(tiles).toHaveCount(12);
   // Add changes, because the list of changes also needs space.
-  boards.show([{ key: 'prod', members: brokenRow(12) }]);
+  boards.show([{ key: 'prod', members: membersWithProblems(12) }]);
   for (const query of ['scale=0.5', 'scale=2', 'scale=3', 'show=none', 'show=clock,numbers']) {
     await page.goto(`${boards.url}/wall?${query}`);
     await expect(title).toContainText('been offline');
     const scale = Number(/scale=(.*)/.exec(query)?.[1] ?? 1);
     for (const screen of [...ALL_SCREENS, PHONE]) {
       await resizeWall(page, screen, scale);
-      await expectWhole(page, screen, `${query}, ${screen.width} wide`);
+      await expectValidLayout(page, screen, `${query}, ${screen.width} wide`);
       await expect(tiles).toHaveCount(12);
       await expect(age).toContainText('live');
     }
@@ -232,7 +232,7 @@ test('numbers are on the tiles that have room for them, and only where they are 
   page,
   serve,
 }) => {
-  const boards = await serve([{ key: 'prod', members: wellRow(12) }]);
+  const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
   const { tiles } = wallOf(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall`);
@@ -258,6 +258,6 @@ test('long names are without the domain that all have in common', async ({ page,
   for (const screen of ALL_SCREENS) {
     await resizeWall(page, screen);
     await expect(tiles).toHaveCount(12);
-    await expectWellFitted(page, screen, `long names, ${screen.width} wide`);
+    await expectReadableLayout(page, screen, `long names, ${screen.width} wide`);
   }
 });

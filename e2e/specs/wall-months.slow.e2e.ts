@@ -1,7 +1,7 @@
 import { expect, test as base } from '@playwright/test';
-import { collectComplaints } from '../fixtures/complaints.ts';
+import { collectBrowserErrors } from '../fixtures/complaints.ts';
 import { openMonth } from '../fixtures/month/live-through.ts';
-import { type Memory, compilingNothing, memoryOf } from '../fixtures/month/memory.ts';
+import { type Memory, withoutJit, memoryOf } from '../fixtures/month/memory.ts';
 import { type Month, serveMonth } from '../fixtures/month/serve-month.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
@@ -20,7 +20,7 @@ const BOUNDS = { heapBytes: 300_000, nodes: 60, listeners: 10, documents: 0, fra
 const test = base.extend<{ month: Month }>({
   // Setting `launchOptions` would put this test in its own worker, which starts only after all others finish.
   async context({ playwright }, use) {
-    const browser = await playwright.chromium.launch(compilingNothing);
+    const browser = await playwright.chromium.launch(withoutJit);
     await use(await browser.newContext());
     await browser.close();
   },
@@ -41,15 +41,15 @@ const test = base.extend<{ month: Month }>({
 
 test('a wall holds on to nothing of what has gone by', async ({ context, month }, testInfo) => {
   // The test processes about 30,000 frames.
-  const complaints = collectComplaints(context, true);
-  const begunMs = month.nowMs();
+  const complaints = collectBrowserErrors(context, true);
+  const startMs = month.nowMs();
   const wall = await openMonth(context, month, '/wall?rotate=5m');
 
   /** Returns the minimum of the samples at these hours, because memory use varies with the wall's content. */
-  const leastOf = async (hours: readonly number[]): Promise<Memory> => {
+  const minMemoryAt = async (hours: readonly number[]): Promise<Memory> => {
     const all: Memory[] = [];
     for (const hour of hours) {
-      await wall.until(begunMs + hour * HOUR_MS);
+      await wall.until(startMs + hour * HOUR_MS);
       all.push(await memoryOf(wall.session));
     }
     const least = (of: (memory: Memory) => number): number => Math.min(...all.map(of));
@@ -62,9 +62,9 @@ test('a wall holds on to nothing of what has gone by', async ({ context, month }
     };
   };
 
-  const early = await leastOf([7, 7.3, 7.6, 8, 8.3, 8.6]);
+  const early = await minMemoryAt([7, 7.3, 7.6, 8, 8.3, 8.6]);
   const before = { ...month.counts };
-  const late = await leastOf([20, 20.3, 20.6, 21, 21.3, 21.6]);
+  const late = await minMemoryAt([20, 20.3, 20.6, 21, 21.3, 21.6]);
 
   const { frames, streams, restarts, changes } = month.counts;
   const description = JSON.stringify({ early, late, ...month.counts });

@@ -1,6 +1,6 @@
 import { expect, keyboardOf } from '../fixtures.ts';
 import {
-  boardsTest as test,
+  fakeClustersTest as test,
   evacuated,
   memberRow,
   offline,
@@ -12,8 +12,8 @@ import {
   ALL_SCREENS,
   PHONE,
   SCREENS,
-  expectWellFitted,
-  expectWhole,
+  expectReadableLayout,
+  expectValidLayout,
   fontPx,
   resizeWall,
   wallOf,
@@ -38,7 +38,7 @@ test.describe('a proxy that goes away', () => {
       await resizeWall(page, screen);
       await expect(verdict.getByText(name)).toBeVisible();
       await expect(verdict.locator('time')).toBeVisible();
-      await expectWellFitted(page, screen, `fresh, ${screen.width} wide`);
+      await expectReadableLayout(page, screen, `fresh, ${screen.width} wide`);
     }
     // Let the lazy chunks load before stopping the proxy.
     await keyboard.arrived();
@@ -48,7 +48,7 @@ test.describe('a proxy that goes away', () => {
     for (const screen of [...ALL_SCREENS, PHONE]) {
       await resizeWall(page, screen);
       await expectInside(verdict.locator('time').or(verdict.locator('p')), verdict);
-      await expectWhole(page, screen, `old, ${screen.width} wide`);
+      await expectValidLayout(page, screen, `old, ${screen.width} wide`);
       expect((await fontPx(verdict.locator('time')))[0]).toBeGreaterThanOrEqual(
         Math.min(screen.height, 2 * screen.width) / 45,
       );
@@ -72,7 +72,7 @@ test.describe('a proxy that goes away', () => {
       ]);
       const members = memberRow(count, (name) => was.get(name) ?? online(name));
       const boards = await serve([{ key: 'prod', members }]);
-      const { title, tiles, named, members: list } = wallOf(page);
+      const { title, tiles, problems, members: list } = wallOf(page);
       await page.setViewportSize({ width: 1920, height: 1080 });
       await page.clock.install();
       const keyboard = keyboardOf(page);
@@ -87,7 +87,7 @@ test.describe('a proxy that goes away', () => {
       await expect(list).toHaveAttribute('data-form', form);
       for (const screen of SCREENS) {
         await resizeWall(page, screen);
-        await expectWhole(page, screen, `old, ${screen.width} wide`);
+        await expectValidLayout(page, screen, `old, ${screen.width} wide`);
         // Members that were healthy share one icon. The others keep their icon's shape but lose its color.
         const drawn = (name: string) =>
           tiles
@@ -99,7 +99,7 @@ test.describe('a proxy that goes away', () => {
         for (const name of ['node-3', 'node-9']) expect(await drawn(name).getAttribute('d')).not.toBe(well);
         expect(await drawn('node-12').getAttribute('d')).toBe(well);
         await expect(page.locator('.loud, .tone-online, .tone-offline, .tone-evacuated')).toHaveCount(0);
-        const words = (await named.count()) > 0 ? named : list;
+        const words = (await problems.count()) > 0 ? problems : list;
         await expect(words).toContainText(/node-3.*node-9/s);
         if (screen.width > screen.height) await expect(words).toContainText('was Offline');
       }

@@ -1,18 +1,18 @@
 import type { Page } from '@playwright/test';
 import { awaitKeyboard, expect, recordText } from '../fixtures.ts';
 import { closeClusters, startClusters } from '../fixtures/clusters.ts';
-import { makeProxySeat } from '../fixtures/rollcall.ts';
+import { createReusableProxy } from '../fixtures/rollcall.ts';
 import {
   BEAT_MS,
   UNREADABLE,
   WALL_FAULTS,
-  WELL,
+  HEALTHY,
   coverOf,
   expectReplaced,
   isMarked,
   mark,
   test,
-  visitor,
+  openUncheckedPage,
 } from '../fixtures/wall-faults.ts';
 import { THREE_CLUSTERS, wallOf } from '../fixtures/wall.ts';
 import { withoutRendering } from '../fixtures/without-rendering.ts';
@@ -30,7 +30,7 @@ test.describe('a newer build', () => {
   test('is loaded by itself while all is calm', async ({ page, relay, rollcall }) => {
     const { title } = wallOf(page);
     await page.goto(`${relay.url}/wall`);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     // Let the lazy chunks load before stopping the proxy.
     await awaitKeyboard(page);
     await mark(page);
@@ -39,7 +39,7 @@ test.describe('a newer build', () => {
     await rollcall.kill();
     await rollcall.start();
     await expectReplaced(page);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
   });
 
   test('waits while something happens, and takes over at once when the old one understands no more', async ({
@@ -48,10 +48,10 @@ test.describe('a newer build', () => {
     rollcall,
     sim,
   }) => {
-    const page = await visitor(browser);
+    const page = await openUncheckedPage(browser);
     const { title, tiles, age } = wallOf(page);
     await page.goto(`${relay.url}/wall`);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     await mark(page);
     await sim.control.evacuate('node-3');
     await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
@@ -83,7 +83,7 @@ test.describe('a newer build, with several clusters', () => {
     rollcall,
     clusters,
   }) => {
-    const page = await visitor(browser);
+    const page = await openUncheckedPage(browser);
     const { title, age } = wallOf(page);
     const current = page.getByRole('list', { name: 'Clusters' }).locator('[aria-current]');
     await page.goto(`${relay.url}/wall?rotate=5s`);
@@ -125,7 +125,7 @@ test('an address without a cluster is tried again for ever, until there is one',
   relay,
   rollcall,
 }) => {
-  const page = await visitor(browser);
+  const page = await openUncheckedPage(browser);
   const { title } = wallOf(page);
   await page.clock.install();
   await page.goto(`${relay.url}/wall/later`);
@@ -141,12 +141,12 @@ test('an address without a cluster is tried again for ever, until there is one',
   await expect(title).toHaveText('Cluster not found');
   expect(await isMarked(page)).toBe(true);
   const clusters = await startClusters({ later: { members: 3, speed: 10 } });
-  const seat = await makeProxySeat();
+  const seat = await createReusableProxy();
   const other = await seat.run({ clusters, beatMs: BEAT_MS, certificate: 'restricted' });
   try {
-    relay.leadTo(other.rollcall.url);
+    relay.forwardTo(other.rollcall.url);
     await page.clock.fastForward(60_000);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     expect(await isMarked(page)).toBe(false);
   } finally {
     await seat.close();
@@ -158,17 +158,17 @@ test('a cluster that was taken out of the settings is said to be none, on pages 
   browser,
   relay,
 }) => {
-  const [board, wall] = [await visitor(browser), await visitor(browser)];
+  const [board, wall] = [await openUncheckedPage(browser), await openUncheckedPage(browser)];
   for (const page of [board, wall]) await page.clock.install();
   await board.goto(`${relay.url}/clusters/prod`);
   await wall.goto(`${relay.url}/wall/prod`);
-  await expect(wallOf(wall).title).toHaveText(WELL);
-  await expect(board.getByRole('heading', { name: WELL })).toBeVisible();
+  await expect(wallOf(wall).title).toHaveText(HEALTHY);
+  await expect(board.getByRole('heading', { name: HEALTHY })).toBeVisible();
   const clusters = await startClusters({ later: { members: 3, speed: 10 } });
-  const seat = await makeProxySeat();
+  const seat = await createReusableProxy();
   const other = await seat.run({ clusters, beatMs: BEAT_MS, certificate: 'restricted' });
   try {
-    relay.leadTo(other.rollcall.url);
+    relay.forwardTo(other.rollcall.url);
     for (const page of [board, wall]) {
       await expect(page.getByText('cannot reach Rollcall').first()).toBeVisible();
       await page.clock.fastForward(60_000);
@@ -184,7 +184,7 @@ test('a cluster that was taken out of the settings is said to be none, on pages 
 
 for (const path of ['/wall', '/wall/prod']) {
   test(`${path} gets over a proxy that can give no answer yet`, async ({ browser, rollcall }) => {
-    const page = await visitor(browser);
+    const page = await openUncheckedPage(browser);
     const { title } = wallOf(page);
     await page.clock.install();
     await page.route('**/api/clusters**', (route) => route.fulfill({ status: 503, body: '' }));
@@ -193,7 +193,7 @@ for (const path of ['/wall', '/wall/prod']) {
     await expect(title).toHaveText('This page could not be loaded');
     await page.unroute('**/api/clusters**');
     await page.clock.fastForward(21_000);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
   });
 }

@@ -6,8 +6,8 @@ import { withoutRendering } from '../fixtures/without-rendering.ts';
 import {
   SCREENS,
   cutOff,
-  expectWellFitted,
-  expectWhole,
+  expectReadableLayout,
+  expectValidLayout,
   fontPx,
   resizeWall,
   wallOf,
@@ -104,7 +104,7 @@ test('the cursor shows only while it is moved; the picture moves, and nothing of
       await pictureOf(page).evaluate((picture: { style: { transform: string } }, to) => {
         picture.style.transform = `translate(${to})`;
       }, corner);
-      await expectWellFitted(page, screen, `moved by ${corner}`);
+      await expectReadableLayout(page, screen, `moved by ${corner}`);
       const outside = await textsOutside(page);
       expect(outside, `${screen.width} wide, moved by ${corner}`).toEqual([]);
     }
@@ -241,7 +241,7 @@ test('settings that cannot be read are named on the board, which goes on without
     await expect(problems).toContainText('and 1 more');
     for (const screen of [...SCREENS, PHONE]) {
       await resizeWall(page, screen);
-      await expectWhole(page, screen, `below notes, ${screen.width} wide`);
+      await expectValidLayout(page, screen, `below notes, ${screen.width} wide`);
       expect(await cutOff(problems.getByRole('listitem'))).toEqual([]);
     }
   }

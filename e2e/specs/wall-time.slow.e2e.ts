@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { expect, recordText } from '../fixtures.ts';
-import { BEAT_MS, WALL_FAULTS, WELL, test } from '../fixtures/wall-faults.ts';
+import { BEAT_MS, WALL_FAULTS, HEALTHY, test } from '../fixtures/wall-faults.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
 test.use(WALL_FAULTS);
@@ -14,7 +14,7 @@ test.describe('time', () => {
   }) => {
     const { title, age, drain } = wallOf(page);
     await page.goto('/wall');
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     // Wait for a member list that arrives on time. Some are late on a busy machine.
     const fullForMs = () =>
       drain.evaluate((bar: { style: { animationDelay: string } }) =>
@@ -32,7 +32,7 @@ test.describe('time', () => {
       process.kill(pid, 'SIGCONT');
     }
     await expect(age).toContainText(/^live · \d s old/);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     // Data older than three poll intervals must never be labeled live.
     for (const text of await seen()) expect(text).not.toMatch(/^live · (?:[4-9]|\d\d+) s old/);
   });
@@ -62,12 +62,12 @@ test.describe('time', () => {
     const { title, age, clock } = wallOf(page);
     await page.clock.install();
     await page.goto('/wall');
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     for (const hours of [5, -29, 24]) {
       const set = new Date(Date.now() + hours * 3_600_000);
       await page.clock.setSystemTime(set);
       await expect(age).toContainText(/^live · \d s old/);
-      await expect(title).toHaveText(WELL);
+      await expect(title).toHaveText(HEALTHY);
       // The wall shows the proxy's time.
       await expect
         .poll(async () => Math.abs(Date.parse((await clock.getAttribute('datetime')) ?? '') - Date.now()))
@@ -101,13 +101,13 @@ test.describe('a proxy whose clock is wrong', () => {
       ROLLCALL_TEST_CLOCK: set,
     });
     await page.goto('/wall');
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     await expectClock(WRONG.ahead);
     // Change the proxy's clock while the page is open.
     await setClock(WRONG.behind);
     await expectClock(WRONG.behind);
     await expect(age).toContainText(/^live · \d s old/);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     // Set the clock back again just as the cluster hangs. The data must still become stale.
     for (const { name } of await sim.control.members()) await sim.control.freeze(name);
     await setClock(2 * WRONG.behind);

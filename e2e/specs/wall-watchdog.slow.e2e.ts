@@ -4,12 +4,12 @@ import {
   BEAT_MS,
   UNREADABLE,
   WALL_FAULTS,
-  WELL,
+  HEALTHY,
   coverOf,
   isMarked,
   mark,
   test,
-  visitor,
+  openUncheckedPage,
 } from '../fixtures/wall-faults.ts';
 import { wallOf } from '../fixtures/wall.ts';
 import { withoutRendering } from '../fixtures/without-rendering.ts';
@@ -64,7 +64,7 @@ test.describe('the watchdog', () => {
   test('covers a page of which no script runs any more', async ({ page }) => {
     await page.clock.install();
     await page.goto('/wall');
-    await expect(wallOf(page).title).toHaveText(WELL);
+    await expect(wallOf(page).title).toHaveText(HEALTHY);
     await expect(wallOf(page).age).toContainText(/^live/);
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
     // Stop all timers to simulate a tab that still paints but runs no scripts.
@@ -79,7 +79,7 @@ test.describe('the watchdog', () => {
   test('covers a page that hangs, with what draws it still alive', async ({ page }) => {
     const { title } = wallOf(page);
     await page.goto('/wall');
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     await expect(wallOf(page).age).toContainText(/^live/);
     await expect(coverOf(page)).toHaveCount(1);
     const [board, note] = [await title.boundingBox(), await coverOf(page).locator('p').boundingBox()];
@@ -90,7 +90,7 @@ test.describe('the watchdog', () => {
     expect(await brightest(page, last, note)).toBeGreaterThan(200);
     // The page recovers automatically.
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
   });
 
   test('covers a board that has fallen to pieces, and has another page take its place', async ({
@@ -98,10 +98,10 @@ test.describe('the watchdog', () => {
     rollcall,
     sim,
   }) => {
-    const page = await visitor(browser);
+    const page = await openUncheckedPage(browser);
     const { title } = wallOf(page);
     await page.goto(`${rollcall.url}/wall`);
-    await expect(title).toHaveText(WELL);
+    await expect(title).toHaveText(HEALTHY);
     await expect(wallOf(page).age).toContainText(/^live/);
     await mark(page);
     // Make the next render throw.
@@ -121,7 +121,7 @@ test.describe('the watchdog', () => {
     relay,
     rollcall,
   }) => {
-    const page = await visitor(browser);
+    const page = await openUncheckedPage(browser);
     // The cluster list loads, but the stream frames are invalid, so the wall never gets member data.
     relay.rewrite(UNREADABLE);
     await withoutRendering(page);
@@ -146,7 +146,7 @@ test.describe('the watchdog', () => {
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await expect(coverOf(page)).toHaveCount(0);
     await page.goto('/wall');
-    await expect(wallOf(page).title).toHaveText(WELL);
+    await expect(wallOf(page).title).toHaveText(HEALTHY);
     await expect(coverOf(page)).toHaveCount(1);
     await page.evaluate('history.back()');
     await expect(page.getByRole('banner')).toBeVisible();

@@ -1,14 +1,21 @@
 import type { Locator } from '@playwright/test';
 import { expect, expectInside } from '../fixtures.ts';
-import { boardsTest as test, memberRow, offline, online } from '../fixtures/made-boards.ts';
-import { SCREENS, cutOff, expectNothingBeyond, expectWhole, resizeWall, wallOf } from '../fixtures/wall.ts';
+import { fakeClustersTest as test, memberRow, offline, online } from '../fixtures/made-boards.ts';
+import {
+  SCREENS,
+  cutOff,
+  expectNoOverflow,
+  expectValidLayout,
+  resizeWall,
+  wallOf,
+} from '../fixtures/wall.ts';
 
 const PHONE = { width: 390, height: 844 };
 const UPRIGHT = { width: 1080, height: 1920 };
 const DAY_MS = 86_400_000;
 
 const HEBREW = ['שרת-ייצור-2', 'שרת-ייצור-7'];
-const turnedRow = (broken: number) =>
+const rtlMembers = (broken: number) =>
   memberRow(12, (each, number) => {
     const name = HEBREW[number - 1] ?? each;
     return number <= broken ? offline(name) : online(name);
@@ -20,7 +27,7 @@ const brokenRow = (count: number, broken: readonly number[], prefix = 'node-', f
   });
 
 /** Returns the x coordinate of the text's left edge. */
-const inkLeft = (text: Locator): Promise<number> =>
+const textLeft = (text: Locator): Promise<number> =>
   text.evaluate(
     (element: {
       ownerDocument: {
@@ -41,10 +48,10 @@ const restIn = (words: string): number => Number(/(?:and |\+)(\d+)( more|$)/.exe
 
 test('names from right to left turn round neither a sentence nor a list', async ({ page, serve }) => {
   const boards = await serve([
-    { key: 'alpha', members: turnedRow(2) },
-    { key: 'beta', members: turnedRow(2) },
+    { key: 'alpha', members: rtlMembers(2) },
+    { key: 'beta', members: rtlMembers(2) },
   ]);
-  const { title, named } = wallOf(page);
+  const { title, problems } = wallOf(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall?shift=off`);
   const panel = page.getByRole('complementary').locator('p');
@@ -53,35 +60,35 @@ test('names from right to left turn round neither a sentence nor a list', async 
     await expect(sentence.locator('bdi')).toHaveText(HEBREW);
     // Retry, because the layout can shift between the two measurements.
     await expect(async () => {
-      expect(await inkLeft(sentence.locator('bdi').first())).toBeCloseTo(await inkLeft(sentence), 0);
+      expect(await textLeft(sentence.locator('bdi').first())).toBeCloseTo(await textLeft(sentence), 0);
     }).toPass();
   }
   // Both names are on one line, in left-to-right order.
   const [first, second] = [title.locator('bdi').first(), title.locator('bdi').last()];
-  expect(await inkLeft(first)).toBeLessThan(await inkLeft(second));
+  expect(await textLeft(first)).toBeLessThan(await textLeft(second));
 
-  boards.show([{ key: 'alpha', members: turnedRow(1) }]);
+  boards.show([{ key: 'alpha', members: rtlMembers(1) }]);
   await page.goto(`${boards.url}/wall/alpha?shift=off&scale=1.5`);
   await resizeWall(page, UPRIGHT, 1.5);
-  await expect(named).toHaveText(/Offline 4 min$/);
-  const [name, words] = [named.locator('bdi').first(), named.locator('bdi').last()];
-  expect(await inkLeft(name)).toBeCloseTo(await inkLeft(words), 0);
+  await expect(problems).toHaveText(/Offline 4 min$/);
+  const [name, words] = [problems.locator('bdi').first(), problems.locator('bdi').last()];
+  expect(await textLeft(name)).toBeCloseTo(await textLeft(words), 0);
 });
 
 test('whoever is in trouble is named or counted, however large the letters', async ({ page, serve }) => {
   const broken = [2, 3, 7, 10, 12, 17, 22, 24, 27];
   const long = brokenRow(30, broken, 'hypervisor-rack-production-frankfurt-', 4 * DAY_MS);
   const boards = await serve([{ key: 'prod', members: long }]);
-  const { title, verdict, named } = wallOf(page);
+  const { title, verdict, problems } = wallOf(page);
   for (const scale of [1, 1.5, 2, 3]) {
     await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
     await expect(title).toContainText('7 others have been offline for 4 d');
     for (const screen of [UPRIGHT, PHONE]) {
       const state = `${screen.width} wide, scale ${scale}`;
       await resizeWall(page, screen, scale);
-      await expectWhole(page, screen, state);
+      await expectValidLayout(page, screen, state);
       await expectInside(verdict.locator('time'), verdict);
-      const listed = await named.getByRole('listitem').allInnerTexts();
+      const listed = await problems.getByRole('listitem').allInnerTexts();
       const names = listed.filter((words) => words.includes('…'));
       expect(names.length, state).toBeGreaterThan(0);
       expect(names.length + restIn(listed.at(-1) ?? ''), `${state}: ${listed.join(' | ')}`).toBe(9);
@@ -93,7 +100,7 @@ const LONG = 'kubernetes-production-frankfurt-';
 const ENDS = ['alpha', 'beta', 'gamma', 'delta'];
 
 /** Checks that every cluster is either counted in `rest` or shown with the distinct end of its name. */
-async function expectToldApart(names: readonly string[], rest: number, state: string): Promise<void> {
+async function expectDistinctNames(names: readonly string[], rest: number, state: string): Promise<void> {
   expect(names.length + rest, `${state}: ${names.join(' | ')}`).toBe(ENDS.length);
   for (const name of names) {
     expect(
@@ -120,24 +127,24 @@ test('clusters with long names are told apart, and counted where there is no roo
     for (const screen of screens) {
       const state = `${screen.width} wide, scale ${scale}`;
       await resizeWall(page, screen, scale);
-      await expectWhole(page, screen, state);
+      await expectValidLayout(page, screen, state);
       await expect.poll(() => cutOff(others.locator('h2, p, li, header')), state).toEqual([]);
-      await expectNothingBeyond(others.getByRole('list'), state);
+      await expectNoOverflow(others.getByRole('list'), state);
       const names = await others.getByRole('heading').allInnerTexts();
       expect(names.length, state).toBeGreaterThan(0);
       const last = await others.getByRole('listitem').last().innerText();
       // The cluster with the worst status is in the main area.
-      await expectToldApart([`${LONG}alpha`, ...names], restIn(last), state);
+      await expectDistinctNames([`${LONG}alpha`, ...names], restIn(last), state);
     }
     await page.goto(`${boards.url}/wall?shift=off&rotate=5m&scale=${scale}`);
     await expect(strip).toBeVisible();
     for (const screen of screens) {
       const state = `in turns, ${screen.width} wide, scale ${scale}`;
       await resizeWall(page, screen, scale);
-      await expectWhole(page, screen, state);
+      await expectValidLayout(page, screen, state);
       await expectInside(strip.getByRole('listitem'), strip);
-      await expectNothingBeyond(strip, state);
-      await expectToldApart(
+      await expectNoOverflow(strip, state);
+      await expectDistinctNames(
         await strip.locator('bdi').allInnerTexts(),
         restIn(await strip.getByRole('listitem').last().innerText()),
         state,

@@ -5,72 +5,74 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { cheapHash } from '../../proxy/auth/testing/cheap-hash.ts';
-import { type Action, ActionPreview, ActionStarted, ActionsAnswer } from '../../proxy/wire/action.ts';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { type Action, ActionPreview, ActionStarted, ActionsResponse } from '../../proxy/wire/action.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startReal } from '../clusters/real.ts';
 import type { Software } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startProxy } from '../proxy-process.ts';
-import { wholeExamination } from './doctor.ts';
+import { runDoctorToCompletion } from './doctor.ts';
 import { commandsBelow, makeShell } from './documented.ts';
 
 const SHORT_THRESHOLD_S = 11;
 const PASSWORD = 'correct horse';
 const account = (name: string) => ({ name, password: cheapHash(PASSWORD), role: 'operator' });
 
-type Answer = { status: number; body: unknown };
+type JsonResponse = { status: number; body: unknown };
 
-export type ActingDesk = {
+export type ActionsFixture = {
   cluster: TestCluster;
   url: string;
   /** Runs shell commands in Rollcall's directory and returns their output. */
-  type(commands: string): Promise<string>;
+  shell(commands: string): Promise<string>;
   /** Returns the response body of a path below the cluster's API URL. */
   read(path: string): Promise<string>;
   statuses(): Promise<Record<string, string>>;
   /** Logs in and returns a function that starts actions as that user. */
-  logIn(name: 'ana' | 'carl'): Promise<(action: Action) => Promise<Answer>>;
+  logIn(name: 'ana' | 'carl'): Promise<(action: Action) => Promise<JsonResponse>>;
   /** Waits until the started action has succeeded and is attributed to `by`. */
-  done(begun: unknown, by: string): Promise<void>;
+  done(started: unknown, by: string): Promise<void>;
   /** Runs the action to completion with the API token `scripts`. */
-  carryOut(action: Action): Promise<ActionStarted>;
+  runAction(action: Action): Promise<ActionStarted>;
   /** The reason why the action would be rejected, or null if it would be accepted. */
   refusalOf(action: Action): Promise<string | null>;
 };
 
-export async function startActingDesk(
+export async function startActionsFixture(
   software: Software,
-  atTheEnd: (end: () => Promise<void>) => void,
-): Promise<ActingDesk> {
+  onFinished: (end: () => Promise<void>) => void,
+): Promise<ActionsFixture> {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-actions-'));
-  atTheEnd(() => rm(dir, { recursive: true, force: true }));
+  onFinished(() => rm(dir, { recursive: true, force: true }));
   const cluster = await startReal(software, { offlineThresholdS: SHORT_THRESHOLD_S });
-  atTheEnd(() => cluster.close());
-  const type = makeShell({ dir, software, memberDir: join(cluster.files.dir, 'm1') });
+  onFinished(() => cluster.close());
+  const shell = makeShell({ dir, software, memberDir: join(cluster.files.dir, 'm1') });
   // Actions require login.
   const access = { accounts: [account('ana'), account('carl')] };
   await writeFile(join(dir, 'rollcall.yaml'), `access: ${JSON.stringify(access)}\n`);
-  await type(`npx rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);
+  await shell(`npx rollcall enroll --name prod ${await cluster.printTrustToken('rollcall', [])}`);
 
   const [makeToken = '', enroll = ''] = await commandsBelow('Enable actions');
-  const token = (await type(makeToken)).trim().split('\n').at(-1) ?? '';
-  await type(enroll.replace('TOKEN', token));
+  const token = (await shell(makeToken)).trim().split('\n').at(-1) ?? '';
+  await shell(enroll.replace('TOKEN', token));
   expect(await readFile(join(dir, 'rollcall.yaml'), 'utf8')).toMatch(
     /actions:\s+clientCert: prod-actions\.crt\s+clientKey: prod-actions\.key/,
   );
-  const examined = await wholeExamination(() => type('npx rollcall doctor || echo "ended with $?"'));
-  expect(examined).toMatch(/operators can change .*cluster members/);
-  expect(examined).not.toContain('ended with');
+  const doctorOutput = await runDoctorToCompletion(() =>
+    shell('npx rollcall doctor || echo "ended with $?"'),
+  );
+  expect(doctorOutput).toMatch(/operators can change .*cluster members/);
+  expect(doctorOutput).not.toContain('ended with');
 
   const proxy = await startProxy({ cwd: dir });
-  atTheEnd(async () => void (await proxy.stop()));
+  onFinished(async () => void (await proxy.stop()));
   const [makeProgram = ''] = await commandsBelow('From a program');
-  await type(makeProgram);
+  await shell(makeProgram);
   const secret = (await readFile(join(dir, 'rollcall.token'), 'utf8')).trim();
 
   const program = { authorization: `Bearer ${secret}` };
-  const ask = (path: string): Promise<Response> =>
+  const get = (path: string): Promise<Response> =>
     fetch(`${proxy.url}/api/clusters/prod${path}`, { headers: program });
   const post = (path: string, body: object, who: Readonly<Record<string, string>>): Promise<Response> =>
     fetch(`${proxy.url}/api${path}`, {
@@ -78,18 +80,18 @@ export async function startActingDesk(
       headers: { ...who, 'x-rollcall': '1', 'content-type': 'application/json' },
       body: JSON.stringify(body),
     });
-  const act = async (action: Action, who: Readonly<Record<string, string>>): Promise<Answer> => {
-    const answer = await post('/clusters/prod/actions', { id: randomUUID(), action }, who);
-    return { status: answer.status, body: await answer.json() };
+  const act = async (action: Action, who: Readonly<Record<string, string>>): Promise<JsonResponse> => {
+    const response = await post('/clusters/prod/actions', { id: randomUUID(), action }, who);
+    return { status: response.status, body: await response.json() };
   };
-  const actions = async (): Promise<ActionsAnswer> =>
-    ActionsAnswer.parse(await (await ask('/actions')).json());
+  const actions = async (): Promise<ActionsResponse> =>
+    ActionsResponse.parse(await (await get('/actions')).json());
   const statuses = async (): Promise<Record<string, string>> => {
-    const { members } = ClusterAnswer.parse(await (await ask('')).json()).snapshot;
+    const { members } = ClusterResponse.parse(await (await get('')).json()).snapshot;
     return Object.fromEntries(members.map(({ server_name, status }) => [server_name, status]));
   };
-  const done = async (begun: unknown, by: string): Promise<void> => {
-    const { id } = ActionStarted.parse(begun);
+  const done = async (started: unknown, by: string): Promise<void> => {
+    const { id } = ActionStarted.parse(started);
     await eventually(async () => {
       const run = (await actions()).runs.find((each) => each.id === id);
       expect(run).toMatchObject({ state: 'done', message: null, by });
@@ -100,8 +102,8 @@ export async function startActingDesk(
   return {
     cluster,
     url: proxy.url,
-    type,
-    read: async (path) => (await ask(path)).text(),
+    shell,
+    read: async (path) => (await get(path)).text(),
     statuses,
     async logIn(name) {
       const session = await post('/session', { name, password: PASSWORD }, {});
@@ -109,14 +111,14 @@ export async function startActingDesk(
       return (action) => act(action, { cookie });
     },
     done,
-    async carryOut(action) {
+    async runAction(action) {
       const { body } = await act(action, program);
       await done(body, 'scripts');
       return ActionStarted.parse(body);
     },
     async refusalOf(action) {
-      const answer = await post('/clusters/prod/actions/preview', { action }, program);
-      return ActionPreview.parse(await answer.json()).refusal;
+      const response = await post('/clusters/prod/actions/preview', { action }, program);
+      return ActionPreview.parse(await response.json()).refusal;
     },
   };
 }

@@ -20,7 +20,7 @@ const Instances = z.array(
 
 function recoveryChecks(subject: () => Subject): void {
   describe('after a failed evacuation', () => {
-    const { carryOut, done } = useActingRollcall(subject);
+    const { runAction, done } = useActingRollcall(subject);
 
     it('moves the instances back, starts those that were running and clears their origin', async () => {
       const { cluster, list } = subject();
@@ -43,7 +43,7 @@ function recoveryChecks(subject: () => Subject): void {
       const instances = ['a-web', 'c-db', 'd-build', 'e-mail'].map((name) => ({ project: 'default', name }));
       await done({ kind: 'change-instances', change: 'start', instances, force: false });
 
-      const failed = await carryOut({ kind: 'evacuate', member, mode: 'auto' });
+      const failed = await runAction({ kind: 'evacuate', member, mode: 'auto' });
       expect(failed.state).toBe('failed');
       const placements = failed.placements?.map(
         ({ name, status, location }) => `${name} ${status} ${location === member ? 'here' : 'away'}`,
@@ -56,7 +56,7 @@ function recoveryChecks(subject: () => Subject): void {
       ]);
       await eventually(async () => expect(rowOf(await list(), member).status).toBe('Online'));
 
-      expect(await carryOut({ kind: 'move-back', member })).toMatchObject({
+      expect(await runAction({ kind: 'move-back', member })).toMatchObject({
         state: 'done',
         message: null,
         progress: { done: 3, total: 3 },

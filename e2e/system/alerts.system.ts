@@ -13,9 +13,9 @@ import { realLxd } from '../contract/targets.ts';
 import { type Receiver, startChat, startMailbox } from '../fixtures/receivers.ts';
 import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-process.ts';
 
-const PATIENCE = { timeout: 200_000, interval: 100 };
+const POLL_OPTIONS = { timeout: 200_000, interval: 100 };
 const DOCS = join(import.meta.dirname, '../../docs/alerts.md');
-const Known = z.array(
+const AlertmanagerAlerts = z.array(
   z.object({ labels: z.record(z.string(), z.string()), status: z.object({ state: z.string() }) }),
 );
 
@@ -78,9 +78,9 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
 
   const statesAtAlertmanager = async (): Promise<string[]> => {
     if (noPrometheus) return [];
-    const answer = await fetch(`${api}/api/v2/alerts`).catch(() => null);
-    return answer?.ok === true
-      ? Known.parse(await answer.json()).flatMap(({ labels, status }) =>
+    const response = await fetch(`${api}/api/v2/alerts`).catch(() => null);
+    return response?.ok === true
+      ? AlertmanagerAlerts.parse(await response.json()).flatMap(({ labels, status }) =>
           labels['alertname'] === 'Rollcall' ? [status.state] : [],
         )
       : [];
@@ -89,24 +89,24 @@ describe.skipIf('missing' in lxd)('alerts of a real LXD cluster', () => {
   it('delivers a test alert from the CLI', async () => {
     const { code, stdout } = await runProxy({ cwd: dir, env, args: ['alerts', 'test'] });
     expect([code, stdout]).toEqual([0, expect.stringMatching(/^email: sent\nslack: sent\n/)]);
-    expect(mailbox.told[0]).toContain('Subject: Rollcall test alert');
-    expect(chat.told[0]).toContain('Rollcall test alert');
+    expect(mailbox.messages[0]).toContain('Subject: Rollcall test alert');
+    expect(chat.messages[0]).toContain('Rollcall test alert');
   });
 
   it('reports a frozen member, and its recovery after Rollcall is killed and restarted', async () => {
     const [, follower = ''] = cluster.memberNames;
-    await expect.poll(async () => (await fetch(`${rollcall.url}/readyz`)).status, PATIENCE).toBe(200);
-    const [chatBefore, mailsBefore] = [chat.told.length, mailbox.told.length];
+    await expect.poll(async () => (await fetch(`${rollcall.url}/readyz`)).status, POLL_OPTIONS).toBe(200);
+    const [chatBefore, mailsBefore] = [chat.messages.length, mailbox.messages.length];
     await cluster.freeze(follower);
-    await expect.poll(() => chat.told.slice(chatBefore).join(), PATIENCE).toContain(follower);
-    await expect.poll(() => mailbox.told.slice(mailsBefore).join(), PATIENCE).toContain(follower);
-    if (!noPrometheus) await expect.poll(statesAtAlertmanager, PATIENCE).toEqual(['active']);
+    await expect.poll(() => chat.messages.slice(chatBefore).join(), POLL_OPTIONS).toContain(follower);
+    await expect.poll(() => mailbox.messages.slice(mailsBefore).join(), POLL_OPTIONS).toContain(follower);
+    if (!noPrometheus) await expect.poll(statesAtAlertmanager, POLL_OPTIONS).toEqual(['active']);
     await rollcall.kill();
     rollcall = await startProxy({ cwd: dir, env });
     await cluster.thaw(follower);
-    await expect.poll(() => chat.told.at(-1), PATIENCE).toMatch(/resolved after/i);
-    await expect.poll(() => mailbox.told.at(-1), PATIENCE).toMatch(/resolved after/i);
-    expect(chat.told.slice(chatBefore)).toHaveLength(2);
-    if (!noPrometheus) await expect.poll(statesAtAlertmanager, PATIENCE).toEqual([]);
+    await expect.poll(() => chat.messages.at(-1), POLL_OPTIONS).toMatch(/resolved after/i);
+    await expect.poll(() => mailbox.messages.at(-1), POLL_OPTIONS).toMatch(/resolved after/i);
+    expect(chat.messages.slice(chatBefore)).toHaveLength(2);
+    if (!noPrometheus) await expect.poll(statesAtAlertmanager, POLL_OPTIONS).toEqual([]);
   });
 });

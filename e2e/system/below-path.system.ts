@@ -15,7 +15,7 @@ import { KINDS } from '../reverse-proxy/kinds.ts';
 import { launchChromium } from './chromium.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
-const PATIENCE = { timeout: 240_000, interval: 50 };
+const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
 const DAY_MS = 86_400_000;
 const ROOT = '/rollcall';
 const pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
@@ -25,29 +25,30 @@ const BELOW_IN_NGINX: [from: string, to: string][] = [
   ['location ~ ^/', `location ~ ^${ROOT}/`],
 ];
 /** Changes to each documented configuration. The reverse proxy either forwards or strips the base path. */
-const WAYS: Record<string, readonly (readonly [title: string, changes: [from: string, to: string][]])[]> = {
-  nginx: [
-    ['which keeps the path', BELOW_IN_NGINX],
-    [
-      'which takes the path away',
+const VARIANTS: Record<string, readonly (readonly [title: string, changes: [from: string, to: string][]])[]> =
+  {
+    nginx: [
+      ['which keeps the path', BELOW_IN_NGINX],
       [
-        ...BELOW_IN_NGINX,
+        'which takes the path away',
         [
-          '        proxy_pass ',
-          `        rewrite ^${ROOT}(/.*) $1 break;
+          ...BELOW_IN_NGINX,
+          [
+            '        proxy_pass ',
+            `        rewrite ^${ROOT}(/.*) $1 break;
         proxy_pass `,
+          ],
         ],
       ],
     ],
-  ],
-  haproxy: [
-    [
-      'which keeps the path',
-      [['default_backend rollcall', `use_backend rollcall if { path ${ROOT} } or { path_beg ${ROOT}/ }`]],
+    haproxy: [
+      [
+        'which keeps the path',
+        [['default_backend rollcall', `use_backend rollcall if { path ${ROOT} } or { path_beg ${ROOT}/ }`]],
+      ],
     ],
-  ],
-  caddy: [['which keeps the path', [['reverse_proxy 127.0.0.1', `reverse_proxy ${ROOT}* 127.0.0.1`]]]],
-};
+    caddy: [['which keeps the path', [['reverse_proxy 127.0.0.1', `reverse_proxy ${ROOT}* 127.0.0.1`]]]],
+  };
 
 let dir: string;
 let cluster: TestCluster;
@@ -57,7 +58,7 @@ beforeAll(async () => {
   const documented = await readFile(join(DOCS, 'rollcall.yaml'), 'utf8');
   const below = documented.replace(`https://${HOST}`, `https://${HOST}${ROOT}`);
   await writeFile(join(dir, 'rollcall.yaml'), `${below}access: ${JSON.stringify(accessSettings.access)}\n`);
-  cluster = await startSimulated({ guise: 'lxd-5.0' });
+  cluster = await startSimulated({ version: 'lxd-5.0' });
   rollcall = await startProxy({ cwd: dir, env: environmentOf(cluster) });
 });
 afterAll(async () => {
@@ -81,7 +82,7 @@ describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
     return;
   }
 
-  describe.each(WAYS[kind.program] ?? [])('%s', (_way, changes) => {
+  describe.each(VARIANTS[kind.program] ?? [])('%s', (_way, changes) => {
     let front: Front;
     let origin: string;
     beforeAll(async () => {
@@ -104,17 +105,17 @@ describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
         const title = () => page.getByRole('heading', { level: 1 }).textContent();
 
         await logIn(page, `${origin}${ROOT}/clusters/lxd`);
-        await expect.poll(title, PATIENCE).toBe('All 3 members are online and reachable.');
+        await expect.poll(title, POLL_OPTIONS).toBe('All 3 members are online and reachable.');
         expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
-        await expect.poll(() => page.getByRole('banner').textContent(), PATIENCE).toContain('live');
+        await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
         expect(await page.context().cookies()).toMatchObject([
           { name: '__Secure-rollcall', path: ROOT, httpOnly: true, secure: true },
         ]);
 
         await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }).click();
-        await expect.poll(title, PATIENCE).toBe('Timeline');
+        await expect.poll(title, POLL_OPTIONS).toBe('Timeline');
         await page.reload();
-        await expect.poll(title, PATIENCE).toBe('Timeline');
+        await expect.poll(title, POLL_OPTIONS).toBe('Timeline');
         const file = await page.evaluate(
           async (path) => (await fetch(path)).text(),
           `${ROOT}/api/clusters/lxd/export`,
@@ -134,17 +135,17 @@ describe.each(KINDS)('Rollcall below a path of $title', (kind) => {
         expect(opened).toBe('open');
 
         await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Wall' }).click();
-        await expect.poll(() => new URL(page.url()).pathname, PATIENCE).toBe(`${ROOT}/wall/lxd`);
-        await expect.poll(() => page.getByRole('main').textContent(), PATIENCE).toContain('node-1');
+        await expect.poll(() => new URL(page.url()).pathname, POLL_OPTIONS).toBe(`${ROOT}/wall/lxd`);
+        await expect.poll(() => page.getByRole('main').textContent(), POLL_OPTIONS).toContain('node-1');
 
         await page.goto(`${origin}${ROOT}/help/wall`);
         await expect
-          .poll(() => page.getByRole('region', { name: 'Link' }).textContent(), PATIENCE)
+          .poll(() => page.getByRole('region', { name: 'Link' }).textContent(), POLL_OPTIONS)
           .toContain(`${origin}${ROOT}/wall`);
         await page.goto(`${origin}${ROOT}/wall/lxd?theme=light&zone=Asia/Tokyo`);
-        await expect.poll(() => page.locator('footer time').textContent(), PATIENCE).toContain('GMT+9');
+        await expect.poll(() => page.locator('footer time').textContent(), POLL_OPTIONS).toContain('GMT+9');
         const scheme = () => page.evaluate('getComputedStyle(document.documentElement).colorScheme');
-        await expect.poll(scheme, PATIENCE).toBe('light');
+        await expect.poll(scheme, POLL_OPTIONS).toBe('light');
         expect(outside).toEqual([]);
       } finally {
         await browser.close();
@@ -161,7 +162,7 @@ it('leads whoever comes past the reverse proxy below its path, too', async () =>
     const page = await browser.newPage();
     await logIn(page, `${rollcall.url}/clusters/lxd`);
     await expect
-      .poll(() => page.getByRole('heading', { level: 1 }).textContent(), PATIENCE)
+      .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
       .toBe('All 3 members are online and reachable.');
     expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
   } finally {

@@ -2,7 +2,7 @@
 // so they run from least to most disruptive and each restores the cluster's state.
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { whyNoLxd } from './lxd-here.ts';
-import { setScene, type Scene } from './scene.ts';
+import { startClusterFixture, type ClusterFixture } from './scene.ts';
 import { healthyScenario } from './scenarios/healthy.ts';
 import { leaderScenario } from './scenarios/leader.ts';
 import { maintenanceScenario } from './scenarios/maintenance.ts';
@@ -21,36 +21,36 @@ describe('Rollcall and a real LXD cluster', () => {
     it.skip(`not here: ${missing}`);
     return;
   }
-  let set: Scene | undefined;
-  const scene = () => {
+  let set: ClusterFixture | undefined;
+  const fixture = () => {
     if (!set) throw new Error('the cluster has not been started');
     return set;
   };
   beforeAll(async () => {
-    set = await setScene();
+    set = await startClusterFixture();
   });
   afterAll(() => set?.close());
 
-  healthyScenario(scene);
-  pylxdScenario(scene, missingPylxd);
-  secretsScenario(scene);
-  wrongPinScenario(scene);
+  healthyScenario(fixture);
+  pylxdScenario(fixture, missingPylxd);
+  secretsScenario(fixture);
+  wrongPinScenario(fixture);
   // Doubles the heartbeat rate. Tests wait less, and elections outlast the threshold, which produces the
   // stale member lists in which every member is Offline.
-  shorterThreshold(scene);
-  maintenanceScenario(scene);
+  shorterThreshold(fixture);
+  maintenanceScenario(fixture);
   // The removed member's daemon stays up and must not influence the later scenarios.
-  membershipScenario(scene);
-  leaderScenario(scene);
-  quorumScenario(scene);
-  restartScenario(scene);
+  membershipScenario(fixture);
+  leaderScenario(fixture);
+  quorumScenario(fixture);
+  restartScenario(fixture);
 });
 
 /** The minimum that LXD accepts. */
 const SHORT_THRESHOLD_S = 11;
 
-function shorterThreshold(scene: () => Scene): void {
+function shorterThreshold(fixture: () => ClusterFixture): void {
   it('lets the cluster have a shorter offline threshold', async () => {
-    await scene().setOfflineThreshold(SHORT_THRESHOLD_S);
+    await fixture().setOfflineThreshold(SHORT_THRESHOLD_S);
   });
 }

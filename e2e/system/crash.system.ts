@@ -6,29 +6,29 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ChangeKind, RecordedChange } from '../../proxy/wire/change.ts';
-import { ChangesAnswer } from '../../proxy/wire/history.ts';
-import { Trails } from '../../proxy/wire/series.ts';
+import { ChangesResponse } from '../../proxy/wire/history.ts';
+import { StatusHistory } from '../../proxy/wire/series.ts';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
-import { writeSettings } from '../fixtures/clusters.ts';
+import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { followCluster } from './live-view.ts';
-import { stretchesOf } from './remembered.ts';
-import { makeUnrest, type Unrest } from './unrest.ts';
-import { startWatch, type Watcher } from './watch.ts';
+import { intervalsOf } from './remembered.ts';
+import { startChurn, type Churn } from './unrest.ts';
+import { startRestartableProxy, type RestartableProxy } from './watch.ts';
 
 const KEY = 'prod';
 const KILLS = 12;
 /** Short enough that several changes fall between two kills. */
-const BEAT_MS = 500;
+const POLL_INTERVAL_MS = 500;
 /** Upper bound for one poll on a busy machine. */
 const SEEN_WITHIN_MS = 3000;
 
 describe('a proxy that is killed while it records', () => {
   const undo: (() => Promise<unknown>)[] = [];
   let sim: Sim;
-  let watch: Watcher;
-  let unrest: Unrest;
+  let watch: RestartableProxy;
+  let churn: Churn;
   let cwd = '';
   let watchedFromMs = 0;
   let initial: Record<string, string> = {};
@@ -36,17 +36,17 @@ describe('a proxy that is killed while it records', () => {
   const committed = new Map<number, RecordedChange>();
   let changes: RecordedChange[] = [];
   /** The intervals from each kill until the server was listening again. */
-  const deaths: { fromMs: number; toMs: number }[] = [];
+  const downtimes: { fromMs: number; toMs: number }[] = [];
 
   beforeAll(async () => {
     cwd = await mkdtemp(join(tmpdir(), 'rollcall-crash-'));
     undo.push(() => rm(cwd, { recursive: true, force: true }));
-    sim = await startSim({ members: 5, speed: 20, instances: 0, guise: 'lxd-5.0' });
+    sim = await startSim({ members: 5, speed: 20, instances: 0, version: 'lxd-5.0' });
     undo.push(() => sim.close());
     const clusters = new Map([[KEY, sim]]);
-    await writeSettings(cwd, cwd, { clusters, beatMs: BEAT_MS, certificate: 'restricted' });
+    await writeConfig(cwd, cwd, { clusters, beatMs: POLL_INTERVAL_MS, certificate: 'restricted' });
     watchedFromMs = Date.now();
-    watch = await startWatch({ key: KEY, cwd });
+    watch = await startRestartableProxy({ key: KEY, cwd });
     undo.push(() => watch.kill());
     await eventually(async () => {
       const { snapshot } = await watch.cluster();
@@ -59,16 +59,16 @@ describe('a proxy that is killed while it records', () => {
         description,
       ]),
     );
-    unrest = await makeUnrest(sim.control);
-    undo.push(() => unrest.stop());
-    for (let nth = 0; nth < KILLS; nth += 1) await lifeAndDeath(nth);
+    churn = await startChurn(sim.control);
+    undo.push(() => churn.stop());
+    for (let nth = 0; nth < KILLS; nth += 1) await runAndKill(nth);
     // Member failures occur at random, so wait until enough are recorded for the assertions below.
     await eventually(async () => {
       const recorded = await readChanges();
       for (const kind of ['status', 'answering'])
         expect(recorded.filter((change) => change.kind === kind).length).toBeGreaterThan(KILLS / 2);
     });
-    await unrest.stop();
+    await churn.stop();
     await eventually(async () => {
       const { snapshot } = await watch.cluster();
       const shown = snapshot.members.map(({ server_name, status, description, probe }) => [
@@ -107,7 +107,7 @@ describe('a proxy that is killed while it records', () => {
     let cursor: string | null = null;
     do {
       const rest = cursor === null ? '' : `&cursor=${encodeURIComponent(cursor)}`;
-      const page: ChangesAnswer = ChangesAnswer.parse(await watch.ask(`/changes?limit=1000${rest}`));
+      const page: ChangesResponse = ChangesResponse.parse(await watch.ask(`/changes?limit=1000${rest}`));
       all.push(...page.changes);
       cursor = page.next;
     } while (cursor !== null);
@@ -115,7 +115,7 @@ describe('a proxy that is killed while it records', () => {
   };
 
   /** Waits for a few updates, reads the committed changes, and kills the process after a varying delay. */
-  const lifeAndDeath = async (nth: number): Promise<void> => {
+  const runAndKill = async (nth: number): Promise<void> => {
     const live = await followCluster(watch.url, KEY);
     const { seq } = live.latest().view;
     await live.until(
@@ -133,7 +133,7 @@ describe('a proxy that is killed while it records', () => {
     const fromMs = Date.now();
     await live.close();
     await watch.start();
-    deaths.push({ fromMs, toMs: Date.now() });
+    downtimes.push({ fromMs, toMs: Date.now() });
   };
 
   it('has lost nothing that it had committed, and changed nothing in it', () => {
@@ -151,15 +151,15 @@ describe('a proxy that is killed while it records', () => {
     const world = await sim.control.members();
     for (const { name, description } of world) {
       const mine = changes.filter((change) => change.kind === 'description' && change.member === name);
-      const told = [initial[name], ...mine.map(({ after }) => after)];
+      const recordedValues = [initial[name], ...mine.map(({ after }) => after)];
       expect(
         mine.map(({ before }) => before),
         name,
-      ).toEqual(told.slice(0, -1));
-      expect(told.at(-1), name).toBe(description);
+      ).toEqual(recordedValues.slice(0, -1));
+      expect(recordedValues.at(-1), name).toBe(description);
       // Descriptions are unique, so this detects duplicated or reordered changes.
-      const truths = unrest.turns.filter(({ member }) => member === name);
-      const order = told.map((word) => truths.findIndex((turn) => turn.description === word));
+      const truths = churn.turns.filter(({ member }) => member === name);
+      const order = recordedValues.map((word) => truths.findIndex((turn) => turn.description === word));
       expect(order, name).toEqual([...new Set(order)].toSorted((a, b) => a - b));
       expect(order[0], name).toBeGreaterThanOrEqual(0);
       for (const { atMs, after } of mine) {
@@ -180,13 +180,13 @@ describe('a proxy that is killed while it records', () => {
       expect(ofKind.length).toBeGreaterThan(KILLS / 2);
       for (const name of Object.keys(initial)) {
         const mine = ofKind.filter(({ member }) => member === name);
-        const told = [first, ...mine.map(({ after }) => after)];
+        const recordedValues = [first, ...mine.map(({ after }) => after)];
         const story = `${name}\n${mine.map((each) => JSON.stringify(each)).join('\n')}`;
         expect(
           mine.map(({ before }) => before),
           story,
-        ).toEqual(told.slice(0, -1));
-        expect(told.at(-1), story).toBe(first);
+        ).toEqual(recordedValues.slice(0, -1));
+        expect(recordedValues.at(-1), story).toBe(first);
       }
     },
   );
@@ -196,9 +196,9 @@ describe('a proxy that is killed while it records', () => {
     const fromMs = watchedFromMs;
     const toMs = Date.now();
     const iso = (atMs: number): string => encodeURIComponent(new Date(atMs).toISOString());
-    const trails = Trails.parse(await watch.ask(`/trails?from=${iso(fromMs)}&to=${iso(toMs)}`));
+    const trails = StatusHistory.parse(await watch.ask(`/trails?from=${iso(fromMs)}&to=${iso(toMs)}`));
     for (const name of Object.keys(initial)) {
-      const known = stretchesOf(
+      const known = intervalsOf(
         (trails.members[name] ?? []).filter(({ status }) => status !== null),
         ({ status }) => status,
         toMs,
@@ -211,14 +211,14 @@ describe('a proxy that is killed while it records', () => {
     }
     const absences = trails.blind.filter(({ cause }) => cause === 'not-running');
     // Two gaps merge if the process was killed again before its first poll.
-    for (const death of deaths) {
+    for (const death of downtimes) {
       const halfMs = (death.fromMs + death.toMs) / 2;
-      const told = absences.some(
+      const recordedValues = absences.some(
         ({ fromMs: since, toMs: until }) => since <= halfMs && halfMs < (until ?? toMs),
       );
-      expect(told, `${halfMs} in ${JSON.stringify(absences)}`).toBe(true);
+      expect(recordedValues, `${halfMs} in ${JSON.stringify(absences)}`).toBe(true);
     }
-    expect(deaths).toHaveLength(KILLS);
+    expect(downtimes).toHaveLength(KILLS);
     const foundLater = changes.filter(({ sinceMs }) => sinceMs !== null);
     expect(foundLater.length).toBeGreaterThan(0);
     for (const { sinceMs, atMs } of foundLater) {

@@ -12,28 +12,28 @@ import { followers, rowOf, type Subject } from '../contract/subject.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 
 /** The instances stop slowly, which leaves time to inject a fault on any machine. */
-const HELD = 3;
+const INSTANCE_COUNT = 3;
 const STOPS_AFTER_S = 2;
 const Instances = z.array(z.object({ name: z.string(), location: z.string(), status: z.string() }));
 const Ended = z.object({ status_code: z.int().check(z.gte(200)) });
 
 function disturbedActionChecks(subject: () => Subject): void {
   describe('an action of Rollcall that is disturbed', () => {
-    const { begin, run, ended, carryOut, done } = useActingRollcall(subject);
+    const { begin, run, ended, runAction, done } = useActingRollcall(subject);
 
     let member = '';
     /** A member that stays online throughout. */
-    let witness = '';
+    let stableMember = '';
     let names: string[] = [];
     beforeAll(async () => {
-      [member = '', witness = ''] = await followers(subject());
+      [member = '', stableMember = ''] = await followers(subject());
     });
     afterEach(async () => {
       await eventually(async () => expect(await statusOf(member)).toMatch(/^(?:Online|Evacuated)$/));
-      await clearUp();
+      await cleanUp();
     });
 
-    const clearUp = async (): Promise<void> => {
+    const cleanUp = async (): Promise<void> => {
       // Requests fail until a restarted member has reconnected to all the others.
       await eventually(
         async () => {
@@ -46,8 +46,8 @@ function disturbedActionChecks(subject: () => Subject): void {
     };
 
     const allInstances = async () =>
-      Instances.parse(await read(subject().as('admin', witness), '/1.0/instances?recursion=1'));
-    const fates = async (): Promise<{ moved: number; stopped: number }> => {
+      Instances.parse(await read(subject().as('admin', stableMember), '/1.0/instances?recursion=1'));
+    const countOutcomes = async (): Promise<{ moved: number; stopped: number }> => {
       const held = (await allInstances()).filter(({ name }) => names.includes(name));
       const here = held.filter(({ location }) => location === member);
       // An instance whose move failed stays on the member, stopped.
@@ -58,9 +58,9 @@ function disturbedActionChecks(subject: () => Subject): void {
      * Starts an evacuation and waits until it is partly done. Use a unique `name` prefix per test: files left
      * by an interrupted copy block later instances with the same name.
      */
-    const underWay = async (name: string): Promise<string> => {
+    const startPartialEvacuation = async (name: string): Promise<string> => {
       for (let turn = 1; ; turn += 1) {
-        names = Array.from({ length: HELD }, (_, index) => `${name}-${turn}-${index + 1}`);
+        names = Array.from({ length: INSTANCE_COUNT }, (_, index) => `${name}-${turn}-${index + 1}`);
         const instances = names.map((each) => ({ project: 'default', name: each }));
         for (const each of names)
           await subject().cluster.createInstance({ name: each, member, stopsAfterS: STOPS_AFTER_S });
@@ -76,39 +76,39 @@ function disturbedActionChecks(subject: () => Subject): void {
           { pauseMs: 20 },
         );
         if (seen.state !== 'failed') {
-          expect(seen).toMatchObject({ state: 'running', progress: { total: HELD } });
+          expect(seen).toMatchObject({ state: 'running', progress: { total: INSTANCE_COUNT } });
           return id;
         }
         // An evacuation can fail immediately after a member restarts, possibly after moving or stopping some
         // instances.
-        await clearUp();
+        await cleanUp();
       }
     };
     const statusOf = async (name: string): Promise<string> =>
-      rowOf(await subject().list(witness), name).status;
+      rowOf(await subject().list(stableMember), name).status;
     const expectTrue = async ({ state, message, instances }: ActionRun): Promise<void> => {
-      const { moved, stopped } = await fates();
+      const { moved, stopped } = await countOutcomes();
       expect(instances).toEqual({ moved, stopped, started: 0 });
       expect(message !== null, 'a failed run has a message').toBe(state !== 'done');
-      if (moved === HELD) expect(state).toBe('done');
+      if (moved === INSTANCE_COUNT) expect(state).toBe('done');
       // During an election all other members may appear offline, which leaves no target.
-      else if (moved + stopped === HELD && !subject().has('no-target-fails'))
+      else if (moved + stopped === INSTANCE_COUNT && !subject().has('no-target-fails'))
         expect(['done', 'failed']).toContain(state);
       else expect(state).toBe('failed');
     };
 
     it('is not cancelled where the cluster can not, and goes on to its end', async () => {
-      const id = await underWay('kept');
+      const id = await startPartialEvacuation('kept');
       const { operation } = await run(id);
-      expect(await carryOut({ kind: 'cancel-operation', operation: operation ?? '' })).toMatchObject({
+      expect(await runAction({ kind: 'cancel-operation', operation: operation ?? '' })).toMatchObject({
         state: 'failed',
         message: expect.stringContaining("This operation can't be cancelled"),
       });
       const evacuated = await ended(id);
-      expect(evacuated).toMatchObject({ state: 'done', instances: { moved: HELD } });
+      expect(evacuated).toMatchObject({ state: 'done', instances: { moved: INSTANCE_COUNT } });
       await expectTrue(evacuated);
       await done({ kind: 'restore', member, moveBack: true });
-      expect(await fates()).toEqual({ moved: 0, stopped: 0 });
+      expect(await countOutcomes()).toEqual({ moved: 0, stopped: 0 });
     });
 
     it('cancels what can be', async () => {
@@ -116,7 +116,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       try {
         await done({ kind: 'cancel-operation', operation: download.operation.split('/').at(-1) ?? '' });
         await eventually(async () => {
-          const { status, body } = await subject().as('admin', witness).ask(download.operation);
+          const { status, body } = await subject().as('admin', stableMember).ask(download.operation);
           // A finished operation stays listed for a few seconds.
           if (status !== 404) expect(Ended.parse(Success.parse(body).metadata)).toBeTruthy();
         });
@@ -135,7 +135,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       const instances = [{ project: 'default', name }];
       await done({ kind: 'change-instances', change: 'start', instances, force: false });
       await scheduleOthers('manual');
-      const evacuated = await carryOut({ kind: 'evacuate', member, mode: 'auto' });
+      const evacuated = await runAction({ kind: 'evacuate', member, mode: 'auto' });
       await scheduleOthers(null);
       expect(evacuated).toMatchObject({
         state: subject().has('no-target-fails') ? 'failed' : 'done',
@@ -146,7 +146,7 @@ function disturbedActionChecks(subject: () => Subject): void {
 
     it('goes on while another member becomes the leader, or says why it did not', async () => {
       const leader = await subject().cluster.leader();
-      const id = await underWay('led');
+      const id = await startPartialEvacuation('led');
       await subject().cluster.kill(leader);
       const evacuated = await ended(id);
       await subject().cluster.start(leader);
@@ -155,7 +155,7 @@ function disturbedActionChecks(subject: () => Subject): void {
     });
 
     it('fails when its member goes down, and reports the instances moved so far', async () => {
-      const id = await underWay('left');
+      const id = await startPartialEvacuation('left');
       await subject().cluster.kill(member);
       let evacuated: ActionRun;
       try {
@@ -163,7 +163,7 @@ function disturbedActionChecks(subject: () => Subject): void {
         expect(evacuated).toMatchObject({
           state: 'failed',
           message: `${member} went down before the operation completed.`,
-          instances: { moved: (await fates()).moved, started: 0 },
+          instances: { moved: (await countOutcomes()).moved, started: 0 },
         });
       } finally {
         // Its instances cannot be deleted while it is down.
@@ -174,7 +174,7 @@ function disturbedActionChecks(subject: () => Subject): void {
       await eventually(async () =>
         expect((await allInstances()).map(({ status }) => status)).not.toContain('Error'),
       );
-      expect(evacuated.instances?.stopped).toBeLessThanOrEqual((await fates()).stopped);
+      expect(evacuated.instances?.stopped).toBeLessThanOrEqual((await countOutcomes()).stopped);
     });
   });
 }

@@ -8,8 +8,8 @@ import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { makeIdentity } from '../clusters/identity.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
-import { type Ending, runProxy, startProxy } from '../proxy-process.ts';
-import { wholeExamination } from './doctor.ts';
+import { type ProcessResult, runProxy, startProxy } from '../proxy-process.ts';
+import { runDoctorToCompletion } from './doctor.ts';
 
 const Report = z.object({
   worst: z.enum(['ok', 'note', 'warning', 'problem']),
@@ -65,8 +65,8 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       const { clientCert, clientKey } = await writeFiles(place, identity, cluster.serverCertPem);
       return { LXD_CLIENT_CERT: clientCert, LXD_CLIENT_KEY: clientKey };
     };
-    const run = (env: Record<string, string>, ...args: string[]): Promise<Ending> =>
-      wholeExamination(() => runProxy({ cwd: dir, args: ['doctor', ...args], env }));
+    const run = (env: Record<string, string>, ...args: string[]): Promise<ProcessResult> =>
+      runDoctorToCompletion(() => runProxy({ cwd: dir, args: ['doctor', ...args], env }));
     const examine = async (env: Record<string, string>): Promise<Report & { code: number | null }> => {
       const { code, stdout, stderr } = await run(env, '--json');
       expect(stderr).toBe('');

@@ -42,7 +42,7 @@ export function makeShell({ dir, software, memberDir }: ShellOptions): (commands
   };
   return (commands) => {
     // The docs give the Incus command in a comment after the LXD command.
-    const ours = product === 'incus' ? commands.replace(/^lxc .*# Incus: /m, '') : commands;
-    return run(['bash', '-ec', [...tools, ours].join('\n')], env, { cwd: dir });
+    const forProduct = product === 'incus' ? commands.replace(/^lxc .*# Incus: /m, '') : commands;
+    return run(['bash', '-ec', [...tools, forProduct].join('\n')], env, { cwd: dir });
   };
 }

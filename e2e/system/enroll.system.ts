@@ -6,12 +6,12 @@ import { type Server, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { ClustersAnswer } from '../../proxy/wire/api.ts';
-import { Enrolment } from '../../proxy/wire/enrolment.ts';
+import { ClustersResponse } from '../../proxy/wire/api.ts';
+import { Enrollment } from '../../proxy/wire/enrolment.ts';
 import { eventually } from '../contract/eventually.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 import { startProxy } from '../proxy-process.ts';
-import { type Desk, prodAt, useDesk } from './enrolling.ts';
+import { type EnrollFixture, prodAt, useEnrollFixture } from './enrolling.ts';
 import { getJson } from './http.ts';
 
 /** Binds the port as soon as it is free. */
@@ -28,7 +28,7 @@ async function takePort(port: number): Promise<Server> {
   }
 }
 
-const expectLive = (proxyUrl: string, { cluster }: Desk): Promise<void> =>
+const expectLive = (proxyUrl: string, { cluster }: EnrollFixture): Promise<void> =>
   eventually(async () => {
     const { verdict, snapshot } = await prodAt(proxyUrl);
     expect(verdict.level).toBe('ok');
@@ -41,12 +41,12 @@ for (const target of [await realLxd(), await realIncus(6)]) {
       it.skip(`not here: ${target.missing}`);
       return;
     }
-    const desk = useDesk(target);
+    const fixture = useEnrollFixture(target);
 
     it('enrolls with a token and shows the cluster', async () => {
-      const { cluster, dir, enroll, modeOf } = desk;
+      const { cluster, dir, enroll, modeOf } = fixture;
       await writeFile(join(dir, 'rollcall.yaml'), '# mine\nlisten: 127.0.0.1:0\n');
-      const token = await desk.token();
+      const token = await fixture.token();
       const { code, stdout, stderr } = await enroll('--name', 'prod', token);
       expect([code, stderr]).toEqual([0, '']);
       expect(stdout).toMatch(
@@ -61,10 +61,10 @@ for (const target of [await realLxd(), await realIncus(6)]) {
 
       const proxy = await startProxy({ cwd: dir });
       try {
-        await expectLive(proxy.url, desk);
+        await expectLive(proxy.url, fixture);
       } finally {
         const { stdout: said, stderr: warned } = await proxy.stop();
-        const key = (await desk.pair()).keyPem.split('\n')[1] ?? '';
+        const key = (await fixture.pair()).keyPem.split('\n')[1] ?? '';
         expect(key).toHaveLength(64);
         for (const text of [said, warned, stdout]) {
           expect(text).not.toContain(key);
@@ -74,7 +74,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     });
 
     it('warns about the write access of project and unrestricted certificates', async () => {
-      const { cluster, dir, enroll } = desk;
+      const { cluster, dir, enroll } = fixture;
       const named = await enroll(await cluster.printTrustToken('rollcall', ['default']));
       expect(named.code).toBe(0);
       expect(named.stdout).toContain('restricted to default');
@@ -91,23 +91,23 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     if (target.product === 'incus') return;
 
     /** Sends the same request as the web UI. */
-    const enrolAt = async (url: string): Promise<void> => {
-      const answer = await fetch(`${url}/api/enrolment`, {
+    const enrollAt = async (url: string): Promise<void> => {
+      const response = await fetch(`${url}/api/enrolment`, {
         method: 'POST',
         headers: { 'content-type': 'application/json', 'x-rollcall': '1' },
-        body: JSON.stringify({ token: await desk.token(), name: 'prod' }),
+        body: JSON.stringify({ token: await fixture.token(), name: 'prod' }),
       });
-      const enrolment = Enrolment.parse(await answer.json());
+      const enrolment = Enrollment.parse(await response.json());
       expect(enrolment).toMatchObject({ name: 'prod', members: 3, restart: null });
     };
 
     it('enrolls with a token and shows the cluster over HTTP, without a restart', async () => {
-      const proxy = await startProxy({ cwd: desk.dir });
+      const proxy = await startProxy({ cwd: fixture.dir });
       try {
-        await enrolAt(proxy.url);
-        await expectLive(proxy.url, desk);
+        await enrollAt(proxy.url);
+        await expectLive(proxy.url, fixture);
         const { body } = await getJson(`${proxy.url}/api/clusters`);
-        expect(ClustersAnswer.parse(body).clusters.map(({ key }) => key)).toEqual(['prod']);
+        expect(ClustersResponse.parse(body).clusters.map(({ key }) => key)).toEqual(['prod']);
       } finally {
         const { code, stdout } = await proxy.stop();
         // The reload happens in the same process, so the signal stops the current server.
@@ -120,17 +120,17 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     });
 
     it('is ended by a signal while it turns to the cluster, which stays enrolled', async () => {
-      const proxy = await startProxy({ cwd: desk.dir });
-      await enrolAt(proxy.url);
+      const proxy = await startProxy({ cwd: fixture.dir });
+      await enrollAt(proxy.url);
       const { code, stderr } = await proxy.stop();
       expect([code, stderr]).toEqual([0, '']);
-      expect(await readFile(join(desk.dir, 'rollcall.yaml'), 'utf8')).toContain('name: prod');
+      expect(await readFile(join(fixture.dir, 'rollcall.yaml'), 'utf8')).toContain('name: prod');
     });
 
     it('exits with an error if its port is taken during the reload', async () => {
-      const proxy = await startProxy({ cwd: desk.dir });
+      const proxy = await startProxy({ cwd: fixture.dir });
       const { port } = new URL(proxy.url);
-      await enrolAt(proxy.url);
+      await enrollAt(proxy.url);
       const thief = await takePort(Number(port));
       try {
         const { code, stderr } = await proxy.ended();
@@ -144,8 +144,8 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     });
 
     it('leaves no files when rejected, and keeps the token valid if a local check fails', async () => {
-      const { dir, enroll } = desk;
-      const token = await desk.token();
+      const { dir, enroll } = fixture;
+      const token = await fixture.token();
       // Local checks run first, so a failure does not consume the token.
       await writeFile(join(dir, 'prod.key'), 'mine');
       const taken = await enroll('--name', 'prod', token);
@@ -167,8 +167,8 @@ for (const target of [await realLxd(), await realIncus(6)]) {
     });
 
     it('rejects a server that does not match the fingerprint in the token', async () => {
-      const { cluster, dir, enroll } = desk;
-      const json = Buffer.from(await desk.token(), 'base64').toString();
+      const { cluster, dir, enroll } = fixture;
+      const json = Buffer.from(await fixture.token(), 'base64').toString();
       const other = json.replace(cluster.serverFingerprint, 'ab'.repeat(32));
       const { code, stderr } = await enroll(Buffer.from(other).toString('base64'));
       expect(code).toBe(1);

@@ -3,17 +3,17 @@ import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import type { Target } from '../contract/targets.ts';
-import { type Ending, runProxy } from '../proxy-process.ts';
+import { type ProcessResult, runProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 
-export type Desk = {
+export type EnrollFixture = {
   readonly cluster: TestCluster;
   /** A new empty directory for each test. */
   readonly dir: string;
-  enroll(...args: string[]): Promise<Ending>;
+  enroll(...args: string[]): Promise<ProcessResult>;
   /** A trust token for a restricted certificate with no projects. */
   token(): Promise<string>;
   /** The client certificate and key of the cluster `prod`. */
@@ -22,7 +22,7 @@ export type Desk = {
 };
 
 /** Call inside a `describe` block. */
-export function useDesk(target: Extract<Target, { real: boolean }>): Desk {
+export function useEnrollFixture(target: Extract<Target, { real: boolean }>): EnrollFixture {
   let cluster: TestCluster;
   let dir = '';
   beforeAll(async () => {
@@ -50,5 +50,5 @@ export function useDesk(target: Extract<Target, { real: boolean }>): Desk {
   };
 }
 
-export const prodAt = async (proxyUrl: string): Promise<ClusterAnswer> =>
-  ClusterAnswer.parse((await getJson(`${proxyUrl}/api/clusters/prod`)).body);
+export const prodAt = async (proxyUrl: string): Promise<ClusterResponse> =>
+  ClusterResponse.parse((await getJson(`${proxyUrl}/api/clusters/prod`)).body);

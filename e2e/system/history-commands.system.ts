@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
-import { writeSettings } from '../fixtures/clusters.ts';
+import { writeConfig } from '../fixtures/clusters.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const DESCRIPTION = 'written down';
@@ -28,7 +28,7 @@ describe('the commands of the history', () => {
     cwd = await mkdtemp(join(tmpdir(), 'rollcall-commands-'));
     sim = await startSim({ members: 3, speed: 20, instances: 0 });
     const clusters = new Map([['prod', sim]]);
-    await writeSettings(cwd, cwd, { clusters, beatMs: 500, certificate: 'restricted' });
+    await writeConfig(cwd, cwd, { clusters, beatMs: 500, certificate: 'restricted' });
   });
   afterAll(async () => {
     await proxy?.stop();
@@ -41,13 +41,13 @@ describe('the commands of the history', () => {
     const { code, ...output } = await runProxy({ cwd, env, args: ['history', ...args] });
     return { exitCode: code, ...output };
   }
-  async function told(args: string[], dataDir?: string): Promise<string> {
+  async function expectSuccess(args: string[], dataDir?: string): Promise<string> {
     const { exitCode, stdout, stderr } = await history(args, dataDir);
     expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
     return stdout;
   }
   /** Expects a failure with a one-line error message. */
-  async function refused(args: string[], dataDir?: string) {
+  async function expectFailure(args: string[], dataDir?: string) {
     const { exitCode, stdout, stderr } = await history(args, dataDir);
     expect(stdout).toBe('');
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
@@ -59,7 +59,7 @@ describe('the commands of the history', () => {
     it.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
       '%j says that there is none',
       async (args) => {
-        const { exitCode, line } = await refused(args);
+        const { exitCode, line } = await expectFailure(args);
         expect(exitCode).toBe(2);
         expect(line).toBe(
           `rollcall: there is no history yet: ${inside('data/rollcall.db')} does not exist; ` +
@@ -76,16 +76,16 @@ describe('the commands of the history', () => {
       await eventually(async () => {
         const [member] = await sim.control.members();
         await sim.control.setDescription(member?.name ?? '', DESCRIPTION);
-        expect(await told(['export'])).toContain(DESCRIPTION);
+        expect(await expectSuccess(['export'])).toContain(DESCRIPTION);
       });
     });
 
     it('reports its current and projected size, as a table and as JSON', async () => {
-      const text = await told(['--size']);
+      const text = await expectSuccess(['--size']);
       expect(text).toMatch(/^prod +3 /m);
       expect(text).toMatch(/^total +[\d.]+ [kM]B +[\d.]+ [MG]B$/m);
       expect(text).toMatch(/^The projected size is within history\.maxSize \(4GiB\)\.$/m);
-      const { size, forecast, maxBytes } = Size.parse(JSON.parse(await told(['--size', '--json'])));
+      const { size, forecast, maxBytes } = Size.parse(JSON.parse(await expectSuccess(['--size', '--json'])));
       expect(size.clusters).toEqual([{ cluster: 'prod', members: 3 }]);
       expect(size.bytes).toBeGreaterThan(10_000);
       expect(forecast.total).toBeGreaterThan(size.bytes);
@@ -93,25 +93,25 @@ describe('the commands of the history', () => {
     });
 
     it('finds no errors', async () => {
-      expect(await told(['check'])).toMatch(/no errors found/);
+      expect(await expectSuccess(['check'])).toMatch(/no errors found/);
     });
 
     it('creates a restorable backup, and overwrites one only with --force', async () => {
-      await told(['backup', 'backup.db']);
+      await expectSuccess(['backup', 'backup.db']);
       expect((await stat(inside('backup.db'))).mode & 0o777).toBe(0o600);
-      const { exitCode, line } = await refused(['backup', 'backup.db']);
+      const { exitCode, line } = await expectFailure(['backup', 'backup.db']);
       expect(exitCode).toBe(2);
       expect(line).toMatch(/backup\.db already exists; .*--force/);
-      await told(['backup', '--force', 'backup.db']);
+      await expectSuccess(['backup', '--force', 'backup.db']);
       await mkdir(inside('restored'));
       await writeFile(inside('restored/rollcall.db'), await readFile(inside('backup.db')));
-      await told(['check'], 'restored');
-      expect(await told(['export'], 'restored')).toContain(DESCRIPTION);
+      await expectSuccess(['check'], 'restored');
+      expect(await expectSuccess(['export'], 'restored')).toContain(DESCRIPTION);
     });
 
     it('keeps the file to its owner', async () => {
       expect((await stat(inside('data/rollcall.db'))).mode & 0o777).toBe(0o600);
-      await told(['export', 'private.ndjson']);
+      await expectSuccess(['export', 'private.ndjson']);
       expect((await stat(inside('private.ndjson'))).mode & 0o777).toBe(0o600);
     });
 
@@ -125,8 +125,8 @@ describe('the commands of the history', () => {
     });
 
     it('refuses to import into it', async () => {
-      await told(['export', 'live.ndjson']);
-      const { exitCode, line } = await refused(['import', 'live.ndjson']);
+      await expectSuccess(['export', 'live.ndjson']);
+      const { exitCode, line } = await expectFailure(['import', 'live.ndjson']);
       expect(exitCode).toBe(2);
       expect(line).toMatch(new RegExp(`is in use by process ${proxy.pid}; stop that process`));
     });
@@ -136,15 +136,15 @@ describe('the commands of the history', () => {
     let exported = '';
     beforeAll(async () => {
       expect((await proxy.stop()).code).toBe(0);
-      exported = await told(['export']);
+      exported = await expectSuccess(['export']);
       await writeFile(inside('all.ndjson'), exported);
     });
 
     it('imports an export without loss, once', async () => {
-      await told(['import', 'all.ndjson'], 'imported');
-      expect(await told(['export'], 'imported')).toBe(exported);
-      await told(['check'], 'imported');
-      const { exitCode, line } = await refused(['import', 'all.ndjson'], 'imported');
+      await expectSuccess(['import', 'all.ndjson'], 'imported');
+      expect(await expectSuccess(['export'], 'imported')).toBe(exported);
+      await expectSuccess(['check'], 'imported');
+      const { exitCode, line } = await expectFailure(['import', 'all.ndjson'], 'imported');
       expect(exitCode).toBe(1);
       expect(line).toMatch(/empty/);
     });
@@ -152,17 +152,17 @@ describe('the commands of the history', () => {
     it('imports nothing of a file that has something wrong in it', async () => {
       const lines = exported.split('\n');
       await writeFile(inside('wrong.ndjson'), lines.with(5, '{"odd": true}').join('\n'));
-      const { exitCode, line } = await refused(['import', 'wrong.ndjson'], 'wrong');
+      const { exitCode, line } = await expectFailure(['import', 'wrong.ndjson'], 'wrong');
       expect(exitCode).toBe(1);
       expect(line).toMatch(/wrong\.ndjson could not be imported into .*: line 6: /);
-      await told(['import', 'all.ndjson'], 'wrong');
+      await expectSuccess(['import', 'all.ndjson'], 'wrong');
     });
 
     it('goes on after it was imported', async () => {
       const again = await startProxy({ cwd, env: { ROLLCALL_DATA: 'imported' } });
       expect((await again.stop()).code).toBe(0);
-      expect(await told(['export'], 'imported')).toContain(DESCRIPTION);
-      await told(['check'], 'imported');
+      expect(await expectSuccess(['export'], 'imported')).toContain(DESCRIPTION);
+      await expectSuccess(['check'], 'imported');
     });
 
     it('ends with 1 when the file is damaged', async () => {

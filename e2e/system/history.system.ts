@@ -4,18 +4,18 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
-import { ChangesAnswer } from '../../proxy/wire/history.ts';
-import type { BlindSpot } from '../../proxy/wire/moment.ts';
-import { Trails } from '../../proxy/wire/series.ts';
+import { ChangesResponse } from '../../proxy/wire/history.ts';
+import type { DataGap } from '../../proxy/wire/moment.ts';
+import { StatusHistory } from '../../proxy/wire/series.ts';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
-import { writeSettings } from '../fixtures/clusters.ts';
+import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { followCluster, type LiveView } from './live-view.ts';
 import { mountSmallDisk, type SmallDisk, whyNoSmallDisk } from './small-disk.ts';
-import { startWatch, type Watcher } from './watch.ts';
+import { startRestartableProxy, type RestartableProxy } from './watch.ts';
 
 const KEY = 'prod';
 const BEAT_MS = 500;
@@ -34,18 +34,18 @@ describe('the record of a proxy', () => {
     sim = await startSim({ members: 3, speed: 20, instances: 0 });
     undo.push(() => sim.close());
     const clusters = new Map([[KEY, sim]]);
-    await writeSettings(cwd, cwd, { clusters, beatMs: BEAT_MS, certificate: 'restricted' });
+    await writeConfig(cwd, cwd, { clusters, beatMs: BEAT_MS, certificate: 'restricted' });
   });
   afterEach(async () => {
     for (const step of undo.splice(0).toReversed()) await step();
   });
 
-  const watchFrom = async (dataDir: string): Promise<Watcher> => {
-    const watch = await startWatch({ key: KEY, cwd, dataDir });
+  const watchFrom = async (dataDir: string): Promise<RestartableProxy> => {
+    const watch = await startRestartableProxy({ key: KEY, cwd, dataDir });
     undo.push(() => watch.kill());
     return watch;
   };
-  const follow = async (watch: Watcher): Promise<LiveView> => {
+  const follow = async (watch: RestartableProxy): Promise<LiveView> => {
     const live = await followCluster(watch.url, KEY);
     undo.push(() => live.close());
     return live;
@@ -56,7 +56,7 @@ describe('the record of a proxy', () => {
     return disk;
   };
   /** Sets a unique description on a member and waits until the live state shows it. */
-  const change = async (watch: Watcher): Promise<string> => {
+  const change = async (watch: RestartableProxy): Promise<string> => {
     const [name = ''] = (await sim.control.members()).map((each) => each.name);
     number += 1;
     const description = `v${number}`;
@@ -67,22 +67,23 @@ describe('the record of a proxy', () => {
     });
     return description;
   };
-  const recording = async (watch: Watcher) => (await watch.cluster()).snapshot.recording;
+  const recording = async (watch: RestartableProxy) => (await watch.cluster()).snapshot.recording;
   /** Changes the cluster repeatedly until recording reaches this state. */
-  const changeUntil = async (watch: Watcher, state: 'recording' | 'failing') => {
-    const told: string[] = [];
+  const changeUntil = async (watch: RestartableProxy, state: 'recording' | 'failing') => {
+    const values: string[] = [];
     await eventually(async () => {
-      told.push(await change(watch));
+      values.push(await change(watch));
       expect((await recording(watch)).state).toBe(state);
     });
-    return told;
+    return values;
   };
-  const descriptions = async (watch: Watcher): Promise<RecordedChange[]> => {
-    const { changes } = ChangesAnswer.parse(await watch.ask('/changes?kind=description&limit=1000'));
+  const descriptions = async (watch: RestartableProxy): Promise<RecordedChange[]> => {
+    const { changes } = ChangesResponse.parse(await watch.ask('/changes?kind=description&limit=1000'));
     return changes.toReversed();
   };
-  const trails = async (watch: Watcher): Promise<Trails> => Trails.parse(await watch.ask('/trails'));
-  const spots = async (watch: Watcher, cause: BlindSpot['cause']): Promise<BlindSpot[]> =>
+  const trails = async (watch: RestartableProxy): Promise<StatusHistory> =>
+    StatusHistory.parse(await watch.ask('/trails'));
+  const gapsOf = async (watch: RestartableProxy, cause: DataGap['cause']): Promise<DataGap[]> =>
     (await trails(watch)).blind.filter((spot) => spot.cause === cause);
 
   describe('on a disk of its own', () => {
@@ -124,7 +125,7 @@ describe('the record of a proxy', () => {
 
       // Every live change is either recorded once or covered by a data gap.
       const recorded = await descriptions(watch);
-      const gaps = await spots(watch, 'not-recorded');
+      const gaps = await gapsOf(watch, 'not-recorded');
       const shown = new Map(
         live.since(0).flatMap(({ view }) => view.changes.map((each) => [each.id, each] as const)),
       );
@@ -136,8 +137,8 @@ describe('the record of a proxy', () => {
       );
       expect(missing).toEqual([]);
       // Each recorded change continues from the previous one, even across the gap.
-      const told = recorded.map(({ after }) => after);
-      expect(recorded.map(({ before }) => before).slice(1)).toEqual(told.slice(0, -1));
+      const values = recorded.map(({ after }) => after);
+      expect(recorded.map(({ before }) => before).slice(1)).toEqual(values.slice(0, -1));
       expect(watch.output()).toMatch(/record/i);
     });
 
@@ -196,11 +197,11 @@ describe('the record of a proxy', () => {
     await watch.noticed({ atMs: offlineAtMs, kind: 'status', member: follower, word: 'Offline' });
     const atMs = Math.round((frozenAtMs + thawedAtMs) / 2);
     const found = await eventually(async () => {
-      const asleep = (await spots(watch, 'asleep')).find(
+      const asleep = (await gapsOf(watch, 'asleep')).find(
         ({ fromMs, toMs }) => fromMs <= atMs && atMs <= (toMs ?? Infinity),
       );
       expect(asleep?.toMs).toEqual(expect.any(Number));
-      const { changes } = ChangesAnswer.parse(await watch.ask('/changes?kind=status'));
+      const { changes } = ChangesResponse.parse(await watch.ask('/changes?kind=status'));
       expect(changes).toHaveLength(1);
       return { asleep, change: changes[0] };
     });
@@ -212,7 +213,7 @@ describe('the record of a proxy', () => {
     expect(found.change).toMatchObject({ member: follower, before: 'Online', after: 'Offline' });
     expect(found.change?.sinceMs).toBeLessThanOrEqual(offlineAtMs);
     // A query inside the gap returns the last known state.
-    const then = ClusterAnswer.parse(
+    const then = ClusterResponse.parse(
       await watch.ask(`?at=${encodeURIComponent(new Date(atMs).toISOString())}`),
     );
     expect(then.moment).toMatchObject({ state: 'blind', blind: { cause: 'asleep' } });
@@ -229,10 +230,10 @@ describe('the record of a proxy', () => {
       NODE_OPTIONS: `--import ${join(import.meta.dirname, 'wrong-clock.ts')}`,
       ROLLCALL_TEST_CLOCK: clock,
     };
-    const watch = await startWatch({ key: KEY, cwd, dataDir, env });
+    const watch = await startRestartableProxy({ key: KEY, cwd, dataDir, env });
     undo.push(() => watch.kill());
     await changeUntil(watch, 'recording');
-    const told = [await change(watch), await change(watch)];
+    const values = [await change(watch), await change(watch)];
     await writeFile(clock, String(offMs));
     await eventually(async () => {
       const { snapshot } = await watch.cluster();
@@ -240,7 +241,7 @@ describe('the record of a proxy', () => {
       const wrongByMs = snapshot.observedAtMs - Date.now();
       expect(Math.abs(wrongByMs - offMs)).toBeLessThan(Math.abs(wrongByMs));
     });
-    told.push(await change(watch), await change(watch));
+    values.push(await change(watch), await change(watch));
     await eventually(async () => {
       expect((await recording(watch)).state).toBe('recording');
       const { snapshot, verdict } = await watch.cluster();
@@ -249,13 +250,13 @@ describe('the record of a proxy', () => {
     });
     await watch.stop();
     await watch.start();
-    told.push(await change(watch));
+    values.push(await change(watch));
     await eventually(async () => {
-      const all = ChangesAnswer.parse(
+      const all = ChangesResponse.parse(
         await watch.ask(`/changes?kind=description&${aroundNow(offMs)}`),
       ).changes;
       const inOrder = all.toSorted((a, b) => a.id - b.id).map(({ after }) => after);
-      expect(inOrder.slice(-told.length), JSON.stringify(await recording(watch))).toEqual(told);
+      expect(inOrder.slice(-values.length), JSON.stringify(await recording(watch))).toEqual(values);
     });
     await watch.stop();
     const { code, stdout, stderr } = await runProxy({

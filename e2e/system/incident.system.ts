@@ -3,30 +3,30 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
 import { isProbeFresh } from '../../proxy/domain/freshness.ts';
-import { ChangesAnswer, EventsAnswer } from '../../proxy/wire/history.ts';
-import type { BlindSpot } from '../../proxy/wire/moment.ts';
-import { Trails } from '../../proxy/wire/series.ts';
-import { describeHappening, type Happening, playIncident } from '../clusters/incident.ts';
+import { ChangesResponse, EventsResponse } from '../../proxy/wire/history.ts';
+import type { DataGap } from '../../proxy/wire/moment.ts';
+import { StatusHistory } from '../../proxy/wire/series.ts';
+import { describeIncidentEvent, type IncidentEvent, playIncident } from '../clusters/incident.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { eventually } from '../contract/eventually.ts';
 import { launchChromium } from './chromium.ts';
-import { measureHoldUps } from './hold-ups.ts';
+import { measureDelays } from './hold-ups.ts';
 import { whyNoLxd } from './lxd-here.ts';
-import { describeWords } from './timeline.ts';
-import { listenToLxd, type Truth } from './lxd-truth.ts';
+import { describeMemberLists } from './timeline.ts';
+import { observeLxd, type LxdObserver } from './lxd-truth.ts';
 import {
   EARLY_MS,
   expectSequence,
   LATE_MS,
   SILENT_AFTER_MS,
-  type Stretch,
-  stretchesOf,
-  type Turn,
+  type StateInterval,
+  intervalsOf,
+  type ExpectedTransition,
 } from './remembered.ts';
-import { shows, startWatch, type Watcher } from './watch.ts';
+import { shows, startRestartableProxy, type RestartableProxy } from './watch.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 const KEY = 'prod';
@@ -62,28 +62,28 @@ describe('an incident on a real LXD cluster', () => {
     return;
   }
   const undo: (() => Promise<unknown>)[] = [];
-  let watch: Watcher;
-  let truth: Truth;
+  let watch: RestartableProxy;
+  let truth: LxdObserver;
   /** Tolerances between recorded and actual times. */
   let lateMs = LATE_MS;
   let earlyMs = EARLY_MS;
   let members: readonly string[] = [];
   let firstLeader = '';
-  let happenings: Happening[] = [];
+  let incidentEvents: IncidentEvent[] = [];
   /** When each event appeared in the live state. */
-  const noticedAtMs = new Map<Happening, number>();
+  const noticedAtMs = new Map<IncidentEvent, number>();
   let fromMs = 0;
   let toMs = 0;
-  let trails: Trails;
+  let trails: StatusHistory;
   let changes: RecordedChange[] = [];
 
   const range = (): string =>
     `from=${encodeURIComponent(isoOf(fromMs))}&to=${encodeURIComponent(isoOf(toMs))}`;
   const story = (): string =>
-    happenings.map((each) => `  ${describeHappening(each)}\n`).join('') +
-    describeWords(truth.since(fromMs), fromMs);
+    incidentEvents.map((each) => `  ${describeIncidentEvent(each)}\n`).join('') +
+    describeMemberLists(truth.since(fromMs), fromMs);
   const momentOf = (word: 'stopped' | 'killed' | 'started', nth = 0): number =>
-    happenings.filter((each) => each.word === word)[nth]?.atMs ?? Number.NaN;
+    incidentEvents.filter((each) => each.word === word)[nth]?.atMs ?? Number.NaN;
   /** The intervals in which the test had Rollcall stopped. */
   const absences = () => [
     { fromMs: momentOf('stopped'), toMs: momentOf('started') },
@@ -91,12 +91,12 @@ describe('an incident on a real LXD cluster', () => {
   ];
   const absenceAt = (atMs: number) => absences().find((each) => each.fromMs <= atMs && atMs < each.toMs);
   const covers = (
-    outer: Pick<BlindSpot, 'fromMs' | 'toMs'>,
-    inner: Pick<Stretch, 'fromMs' | 'toMs'>,
+    outer: Pick<DataGap, 'fromMs' | 'toMs'>,
+    inner: Pick<StateInterval, 'fromMs' | 'toMs'>,
   ): boolean => outer.fromMs - lateMs <= inner.fromMs && inner.toMs <= (outer.toMs ?? toMs) + lateMs;
   /** The expected transitions. Those that occurred while Rollcall was down are expected at its next start. */
-  const turnsOf = (kind: Happening['kind'], member?: string): Turn[] =>
-    happenings
+  const turnsOf = (kind: IncidentEvent['kind'], member?: string): ExpectedTransition[] =>
+    incidentEvents
       .filter((each) => each.kind === kind && (member === undefined || each.member === member))
       .map(({ atMs, word, member: who, kind: what }) => ({
         word: what === 'leader' ? (who ?? '') : word,
@@ -105,8 +105,8 @@ describe('an incident on a real LXD cluster', () => {
       }));
   /** LXD returns no usable member list from the leader's crash until the election ends. */
   const election = () => {
-    const elected = happenings.find(({ kind }) => kind === 'leader')?.atMs ?? Number.NaN;
-    const killed = happenings.findLast(({ atMs, word }) => word === 'silent' && atMs < elected);
+    const elected = incidentEvents.find(({ kind }) => kind === 'leader')?.atMs ?? Number.NaN;
+    const killed = incidentEvents.findLast(({ atMs, word }) => word === 'silent' && atMs < elected);
     return { fromMs: killed?.atMs ?? Number.NaN, toMs: elected + lateMs };
   };
 
@@ -118,9 +118,9 @@ describe('an incident on a real LXD cluster', () => {
     const cluster = await startLxd();
     undo.push(() => cluster.close());
     const env = { LXD_CLUSTER_NAME: KEY, ...environmentOf(cluster) };
-    watch = await startWatch({ key: KEY, cwd, env });
+    watch = await startRestartableProxy({ key: KEY, cwd, env });
     undo.push(() => watch.kill());
-    truth = listenToLxd(cluster);
+    truth = observeLxd(cluster);
     undo.push(() => truth.close());
     const isWell = async (): Promise<void> => {
       const { verdict, snapshot } = await watch.cluster();
@@ -128,21 +128,21 @@ describe('an incident on a real LXD cluster', () => {
       expect([verdict.level, ...seen]).toEqual(['ok', ...Array(3).fill('Online answering')]);
     };
     await eventually(isWell);
-    const holdUps = measureHoldUps(watch.url);
-    undo.push(() => holdUps.close());
+    const delays = measureDelays(watch.url);
+    undo.push(() => delays.close());
     members = cluster.memberNames;
     firstLeader = await cluster.leader();
     fromMs = Date.now();
-    happenings = await playIncident({
+    incidentEvents = await playIncident({
       cluster,
       truth,
       watch: {
         ...watch,
-        async noticed(happening) {
-          await watch.noticed(happening);
-          if (happening.kind !== 'rollcall') noticedAtMs.set(happening, Date.now());
+        async noticed(event) {
+          await watch.noticed(event);
+          if (event.kind !== 'rollcall') noticedAtMs.set(event, Date.now());
           // Wait for the history write, or a kill would lose the change.
-          await eventually(async () => expect(shows(await at(Date.now()), happening)).toBe(true));
+          await eventually(async () => expect(shows(await at(Date.now()), event)).toBe(true));
         },
       },
     });
@@ -150,14 +150,14 @@ describe('an incident on a real LXD cluster', () => {
     // The history is written shortly after the live state changes.
     await eventually(async () => {
       toMs = Date.now();
-      trails = Trails.parse(await watch.ask(`/trails?${range()}`));
+      trails = StatusHistory.parse(await watch.ask(`/trails?${range()}`));
       expect(trails.levels.at(-1)?.level).toBe('ok');
       for (const name of members)
         expect(trails.members[name]?.at(-1)).toMatchObject({ status: 'Online', ours: 'answering' });
     });
-    changes = ChangesAnswer.parse(await watch.ask(`/changes?${range()}&limit=1000`)).changes.toReversed();
-    lateMs += holdUps.longestMs();
-    earlyMs += holdUps.longestMs();
+    changes = ChangesResponse.parse(await watch.ask(`/changes?${range()}&limit=1000`)).changes.toReversed();
+    lateMs += delays.longestMs();
+    earlyMs += delays.longestMs();
   });
   afterAll(async () => {
     for (const step of undo.splice(0).toReversed()) await step();
@@ -167,7 +167,7 @@ describe('an incident on a real LXD cluster', () => {
     expect(Object.keys(trails.members).toSorted()).toEqual([...members].toSorted());
     for (const name of members) {
       const spans = trails.members[name] ?? [];
-      const seen = stretchesOf(spans, ({ status }) => status, toMs);
+      const seen = intervalsOf(spans, ({ status }) => status, toMs);
       expectSequence(
         seen,
         { first: 'Online', turns: turnsOf('status', name), earlyMs },
@@ -179,7 +179,7 @@ describe('an incident on a real LXD cluster', () => {
   it('is remembered by our own word, each turn within 3 s of what was done to the daemon', () => {
     for (const name of members) {
       const spans = trails.members[name] ?? [];
-      const seen = stretchesOf(spans, ({ ours }) => (ours === 'unknown' ? null : ours), toMs);
+      const seen = intervalsOf(spans, ({ ours }) => (ours === 'unknown' ? null : ours), toMs);
       expectSequence(
         seen,
         { first: 'answering', turns: turnsOf('daemon', name), earlyMs },
@@ -189,7 +189,7 @@ describe('an incident on a real LXD cluster', () => {
   });
 
   it('is remembered with who led', () => {
-    const seen = stretchesOf(trails.leaders, ({ member }) => member, toMs);
+    const seen = intervalsOf(trails.leaders, ({ member }) => member, toMs);
     expectSequence(seen, { first: firstLeader, turns: turnsOf('leader'), earlyMs }, story());
   });
 
@@ -212,7 +212,7 @@ describe('an incident on a real LXD cluster', () => {
     }
     // Every interval of unknown status must fall within the election or a data gap.
     for (const name of members) {
-      for (const stretch of stretchesOf(trails.members[name] ?? [], ({ status }) => status, toMs)) {
+      for (const stretch of intervalsOf(trails.members[name] ?? [], ({ status }) => status, toMs)) {
         if (stretch.word !== null) continue;
         const known = [election(), ...trails.blind].some((each) => covers(each, stretch));
         expect(known, `${name} is unknown ${JSON.stringify(stretch)}\n${story()}`).toBe(true);
@@ -221,11 +221,11 @@ describe('an incident on a real LXD cluster', () => {
   });
 
   it('is never all right on the verdict lane while a member is away', () => {
-    const levels = stretchesOf(trails.levels, ({ level }) => level, toMs);
+    const levels = intervalsOf(trails.levels, ({ level }) => level, toMs);
     expect(levels[0]?.word).toBe('ok');
     expect(levels.at(-1)?.word).toBe('ok');
     for (const name of members) {
-      const away = stretchesOf(
+      const away = intervalsOf(
         trails.members[name] ?? [],
         ({ ours, status }) => (status === 'Offline' || ours === 'silent' ? 'away' : null),
         toMs,
@@ -267,7 +267,7 @@ describe('an incident on a real LXD cluster', () => {
         expectChain(mine, mine[0]?.before ?? null);
       }
     }
-    for (const { kind, atMs, member, word } of happenings) {
+    for (const { kind, atMs, member, word } of incidentEvents) {
       const absence = absenceAt(atMs);
       if (absence === undefined || kind === 'rollcall') continue;
       const found = changes.find(
@@ -277,79 +277,81 @@ describe('an incident on a real LXD cluster', () => {
       expect(found?.sinceMs ?? Infinity, `${member} ${word}`).toBeLessThanOrEqual(atMs);
       expect(found?.atMs ?? 0, `${member} ${word}`).toBeGreaterThanOrEqual(atMs);
     }
-    const witnessed = changes.filter(({ sinceMs }) => sinceMs === null);
-    for (const { atMs } of witnessed) expect(absenceAt(atMs), isoOf(atMs)).toBeUndefined();
+    const observedLive = changes.filter(({ sinceMs }) => sinceMs === null);
+    for (const { atMs } of observedLive) expect(absenceAt(atMs), isoOf(atMs)).toBeUndefined();
   });
 
   it('has the evacuation among what it heard, once', async () => {
-    const { events } = EventsAnswer.parse(await watch.ask(`/events?${range()}&limit=1000`));
+    const { events } = EventsResponse.parse(await watch.ask(`/events?${range()}&limit=1000`));
     const evacuations = events.filter(
       (each) => each.kind === 'operation' && each.operation.description === 'Evacuating cluster member',
     );
     expect(evacuations, JSON.stringify(events)).toHaveLength(1);
-    const said = happenings.find(({ word }) => word === 'Evacuated');
+    const said = incidentEvents.find(({ word }) => word === 'Evacuated');
     expect(evacuations[0]?.member).toBe(said?.member);
     expectWithin(evacuations[0]?.atMs, said?.atMs, { early: lateMs, late: lateMs });
     const numbers = events.map(({ id }) => id);
     expect(new Set(numbers).size).toBe(numbers.length);
   });
 
-  const at = async (atMs: number): Promise<ClusterAnswer> =>
-    ClusterAnswer.parse(await watch.ask(`?at=${encodeURIComponent(isoOf(atMs))}`));
+  const at = async (atMs: number): Promise<ClusterResponse> =>
+    ClusterResponse.parse(await watch.ask(`?at=${encodeURIComponent(isoOf(atMs))}`));
   /**
    * Asserts that the snapshot reflects the `known` events. Events that follow closely may or may not be
    * included.
    */
-  const expectKnown = (answer: ClusterAnswer, atMs: number, known: readonly Happening[]): void => {
+  const expectKnown = (response: ClusterResponse, atMs: number, known: readonly IncidentEvent[]): void => {
     const title = `at ${isoOf(atMs)}\n${story()}`;
     const expectLast = (
-      kind: Happening['kind'],
+      kind: IncidentEvent['kind'],
       name: string | null,
       is: unknown,
       otherwise: string,
     ): void => {
-      const ofIt = (each: Happening): boolean =>
+      const ofIt = (each: IncidentEvent): boolean =>
         each.kind === kind && (name === null || each.member === name);
-      const wordOf = (each: Happening): string => (kind === 'leader' ? (each.member ?? '') : each.word);
+      const wordOf = (each: IncidentEvent): string => (kind === 'leader' ? (each.member ?? '') : each.word);
       const last = known.findLast(ofIt);
       // Status changes are observed by polling, and Rollcall may have polled before the test did.
       const untilMs = kind === 'daemon' ? atMs : atMs + earlyMs;
-      const soon = happenings.filter((each) => ofIt(each) && !known.includes(each) && each.atMs <= untilMs);
+      const soon = incidentEvents.filter(
+        (each) => ofIt(each) && !known.includes(each) && each.atMs <= untilMs,
+      );
       expect(
         [last === undefined ? otherwise : wordOf(last), ...soon.map(wordOf)],
         `${name} ${title}`,
       ).toContain(is);
     };
-    for (const { server_name: name, status, probe } of answer.snapshot.members) {
+    for (const { server_name: name, status, probe } of response.snapshot.members) {
       expectLast('status', name, status, 'Online');
       // After a data gap, the previous probe result and its timestamp remain until the next probe finishes.
-      if (isProbeFresh(probe, answer.snapshot, atMs)) expectLast('daemon', name, probe.state, 'answering');
+      if (isProbeFresh(probe, response.snapshot, atMs)) expectLast('daemon', name, probe.state, 'answering');
     }
     expect(
-      answer.snapshot.members.map(({ server_name }) => server_name),
+      response.snapshot.members.map(({ server_name }) => server_name),
       title,
     ).toEqual(members);
-    expectLast('leader', null, answer.snapshot.leadership?.member, firstLeader);
+    expectLast('leader', null, response.snapshot.leadership?.member, firstLeader);
   };
 
   it('can be asked for the moment at which each thing was noticed, and shows it', async () => {
     expect(noticedAtMs.size).toBeGreaterThan(10);
-    for (const [happening, atMs] of noticedAtMs) {
-      const answer = await at(atMs);
-      expect(answer.moment?.atMs).toBe(atMs);
-      const known = happenings.slice(0, happenings.indexOf(happening) + 1);
-      expectKnown(answer, atMs, known);
+    for (const [event, atMs] of noticedAtMs) {
+      const response = await at(atMs);
+      expect(response.moment?.atMs).toBe(atMs);
+      const known = incidentEvents.slice(0, incidentEvents.indexOf(event) + 1);
+      expectKnown(response, atMs, known);
     }
   });
 
   it('shows of a moment at which nobody looked what was known last, and says so', async () => {
     for (const { fromMs: since, toMs: until } of absences()) {
       const atMs = Math.round((since + until) / 2);
-      const answer = await at(atMs);
-      expect(answer.moment).toMatchObject({ state: 'blind', blind: { cause: 'not-running' } });
-      const known = happenings.filter((each) => (noticedAtMs.get(each) ?? Infinity) <= since);
+      const response = await at(atMs);
+      expect(response.moment).toMatchObject({ state: 'blind', blind: { cause: 'not-running' } });
+      const known = incidentEvents.filter((each) => (noticedAtMs.get(each) ?? Infinity) <= since);
       expect(known.length).toBeGreaterThan(0);
-      expectKnown(answer, since, known);
+      expectKnown(response, since, known);
     }
     const before = await at(fromMs - 86_400_000);
     expect(before.moment).toMatchObject({ state: 'before' });
@@ -367,7 +369,7 @@ describe('an incident on a real LXD cluster', () => {
       // Long tables render incrementally. The row count includes the header.
       await eventually(async () => {
         const all = Number(await timeline.getAttribute('aria-rowcount')) - 1;
-        expect(all).toBeGreaterThan(happenings.length);
+        expect(all).toBeGreaterThan(incidentEvents.length);
         expect(await found.count()).toBe(all);
       });
       const rows = await Promise.all(

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import { Services } from '../../proxy/wire/services.ts';
 import { makeAdministrator } from '../clusters/administrator.ts';
 import { writeFiles } from '../clusters/credentials.ts';
@@ -34,7 +34,7 @@ it.skipIf('missing' in software)(
 
     const administrator = makeAdministrator({ endpoint: () => endpoints[0] ?? '', admin, serverCertPem });
     const config = { 'cluster.rebalance.interval': '45', 'cluster.rebalance.threshold': '30' };
-    await administrator.ask({ method: 'PATCH', path: '/1.0', json: { config } });
+    await administrator.request({ method: 'PATCH', path: '/1.0', json: { config } });
     await eventually(async () =>
       expect((await rebalancing()).value).toEqual([{ everyMin: 45, thresholdPercent: 30 }]),
     );
@@ -43,7 +43,7 @@ it.skipIf('missing' in software)(
     const hung = cluster.memberNames.find((name) => name !== leader) ?? '';
     const seen = async () => {
       const { body } = await getJson(`${proxy.url}/api/clusters/lxd`);
-      const { snapshot, verdict } = ClusterAnswer.parse(body);
+      const { snapshot, verdict } = ClusterResponse.parse(body);
       const { status, probe } = snapshot.members.find(({ server_name }) => server_name === hung) ?? {};
       return { level: verdict.level, status, probe: probe?.state };
     };

@@ -3,11 +3,11 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { eventually } from '../contract/eventually.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
-import { wholeExamination } from './doctor.ts';
+import { runDoctorToCompletion } from './doctor.ts';
 import { getJson } from './http.ts';
 import { whyNoLxd } from './lxd-here.ts';
 
@@ -28,14 +28,14 @@ it.skipIf(reason !== undefined)(
     expect(enrolled).toMatchObject({ code: 0, stderr: '' });
     expect(enrolled.stdout).toContain('3 members');
 
-    const examined = await wholeExamination(() => runProxy({ cwd: dir, args: ['doctor'] }));
+    const examined = await runDoctorToCompletion(() => runProxy({ cwd: dir, args: ['doctor'] }));
     expect(examined).toMatchObject({ code: 0, stderr: '' });
 
     const proxy = await startProxy({ cwd: dir });
     context.onTestFinished(async () => void (await proxy.stop()));
     await eventually(async () => {
       const { body } = await getJson(`${proxy.url}/api/clusters/prod`);
-      const { verdict, snapshot } = ClusterAnswer.parse(body);
+      const { verdict, snapshot } = ClusterResponse.parse(body);
       expect(verdict.level).toBe('ok');
       expect(snapshot.members.map(({ url }) => url).toSorted()).toEqual(cluster.endpoints.toSorted());
       expect(snapshot.members.every(({ probe }) => probe.state === 'answering')).toBe(true);

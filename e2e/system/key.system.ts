@@ -8,7 +8,7 @@ import { remnantFinder } from '../../proxy/testing/key-remnants.ts';
 import { makeIdentity } from '../clusters/identity.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
 
-const PATIENCE = { timeout: 240_000 };
+const POLL_OPTIONS = { timeout: 240_000 };
 const BEAT = 'intervals: { rollCall: 500ms, probe: 500ms }\n';
 /** Preload script that throws an uncaught error containing the key and the TLS options. */
 const CRASH = `
@@ -49,7 +49,7 @@ const PATHS = [
 let dir = '';
 let sim: Sim;
 let pem = '';
-let find: (said: Buffer | string) => string | null;
+let find: (text: Buffer | string) => string | null;
 let clusterLines: string[];
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'rollcall-key-'));
@@ -90,7 +90,7 @@ const ENV = { ROLLCALL_LOG_LEVEL: 'trace', ROLLCALL_DATA: 'data' };
 
 describe('settings that are wrong', () => {
   /** Runs Rollcall and returns the options that it reports as invalid. */
-  const complaints = async (env: Record<string, string>, args: string[]): Promise<string[]> => {
+  const invalidOptions = async (env: Record<string, string>, args: string[]): Promise<string[]> => {
     const { code, stdout, stderr } = await runProxy({ cwd: dir, env, args });
     expect(find(stdout + stderr)).toBeNull();
     expect([code, stderr]).toEqual([2, expect.stringMatching(/^rollcall: .+/)]);
@@ -120,7 +120,7 @@ describe('settings that are wrong', () => {
         clusterWith(line).replace('name: prod', `name: c${index}`),
       );
       await settings(...clusters);
-      expect(await complaints(ENV, [command])).toEqual(
+      expect(await invalidOptions(ENV, [command])).toEqual(
         mistakes.map(([, setting], index) => `clusters[${index}].${setting}`),
       );
     },
@@ -131,7 +131,7 @@ describe('settings that are wrong', () => {
     ['what is not even YAML', () => clusterWith(`clientKey: ${pem}`)],
   ])('the key as %s', async (_what, cluster) => {
     await settings(cluster());
-    await complaints(ENV, ['start']);
+    await invalidOptions(ENV, ['start']);
   });
 
   it('the key in the environment', async () => {
@@ -148,7 +148,7 @@ describe('settings that are wrong', () => {
       ...Object.fromEntries(names.map((name) => [name, pem])),
     };
     // Each line of the key is parsed as a separate endpoint.
-    expect([...new Set(await complaints(env, ['start']))].toSorted()).toEqual(names.toSorted());
+    expect([...new Set(await invalidOptions(env, ['start']))].toSorted()).toEqual(names.toSorted());
   });
 
   it('the key as a token and as an argument', async () => {
@@ -174,34 +174,34 @@ describe('a run in which much goes wrong', () => {
   it('leaves no trace of the key in answers, in the log at its finest, or on the disk', async () => {
     await settings(clusterWith('clientKey: open.key'));
     const proxy = await startProxy({ cwd: dir, env: ENV });
-    const answers: string[] = [];
-    const askAll = async (): Promise<void> => {
-      for (const path of PATHS) answers.push(await (await fetch(proxy.url + path)).text());
+    const responses: string[] = [];
+    const requestAll = async (): Promise<void> => {
+      for (const path of PATHS) responses.push(await (await fetch(proxy.url + path)).text());
     };
     const board = async (): Promise<string> => (await fetch(`${proxy.url}/api/clusters/prod`)).text();
-    await expect.poll(board, PATIENCE).toContain('"node-3"');
-    await askAll();
+    await expect.poll(board, POLL_OPTIONS).toContain('"node-3"');
+    await requestAll();
     await sim.control.garbage('node-2', 'not-json');
     await sim.control.kill('node-3');
-    await expect.poll(board, PATIENCE).toMatch(/"state":"(?:silent|wrong)"/);
-    await askAll();
+    await expect.poll(board, POLL_OPTIONS).toMatch(/"state":"(?:silent|wrong)"/);
+    await requestAll();
     await sim.control.refuseCertificate(true);
-    await expect.poll(board, PATIENCE).toMatch(/untrusted|forbidden/);
-    await askAll();
+    await expect.poll(board, POLL_OPTIONS).toMatch(/untrusted|forbidden/);
+    await requestAll();
     await sim.control.refuseCertificate(false);
     await sim.control.mend();
     const { stdout, stderr } = await proxy.stop();
     expect(stderr).toContain('the key can be read by others');
     expect(stdout).toContain('"msg":"change"');
-    expect(answers.length).toBe(PATHS.length * 3);
-    for (const said of [...answers, stdout, stderr]) expect(find(said)).toBeNull();
+    expect(responses.length).toBe(PATHS.length * 3);
+    for (const text of [...responses, stdout, stderr]) expect(find(text)).toBeNull();
     await expectNothingIn(join(dir, 'data'));
   });
 
   it('does not log the key on a pin mismatch', async () => {
     await settings(clusterWith(`serverFingerprint: ${'ab'.repeat(32)}`));
     const proxy = await startProxy({ cwd: dir, env: ENV });
-    await expect.poll(proxy.output, PATIENCE).toContain('certificate does not match the pin');
+    await expect.poll(proxy.output, POLL_OPTIONS).toContain('certificate does not match the pin');
     const { stdout, stderr } = await proxy.stop();
     expect(find(stdout + stderr)).toBeNull();
     await expectNothingIn(join(dir, 'data'));
@@ -211,7 +211,7 @@ describe('a run in which much goes wrong', () => {
     await settings(clusterWith('name: prod'));
     const env = { ...ENV, NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(CRASH)}` };
     const proxy = await startProxy({ cwd: dir, env });
-    await expect.poll(proxy.output, PATIENCE).toContain('Rollcall crashed with an uncaught exception');
+    await expect.poll(proxy.output, POLL_OPTIONS).toContain('Rollcall crashed with an uncaught exception');
     const { code, stdout, stderr } = await proxy.stop();
     expect(code).toBe(1);
     expect(stdout).toContain('boom (PEM not shown)');
@@ -224,7 +224,7 @@ it('opens no inspector on SIGUSR1', async () => {
   await settings(clusterWith('name: prod'));
   const proxy = await startProxy({ cwd: dir, env: ENV });
   process.kill(Number(proxy.pid), 'SIGUSR1');
-  await expect.poll(proxy.output, PATIENCE).toContain('the inspector is disabled');
+  await expect.poll(proxy.output, POLL_OPTIONS).toContain('the inspector is disabled');
   expect((await fetch(`${proxy.url}/healthz`)).status).toBe(200);
   const { stdout, stderr } = await proxy.stop();
   expect(stdout + stderr).not.toContain('Debugger listening');

@@ -5,25 +5,25 @@ import type { ClusterView } from '../../proxy/wire/delta.ts';
 import { applyDelta } from '../../proxy/domain/delta.ts';
 import type { Verdict } from '../../proxy/wire/verdict.ts';
 import { readEvents, type StreamEvent } from './event-stream.ts';
-import { describeSightings } from './timeline.ts';
+import { describeViews } from './timeline.ts';
 
 /** A view, its arrival time in ms UTC, and the verdict at that time. */
-export type Sighting = { atMs: number; view: ClusterView; verdict: Verdict };
+export type ViewSample = { atMs: number; view: ClusterView; verdict: Verdict };
 
 /** `what` describes the condition in the timeout error. */
-export type Awaited = { what: string; sinceMs?: number };
+export type ViewWaitOptions = { what: string; sinceMs?: number };
 
-const HANGS_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 export type LiveView = {
   /** All views since `sinceMs`, oldest first, including the one that was current then. */
-  since(sinceMs: number): Sighting[];
-  latest(): Sighting;
+  since(sinceMs: number): ViewSample[];
+  latest(): ViewSample;
   /**
    * Returns the first matching view since `sinceMs` (default: now). On timeout, throws an error with the
    * timeline.
    */
-  until(condition: (sighting: Sighting) => boolean, awaited: Awaited): Promise<Sighting>;
+  until(condition: (sample: ViewSample) => boolean, awaited: ViewWaitOptions): Promise<ViewSample>;
   /** Resolves when the proxy ends the stream, or the connection breaks. */
   readonly ended: Promise<void>;
   close(): Promise<void>;
@@ -32,42 +32,42 @@ export type LiveView = {
 /** Opens a cluster's stream and resolves after the first view. */
 export async function followCluster(proxyUrl: string, cluster: string): Promise<LiveView> {
   const stopping = new AbortController();
-  const sightings: Sighting[] = [];
+  const samples: ViewSample[] = [];
   const broken: unknown[] = [];
   const follow = async (): Promise<void> => {
     const url = `${proxyUrl}/api/stream?cluster=${encodeURIComponent(cluster)}`;
     for await (const event of readEvents(url, stopping.signal)) {
-      const view = nextView(sightings.at(-1)?.view, event);
+      const view = nextView(samples.at(-1)?.view, event);
       if (view === null) continue;
       const atMs = Date.now();
-      sightings.push({ atMs, view, verdict: assess(view.snapshot, atMs) });
+      samples.push({ atMs, view, verdict: assess(view.snapshot, atMs) });
     }
   };
   const ended = follow().catch((error: unknown) => {
     if (!stopping.signal.aborted) broken.push(error);
   });
 
-  const latest = (): Sighting => {
-    const sighting = sightings.at(-1);
-    if (sighting === undefined) throw new Error(`no view of ${cluster} yet: ${broken.join()}`);
-    return sighting;
+  const latest = (): ViewSample => {
+    const sample = samples.at(-1);
+    if (sample === undefined) throw new Error(`no view of ${cluster} yet: ${broken.join()}`);
+    return sample;
   };
   const indexAt = (sinceMs: number): number => {
-    const next = sightings.findIndex(({ atMs }) => atMs > sinceMs);
-    return Math.max(0, (next < 0 ? sightings.length : next) - 1);
+    const next = samples.findIndex(({ atMs }) => atMs > sinceMs);
+    return Math.max(0, (next < 0 ? samples.length : next) - 1);
   };
   const live: LiveView = {
-    since: (sinceMs) => sightings.slice(indexAt(sinceMs)),
+    since: (sinceMs) => samples.slice(indexAt(sinceMs)),
     latest,
     async until(condition, { what, sinceMs = Date.now() }) {
-      const deadlineAtMs = Date.now() + HANGS_MS;
+      const deadlineAtMs = Date.now() + TIMEOUT_MS;
       let next = indexAt(sinceMs);
       for (;;) {
-        const found = sightings.slice(next).find(condition);
+        const found = samples.slice(next).find(condition);
         if (found !== undefined) return found;
-        next = sightings.length;
+        next = samples.length;
         if (Date.now() > deadlineAtMs) {
-          const story = describeSightings(live.since(sinceMs), sinceMs);
+          const story = describeViews(live.since(sinceMs), sinceMs);
           throw new Error(`timed out waiting for: ${what}\n${story}${broken.join()}`);
         }
         await sleep(20);

@@ -6,26 +6,26 @@ import { Members, type Member } from '../contract/shapes/cluster.ts';
 import { Success } from '../contract/shapes/envelope.ts';
 
 /** One member's response. `atMs` is its arrival time in ms UTC. */
-export type Word = { atMs: number; by: string; list: Member[] };
+export type MemberListSample = { atMs: number; by: string; list: Member[] };
 
 /** `what` describes the condition in the timeout error. */
-export type Awaited = { what: string; sinceMs: number };
+export type LxdWaitOptions = { what: string; sinceMs: number };
 
-export type Truth = {
-  since(sinceMs: number): Word[];
+export type LxdObserver = {
+  since(sinceMs: number): MemberListSample[];
   /** Returns the first matching response since `sinceMs`. Throws on timeout. */
-  until(condition: (word: Word) => boolean, awaited: Awaited): Promise<Word>;
+  until(condition: (sample: MemberListSample) => boolean, awaited: LxdWaitOptions): Promise<MemberListSample>;
   close(): Promise<void>;
 };
 
-const HANGS_MS = 240_000;
-const ASK_EVERY_MS = 250;
+const TIMEOUT_MS = 240_000;
+const POLL_INTERVAL_MS = 250;
 const DEADLINE_MS = 4000;
 /** Requests block during an election. This per-member limit gives precise times without a backlog. */
 const MAX_WAITING = 4;
 
-export function listenToLxd(cluster: TestCluster): Truth {
-  const words: Word[] = [];
+export function observeLxd(cluster: TestCluster): LxdObserver {
+  const samples: MemberListSample[] = [];
   const clients = new Map<string, Client>();
   const waiting = new Map<string, number>();
 
@@ -34,7 +34,7 @@ export function listenToLxd(cluster: TestCluster): Truth {
     clients.set(endpoint, client);
     return client;
   };
-  const ask = async (by: string): Promise<void> => {
+  const poll = async (by: string): Promise<void> => {
     const endpoint = cluster.endpointOf(by);
     const already = waiting.get(endpoint) ?? 0;
     if (already >= MAX_WAITING) return;
@@ -42,8 +42,9 @@ export function listenToLxd(cluster: TestCluster): Truth {
     try {
       const options = { deadlineMs: DEADLINE_MS };
       const { body } = await clientOf(endpoint).ask('/1.0/cluster/members?recursion=1', options);
-      const answer = Success.safeParse(body);
-      if (answer.success) words.push({ atMs: Date.now(), by, list: Members.parse(answer.data.metadata) });
+      const response = Success.safeParse(body);
+      if (response.success)
+        samples.push({ atMs: Date.now(), by, list: Members.parse(response.data.metadata) });
     } catch {
       // The member is down, frozen or has no leader.
     } finally {
@@ -51,14 +52,14 @@ export function listenToLxd(cluster: TestCluster): Truth {
     }
   };
   const timer = setInterval(() => {
-    for (const name of cluster.memberNames) void ask(name);
-  }, ASK_EVERY_MS);
+    for (const name of cluster.memberNames) void poll(name);
+  }, POLL_INTERVAL_MS);
 
-  const since = (sinceMs: number): Word[] => words.filter(({ atMs }) => atMs >= sinceMs);
+  const since = (sinceMs: number): MemberListSample[] => samples.filter(({ atMs }) => atMs >= sinceMs);
   return {
     since,
     async until(condition, { what, sinceMs }) {
-      const deadlineAtMs = Date.now() + HANGS_MS;
+      const deadlineAtMs = Date.now() + TIMEOUT_MS;
       for (;;) {
         const found = since(sinceMs).find(condition);
         if (found !== undefined) return found;
@@ -74,14 +75,14 @@ export function listenToLxd(cluster: TestCluster): Truth {
 }
 
 /** Returns undefined if the member is not listed. */
-export const statusIn = ({ list }: Word, name: string): string | undefined =>
+export const statusIn = ({ list }: MemberListSample, name: string): string | undefined =>
   list.find(({ server_name }) => server_name === name)?.status;
 
 /**
  * Whether a list is reliable while only `gone` is down: it names a new leader and no other member is Offline.
  * Members appear Offline between an election and the new leader's first heartbeats.
  */
-export const isGood = ({ by, list }: Word, gone: string): boolean => {
+export const isReliable = ({ by, list }: MemberListSample, gone: string): boolean => {
   const others = list.filter(({ server_name }) => server_name !== gone);
   return (
     by !== gone &&

@@ -14,11 +14,11 @@ import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 const execute = promisify(execFile);
-const PATIENCE = { timeout: 100_000, interval: 200 };
+const POLL_OPTIONS = { timeout: 100_000, interval: 200 };
 const DOCS = join(import.meta.dirname, '../../docs/metrics');
 const RULES = join(DOCS, 'alerts.yaml');
 
-const Answer = z.object({
+const QueryResponse = z.object({
   data: z.object({ result: z.array(z.object({ metric: z.record(z.string(), z.string()) })) }),
 });
 
@@ -36,7 +36,7 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
   let stop: () => Promise<unknown> = async () => {};
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), 'rollcall-prometheus-'));
-    cluster = await startSimulated({ guise: 'incus-6' });
+    cluster = await startSimulated({ version: 'incus-6' });
     // The admin certificate can also read instances.
     const files = await writeFiles(dir, cluster.admin, cluster.serverCertPem);
     rollcall = await startProxy({ cwd: dir, env: environmentOf({ endpoints: cluster.endpoints, files }) });
@@ -72,9 +72,9 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
   });
 
   const found = async (query: string): Promise<Record<string, string>[]> => {
-    const answer = await fetch(`${api}?query=${encodeURIComponent(query)}`).catch(() => null);
-    if (answer === null || !answer.ok) return [];
-    return Answer.parse(await answer.json()).data.result.map(({ metric }) => metric);
+    const response = await fetch(`${api}?query=${encodeURIComponent(query)}`).catch(() => null);
+    if (response === null || !response.ok) return [];
+    return QueryResponse.parse(await response.json()).data.result.map(({ metric }) => metric);
   };
 
   it('finds nothing to complain of in names, units and rules', async () => {
@@ -91,7 +91,7 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
       for (const { expr } of targets)
         await expect
           .poll(async () => (await found(expr.replaceAll('$cluster', '.+'))).length, {
-            ...PATIENCE,
+            ...POLL_OPTIONS,
             message: expr,
           })
           .toBeGreaterThan(0);
@@ -99,13 +99,13 @@ describe.skipIf(whyNot !== undefined)('Prometheus', () => {
 
   it('reads every member, and has the alert of one that dies', async () => {
     await expect
-      .poll(async () => (await found('rollcall_member_online == 1')).length, PATIENCE)
+      .poll(async () => (await found('rollcall_member_online == 1')).length, POLL_OPTIONS)
       .toBe(cluster.memberNames.length);
     expect(await found('ALERTS')).toEqual([]);
     const [, follower = ''] = cluster.memberNames;
     await cluster.kill(follower);
     await expect
-      .poll(() => found('ALERTS{alertname="MemberAway"}'), PATIENCE)
+      .poll(() => found('ALERTS{alertname="MemberAway"}'), POLL_OPTIONS)
       .toMatchObject([{ member: follower, cluster: 'lxd', alertstate: 'pending' }]);
   });
 });

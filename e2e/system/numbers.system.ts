@@ -3,9 +3,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
-import { HardwareAnswer, InstancesAnswer, MemberDetail } from '../../proxy/wire/detail.ts';
-import { SettingsAnswer } from '../../proxy/wire/settings.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '../../proxy/wire/detail.ts';
+import { SettingsResponse } from '../../proxy/wire/settings.ts';
 import type { ClusterSnapshot } from '../../proxy/wire/snapshot.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
@@ -24,9 +24,9 @@ const PRODUCTS = [
 
 const KEY = 'lxd';
 /** Must cover the 15 s retry of a denied request and the one-minute hardware poll. */
-const PATIENCE = { timeout: 240_000 };
+const POLL_OPTIONS = { timeout: 240_000 };
 
-type Who = 'admin' | 'restricted' | 'restrictedWithProjects';
+type CertificateKind = 'admin' | 'restricted' | 'restrictedWithProjects';
 
 for (const { product, software } of PRODUCTS) {
   describe(`the numbers of a real ${product} cluster`, () => {
@@ -36,9 +36,9 @@ for (const { product, software } of PRODUCTS) {
     }
     const undo: (() => Promise<unknown>)[] = [];
     let cluster: TestCluster;
-    const proxies = new Map<Who, ProxyProcess>();
+    const proxies = new Map<CertificateKind, ProxyProcess>();
 
-    const proxyAs = async (home: string, who: Who, identity: Identity): Promise<void> => {
+    const proxyAs = async (home: string, who: CertificateKind, identity: Identity): Promise<void> => {
       const dir = await mkdtemp(join(home, `${who}-`));
       const files = await writeFiles(dir, identity, cluster.serverCertPem);
       const env = environmentOf({ endpoints: cluster.endpoints, files });
@@ -62,14 +62,15 @@ for (const { product, software } of PRODUCTS) {
       for (const step of undo.splice(0).toReversed()) await step();
     });
 
-    const at = (who: Who, path = ''): string => `${proxies.get(who)?.url}/api/clusters/${KEY}${path}`;
-    const snapshot = async (who: Who): Promise<ClusterSnapshot> =>
-      ClusterAnswer.parse((await getJson(at(who))).body).snapshot;
-    const statuses = async (who: Who): Promise<Record<string, string>> =>
+    const at = (who: CertificateKind, path = ''): string =>
+      `${proxies.get(who)?.url}/api/clusters/${KEY}${path}`;
+    const snapshot = async (who: CertificateKind): Promise<ClusterSnapshot> =>
+      ClusterResponse.parse((await getJson(at(who))).body).snapshot;
+    const statuses = async (who: CertificateKind): Promise<Record<string, string>> =>
       Object.fromEntries(
         Object.entries((await snapshot(who)).rings).map(([name, { status }]) => [name, status]),
       );
-    const vitals = async (who: Who, name: string) =>
+    const vitals = async (who: CertificateKind, name: string) =>
       (await snapshot(who)).members.find(({ server_name }) => server_name === name)?.vitals;
     const second = (): string => cluster.memberNames[1] ?? '';
 
@@ -78,16 +79,16 @@ for (const { product, software } of PRODUCTS) {
       ['restricted', 'restricted', []],
       ['restrictedWithProjects', 'restricted', ['default']],
     ] as const)('are asked for as %s, which the settings tell to be %s', async (who, kind, projects) => {
-      const told = async () =>
-        SettingsAnswer.parse((await getJson(`${proxies.get(who)?.url}/api/settings`)).body).clusters;
+      const reported = async () =>
+        SettingsResponse.parse((await getJson(`${proxies.get(who)?.url}/api/settings`)).body).clusters;
       await expect
-        .poll(told, PATIENCE)
+        .poll(reported, POLL_OPTIONS)
         .toMatchObject([{ key: KEY, from: 'environment', grant: { kind, projects, groups: [] } }]);
     });
 
     it('are read in full with an unrestricted certificate, but for what the server does not offer', async () => {
       await expect
-        .poll(() => statuses('admin'), PATIENCE)
+        .poll(() => statuses('admin'), POLL_OPTIONS)
         .toEqual({
           state: product === 'LXD' ? 'unsupported' : 'ok',
           resources: 'ok',
@@ -99,9 +100,11 @@ for (const { product, software } of PRODUCTS) {
         });
       for (const name of cluster.memberNames) {
         await expect
-          .poll(async () => (await vitals('admin', name))?.fullestPool?.name, PATIENCE)
+          .poll(async () => (await vitals('admin', name))?.fullestPool?.name, POLL_OPTIONS)
           .toBe('local');
-        await expect.poll(async () => (await vitals('admin', name))?.cpuThreads, PATIENCE).toBeGreaterThan(0);
+        await expect
+          .poll(async () => (await vitals('admin', name))?.cpuThreads, POLL_OPTIONS)
+          .toBeGreaterThan(0);
         expect(await vitals('admin', name)).toMatchObject({
           memory: { totalBytes: expect.any(Number), usedBytes: expect.any(Number) },
           ...(product === 'LXD'
@@ -115,11 +118,11 @@ for (const { product, software } of PRODUCTS) {
     });
 
     it('count the instances of each member, none of which was ever started', async () => {
-      const counted = async (who: Who) =>
+      const counted = async (who: CertificateKind) =>
         (await snapshot(who)).members.map(({ vitals: { instances } }) => instances?.stopped ?? null);
-      await expect.poll(() => counted('admin'), PATIENCE).toEqual([1, 1, 0]);
-      await expect.poll(() => counted('restrictedWithProjects'), PATIENCE).toEqual([1, 1, 0]);
-      const { value } = InstancesAnswer.parse(
+      await expect.poll(() => counted('admin'), POLL_OPTIONS).toEqual([1, 1, 0]);
+      await expect.poll(() => counted('restrictedWithProjects'), POLL_OPTIONS).toEqual([1, 1, 0]);
+      const { value } = InstancesResponse.parse(
         (await getJson(at('admin', `/members/${second()}/instances`))).body,
       );
       expect(value).toMatchObject([
@@ -131,23 +134,23 @@ for (const { product, software } of PRODUCTS) {
     it('follow an instance that is made and deleted, by the events of the cluster', async () => {
       const names = async (): Promise<string[]> => {
         const { body } = await getJson(at('admin', `/members/${second()}/instances`));
-        return (InstancesAnswer.parse(body).value ?? []).map(({ name }) => name);
+        return (InstancesResponse.parse(body).value ?? []).map(({ name }) => name);
       };
       await cluster.createInstance({ name: 'late-1', member: second() });
-      await expect.poll(names, PATIENCE).toEqual(['db-1', 'late-1']);
+      await expect.poll(names, POLL_OPTIONS).toEqual(['db-1', 'late-1']);
       await cluster.deleteInstance({ name: 'late-1' });
-      await expect.poll(names, PATIENCE).toEqual(['db-1']);
-      const told = async () =>
-        ClusterAnswer.parse((await getJson(at('admin'))).body).events.map(({ action, subject }) => [
+      await expect.poll(names, POLL_OPTIONS).toEqual(['db-1']);
+      const reported = async () =>
+        ClusterResponse.parse((await getJson(at('admin'))).body).events.map(({ action, subject }) => [
           action,
           subject,
         ]);
-      await expect.poll(told, PATIENCE).toContainEqual(['instance-deleted', 'late-1']);
+      await expect.poll(reported, POLL_OPTIONS).toContainEqual(['instance-deleted', 'late-1']);
     });
 
     it('say what a restricted certificate is refused, and never call that none', async () => {
       await expect
-        .poll(() => statuses('restricted'), PATIENCE)
+        .poll(() => statuses('restricted'), POLL_OPTIONS)
         .toMatchObject({
           instances: 'refused',
           warnings: 'refused',
@@ -156,7 +159,7 @@ for (const { product, software } of PRODUCTS) {
           ...(product === 'LXD' ? {} : { operations: 'refused', events: 'refused' }),
         });
       expect(await vitals('restricted', second())).toMatchObject({ instances: null });
-      const instances = InstancesAnswer.parse(
+      const instances = InstancesResponse.parse(
         (await getJson(at('restricted', `/members/${second()}/instances`))).body,
       );
       expect(instances).toMatchObject({ part: { status: 'refused' }, value: null });
@@ -169,11 +172,11 @@ for (const { product, software } of PRODUCTS) {
         return typeof body === 'object' && body !== null && 'metadata' in body ? body.metadata : undefined;
       };
       try {
-        const hardware = HardwareAnswer.parse(
+        const hardware = HardwareResponse.parse(
           (await getJson(at('admin', `/members/${second()}/hardware`))).body,
         );
-        const told = await metadataOf('/1.0/resources');
-        expect(told).toMatchObject({
+        const reported = await metadataOf('/1.0/resources');
+        expect(reported).toMatchObject({
           cpu: { total: hardware.value?.cpu?.total },
           memory: { total: hardware.value?.memory?.total },
         });
@@ -205,16 +208,16 @@ for (const { product, software } of PRODUCTS) {
       await cluster.freeze(second());
       const probe = async () =>
         (await snapshot('admin')).members.find(({ server_name }) => server_name === second())?.probe.state;
-      await expect.poll(probe, PATIENCE).toBe('silent');
+      await expect.poll(probe, POLL_OPTIONS).toBe('silent');
       expect(await vitals('admin', second())).toMatchObject({
         cpuThreads: before?.cpuThreads,
         memory: { totalBytes: before?.memory?.totalBytes },
       });
       const frozenAtMs = (await vitals('admin', second()))?.resourcesAtMs ?? 0;
       await cluster.thaw(second());
-      await expect.poll(probe, PATIENCE).toBe('answering');
+      await expect.poll(probe, POLL_OPTIONS).toBe('answering');
       await expect
-        .poll(async () => (await vitals('admin', second()))?.resourcesAtMs ?? 0, PATIENCE)
+        .poll(async () => (await vitals('admin', second()))?.resourcesAtMs ?? 0, POLL_OPTIONS)
         .toBeGreaterThan(frozenAtMs);
     });
   });

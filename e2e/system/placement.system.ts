@@ -5,7 +5,7 @@ import * as z from 'zod/mini';
 import type { Action } from '../../proxy/wire/action.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
-import { startActingDesk } from './acting-desk.ts';
+import { startActionsFixture } from './acting-desk.ts';
 import { prepareLab } from './placement/lab.ts';
 import { readInstances } from './placement/observe.ts';
 import { connectToRollcall } from './placement/operator.ts';
@@ -29,7 +29,7 @@ for (const [title, software] of [
     `${title} evacuates and restores instances as previewed (seed ${SEED})${missing}`,
     async ({ onTestFinished, annotate }) => {
       if ('missing' in software) return;
-      const desk = await startActingDesk(software, onTestFinished);
+      const desk = await startActionsFixture(software, onTestFinished);
       const lab = await prepareLab(desk.cluster, onTestFinished);
       const operator = await connectToRollcall(desk);
 
@@ -76,7 +76,7 @@ it.skipIf('missing' in lxd || !lxd.label.startsWith('LXD 5.'))(
   'rejects the evacuation that would crash LXD 5, and accepts it with cluster.evacuate=stop',
   async ({ onTestFinished }) => {
     if ('missing' in lxd) return;
-    const desk = await startActingDesk(lxd, onTestFinished);
+    const desk = await startActionsFixture(lxd, onTestFinished);
     const lab = await prepareLab(desk.cluster, onTestFinished);
     const operator = await connectToRollcall(desk);
     await lab.build({

@@ -1,16 +1,16 @@
 // Checks that logins, display links, tokens, silences, notes and the audit log are shared by three proxies.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { AlertsAnswer, Silence } from '../../proxy/wire/alerts.ts';
-import { AuditAnswer } from '../../proxy/wire/audit.ts';
-import { DisplayMade } from '../../proxy/wire/display.ts';
-import { NotesAnswer } from '../../proxy/wire/history.ts';
-import { TokenMade } from '../../proxy/wire/token.ts';
+import { AlertsResponse, Silence } from '../../proxy/wire/alerts.ts';
+import { AuditResponse } from '../../proxy/wire/audit.ts';
+import { CreateDisplayResponse } from '../../proxy/wire/display.ts';
+import { NotesResponse } from '../../proxy/wire/history.ts';
+import { CreateTokenResponse } from '../../proxy/wire/token.ts';
 import { accessSettings } from '../fixtures/access.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { KEY, type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
 
-const PATIENCE = { timeout: 240_000, interval: 50 };
+const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
 const HOUR_MS = 3_600_000;
 const whyNot = whyNoPostgres();
 
@@ -29,8 +29,8 @@ describe.skipIf(whyNot !== undefined)(
       if (first === undefined || second === undefined || last === undefined)
         throw new Error('expected three proxies');
       [one, another, third] = [first, second, last];
-      const answer = await send(one, 'POST', '/api/session', { name: 'ana', password: 'correct horse' });
-      cookie = cookieOf(answer);
+      const response = await send(one, 'POST', '/api/session', { name: 'ana', password: 'correct horse' });
+      cookie = cookieOf(response);
     });
     afterAll(() => all?.close());
 
@@ -56,9 +56,9 @@ describe.skipIf(whyNot !== undefined)(
         .map((each) => each.split(';', 1)[0])
         .join('; ');
     const made = async <T>(schema: z.ZodMiniType<T>, sent: Promise<Response>): Promise<T> => {
-      const answer = await sent;
-      const body: unknown = await answer.json();
-      expect([200, 201], JSON.stringify(body)).toContain(answer.status);
+      const response = await sent;
+      const body: unknown = await response.json();
+      expect([200, 201], JSON.stringify(body)).toContain(response.status);
       return z.parse(schema, body);
     };
     /** Sends a request with these headers to every proxy and returns the HTTP statuses. */
@@ -72,31 +72,31 @@ describe.skipIf(whyNot !== undefined)(
     const nowhere = [401, 401, 401];
 
     it('whoever logs in at one is known to all', () =>
-      expect.poll(reads({ cookie }), PATIENCE).toEqual(everywhere));
+      expect.poll(reads({ cookie }), POLL_OPTIONS).toEqual(everywhere));
 
     it('a token made at one reads at all, until another one revokes it', async () => {
       const draft = { name: 'curl', clusters: 'all', role: 'viewer', forMs: null };
-      const { secret, token } = await made(TokenMade, send(one, 'POST', '/api/tokens', draft));
+      const { secret, token } = await made(CreateTokenResponse, send(one, 'POST', '/api/tokens', draft));
       const asProgram = reads({ authorization: `Bearer ${secret}` });
-      await expect.poll(asProgram, PATIENCE).toEqual(everywhere);
+      await expect.poll(asProgram, POLL_OPTIONS).toEqual(everywhere);
       expect((await send(another, 'DELETE', `/api/tokens/${token.id}`)).ok).toBe(true);
-      await expect.poll(asProgram, PATIENCE).toEqual(nowhere);
+      await expect.poll(asProgram, POLL_OPTIONS).toEqual(nowhere);
     });
 
     it('a link for a wall made at one opens at another, until a third one revokes it', async () => {
       const draft = { name: 'control room', clusters: [KEY] };
-      const { token, display } = await made(DisplayMade, send(one, 'POST', '/api/displays', draft));
+      const { token, display } = await made(CreateDisplayResponse, send(one, 'POST', '/api/displays', draft));
       let wall = '';
       await expect
         .poll(async () => {
-          const answer = await send(another, 'POST', '/api/displays/session', { token }, {});
-          wall = cookieOf(answer);
-          return answer.ok;
-        }, PATIENCE)
+          const response = await send(another, 'POST', '/api/displays/session', { token }, {});
+          wall = cookieOf(response);
+          return response.ok;
+        }, POLL_OPTIONS)
         .toBe(true);
-      await expect.poll(reads({ cookie: wall }), PATIENCE).toEqual(everywhere);
+      await expect.poll(reads({ cookie: wall }), POLL_OPTIONS).toEqual(everywhere);
       expect((await send(third, 'DELETE', `/api/displays/${display.id}`)).ok).toBe(true);
-      await expect.poll(reads({ cookie: wall }), PATIENCE).toEqual(nowhere);
+      await expect.poll(reads({ cookie: wall }), POLL_OPTIONS).toEqual(nowhere);
     });
 
     it('a silence and a note made at one are seen at all', async () => {
@@ -107,23 +107,29 @@ describe.skipIf(whyNot !== undefined)(
       expect((await send(third, 'POST', `/api/clusters/${KEY}/notes`, note)).status).toBe(201);
       for (const proxy of all.proxies) {
         await expect
-          .poll(async () => (await made(AlertsAnswer, send(proxy, 'GET', '/api/alerts'))).silences, PATIENCE)
+          .poll(
+            async () => (await made(AlertsResponse, send(proxy, 'GET', '/api/alerts'))).silences,
+            POLL_OPTIONS,
+          )
           .toMatchObject([{ id }]);
         const range = `from=${new Date(nowMs - 1).toISOString()}&to=${new Date(nowMs + 1).toISOString()}`;
-        const { notes } = await made(NotesAnswer, send(proxy, 'GET', `/api/clusters/${KEY}/notes?${range}`));
+        const { notes } = await made(
+          NotesResponse,
+          send(proxy, 'GET', `/api/clusters/${KEY}/notes?${range}`),
+        );
         expect(notes).toMatchObject([{ text: note.text, author: 'ana' }]);
       }
     });
 
     it('the audit log of each tells of all of it', async () => {
-      const told = await Promise.all(
+      const kinds = await Promise.all(
         all.proxies.map(async (proxy) => {
-          const { entries } = await made(AuditAnswer, send(proxy, 'GET', '/api/audit'));
+          const { entries } = await made(AuditResponse, send(proxy, 'GET', '/api/audit'));
           return entries.map(({ kind }) => kind).toSorted();
         }),
       );
-      expect(told[0]?.length).toBeGreaterThan(6);
-      expect(told).toEqual([told[0], told[0], told[0]]);
+      expect(kinds[0]?.length).toBeGreaterThan(6);
+      expect(kinds).toEqual([kinds[0], kinds[0], kinds[0]]);
     });
   },
 );

@@ -1,8 +1,8 @@
 // Checks that another proxy takes over a running action when the proxy that started it is killed.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Action, type ActionRun, ActionsAnswer } from '../../proxy/wire/action.ts';
-import { AuditAnswer } from '../../proxy/wire/audit.ts';
+import { type Action, type ActionRun, ActionsResponse } from '../../proxy/wire/action.ts';
+import { AuditResponse } from '../../proxy/wire/audit.ts';
 import { eventually } from '../contract/eventually.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { KEY, type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
@@ -21,7 +21,7 @@ describe.skipIf(whyNot !== undefined)(
         beatMs: 500,
         acting: true,
         // Slow enough to kill a proxy during the action.
-        cluster: { members: 3, speed: 0.3, instances: 0, guise: 'lxd-6' },
+        cluster: { members: 3, speed: 0.3, instances: 0, version: 'lxd-6' },
       });
       for (const name of INSTANCES) {
         await all.sim.control.createInstance({ name, member: 'node-2' });
@@ -39,7 +39,7 @@ describe.skipIf(whyNot !== undefined)(
     const ordersGiven = async (): Promise<number> =>
       (await all.sim.control.requests()).filter(({ method }) => method !== 'GET').length;
     const runAt = async ({ watch }: Proxy, id: string): Promise<ActionRun> => {
-      const run = ActionsAnswer.parse(await watch.ask('/actions')).runs.find((each) => each.id === id);
+      const run = ActionsResponse.parse(await watch.ask('/actions')).runs.find((each) => each.id === id);
       if (run === undefined) throw new Error('the run is not listed');
       return run;
     };
@@ -63,7 +63,7 @@ describe.skipIf(whyNot !== undefined)(
       });
       await first.watch.start();
       expect(await runAt(first, id)).toMatchObject({ state: 'done' });
-      const audit = AuditAnswer.parse(await (await fetch(`${leader.watch.url}/api/audit`)).json());
+      const audit = AuditResponse.parse(await (await fetch(`${leader.watch.url}/api/audit`)).json());
       expect(audit.entries.map(({ kind }) => kind)).toEqual(['action-ended', 'action-begun']);
       expect(await ordersGiven()).toBe(1);
     });

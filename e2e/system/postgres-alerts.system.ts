@@ -27,8 +27,8 @@ describe.skipIf(whyNot !== undefined)(
     });
 
     /** The kinds of notifications sent for a member, in order. */
-    const toldOf = (member: string): string[] =>
-      hook.told
+    const notificationsFor = (member: string): string[] =>
+      hook.messages
         .map((body) => AlertMessage.parse(JSON.parse(body)))
         .flatMap(({ kind, alert }) => (alert?.members.includes(member) === true ? kind : []));
     /**
@@ -47,15 +47,15 @@ describe.skipIf(whyNot !== undefined)(
         );
       await all.sim.control.kill(member);
       await untilShown('silent');
-      await eventually(() => expect(toldOf(member)).toContain('began'));
+      await eventually(() => expect(notificationsFor(member)).toContain('began'));
       await all.sim.control.start(member);
       await untilShown('answering');
-      await eventually(() => expect(toldOf(member)).toContain('ended'));
+      await eventually(() => expect(notificationsFor(member)).toContain('ended'));
     };
 
     it('come from one of them', async () => {
       await fail('node-2');
-      expect(toldOf('node-2')).toEqual(['began', 'ended']);
+      expect(notificationsFor('node-2')).toEqual(['began', 'ended']);
     });
 
     it('come from the same one while the database is away', async () => {
@@ -67,8 +67,8 @@ describe.skipIf(whyNot !== undefined)(
       await fail('node-3');
       await all.server.start();
       await fail('node-4');
-      expect(toldOf('node-3')).toEqual(['began', 'ended']);
-      expect(toldOf('node-4')).toEqual(['began', 'ended']);
+      expect(notificationsFor('node-3')).toEqual(['began', 'ended']);
+      expect(notificationsFor('node-4')).toEqual(['began', 'ended']);
     });
   },
 );

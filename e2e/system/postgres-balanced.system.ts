@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
-import { accessSettings, logInPageOf } from '../fixtures/access.ts';
-import { type Board, boardOf } from '../fixtures/board.ts';
+import { accessSettings, loginPageOf } from '../fixtures/access.ts';
+import { type Dashboard, dashboardOf } from '../fixtures/board.ts';
 import { HOST, clientOf } from '../reverse-proxy/client.ts';
 import { DOCS, startFront, whyNot } from '../reverse-proxy/front.ts';
 import { KINDS } from '../reverse-proxy/kinds.ts';
@@ -17,14 +17,14 @@ import { KEY, type SharedProxies, startSharedProxies } from './shared-proxies.ts
 const BEAT_MS = 1000;
 const DAY_MS = 86_400_000;
 const MEMBER = 'node-3';
-const PATIENCE = { timeout: 240_000, interval: 50 };
+const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
 /** The upstream addresses in `docs/scale.md`. */
 const DOCUMENTED = ['10.0.0.11:8484', '10.0.0.12:8484', '10.0.0.13:8484'];
 
 const kinds = KINDS.filter(({ need }) => need !== 'caddy');
 const missing = [whyNoPostgres(), ...kinds.map(whyNot)].find((why) => why !== undefined);
 
-type Viewer = { title: string; page: Page; board: Board };
+type Viewer = { title: string; page: Page; board: Dashboard };
 
 describe.skipIf(missing !== undefined)(
   `three Rollcalls behind nginx and HAProxy${missing === undefined ? '' : ` (${missing})`}`,
@@ -51,14 +51,14 @@ describe.skipIf(missing !== undefined)(
         undo.push(() => front.stop());
         const { origin } = clientOf(front.httpsPort, pair.cert);
         const context = await launched.browser.newContext({ ignoreHTTPSErrors: true, baseURL: origin });
-        context.setDefaultTimeout(PATIENCE.timeout);
+        context.setDefaultTimeout(POLL_OPTIONS.timeout);
         const page = await context.newPage();
-        viewers.push({ title: kind.title, page, board: boardOf(page) });
+        viewers.push({ title: kind.title, page, board: dashboardOf(page) });
       }
       for (const { page, board } of viewers) {
         await page.goto(`/clusters/${KEY}`);
-        await logInPageOf(page).fill('ana', 'correct horse');
-        await board.lxdSays(MEMBER).waitFor();
+        await loginPageOf(page).fill('ana', 'correct horse');
+        await board.statusCell(MEMBER).waitFor();
         await page.evaluate("document.documentElement.dataset.opened = 'once'");
       }
     });
@@ -74,10 +74,10 @@ describe.skipIf(missing !== undefined)(
       const status = isEvacuated ? 'Evacuated' : 'Online';
       for (const { title, board } of viewers) {
         await expect
-          .poll(() => board.lxdSays(MEMBER).textContent(), { ...PATIENCE, message: title })
+          .poll(() => board.statusCell(MEMBER).textContent(), { ...POLL_OPTIONS, message: title })
           .toContain(status);
         await expect
-          .poll(() => board.header.textContent(), { ...PATIENCE, message: title })
+          .poll(() => board.header.textContent(), { ...POLL_OPTIONS, message: title })
           .toContain('live ·');
       }
     };
@@ -128,13 +128,13 @@ describe.skipIf(missing !== undefined)(
             return (await fetch(`${watch.url}/api/clusters`, { headers })).status;
           }),
         );
-      await expect.poll(statuses, PATIENCE).toEqual([200, 200, 200]);
+      await expect.poll(statuses, POLL_OPTIONS).toEqual([200, 200, 200]);
       await board.header.getByRole('button', { name: 'Logged in' }).click();
       await page
         .getByRole('group', { name: 'Session' })
         .getByRole('button', { name: 'Log out', exact: true })
         .click();
-      await expect.poll(statuses, PATIENCE).toEqual([401, 401, 401]);
+      await expect.poll(statuses, POLL_OPTIONS).toEqual([401, 401, 401]);
     });
   },
 );

@@ -8,7 +8,7 @@ import { type Proxy, type SharedProxies, startSharedProxies } from './shared-pro
 /** Long enough to include every kind of poll. */
 const WINDOW_MS = 15_000;
 /** The ratio would be 2 if two proxies polled, and 5 if all did. */
-const MOST_TIMES = 1.5;
+const MAX_RATIO = 1.5;
 
 const whyNot = whyNoPostgres();
 
@@ -31,7 +31,7 @@ describe.skipIf(whyNot !== undefined)(
       const counts = [...text.matchAll(/^rollcall_cluster_requests_total\{.*\} (\d+)$/gm)];
       return counts.reduce((sum, [, count]) => sum + Number(count), 0);
     };
-    const heardByCluster = async (): Promise<number> => {
+    const countClusterRequests = async (): Promise<number> => {
       await all.sim.control.clearRequests();
       await sleep(WINDOW_MS);
       return (await all.sim.control.requests()).length;
@@ -41,12 +41,12 @@ describe.skipIf(whyNot !== undefined)(
       const leader = all.leader();
       const others = all.proxies.filter((proxy) => proxy !== leader);
       expect(others).toHaveLength(4);
-      const ofFive = await heardByCluster();
+      const ofFive = await countClusterRequests();
       expect(await Promise.all(others.map(sentBy))).toEqual([0, 0, 0, 0]);
       for (const { watch } of others) await watch.stop();
-      const ofOne = await heardByCluster();
+      const ofOne = await countClusterRequests();
       expect(ofOne).toBeGreaterThan(WINDOW_MS / 1000);
-      expect(ofFive / ofOne).toBeLessThan(MOST_TIMES);
+      expect(ofFive / ofOne).toBeLessThan(MAX_RATIO);
     });
   },
 );

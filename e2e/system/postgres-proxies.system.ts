@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
-import { ChangesAnswer } from '../../proxy/wire/history.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
+import { ChangesResponse } from '../../proxy/wire/history.ts';
 import { seededRandom } from '../../proxy/sim/random.ts';
 import type { Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
@@ -12,24 +12,31 @@ import { runProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
-import { type Unrest, makeUnrest } from './unrest.ts';
+import { type Churn, startChurn } from './unrest.ts';
 
 const BEAT_MS = 500;
 const SEED = Number(process.env['ROLLCALL_SEED'] ?? 1);
 const FAULTS = Number(process.env['ROLLCALL_FAULTS'] ?? 10);
-const WHAT = ['kill', 'stop', 'freeze', 'cut', 'restart the database', 'take the database away'] as const;
+const FAULT_KINDS = [
+  'kill',
+  'stop',
+  'freeze',
+  'cut',
+  'restart the database',
+  'take the database away',
+] as const;
 /** Longest pause between two faults. */
-const CALM_MS = 1500;
+const MAX_PAUSE_MS = 1500;
 /** The timeout grows with the number of faults. */
-const HANGS_MS = (5 + FAULTS) * 60_000;
+const TIMEOUT_MS = (5 + FAULTS) * 60_000;
 
 /** One cluster with its actual and recorded changes, oldest first. */
-type World = { key: string; sim: Sim; unrest: Unrest; changes: RecordedChange[] };
+type ClusterUnderTest = { key: string; sim: Sim; unrest: Churn; changes: RecordedChange[] };
 
 const whyNot = whyNoPostgres();
 
 /** A trigger that logs each history writer and the lease holder at that time. */
-const WITNESS = `
+const WRITER_LOG_SQL = `
   create table public.witness (id bigserial, run text, holder text);
   create function public.testify() returns trigger language plpgsql as $$ begin
     insert into public.witness (run, holder) select new.run, holder from rollcall.leases where name = 'polling';
@@ -42,9 +49,9 @@ describe.skipIf(whyNot !== undefined)(
   `three Rollcalls on one database, seed ${SEED}${whyNot === undefined ? '' : ` (${whyNot})`}`,
   () => {
     let all: SharedProxies;
-    const worlds: World[] = [];
+    const worlds: ClusterUnderTest[] = [];
     const story: string[] = [];
-    const tell = (what: string): void => {
+    const log = (what: string): void => {
       story.push(what);
       // Show progress during long runs.
       if (process.env['ROLLCALL_FAULTS'] !== undefined) process.stderr.write(`${what}\n`);
@@ -59,17 +66,17 @@ describe.skipIf(whyNot !== undefined)(
     beforeAll(async () => {
       all = await startSharedProxies({ beatMs: BEAT_MS, others: ['lab', 'edge'] });
       const { server, place, sims, proxies } = all;
-      await server.query(place, WITNESS);
+      await server.query(place, WRITER_LOG_SQL);
       for (const [key, sim] of sims) {
         for (const proxy of proxies)
           await eventually(async () => {
-            expect((await boardAt(proxy, key)).members).toHaveLength(5);
+            expect((await snapshotAt(proxy, key)).members).toHaveLength(5);
           });
-        worlds.push({ key, sim, unrest: await makeUnrest(sim.control), changes: [] });
+        worlds.push({ key, sim, unrest: await startChurn(sim.control), changes: [] });
       }
       for (let nth = 1; nth <= FAULTS; nth += 1) {
         await fault(nth);
-        await sleep(random() * CALM_MS);
+        await sleep(random() * MAX_PAUSE_MS);
       }
       for (const world of worlds) {
         const { key, sim, unrest } = world;
@@ -81,7 +88,7 @@ describe.skipIf(whyNot !== undefined)(
         ]);
         for (const proxy of proxies)
           await eventually(async () => {
-            const { members } = await boardAt(proxy, key);
+            const { members } = await snapshotAt(proxy, key);
             const shown = members.map((each) => [each.server_name, each.status, each.description]);
             expect(shown, story.join('\n')).toEqual(truth);
             world.changes = await readChanges(proxy, key);
@@ -91,7 +98,7 @@ describe.skipIf(whyNot !== undefined)(
             }
           });
       }
-    }, HANGS_MS);
+    }, TIMEOUT_MS);
     afterAll(async () => {
       await Promise.all(worlds.map(({ unrest }) => unrest.stop()));
       await all?.close();
@@ -112,7 +119,7 @@ describe.skipIf(whyNot !== undefined)(
           return Promise.all(
             proxies.map((proxy) =>
               eventually(async () => {
-                const { members } = await boardAt(proxy, key);
+                const { members } = await snapshotAt(proxy, key);
                 const isLive = members.some(({ description }) => isNew(description));
                 expect(isLive, `${proxy.name} is not live for ${key} after ${story.join(', ')}`).toBe(true);
               }),
@@ -127,29 +134,29 @@ describe.skipIf(whyNot !== undefined)(
       // Half of the faults target the polling proxy.
       const victim = random() < 0.5 ? (all.leader() ?? pick(proxies)) : pick(proxies);
       const others = proxies.filter((proxy) => proxy !== victim);
-      const what = pick(WHAT);
+      const what = pick(FAULT_KINDS);
       const whom = `${victim.name}${victim === all.leader() ? ', which polls' : ''}`;
-      tell(`${nth}: ${what}${what.includes('database') ? '' : ` ${whom}`}`);
+      log(`${nth}: ${what}${what.includes('database') ? '' : ` ${whom}`}`);
       const startedMs = Date.now();
       switch (what) {
         case 'kill':
         case 'stop':
           await victim.watch[what]();
           await untilLive(others);
-          tell(`live after ${Date.now() - startedMs} ms`);
+          log(`live after ${Date.now() - startedMs} ms`);
           await victim.watch.start();
           break;
         case 'freeze':
           victim.watch.freeze();
           await untilLive(others);
-          tell(`live after ${Date.now() - startedMs} ms`);
+          log(`live after ${Date.now() - startedMs} ms`);
           victim.watch.thaw();
           break;
         case 'cut':
-          victim.cable.cut();
+          victim.relay.cut();
           await untilLive(proxies);
-          tell(`live after ${Date.now() - startedMs} ms`);
-          victim.cable.mend();
+          log(`live after ${Date.now() - startedMs} ms`);
+          victim.relay.restore();
           break;
         default:
           await server.stop();
@@ -165,16 +172,16 @@ describe.skipIf(whyNot !== undefined)(
         expect(changes.map(({ id }) => id)).toEqual([...new Set(changes.map(({ id }) => id))]);
         for (const { name, description } of await sim.control.members()) {
           const mine = changes.filter(isOf(name, 'description'));
-          const told = [mine[0]?.before, ...mine.map(({ after }) => after)];
+          const recordedValues = [mine[0]?.before, ...mine.map(({ after }) => after)];
           const title = `${key} ${name}\n${story.join('\n')}`;
           expect(
             mine.map(({ before }) => before),
             title,
-          ).toEqual(told.slice(0, -1));
-          expect(told.at(-1), title).toBe(description);
+          ).toEqual(recordedValues.slice(0, -1));
+          expect(recordedValues.at(-1), title).toBe(description);
           // Descriptions are unique, so this detects duplicated or reordered changes.
           const truths = unrest.turns.filter(({ member }) => member === name);
-          const order = told.map((word) => truths.findIndex((turn) => turn.description === word));
+          const order = recordedValues.map((word) => truths.findIndex((turn) => turn.description === word));
           expect(order, title).toEqual([...new Set(order)].toSorted((a, b) => a - b));
           expect(order[0], title).toBeGreaterThanOrEqual(0);
           const statuses = changes.filter(isOf(name, 'status'));
@@ -207,21 +214,21 @@ describe.skipIf(whyNot !== undefined)(
   },
 );
 
-async function ask({ watch }: Proxy, key: string, rest = ''): Promise<unknown> {
+async function get({ watch }: Proxy, key: string, rest = ''): Promise<unknown> {
   const { status, body } = await getJson(`${watch.url}/api/clusters/${key}${rest}`);
   if (status !== 200) throw new Error(`${key}${rest}: HTTP ${status}`);
   return body;
 }
 
-const boardAt = async (proxy: Proxy, key: string): Promise<ClusterAnswer['snapshot']> =>
-  ClusterAnswer.parse(await ask(proxy, key)).snapshot;
+const snapshotAt = async (proxy: Proxy, key: string): Promise<ClusterResponse['snapshot']> =>
+  ClusterResponse.parse(await get(proxy, key)).snapshot;
 
 async function readChanges(proxy: Proxy, key: string): Promise<RecordedChange[]> {
   const all: RecordedChange[] = [];
   let cursor: string | null = null;
   do {
     const rest = cursor === null ? '' : `&cursor=${encodeURIComponent(cursor)}`;
-    const page: ChangesAnswer = ChangesAnswer.parse(await ask(proxy, key, `/changes?limit=1000${rest}`));
+    const page: ChangesResponse = ChangesResponse.parse(await get(proxy, key, `/changes?limit=1000${rest}`));
     all.push(...page.changes);
     cursor = page.next;
   } while (cursor !== null);

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Client } from 'pg';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
-import type { PostgresPlace } from '../../proxy/history/place.ts';
+import type { PostgresLocation } from '../../proxy/history/place.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { freePort } from '../proxy-process.ts';
 
@@ -22,11 +22,11 @@ const PACKAGES = '/usr/lib/postgresql';
 const DAY_MS = 86_400_000;
 
 export type PostgresServer = {
-  makeDatabase(): Promise<PostgresPlace>;
+  makeDatabase(): Promise<PostgresLocation>;
   /** The CA certificate (PEM) for the server's `localhost` certificate. */
   readonly authority: string;
   /** Runs SQL as the database owner. */
-  query(place: PostgresPlace, sql: string): Promise<Record<string, unknown>[]>;
+  query(place: PostgresLocation, sql: string): Promise<Record<string, unknown>[]>;
   /** Stops the server and closes all connections. */
   stop(): Promise<void>;
   start(): Promise<void>;
@@ -36,8 +36,8 @@ export type PostgresServer = {
 
 /** The reason to skip PostgreSQL tests, or undefined if it is available. */
 export function whyNoPostgres(): string | undefined {
-  const told = process.env['ROLLCALL_SKIP_POSTGRESQL'];
-  if (told !== undefined && told !== '') return told;
+  const reason = process.env['ROLLCALL_SKIP_POSTGRESQL'];
+  if (reason !== undefined && reason !== '') return reason;
   return existsSync(PACKAGES) ? undefined : 'PostgreSQL is not installed';
 }
 
@@ -73,7 +73,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   );
   const port = await freePort();
   const place = { host: '127.0.0.1', port, user: 'rollcall', password: PASSWORD, tls: null };
-  const query = async (of: PostgresPlace, sql: string): Promise<Record<string, unknown>[]> => {
+  const query = async (of: PostgresLocation, sql: string): Promise<Record<string, unknown>[]> => {
     const { host, database, user } = of;
     const client = new Client({ host, port, database, user, password: PASSWORD });
     await client.connect();

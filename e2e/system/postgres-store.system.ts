@@ -5,7 +5,7 @@ import { checkHistory } from '../../proxy/history/check.ts';
 import { exportHistory } from '../../proxy/history/export.ts';
 import { importHistory } from '../../proxy/history/import.ts';
 import { moveHistory } from '../../proxy/history/move.ts';
-import type { Place, PostgresPlace } from '../../proxy/history/place.ts';
+import type { StoreLocation, PostgresLocation } from '../../proxy/history/place.ts';
 import { openPostgres } from '../../proxy/history/postgres.ts';
 import { readSize } from '../../proxy/history/size.ts';
 import { openSqlite } from '../../proxy/history/sqlite.ts';
@@ -23,7 +23,7 @@ import { expectNothingLost } from '../../proxy/history/testing/killed-writers.ts
 import { type Scratch, makeScratch } from '../../proxy/history/testing/scratch.ts';
 import { historyStoreTests, valueOf } from '../../proxy/history/testing/store-suite.ts';
 import { openPeerDatabase } from '../../proxy/peers/database.ts';
-import { POLLING } from '../../proxy/history/sql/postgres-peers.ts';
+import { POLLING_LEASE } from '../../proxy/history/sql/postgres-peers.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { PASSWORD, type PostgresServer, startPostgres, whyNoPostgres } from './postgres-server.ts';
@@ -43,7 +43,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
   });
 
   describe('a database of it', () => {
-    let place: PostgresPlace;
+    let place: PostgresLocation;
     let scratch: Scratch;
     let opened: HistoryStore[];
     beforeEach(async () => {
@@ -60,7 +60,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       opened.push(store);
       return store;
     };
-    const textOf = async (of: Place): Promise<string> => {
+    const textOf = async (of: StoreLocation): Promise<string> => {
       const parts: string[] = [];
       const write = async (lines: string): Promise<void> => void parts.push(lines);
       valueOf(await exportHistory(of, write));
@@ -76,19 +76,20 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     test('who has the lease records, until another one has it', async () => {
       const store = open();
       const peers = openPeerDatabase(place, () => {});
-      const take = async (run: string, replaces = true) => valueOf(await peers.take(POLLING, run, replaces));
+      const take = async (run: string, replaces = true) =>
+        valueOf(await peers.acquire(POLLING_LEASE, run, replaces));
       const second = { ...written(2), run: 'second', seq: 1 };
       expect(await take('first')).toBe('us');
       expect(await take('second')).toBe('another');
       valueOf(await store.write(written(1)));
       expect(await store.write(second)).toMatchObject({ error: { kind: 'elsewhere' } });
-      expect(valueOf(await peers.renew('first', [POLLING, 'another']))).toEqual([POLLING]);
+      expect(valueOf(await peers.renew('first', [POLLING_LEASE, 'another']))).toEqual([POLLING_LEASE]);
       valueOf(await peers.release('first'));
       expect(await take('second', false)).toBe('nobody');
       // The write succeeds because no other proxy holds the lease.
       valueOf(await store.write(written(2)));
       expect(await take('second')).toBe('us');
-      expect(valueOf(await peers.renew('first', [POLLING]))).toEqual([]);
+      expect(valueOf(await peers.renew('first', [POLLING_LEASE]))).toEqual([]);
       expect(await store.write(written(3))).toMatchObject({ error: { kind: 'elsewhere' } });
       valueOf(await store.write({ ...second, changes: [change(3, DAY_0 + 3)] }));
       expect(valueOf(await store.lastChangeId())).toBe(3);
@@ -102,8 +103,8 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
         openPeerDatabase(place, (table) => void news.push(table)),
       ];
       const part = (body: string) => ({ cluster: 'prod', part: 'view', body });
-      valueOf(await one.take(POLLING, 'first', true));
-      expect(valueOf(await other.take(POLLING, 'second', true))).toBe('another');
+      valueOf(await one.acquire(POLLING_LEASE, 'first', true));
+      expect(valueOf(await other.acquire(POLLING_LEASE, 'second', true))).toBe('another');
       valueOf(await one.write('first', [part('"a"'), { ...part('"b\\u0000"'), part: 'pools' }], true));
       const [first, second] = valueOf(await other.read(0));
       expect([first?.body, second?.body]).toEqual(['"a"', '"b\\u0000"']);
@@ -153,7 +154,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     test('whoever a newer Rollcall overtakes writes no more, has no lease, and still hears what others tell', async () => {
       const store = open();
       const peers = openPeerDatabase(place, () => {});
-      expect(valueOf(await peers.take(POLLING, 'first', true))).toBe('us');
+      expect(valueOf(await peers.acquire(POLLING_LEASE, 'first', true))).toBe('us');
       valueOf(await store.write(written(1)));
       valueOf(await peers.write('first', [{ cluster: 'prod', part: 'view', body: '"a"' }], true));
       expect(valueOf(await peers.isOutdated())).toBe(false);
@@ -162,9 +163,9 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       expect(valueOf(await peers.isOutdated())).toBe(true);
       for (const refused of [await store.write(written(2)), await store.putToken(DISPLAY, 0)])
         expect(refused).toMatchObject({ error: { kind: 'newer' } });
-      expect(valueOf(await peers.renew('first', [POLLING]))).toEqual([]);
+      expect(valueOf(await peers.renew('first', [POLLING_LEASE]))).toEqual([]);
       valueOf(await peers.release('first'));
-      expect(valueOf(await peers.take(POLLING, 'second', true))).toBe('nobody');
+      expect(valueOf(await peers.acquire(POLLING_LEASE, 'second', true))).toBe('nobody');
       const late = openPeerDatabase(place, () => {});
       for (const each of [peers, late]) {
         expect(valueOf(await each.read(0))).toMatchObject([{ body: '"a"' }]);

@@ -2,8 +2,8 @@
 // newer one.
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { WRITING } from '../../proxy/history/sql/postgres-format.ts';
-import { ChangesAnswer } from '../../proxy/wire/history.ts';
+import { WRITE_LOCK } from '../../proxy/history/sql/postgres-format.ts';
+import { ChangesResponse } from '../../proxy/wire/history.ts';
 import { eventually } from '../contract/eventually.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
@@ -11,7 +11,7 @@ import { type Proxy, type SharedProxies, startSharedProxies } from './shared-pro
 const MEMBER = 'node-2';
 const whyNot = whyNoPostgres();
 
-type Told = { value: { snapshot: { members: { server_name: string; description: string }[] } } };
+type LiveRow = { value: { snapshot: { members: { server_name: string; description: string }[] } } };
 const Rows = z.array(z.object({ body: z.string() }));
 
 describe.skipIf(whyNot !== undefined)(
@@ -43,14 +43,14 @@ describe.skipIf(whyNot !== undefined)(
     };
     const recorded = async (): Promise<(string | null)[]> => {
       const [first] = all.proxies;
-      const answer = ChangesAnswer.parse(await first?.watch.ask('/changes?kind=description&limit=1000'));
+      const answer = ChangesResponse.parse(await first?.watch.ask('/changes?kind=description&limit=1000'));
       return answer.changes.map(({ after }) => after);
     };
     const untilRecorded = (description: string) =>
       eventually(async () => {
         expect(await recorded()).toContain(description);
       });
-    const saidByAll = (words: string): number[] =>
+    const countInLogs = (words: string): number[] =>
       all.proxies.map(({ watch }) => watch.output().split(words).length - 1);
 
     it('ignores unknown fields from another version, and polls independently if a field is missing', async () => {
@@ -58,25 +58,28 @@ describe.skipIf(whyNot !== undefined)(
       await sql(`update rollcall.leases set holder = 'another version', until = now() + interval '1 hour'
         where name = 'polling'`);
       await eventually(() => expect(all.leader()).toBeUndefined());
-      const tell = async (description: string, change: (told: Told) => object): Promise<void> => {
+      const publish = async (description: string, change: (liveRow: LiveRow) => object): Promise<void> => {
         const [row] = Rows.parse(await sql(`select body from rollcall.live where part = 'view'`));
-        const told: Told = JSON.parse(row?.body ?? '');
-        for (const member of told.value.snapshot.members)
+        const liveRow: LiveRow = JSON.parse(row?.body ?? '');
+        for (const member of liveRow.value.snapshot.members)
           if (member.server_name === MEMBER) member.description = description;
-        const body = JSON.stringify(change(told));
+        const body = JSON.stringify(change(liveRow));
         await sql(`update rollcall.live set number = nextval('rollcall.live_numbers'), body = $told$${body}$told$
           where part = 'view'`);
       };
-      await tell('with one field more', (told) => ({ ...told, value: { ...told.value, mood: 'calm' } }));
+      await publish('with one field more', (liveRow) => ({
+        ...liveRow,
+        value: { ...liveRow.value, mood: 'calm' },
+      }));
       await untilShown('with one field more');
-      expect(saidByAll('has a different version')).toEqual([0, 0, 0]);
+      expect(countInLogs('has a different version')).toEqual([0, 0, 0]);
 
-      await tell('with one field less', ({ value, ...told }) => {
-        const { flapping: _left, ...rest }: Told['value'] & { flapping?: unknown } = value;
-        return { ...told, value: rest };
+      await publish('with one field less', ({ value, ...liveRow }) => {
+        const { flapping: _left, ...rest }: LiveRow['value'] & { flapping?: unknown } = value;
+        return { ...liveRow, value: rest };
       });
       await untilSeen('as each sees for itself');
-      expect(saidByAll('has a different version')).toEqual([1, 1, 1]);
+      expect(countInLogs('has a different version')).toEqual([1, 1, 1]);
 
       await sql(`update rollcall.leases set until = '-infinity' where name = 'polling'`);
       await eventually(() => expect(all.leader()).toBeDefined());
@@ -87,12 +90,12 @@ describe.skipIf(whyNot !== undefined)(
     it('stops writing to newer tables, logs that once, and resumes when the versions match', async () => {
       await untilRecorded('as it is now');
       // Takes the writer lock like a migration does, so a batch in progress can finish.
-      await sql(`update rollcall.format set version = version + 1 from pg_advisory_xact_lock(${WRITING})`);
+      await sql(`update rollcall.format set version = version + 1 from pg_advisory_xact_lock(${WRITE_LOCK})`);
       // Count only now, because earlier changes are still recorded.
       const before = await sql('select count(*)::int as count, max(id) as last from rollcall.changes');
       await eventually(() => expect(all.leader()).toBeUndefined());
       await untilSeen('while nobody records');
-      await eventually(() => expect(saidByAll('until it is upgraded')).toEqual([1, 1, 1]));
+      await eventually(() => expect(countInLogs('until it is upgraded')).toEqual([1, 1, 1]));
       expect(await sql('select count(*)::int as count, max(id) as last from rollcall.changes')).toEqual(
         before,
       );
@@ -100,7 +103,7 @@ describe.skipIf(whyNot !== undefined)(
       await eventually(() => expect(all.leader()).toBeDefined());
       await untilSeen('recorded again');
       await untilRecorded('recorded again');
-      expect(saidByAll('until it is upgraded')).toEqual([1, 1, 1]);
+      expect(countInLogs('until it is upgraded')).toEqual([1, 1, 1]);
     });
   },
 );

@@ -3,17 +3,17 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { PostgresPlace } from '../../proxy/history/place.ts';
+import type { PostgresLocation } from '../../proxy/history/place.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
-import { ChangesAnswer } from '../../proxy/wire/history.ts';
-import { Trails } from '../../proxy/wire/series.ts';
+import { ChangesResponse } from '../../proxy/wire/history.ts';
+import { StatusHistory } from '../../proxy/wire/series.ts';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
-import { writeSettings } from '../fixtures/clusters.ts';
+import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
-import { wholeExamination } from './doctor.ts';
+import { runDoctorToCompletion } from './doctor.ts';
 import { PASSWORD, type PostgresServer, startPostgres, whyNoPostgres } from './postgres-server.ts';
-import { startWatch, type Watcher } from './watch.ts';
+import { startRestartableProxy, type RestartableProxy } from './watch.ts';
 
 const KEY = 'prod';
 const BEAT_MS = 500;
@@ -30,7 +30,7 @@ describe.skipIf(whyNot !== undefined)(
     afterAll(() => server?.close());
 
     const undo: (() => Promise<unknown>)[] = [];
-    let place: PostgresPlace;
+    let place: PostgresLocation;
     let url = '';
     let sim: Sim;
     let cwd = '';
@@ -50,20 +50,20 @@ describe.skipIf(whyNot !== undefined)(
     });
 
     const settings = (more: Record<string, unknown>) =>
-      writeSettings(cwd, cwd, {
+      writeConfig(cwd, cwd, {
         clusters: new Map([[KEY, sim]]),
         beatMs: BEAT_MS,
         certificate: 'restricted',
         more,
       });
     const store = () => ({ store: { postgres: url, passwordFile: 'database.secret' } });
-    const watchFrom = async (dataDir = 'data'): Promise<Watcher> => {
-      const watch = await startWatch({ key: KEY, cwd, dataDir: join(cwd, dataDir) });
+    const watchFrom = async (dataDir = 'data'): Promise<RestartableProxy> => {
+      const watch = await startRestartableProxy({ key: KEY, cwd, dataDir: join(cwd, dataDir) });
       undo.push(() => watch.kill());
       return watch;
     };
     /** Sets a unique description on a member and waits until the live state shows it. */
-    const change = async (watch: Watcher): Promise<string> => {
+    const change = async (watch: RestartableProxy): Promise<string> => {
       const [name = ''] = (await sim.control.members()).map((each) => each.name);
       number += 1;
       const description = `v${number}`;
@@ -73,24 +73,27 @@ describe.skipIf(whyNot !== undefined)(
       });
       return description;
     };
-    const doctor = () => wholeExamination(() => command('doctor'));
-    const recording = async (watch: Watcher) => (await watch.cluster()).snapshot.recording;
-    const changeUntil = async (watch: Watcher, state: 'recording' | 'failing'): Promise<string[]> => {
-      const told: string[] = [];
+    const doctor = () => runDoctorToCompletion(() => command('doctor'));
+    const recording = async (watch: RestartableProxy) => (await watch.cluster()).snapshot.recording;
+    const changeUntil = async (
+      watch: RestartableProxy,
+      state: 'recording' | 'failing',
+    ): Promise<string[]> => {
+      const values: string[] = [];
       await eventually(async () => {
-        told.push(await change(watch));
+        values.push(await change(watch));
         expect((await recording(watch)).state).toBe(state);
       });
-      return told;
+      return values;
     };
-    const recorded = async (watch: Watcher): Promise<RecordedChange[]> =>
-      ChangesAnswer.parse(await watch.ask('/changes?kind=description&limit=1000')).changes.toReversed();
-    const untilRecorded = (watch: Watcher, description: string) =>
+    const recorded = async (watch: RestartableProxy): Promise<RecordedChange[]> =>
+      ChangesResponse.parse(await watch.ask('/changes?kind=description&limit=1000')).changes.toReversed();
+    const untilRecorded = (watch: RestartableProxy, description: string) =>
       eventually(async () => {
         expect((await recorded(watch)).at(-1)?.after).toBe(description);
       });
     /** Changes are only detected once a baseline has been recorded. */
-    const firstRecorded = async (watch: Watcher): Promise<string> => {
+    const firstRecorded = async (watch: RestartableProxy): Promise<string> => {
       await changeUntil(watch, 'recording');
       const description = await change(watch);
       await untilRecorded(watch, description);
@@ -106,19 +109,19 @@ describe.skipIf(whyNot !== undefined)(
     it('stays live while the database is away, and records everything once', async () => {
       await settings(store());
       const watch = await watchFrom();
-      const told = [await firstRecorded(watch)];
+      const values = [await firstRecorded(watch)];
       await server.stop();
-      told.push(...(await changeUntil(watch, 'failing')));
+      values.push(...(await changeUntil(watch, 'failing')));
       // An interrupted write reports the server's shutdown message until it is retried.
       await eventually(async () => {
         expect((await recording(watch)).reason).toContain('no connection to the database');
       });
-      told.push(await change(watch));
+      values.push(await change(watch));
       await server.start();
-      told.push(...(await changeUntil(watch, 'recording')));
-      told.push(await change(watch));
-      await untilRecorded(watch, told.at(-1) ?? '');
-      expect((await recorded(watch)).map(({ after }) => after).slice(-told.length)).toEqual(told);
+      values.push(...(await changeUntil(watch, 'recording')));
+      values.push(await change(watch));
+      await untilRecorded(watch, values.at(-1) ?? '');
+      expect((await recorded(watch)).map(({ after }) => after).slice(-values.length)).toEqual(values);
       expect(watch.output()).toContain('history is not being recorded');
       expect(watch.output()).not.toMatch(/Warning:/);
       expect(watch.output()).not.toContain(PASSWORD);
@@ -148,12 +151,12 @@ describe.skipIf(whyNot !== undefined)(
       });
       const all = await recorded(second);
       expect(new Set(all.map(({ after }) => after)).size).toBe(all.length);
-      expect(Trails.parse(await second.ask('/trails')).blind.map(({ cause }) => cause)).toContain(
+      expect(StatusHistory.parse(await second.ask('/trails')).blind.map(({ cause }) => cause)).toContain(
         'not-running',
       );
       expect((await command('history', 'check')).code).toBe(0);
     });
-    const untilRecordedSoon = (watch: Watcher, description: string) =>
+    const untilRecordedSoon = (watch: RestartableProxy, description: string) =>
       eventually(
         async () => {
           expect((await recorded(watch)).at(-1)?.after).toBe(description);
@@ -180,9 +183,9 @@ describe.skipIf(whyNot !== undefined)(
       });
       await eventually(async () => untilRecordedSoon(watch, await change(watch)));
       expect((await recorded(watch)).map(({ after }) => after)).toContain(before);
-      const told = await (await fetch(`${watch.url}/api/settings`)).text();
-      expect(told).toContain(url);
-      expect(told).not.toContain(PASSWORD);
+      const values = await (await fetch(`${watch.url}/api/settings`)).text();
+      expect(values).toContain(url);
+      expect(values).not.toContain(PASSWORD);
     });
 
     it('keeps using its file if the configured database has no history', async () => {

@@ -2,10 +2,10 @@
 import { expect } from 'vitest';
 
 /** A null `word` means that the state is unknown. */
-export type Stretch = { fromMs: number; toMs: number; word: string | null };
+export type StateInterval = { fromMs: number; toMs: number; word: string | null };
 
 /** A transition at `atMs` that must be recorded within `lateMs`. */
-export type Turn = { word: string; atMs: number; lateMs: number };
+export type ExpectedTransition = { word: string; atMs: number; lateMs: number };
 
 /** Tolerance for recorded times, in addition to the machine's measured delays. */
 export const LATE_MS = 3000;
@@ -18,21 +18,21 @@ export const EARLY_MS = 1000;
  * Converts consecutive spans to intervals and merges neighbors with the same value. The last one ends at
  * `endMs`.
  */
-export function stretchesOf<Span extends { fromMs: number }>(
+export function intervalsOf<Span extends { fromMs: number }>(
   spans: readonly Span[],
   wordOf: (span: Span) => string | null,
   endMs: number,
-): Stretch[] {
+): StateInterval[] {
   return spans
     .map((span, index) => ({
       fromMs: span.fromMs,
       toMs: spans[index + 1]?.fromMs ?? endMs,
       word: wordOf(span),
     }))
-    .reduce<Stretch[]>(join, []);
+    .reduce<StateInterval[]>(join, []);
 }
 
-function join(before: readonly Stretch[], next: Stretch): Stretch[] {
+function join(before: readonly StateInterval[], next: StateInterval): StateInterval[] {
   const last = before.at(-1);
   if (last === undefined || last.word !== next.word) return [...before, next];
   return [...before.slice(0, -1), { ...last, toMs: next.toMs }];
@@ -40,11 +40,11 @@ function join(before: readonly Stretch[], next: Stretch): Stretch[] {
 
 /** Asserts that the known values are exactly `first` and then `turns`, each within its tolerance. */
 export function expectSequence(
-  stretches: readonly Stretch[],
-  { first, turns, earlyMs }: { first: string; turns: readonly Turn[]; earlyMs: number },
+  stretches: readonly StateInterval[],
+  { first, turns, earlyMs }: { first: string; turns: readonly ExpectedTransition[]; earlyMs: number },
   story: string,
 ): void {
-  const known = stretches.filter(({ word }) => word !== null).reduce<Stretch[]>(join, []);
+  const known = stretches.filter(({ word }) => word !== null).reduce<StateInterval[]>(join, []);
   expect(
     known.map(({ word }) => word),
     story,

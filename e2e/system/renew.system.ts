@@ -9,7 +9,7 @@ import { connectTo } from '../contract/https.ts';
 import { Success } from '../contract/shapes/envelope.ts';
 import { realLxd } from '../contract/targets.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
-import { prodAt, useDesk } from './enrolling.ts';
+import { prodAt, useEnrollFixture } from './enrolling.ts';
 
 const target = await realLxd();
 
@@ -18,20 +18,20 @@ describe(`certificates at ${target.title}`, () => {
     it.skip(`not here: ${target.missing}`);
     return;
   }
-  const desk = useDesk(target);
+  const fixture = useEnrollFixture(target);
 
   /** Enrolls the cluster as `prod` and waits until it is healthy. */
   const startEnrolled = async (): Promise<ProxyProcess> => {
-    const { code, stderr } = await desk.enroll('--name', 'prod', await desk.token());
+    const { code, stderr } = await fixture.enroll('--name', 'prod', await fixture.token());
     expect(code, stderr).toBe(0);
-    const proxy = await startProxy({ cwd: desk.dir });
+    const proxy = await startProxy({ cwd: fixture.dir });
     await eventually(async () => expect((await prodAt(proxy.url)).verdict.level).toBe('ok'));
     return proxy;
   };
   /** Each member's `auth` value for the client: `trusted` or `untrusted`. */
   const authOf = (client: Identity): Promise<unknown[]> =>
     Promise.all(
-      desk.cluster.endpoints.map(async (endpoint) => {
+      fixture.cluster.endpoints.map(async (endpoint) => {
         const connection = connectTo(endpoint, client);
         const { metadata } = Success.parse((await connection.ask('/1.0')).body);
         await connection.close();
@@ -40,7 +40,7 @@ describe(`certificates at ${target.title}`, () => {
     );
 
   it('has its own renewed by itself, while Rollcall runs and stays live', async () => {
-    const { enroll, modeOf, pair } = desk;
+    const { enroll, modeOf, pair } = fixture;
     const proxy = await startEnrolled();
     try {
       const old = await pair();
@@ -68,8 +68,8 @@ describe(`certificates at ${target.title}`, () => {
   });
 
   it('renews with a token if the old certificate was removed', async () => {
-    const { cluster, enroll, pair } = desk;
-    expect((await enroll('--name', 'prod', await desk.token())).code).toBe(0);
+    const { cluster, enroll, pair } = fixture;
+    expect((await enroll('--name', 'prod', await fixture.token())).code).toBe(0);
     const old = await pair();
     await cluster.distrust(old.certPem);
     const alone = await enroll('--renew', 'prod');
@@ -79,13 +79,13 @@ describe(`certificates at ${target.title}`, () => {
         'rollcall enroll --renew prod TOKEN\n',
     );
     expect(await pair()).toEqual(old);
-    expect((await enroll('--renew', 'prod', await desk.token())).code).toBe(0);
+    expect((await enroll('--renew', 'prod', await fixture.token())).code).toBe(0);
     expect(await authOf(await pair())).toEqual(['trusted', 'trusted', 'trusted']);
   });
 
   // Must run last: it invalidates the certificate that the other tests pin.
   it('follows an announced cluster certificate, and requires --accept otherwise', async () => {
-    const { cluster, dir, enroll } = desk;
+    const { cluster, dir, enroll } = fixture;
     const before = cluster.serverFingerprint;
     const knownBy = (url: string, pin: string): Promise<void> =>
       eventually(async () => {

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { AuditAnswer } from '../../proxy/wire/audit.ts';
+import { AuditResponse } from '../../proxy/wire/audit.ts';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
-import { shakeHands } from '../../proxy/http/tls/testing/handshake.ts';
+import { connectTls } from '../../proxy/http/tls/testing/handshake.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startSimulated } from '../clusters/simulated.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
@@ -22,7 +22,7 @@ import { environmentOf } from '../clusters/environment.ts';
  * The maximum interval. It exceeds the test HAProxy's default timeouts, so the documented ones are required.
  */
 const BEAT_MS = 2000;
-const PATIENCE = { timeout: 240_000, interval: 50 };
+const POLL_OPTIONS = { timeout: 240_000, interval: 50 };
 const DAY_MS = 86_400_000;
 const pair = await makePair(HOST, new Date(Date.now() - DAY_MS), new Date(Date.now() + 90 * DAY_MS), [HOST]);
 
@@ -34,7 +34,7 @@ beforeAll(async () => {
   const documented = await readFile(join(DOCS, 'rollcall.yaml'), 'utf8');
   const beats = `intervals: { rollCall: ${BEAT_MS}ms, probe: ${BEAT_MS}ms }\n`;
   await writeFile(join(dir, 'rollcall.yaml'), documented + beats);
-  cluster = await startSimulated({ guise: 'lxd-5.0' });
+  cluster = await startSimulated({ version: 'lxd-5.0' });
   rollcall = await startProxy({ cwd: dir, env: environmentOf(cluster) });
 });
 afterAll(async () => {
@@ -66,13 +66,13 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     const { browser } = launched;
     try {
       const page = await browser.newPage({ ignoreHTTPSErrors: true });
-      const complaints: string[] = [];
-      page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+      const consoleErrors: string[] = [];
+      page.on('console', (message) => message.type() === 'error' && consoleErrors.push(message.text()));
       await page.goto(site.origin);
       await expect
-        .poll(() => page.getByRole('heading', { level: 1 }).textContent(), PATIENCE)
+        .poll(() => page.getByRole('heading', { level: 1 }).textContent(), POLL_OPTIONS)
         .toBe('All 3 members are online and reachable.');
-      await expect.poll(() => page.getByRole('banner').textContent(), PATIENCE).toContain('live');
+      await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
       const done = await page.evaluate(
         async (events) => {
           const note = await fetch('/api/clusters/lxd/notes', {
@@ -91,7 +91,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
         `${site.origin.replace('https', 'wss')}/1.0/events`,
       );
       expect(done).toEqual({ note: 201, opened: 'open' });
-      expect(complaints).toEqual([]);
+      expect(consoleErrors).toEqual([]);
     } finally {
       await browser.close();
     }
@@ -104,12 +104,12 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
       site.stream2('/api/stream?cluster=lxd', accept),
     ];
     const socket = site.openSocket('/1.0/events?type=lifecycle');
-    const heard: string[] = [];
-    socket.on('message', (data: Buffer) => heard.push(data.toString()));
+    const received: string[] = [];
+    socket.on('message', (data: Buffer) => received.push(data.toString()));
     await once(socket, 'open');
 
     for (const stream of streams) {
-      await expect.poll(() => stream.frames('beat').length, PATIENCE).toBeGreaterThan(3);
+      await expect.poll(() => stream.frames('beat').length, POLL_OPTIONS).toBeGreaterThan(3);
       expect(stream.headers()).toMatchObject({ 'content-type': 'text/event-stream; charset=utf-8' });
       expect(stream.headers()).not.toHaveProperty('content-encoding');
       expect(stream.frames('view')).not.toHaveLength(0);
@@ -124,7 +124,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
       name: `through-${kind.need}`,
       member: cluster.memberNames[0] ?? '',
     });
-    await expect.poll(() => heard.join('\n'), PATIENCE).toContain(`through-${kind.need}`);
+    await expect.poll(() => received.join('\n'), POLL_OPTIONS).toContain(`through-${kind.need}`);
     for (const stream of streams) {
       expect(stream.ended()).toBe(false);
       stream.close();
@@ -174,7 +174,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     });
     expect(status).toBe(201);
     expect(JSON.parse(body)).toMatchObject({ text: 'from elsewhere' });
-    const { entries } = AuditAnswer.parse(JSON.parse((await site.ask('/api/audit')).body));
+    const { entries } = AuditResponse.parse(JSON.parse((await site.ask('/api/audit')).body));
     expect(entries[0]).toMatchObject({ kind: 'note-written', address: '127.0.0.2' });
   });
 
@@ -188,7 +188,7 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
     for (const path of ['/', '/api/clusters', '/nowhere'])
       expect((await site.ask(path)).headers['strict-transport-security']).toBe('max-age=31536000');
     const oldest = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' } as const;
-    await expect(shakeHands(front.httpsPort, { ...oldest, servername: HOST })).rejects.toThrow(/alert/);
+    await expect(connectTls(front.httpsPort, { ...oldest, servername: HOST })).rejects.toThrow(/alert/);
   });
 
   it('refuses what is longer than any note', async () => {
@@ -263,15 +263,15 @@ describe.each(KINDS)('What $title tells of a client', (kind) => {
     const site = clientOf(front.httpsPort, pair.cert);
     const open = [1, 2, 3].map(() => site.stream('/endless'));
     for (const stream of open)
-      await expect.poll(() => Object.keys(stream.headers()).length, PATIENCE).toBeGreaterThan(0);
+      await expect.poll(() => Object.keys(stream.headers()).length, POLL_OPTIONS).toBeGreaterThan(0);
     const status = (): Promise<number> =>
       site.ask('/claims').then(
-        (answer) => answer.status,
+        (response) => response.status,
         // HAProxy rejects the connection instead.
         () => 0,
       );
     expect([0, 429]).toContain(await status());
     for (const stream of open) stream.close();
-    await expect.poll(status, PATIENCE).toBe(200);
+    await expect.poll(status, POLL_OPTIONS).toBe(200);
   });
 });

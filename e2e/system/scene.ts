@@ -6,19 +6,19 @@ import type { TestCluster } from '../clusters/cluster.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { connectTo } from '../contract/https.ts';
 import { followCluster, type LiveView } from './live-view.ts';
-import { listenToLxd, type Truth } from './lxd-truth.ts';
+import { observeLxd, type LxdObserver } from './lxd-truth.ts';
 import { startProxy, type ProxyProcess } from '../proxy-process.ts';
-import { isWell } from './sightings.ts';
+import { isHealthy } from './sightings.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 /** The default name of a cluster that is configured through the environment. */
 export const KEY = 'lxd';
 
-export type Scene = {
+export type ClusterFixture = {
   cluster: TestCluster;
   proxy: ProxyProcess;
   live: LiveView;
-  truth: Truth;
+  truth: LxdObserver;
   /** Environment variables for a proxy of this cluster. Uses all endpoints by default. */
   settings(endpoints?: readonly string[]): Record<string, string>;
   /** An empty directory, removed at the end. */
@@ -30,7 +30,7 @@ export type Scene = {
   close(): Promise<void>;
 };
 
-export async function setScene(): Promise<Scene> {
+export async function startClusterFixture(): Promise<ClusterFixture> {
   const undo: (() => Promise<unknown>)[] = [];
   const close = async () => {
     for (const step of undo.splice(0).toReversed()) await step();
@@ -44,7 +44,7 @@ export async function setScene(): Promise<Scene> {
 }
 
 /** Pushes a cleanup step to `undo` for each resource. */
-async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void>): Promise<Scene> {
+async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void>): Promise<ClusterFixture> {
   const home = await mkdtemp(join(tmpdir(), 'rollcall-system-'));
   undo.push(() => rm(home, { recursive: true, force: true }));
   const cluster = await startLxd();
@@ -59,7 +59,7 @@ async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void
   undo.push(() => proxy.stop());
   const live = await followCluster(proxy.url, KEY);
   undo.push(() => live.close());
-  const truth = listenToLxd(cluster);
+  const truth = observeLxd(cluster);
   undo.push(() => truth.close());
 
   return {
@@ -70,7 +70,7 @@ async function setUp(undo: (() => Promise<unknown>)[], close: () => Promise<void
     settings,
     newDir,
     async settled() {
-      await live.until(isWell(cluster.memberNames), { what: 'a healthy cluster' });
+      await live.until(isHealthy(cluster.memberNames), { what: 'a healthy cluster' });
     },
     async followers() {
       const leader = await cluster.leader();

@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeIdentity } from '../clusters/identity.ts';
 import { getJson } from './http.ts';
-import { runProxy, startProxy, type Ending, type ProxyOptions } from '../proxy-process.ts';
+import { runProxy, startProxy, type ProcessResult, type ProxyOptions } from '../proxy-process.ts';
 
 /** A directory with a valid client certificate, its key and a mismatched key, plus a port that is in use. */
-type Desk = { dir: string; takenPort: number; close(): Promise<void> };
+type ConfigFixture = { dir: string; takenPort: number; close(): Promise<void> };
 
-async function layDesk(): Promise<Desk> {
+async function createFixture(): Promise<ConfigFixture> {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-settings-'));
   const [mine, other] = await Promise.all([makeIdentity('mine'), makeIdentity('other')]);
   const key = { mode: 0o600 };
@@ -118,12 +118,12 @@ const MISTAKES: Mistake[] = [
 ];
 
 describe('Rollcall with wrong settings', () => {
-  let desk: Desk | undefined;
-  const dir = () => desk?.dir ?? '';
+  let fixture: ConfigFixture | undefined;
+  const dir = () => fixture?.dir ?? '';
   beforeAll(async () => {
-    desk = await layDesk();
+    fixture = await createFixture();
   });
-  afterAll(() => desk?.close());
+  afterAll(() => fixture?.close());
 
   const withSettings = async <T>(
     settings: Settings,
@@ -151,7 +151,7 @@ describe('Rollcall with wrong settings', () => {
       return ending;
     });
 
-  const expectOneLine = ({ code, stdout, stderr }: Ending, line: RegExp) => {
+  const expectOneLine = ({ code, stdout, stderr }: ProcessResult, line: RegExp) => {
     expect(stderr).toMatch(line);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);
     expect(code).toBe(2);
@@ -165,7 +165,7 @@ describe('Rollcall with wrong settings', () => {
   });
 
   it('says a port in use in one line, and ends with 2', async () => {
-    const port = desk?.takenPort;
+    const port = fixture?.takenPort;
     const ending = await start({ env: { ...GOOD, ROLLCALL_LISTEN: `127.0.0.1:${port}` } });
     expectOneLine(ending, new RegExp(`listen: 127\\.0\\.0\\.1:${port} is in use.*ROLLCALL_LISTEN`));
   });

@@ -4,26 +4,26 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { PostgresPlace } from '../../proxy/history/place.ts';
+import type { PostgresLocation } from '../../proxy/history/place.ts';
 import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
-import { writeSettings } from '../fixtures/clusters.ts';
+import { writeConfig } from '../fixtures/clusters.ts';
 import { type Relay, startRelay } from '../fixtures/relay.ts';
 import { PASSWORD, type PostgresServer, startPostgres } from './postgres-server.ts';
-import { type Watcher, startWatch } from './watch.ts';
+import { type RestartableProxy, startRestartableProxy } from './watch.ts';
 
 export const KEY = 'prod';
 const NAMES = ['one', 'two', 'three', 'four', 'five'] as const;
 
 export type Proxy = {
   name: string;
-  watch: Watcher;
+  watch: RestartableProxy;
   /** Relays the proxy's database connections, so tests can cut them. */
-  cable: Relay;
+  relay: Relay;
 };
 
 export type SharedProxies = {
   server: PostgresServer;
-  place: PostgresPlace;
+  place: PostgresLocation;
   /** The cluster `KEY`. */
   sim: Sim;
   sims: ReadonlyMap<string, Sim>;
@@ -35,7 +35,7 @@ export type SharedProxies = {
   close(): Promise<void>;
 };
 
-export type Plan = {
+export type SharedProxiesOptions = {
   /** Defaults to 3. */
   count?: number;
   beatMs: number;
@@ -55,7 +55,7 @@ export async function startSharedProxies({
   more = {},
   cluster = {},
   others = [],
-}: Plan): Promise<SharedProxies> {
+}: SharedProxiesOptions): Promise<SharedProxies> {
   const undo: (() => Promise<unknown>)[] = [];
   const close = async (): Promise<void> => {
     for (const step of undo.splice(0).toReversed()) await step();
@@ -68,7 +68,13 @@ export async function startSharedProxies({
     const place = await server.makeDatabase();
     const sims = new Map<string, Sim>();
     for (const key of [KEY, ...others]) {
-      const started = await startSim({ members: 5, speed: 20, instances: 10, guise: 'lxd-5.0', ...cluster });
+      const started = await startSim({
+        members: 5,
+        speed: 20,
+        instances: 10,
+        version: 'lxd-5.0',
+        ...cluster,
+      });
       undo.push(() => started.close());
       sims.set(key, started);
     }
@@ -76,26 +82,26 @@ export async function startSharedProxies({
     if (sim === undefined) throw new Error('the default cluster is missing');
     const proxies: Proxy[] = [];
     for (const name of NAMES.slice(0, count)) {
-      const cable = await startRelay(`http://127.0.0.1:${place.port}`);
-      undo.push(() => cable.close());
+      const relay = await startRelay(`http://127.0.0.1:${place.port}`);
+      undo.push(() => relay.close());
       const dir = join(cwd, name);
       await mkdir(dir);
       await writeFile(join(dir, 'database.secret'), PASSWORD, { mode: 0o600 });
-      const { host } = new URL(cable.url);
+      const { host } = new URL(relay.url);
       const store = {
         postgres: `postgres://rollcall@${host}/${place.database}`,
         passwordFile: 'database.secret',
       };
-      await writeSettings(dir, dir, {
+      await writeConfig(dir, dir, {
         clusters: sims,
         beatMs,
         certificate: 'restricted',
         acting,
         more: { store, ...more },
       });
-      const watch = await startWatch({ key: KEY, cwd: dir });
+      const watch = await startRestartableProxy({ key: KEY, cwd: dir });
       undo.push(() => watch.kill());
-      proxies.push({ name, watch, cable });
+      proxies.push({ name, watch, relay });
     }
     const hasLead = ({ watch }: Proxy): boolean => {
       const output = watch.output();

@@ -2,40 +2,40 @@
 import { expect } from 'vitest';
 import type { Member } from '../../proxy/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../proxy/wire/verdict.ts';
-import type { LiveView, Sighting } from './live-view.ts';
-import { describeSightings } from './timeline.ts';
+import type { LiveView, ViewSample } from './live-view.ts';
+import { describeViews } from './timeline.ts';
 
-export function memberIn({ view }: Sighting, name: string): Member | undefined {
+export function memberIn({ view }: ViewSample, name: string): Member | undefined {
   return view.snapshot.members.find(({ server_name }) => server_name === name);
 }
 
-export const reasonIn = ({ verdict }: Sighting, code: ReasonCode): Reason | undefined =>
+export const reasonIn = ({ verdict }: ViewSample, code: ReasonCode): Reason | undefined =>
   verdict.reasons.find((reason) => reason.code === code);
 
 export const isSilent =
   (name: string) =>
-  (sighting: Sighting): boolean =>
-    memberIn(sighting, name)?.probe.state === 'silent';
+  (sample: ViewSample): boolean =>
+    memberIn(sample, name)?.probe.state === 'silent';
 
 export const hasStatus =
   (name: string, status: string) =>
-  (sighting: Sighting): boolean =>
-    memberIn(sighting, name)?.status === status;
+  (sample: ViewSample): boolean =>
+    memberIn(sample, name)?.status === status;
 
 /** Whether the latest poll of the member list succeeded. */
-export const isListed = ({ view }: Sighting): boolean => view.snapshot.parts.members.status === 'ok';
+export const isListed = ({ view }: ViewSample): boolean => view.snapshot.parts.members.status === 'ok';
 
 /** Whether exactly these members are listed, all are Online and reachable, and the verdict is ok. */
-export const isWell =
+export const isHealthy =
   (names: readonly string[]) =>
-  (sighting: Sighting): boolean => {
-    const { members } = sighting.view.snapshot;
+  (sample: ViewSample): boolean => {
+    const { members } = sample.view.snapshot;
     return (
-      sighting.verdict.level === 'ok' &&
-      isListed(sighting) &&
+      sample.verdict.level === 'ok' &&
+      isListed(sample) &&
       members.length === names.length &&
       names.every((name) => {
-        const member = memberIn(sighting, name);
+        const member = memberIn(sample, name);
         return member?.status === 'Online' && member.probe.state === 'answering';
       })
     );
@@ -46,10 +46,10 @@ export const isWell =
  * view.
  */
 export function expectSurvivorsLive(live: LiveView, survivors: readonly string[], sinceMs: number): void {
-  const sightings = live.since(sinceMs);
-  const story = describeSightings(sightings, sinceMs);
+  const samples = live.since(sinceMs);
+  const story = describeViews(samples, sinceMs);
   for (const name of survivors) {
-    const seen = sightings.map((sighting) => memberIn(sighting, name));
+    const seen = samples.map((sample) => memberIn(sample, name));
     const answered = seen.some(
       (member) => member?.probe.state === 'answering' && (member.probe.observedAtMs ?? 0) > sinceMs,
     );
@@ -62,12 +62,12 @@ export function expectSurvivorsLive(live: LiveView, survivors: readonly string[]
 
 /** Asserts that a stale list with every member Offline was never shown as the cluster's state. */
 export function expectNoMassOutage(live: LiveView, sinceMs: number): void {
-  const sightings = live.since(sinceMs);
-  const story = describeSightings(sightings, sinceMs);
-  for (const sighting of sightings) {
-    const { members } = sighting.view.snapshot;
+  const samples = live.since(sinceMs);
+  const story = describeViews(samples, sinceMs);
+  for (const sample of samples) {
+    const { members } = sample.view.snapshot;
     const allOffline = members.every(({ status }) => status === 'Offline');
     expect(allOffline, `all Offline on the page\n${story}`).toBe(false);
-    expect(reasonIn(sighting, 'all-offline'), story).toBeUndefined();
+    expect(reasonIn(sample, 'all-offline'), story).toBeUndefined();
   }
 }

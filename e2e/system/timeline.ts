@@ -1,34 +1,34 @@
 /** Formats observations for test failure messages, one line per change. */
-import type { Sighting } from './live-view.ts';
-import type { Word } from './lxd-truth.ts';
+import type { ViewSample } from './live-view.ts';
+import type { MemberListSample } from './lxd-truth.ts';
 
 /** Times are seconds after `sinceMs`. */
-export function describeSightings(sightings: readonly Sighting[], sinceMs: number): string {
-  return tell(
-    sightings.map((sighting) => ({ atMs: sighting.atMs, text: inWords(sighting) })),
+export function describeViews(samples: readonly ViewSample[], sinceMs: number): string {
+  return formatChanges(
+    samples.map((sample) => ({ atMs: sample.atMs, text: describeView(sample) })),
     sinceMs,
   );
 }
 
 /** Lists the leader and the statuses that each member reported. */
-export function describeWords(words: readonly Word[], sinceMs: number): string {
-  const lines = words.map(({ atMs, by, list }) => {
+export function describeMemberLists(samples: readonly MemberListSample[], sinceMs: number): string {
+  const lines = samples.map(({ atMs, by, list }) => {
     const leader = list.find(({ roles }) => roles.includes('database-leader'))?.server_name ?? 'nobody';
     const statuses = list.map(({ server_name, status }) => `${server_name} ${status}`);
     return { atMs, by, text: `${by} reports: ${leader} leads, ${statuses.join(', ')}` };
   });
   const byMember = Map.groupBy(lines, ({ by }) => by);
-  return [...byMember.values()].map((theirs) => tell(theirs, sinceMs)).join('');
+  return [...byMember.values()].map((theirs) => formatChanges(theirs, sinceMs)).join('');
 }
 
 type Line = { atMs: number; text: string };
 
-function tell(lines: readonly Line[], sinceMs: number): string {
+function formatChanges(lines: readonly Line[], sinceMs: number): string {
   const changed = lines.filter(({ text }, index) => text !== lines[index - 1]?.text);
   return changed.map(({ atMs, text }) => `  ${seconds(atMs - sinceMs)} ${text}\n`).join('');
 }
 
-function inWords({ view: { snapshot }, verdict }: Sighting): string {
+function describeView({ view: { snapshot }, verdict }: ViewSample): string {
   const { failure, status } = snapshot.parts.members;
   const members = snapshot.members.map(
     ({ server_name, status: word, probe }) => `${server_name} ${word}/${probe.failure?.kind ?? probe.state}`,

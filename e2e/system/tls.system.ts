@@ -7,13 +7,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Pair, makePair } from '../../proxy/config/testing/certificates.ts';
-import { presentedAt } from '../../proxy/http/tls/testing/handshake.ts';
+import { fetchServerFingerprint } from '../../proxy/http/tls/testing/handshake.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const DAY_MS = 86_400_000;
 const HOST = 'rollcall.example.org';
 /** Rollcall checks the files every 5 s and logs a problem after two failed checks. */
-const PATIENCE = { timeout: 240_000, interval: 100 };
+const POLL_OPTIONS = { timeout: 240_000, interval: 100 };
 
 const issue = (days: number): Promise<Pair> =>
   makePair('rollcall', new Date(Date.now() - DAY_MS), new Date(Date.now() + days * DAY_MS), [HOST]);
@@ -39,10 +39,10 @@ const putPair = async ({ cert, key }: Pair): Promise<void> => {
   await put('tls.key', key);
 };
 const presented = async (port: number, way = {}): Promise<string> =>
-  (await presentedAt(port, way)).replaceAll(':', '').toLowerCase();
+  (await fetchServerFingerprint(port, way)).replaceAll(':', '').toLowerCase();
 
 /** Sends a request to the certificate's host name, trusting only `ca`. */
-function ask(port: number, path: string, ca: string): Promise<IncomingMessage> {
+function get(port: number, path: string, ca: string): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const options = {
       host: '127.0.0.1',
@@ -64,27 +64,27 @@ describe('Rollcall with a certificate', () => {
     const running = (proxy = await startProxy({ cwd: dir }));
     expect(running.url).toMatch(/^https:\/\/127\.0\.0\.1:\d+$/);
     const port = Number(new URL(running.url).port);
-    const page = await ask(port, '/healthz', old.cert);
+    const page = await get(port, '/healthz', old.cert);
     expect([page.statusCode, page.headers['strict-transport-security']]).toEqual([200, 'max-age=31536000']);
     page.resume();
     expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(400);
 
-    const stream = await ask(port, '/api/stream?cluster=demo', old.cert);
-    let heard = '';
+    const stream = await get(port, '/api/stream?cluster=demo', old.cert);
+    let received = '';
     let ended = false;
-    stream.setEncoding('utf8').on('data', (text: string) => (heard += text));
+    stream.setEncoding('utf8').on('data', (text: string) => (received += text));
     stream.on('close', () => (ended = true));
-    await expect.poll(() => heard, PATIENCE).toContain('event: beat');
+    await expect.poll(() => received, POLL_OPTIONS).toContain('event: beat');
 
     // Simulates a renewal script that failed halfway.
     await put('tls.crt', renewed.cert);
-    await expect.poll(running.output, PATIENCE).toContain('tls.key: does not match the certificate');
+    await expect.poll(running.output, POLL_OPTIONS).toContain('tls.key: does not match the certificate');
     expect(await presented(port)).toBe(old.fingerprint);
     await put('tls.key', renewed.key);
-    await expect.poll(() => presented(port), PATIENCE).toBe(renewed.fingerprint);
+    await expect.poll(() => presented(port), POLL_OPTIONS).toBe(renewed.fingerprint);
     expect(await presented(port, { servername: HOST })).toBe(renewed.fingerprint);
-    const before = heard.length;
-    await expect.poll(() => heard.slice(before), PATIENCE).toContain('event: beat');
+    const before = received.length;
+    await expect.poll(() => received.slice(before), POLL_OPTIONS).toContain('event: beat');
     expect(ended).toBe(false);
     stream.destroy();
 

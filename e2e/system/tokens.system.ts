@@ -15,7 +15,7 @@ import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-proc
 import { whyNoPylxd } from './scenarios/pylxd.ts';
 
 const execute = promisify(execFile);
-const PATIENCE = { timeout: 100_000, interval: 200 };
+const POLL_OPTIONS = { timeout: 100_000, interval: 200 };
 const noPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined;
 const noPylxd = (await whyNoPylxd()) !== undefined;
 
@@ -26,7 +26,7 @@ describe('where people have to log in', () => {
   let env: Record<string, string>;
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), 'rollcall-tokens-'));
-    cluster = await startSimulated({ guise: 'incus-6' });
+    cluster = await startSimulated({ version: 'incus-6' });
     env = environmentOf({
       endpoints: cluster.endpoints,
       files: await writeFiles(dir, cluster.admin, cluster.serverCertPem),
@@ -53,16 +53,16 @@ describe('where people have to log in', () => {
 
   it('curl reads with a token that was made meanwhile, until it is revoked', async () => {
     const token = await run('create', 'curl');
-    await expect.poll(() => curl('/api/clusters', token), PATIENCE).toBe('200');
+    await expect.poll(() => curl('/api/clusters', token), POLL_OPTIONS).toBe('200');
     expect(await curl('/1.0/cluster/members', token)).toBe('200');
     expect(await run('list')).toMatch(/^curl +viewer +all +20\d\d-/m);
     await run('revoke', 'curl');
-    await expect.poll(() => curl('/api/clusters', token), PATIENCE).toBe('401');
+    await expect.poll(() => curl('/api/clusters', token), POLL_OPTIONS).toBe('401');
   });
 
   it.skipIf(noPylxd)('pylxd lists the members', async () => {
     const token = await run('create', 'pylxd');
-    await expect.poll(() => curl('/1.0', token), PATIENCE).toBe('200');
+    await expect.poll(() => curl('/1.0', token), POLL_OPTIONS).toBe('200');
     const client = join(import.meta.dirname, 'pylxd_client.py');
     const { stdout } = await execute('/usr/bin/python3', [client, rollcall.url, token]);
     for (const name of cluster.memberNames) expect(stdout).toContain(`"server_name": "${name}"`);
@@ -92,12 +92,12 @@ describe('where people have to log in', () => {
       { stdio: 'ignore' },
     );
     const found = async (): Promise<string> => {
-      const answer = await fetch(`http://${listen}/api/v1/query?query=rollcall_member_online`).catch(
+      const response = await fetch(`http://${listen}/api/v1/query?query=rollcall_member_online`).catch(
         () => null,
       );
-      return answer === null ? '' : answer.text();
+      return response === null ? '' : response.text();
     };
-    for (const name of cluster.memberNames) await expect.poll(found, PATIENCE).toContain(`"${name}"`);
+    for (const name of cluster.memberNames) await expect.poll(found, POLL_OPTIONS).toContain(`"${name}"`);
     const ended = once(prometheus, 'close');
     prometheus.kill();
     await ended;

@@ -3,11 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { SimControl } from '../../proxy/sim/control.ts';
 
 /** A description that was set at `atMs` (ms UTC). */
-export type Turn = { atMs: number; member: string; description: string };
+export type DescriptionChange = { atMs: number; member: string; description: string };
 
-export type Unrest = {
+export type Churn = {
   /** Oldest first, including each member's initial description. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly DescriptionChange[];
   /** Finishes the current step, which leaves every member running and restored. */
   stop(): Promise<void>;
 };
@@ -19,10 +19,10 @@ const PACE_MS = 60;
  * Gives each member in turn a unique description. Meanwhile kills, starts, evacuates and restores one
  * follower at a time, so the cluster stays available.
  */
-export async function makeUnrest(control: SimControl): Promise<Unrest> {
+export async function startChurn(control: SimControl): Promise<Churn> {
   const views = await control.members();
   const names = views.map(({ name }) => name);
-  const turns: Turn[] = views.map(({ name, description }) => ({
+  const turns: DescriptionChange[] = views.map(({ name, description }) => ({
     atMs: Date.now(),
     member: name,
     description,
@@ -45,7 +45,7 @@ export async function makeUnrest(control: SimControl): Promise<Unrest> {
       await sleep(PACE_MS);
     }
   };
-  const trouble = async (): Promise<void> => {
+  const injectFaults = async (): Promise<void> => {
     for (let round = 0; !stopped; round += 1) {
       const leader = await control.leader();
       const followers = names.filter((name) => name !== leader);
@@ -61,7 +61,7 @@ export async function makeUnrest(control: SimControl): Promise<Unrest> {
       }
     }
   };
-  const both = Promise.all([describe(), trouble()]);
+  const both = Promise.all([describe(), injectFaults()]);
   // Prevents an unhandled rejection. `stop` rethrows the error.
   both.catch(() => undefined);
   return {

@@ -1,23 +1,23 @@
 /** A proxy that can be stopped, killed and restarted with the same data directory and address. */
 import { join } from 'node:path';
-import { ClusterAnswer } from '../../proxy/wire/api.ts';
-import type { Happening, Watch } from '../clusters/incident.ts';
+import { ClusterResponse } from '../../proxy/wire/api.ts';
+import type { IncidentEvent, ProxyControl } from '../clusters/incident.ts';
 import { eventually } from '../contract/eventually.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 
-export type Watcher = Watch & {
+export type RestartableProxy = ProxyControl & {
   readonly url: string;
   /** Requests a path below `/api/clusters/KEY`. Throws unless the status is 200. */
   ask(rest?: string): Promise<unknown>;
-  cluster(): Promise<ClusterAnswer>;
+  cluster(): Promise<ClusterResponse>;
   freeze(): void;
   thaw(): void;
   /** The combined output of all its processes. */
   output(): string;
 };
 
-export type WatchOptions = {
+export type RestartableProxyOptions = {
   /** The cluster's key in the configuration. */
   key: string;
   cwd: string;
@@ -26,18 +26,18 @@ export type WatchOptions = {
   env?: Readonly<Record<string, string>>;
 };
 
-export async function startWatch({
+export async function startRestartableProxy({
   key,
   cwd,
   dataDir = join(cwd, 'data'),
   env = {},
-}: WatchOptions): Promise<Watcher> {
+}: RestartableProxyOptions): Promise<RestartableProxy> {
   const settings = { ...env, ROLLCALL_DATA: dataDir };
-  let life: ProxyProcess = await startProxy({ cwd, env: settings });
-  const { url } = life;
+  let current: ProxyProcess = await startProxy({ cwd, env: settings });
+  const { url } = current;
   const past: string[] = [];
   const end = async (how: 'stop' | 'kill'): Promise<void> => {
-    const { stdout, stderr } = await life[how]();
+    const { stdout, stderr } = await current[how]();
     past.push(stdout + stderr);
   };
   const ask = async (rest = ''): Promise<unknown> => {
@@ -46,7 +46,7 @@ export async function startWatch({
     if (status !== 200) throw new Error(`${path}: HTTP ${status} ${JSON.stringify(body)}`);
     return body;
   };
-  const cluster = async (): Promise<ClusterAnswer> => ClusterAnswer.parse(await ask());
+  const cluster = async (): Promise<ClusterResponse> => ClusterResponse.parse(await ask());
   return {
     url,
     ask,
@@ -54,22 +54,22 @@ export async function startWatch({
     stop: () => end('stop'),
     kill: () => end('kill'),
     async start() {
-      life = await startProxy({ cwd, env: { ...settings, ROLLCALL_LISTEN: new URL(url).host } });
+      current = await startProxy({ cwd, env: { ...settings, ROLLCALL_LISTEN: new URL(url).host } });
     },
-    async noticed(happening) {
+    async noticed(event) {
       await eventually(async () => {
-        if (!shows(await cluster(), happening))
-          throw new Error(`not in the live state: ${JSON.stringify(happening)}`);
+        if (!shows(await cluster(), event))
+          throw new Error(`not in the live state: ${JSON.stringify(event)}`);
       });
     },
-    freeze: () => life.freeze(),
-    thaw: () => life.thaw(),
-    output: () => [...past, life.output()].join(''),
+    freeze: () => current.freeze(),
+    thaw: () => current.thaw(),
+    output: () => [...past, current.output()].join(''),
   };
 }
 
 /** Whether the response reflects the event. */
-export function shows({ snapshot }: ClusterAnswer, { kind, member, word }: Happening): boolean {
+export function shows({ snapshot }: ClusterResponse, { kind, member, word }: IncidentEvent): boolean {
   const found = snapshot.members.find(({ server_name }) => server_name === member);
   switch (kind) {
     case 'daemon':

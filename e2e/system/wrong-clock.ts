@@ -5,13 +5,13 @@
 import { readFileSync } from 'node:fs';
 import { env } from 'node:process';
 
-const LOOK_EVERY_MS = 50;
+const CHECK_INTERVAL_MS = 50;
 
 const file = env['ROLLCALL_TEST_CLOCK'] ?? '';
-const rightNow = Date.now.bind(Date);
+const realNow = Date.now.bind(Date);
 let offMs = 0;
 
-function look(): void {
+function readOffset(): void {
   try {
     offMs = Number(readFileSync(file, 'utf8'));
   } catch {
@@ -19,6 +19,6 @@ function look(): void {
   }
 }
 
-look();
-setInterval(look, LOOK_EVERY_MS).unref();
-Date.now = () => rightNow() + offMs;
+readOffset();
+setInterval(readOffset, CHECK_INTERVAL_MS).unref();
+Date.now = () => realNow() + offMs;

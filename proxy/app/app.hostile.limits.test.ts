@@ -6,7 +6,7 @@ import { EventEmitter, once } from 'node:events';
 import { Server, type Socket, connect } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { openAccess } from '../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../auth/authenticator.ts';
 import { createClientOf } from '../auth/client-address.ts';
 import { createQuota } from '../http/quota.ts';
 import { limitConnections } from '../http/plugins/connections.ts';
@@ -26,7 +26,7 @@ const sockets: Socket[] = [];
 async function begin(beatMs: number): Promise<void> {
   clusters = createTestClusters([snapshotOf()]);
   // The tests act as the reverse proxy and set each client's address.
-  app = await makeApp({ clusters, beatMs, access: openAccess(['127.0.0.1']) });
+  app = await makeApp({ clusters, beatMs, access: createOpenAuthenticator(['127.0.0.1']) });
   port = await listen(app);
   calm = openStream(port, '?cluster=prod', ['X-Forwarded-For: 10.0.0.1']);
   await until(() => viewAfter(calm.events(), 'prod') !== null);
@@ -105,7 +105,7 @@ describe('streams', () => {
 
 it('websockets of one address come to an end, too', async () => {
   const listening = await makeApp({
-    access: openAccess(['127.0.0.1']),
+    access: createOpenAuthenticator(['127.0.0.1']),
   });
   port = await listen(listening);
   const handshake = (address: string): string =>

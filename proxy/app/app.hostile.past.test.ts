@@ -9,7 +9,7 @@ import { listen, makeApp } from '../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../testing/past.ts';
 import { exchange } from '../testing/raw-http.ts';
 import { ApiError } from '../wire/api.ts';
-import { NotesAnswer } from '../wire/history.ts';
+import { NotesResponse } from '../wire/history.ts';
 import { NoteConflict } from '../wire/note-draft.ts';
 import { change } from '../domain/testing/happenings.ts';
 import { NOW_MS, SECOND } from '../domain/testing/scenes.ts';
@@ -191,7 +191,7 @@ it('takes no body for more than it is', async () => {
     { numRuns: 1500 },
   );
   const all = '/api/clusters/prod/notes?from=2026-01-01T00:00:00Z&to=2027-01-01T00:00:00Z&deleted=true';
-  for (const note of NotesAnswer.parse((await app.inject(all)).json()).notes) {
+  for (const note of NotesResponse.parse((await app.inject(all)).json()).notes) {
     expect(note.author).toBeNull();
     expect(note.text.trim()).not.toBe('');
     expect(note.text.isWellFormed()).toBe(true);

@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { SECURITY_HEADERS } from '../http/plugins/headers.ts';
 import { listen, makeForwardingApp } from '../testing/app.ts';
-import { type RawAnswer, exchange } from '../testing/raw-http.ts';
+import { type RawHttpResponse, exchange } from '../testing/raw-http.ts';
 import { type Upstream, startUpstream } from '../testing/upstream.ts';
 import { ApiError } from '../wire/api.ts';
 
@@ -31,7 +31,7 @@ const request = (line: string, ...headers: string[]): string =>
 
 /** Expects an error in one of the two documented shapes, with no internal details. */
 function expectRefusal(
-  { status, headers, body }: RawAnswer,
+  { status, headers, body }: RawHttpResponse,
   shape: 'envelope' | 'api' | 'any' = 'any',
   head = false,
 ): void {

@@ -4,18 +4,18 @@ import type { ServerOptions } from 'node:https';
 import swagger from '@fastify/swagger';
 import fastify, { type FastifyInstance, LogController } from 'fastify';
 import { createJsonSchemaTransform, serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod';
-import { belowRoot } from '../auth/base-path.ts';
+import { stripBasePath } from '../auth/base-path.ts';
 import { createAudit } from '../http/audit.ts';
 import type { FeatureDeps, FeatureLifecycle } from '../http/feature.ts';
-import { registerAccess } from '../http/plugins/authorize.ts';
+import { registerAuthorization } from '../http/plugins/authorize.ts';
 import { limitConnections } from '../http/plugins/connections.ts';
-import { apiError, refuse, refuseConnection, registerErrors } from '../http/plugins/errors.ts';
+import { apiError, sendError, rejectConnection, registerErrors } from '../http/plugins/errors.ts';
 import { registerHeaders } from '../http/plugins/headers.ts';
 import { registerHost } from '../http/plugins/host.ts';
-import { registerRules } from '../http/plugins/rules.ts';
+import { registerRouteDefaults } from '../http/plugins/rules.ts';
 import { registerStatic } from '../http/plugins/static.ts';
 import { createQuota } from '../http/quota.ts';
-import type { TlsFront } from '../http/tls/server.ts';
+import type { TlsServer } from '../http/tls/server.ts';
 import { FEATURES } from './features.ts';
 
 export type AppDeps = Omit<FeatureDeps, 'audit' | 'acceptUpgrades'>;
@@ -40,8 +40,8 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   registerHeaders(app, { https: tls !== null });
   registerErrors(app);
   registerHost(app, new Set(config.hosts));
-  registerRules(app);
-  registerAccess(app, { access, clusters: clusters.keys });
+  registerRouteDefaults(app);
+  registerAuthorization(app, { access, clusters: clusters.keys });
   await registerOpenApi(app, deps);
 
   const featureDeps: FeatureDeps = {
@@ -49,7 +49,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     audit: createAudit({
       store,
       clientOf: access.clientOf,
-      onTrouble: ({ kind, message }) =>
+      onError: ({ kind, message }) =>
         log.error({ kind, reason: message }, 'the audit log could not be written'),
       now,
     }),
@@ -84,14 +84,14 @@ function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatch
     connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS,
     shouldUpgradeCallback(request: IncomingMessage) {
       // Upgrades bypass `rewriteUrl`, so strip the base path here. A rejected upgrade continues with the stripped URL.
-      request.url = belowRoot(root, request.url ?? '');
+      request.url = stripBasePath(root, request.url ?? '');
       return shouldUpgrade(request);
     },
   };
   const app = fastify({
     ...(tls === null ? { http: httpOptions } : tlsServerOptions(tls, { ...httpOptions, ...TIMEOUTS })),
     loggerInstance: log,
-    rewriteUrl: (request) => belowRoot(root, request.url ?? ''),
+    rewriteUrl: (request) => stripBasePath(root, request.url ?? ''),
     // Rollcall logs state changes, not requests.
     logController: new LogController({ disableRequestLogging: true }),
     // Routes that accept larger bodies set their own limit.
@@ -100,9 +100,9 @@ function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatch
     routerOptions: { maxParamLength: 300 },
     forceCloseConnections: 'idle',
     frameworkErrors: (_error, request, reply) => {
-      void refuse(request, reply, 400, apiError('bad-url', 'bad request'));
+      void sendError(request, reply, 400, apiError('bad-url', 'bad request'));
     },
-    clientErrorHandler: refuseConnection,
+    clientErrorHandler: rejectConnection,
   });
   app.server.maxConnections = MAX_CONNECTIONS;
   app.server.headersTimeout = 15_000;
@@ -113,7 +113,7 @@ function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatch
 }
 
 /** The factory creates the server. The empty `https` option only makes Fastify report an `https://` address. */
-function tlsServerOptions(tls: TlsFront, options: ServerOptions) {
+function tlsServerOptions(tls: TlsServer, options: ServerOptions) {
   return { https: {}, serverFactory: (handler: RequestListener) => tls.serve(handler, options) };
 }
 

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
-import { untilFree } from './free-port.ts';
+import { waitForFreePort } from './free-port.ts';
 
 it('waits until somebody else lets go of a port', async () => {
   const other = createServer();
@@ -8,8 +8,8 @@ it('waits until somebody else lets go of a port', async () => {
   const address = other.address();
   const port = typeof address === 'object' && address !== null ? address.port : 0;
   let free = false;
-  const waiting = untilFree({ host: '127.0.0.1', port }, 60_000).then(() => (free = true));
-  await untilFree({ host: '127.0.0.1', port }, 300);
+  const waiting = waitForFreePort({ host: '127.0.0.1', port }, 60_000).then(() => (free = true));
+  await waitForFreePort({ host: '127.0.0.1', port }, 300);
   expect(free).toBe(false);
   other.close();
   await waiting;

@@ -7,7 +7,10 @@ const RETRY_INTERVAL_MS = 100;
  * Resolves when the port is free or after `timeoutMs`. While the service restarts, the operating system can briefly assign a port
  * in the ephemeral range to an outgoing connection.
  */
-export async function untilFree(address: { host: string; port: number }, timeoutMs: number): Promise<void> {
+export async function waitForFreePort(
+  address: { host: string; port: number },
+  timeoutMs: number,
+): Promise<void> {
   const attempts = Math.ceil(timeoutMs / RETRY_INTERVAL_MS);
   for (let count = 0; count < attempts && !(await isFree(address)); count += 1)
     await sleep(RETRY_INTERVAL_MS);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileWith, parse } from '../config/testing/settings.ts';
-import { successorOf } from './new-settings.ts';
+import { checkConfigChange } from './new-settings.ts';
 
 /** The demo configuration that results from this file content. */
 function demo(yaml: string | null) {
@@ -11,7 +11,7 @@ function demo(yaml: string | null) {
 
 describe('new settings in the place of those in use', () => {
   it('are served where the address is the same', () => {
-    expect(successorOf(demo(null), parse(fileWith()))).toMatchObject({
+    expect(checkConfigChange(demo(null), parse(fileWith()))).toMatchObject({
       ok: true,
       value: { clusters: [{ name: 'prod' }] },
     });
@@ -30,6 +30,6 @@ describe('new settings in the place of those in use', () => {
     ],
     ['speak https', parse(`tls:\n  cert: own.crt\n  key: own.key\n${fileWith()}`), /^tls has changed/],
   ])('are not when they %s', (_, read, why) => {
-    expect(successorOf(demo(null), read)).toEqual({ ok: false, error: expect.stringMatching(why) });
+    expect(checkConfigChange(demo(null), read)).toEqual({ ok: false, error: expect.stringMatching(why) });
   });
 });

@@ -9,7 +9,7 @@ import { type Result, err, ok } from '../result.ts';
  * Checks whether a new configuration can be applied without restarting the process. The listen address and
  * the TLS files must be unchanged, or open browsers could not reconnect.
  */
-export function successorOf(running: Config, read: ConfigResult): Result<Config, string> {
+export function checkConfigChange(running: Config, read: ConfigResult): Result<Config, string> {
   if (!read.ok) return err(`the configuration is invalid: ${read.problems.map(formatProblem).join('; ')}`);
   const { config: next } = read;
   if (formatListen(next.listen) !== formatListen(running.listen)) {
@@ -17,11 +17,11 @@ export function successorOf(running: Config, read: ConfigResult): Result<Config,
       `listen is now ${formatListen(next.listen)} in the configuration, but Rollcall was started with ${formatListen(running.listen)}`,
     );
   }
-  if (!isDeepStrictEqual(filesOf(next), filesOf(running))) {
+  if (!isDeepStrictEqual(tlsPathsOf(next), tlsPathsOf(running))) {
     return err('tls has changed in the configuration since Rollcall started');
   }
   return ok(next);
 }
 
 /** Only the paths matter, because a renewed certificate is reloaded automatically. */
-const filesOf = ({ tls }: Config): string[] | null => tls && [tls.written.cert, tls.written.key];
+const tlsPathsOf = ({ tls }: Config): string[] | null => tls && [tls.written.cert, tls.written.key];

@@ -4,13 +4,13 @@ import { z } from 'zod';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import { makeApp } from '../testing/app.ts';
 import { type TestHistory, makeHistory } from '../testing/past.ts';
-import { ApiError, ClusterAnswer, ClustersAnswer } from '../wire/api.ts';
-import { AuditAnswer } from '../wire/audit.ts';
-import { ExportAnswer } from '../wire/export.ts';
-import { ChangesAnswer, EventsAnswer, NotesAnswer, SamplesAnswer } from '../wire/history.ts';
-import { Trails } from '../wire/series.ts';
-import { SessionAnswer } from '../wire/log-in.ts';
-import { SettingsAnswer } from '../wire/settings.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '../wire/api.ts';
+import { AuditResponse } from '../wire/audit.ts';
+import { ExportResponse } from '../wire/export.ts';
+import { ChangesResponse, EventsResponse, NotesResponse, SamplesResponse } from '../wire/history.ts';
+import { StatusHistory } from '../wire/series.ts';
+import { SessionResponse } from '../wire/log-in.ts';
+import { SettingsResponse } from '../wire/settings.ts';
 import { failed, offline, online, silent, snapshotOf } from '../domain/testing/scenes.ts';
 import { createTestClusters } from '../testing/clusters.ts';
 
@@ -70,7 +70,7 @@ beforeAll(async () => {
   const cold = { key: 'cold', name: 'cold', demo: true, rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
   history = await makeHistory();
   const clusters = createTestClusters([snapshotOf(), firstSnapshot(cold, 0)], (key) => ({
-    ...(key === 'prod' && { past: history.past(key) }),
+    ...(key === 'prod' && { history: history.past(key) }),
   }));
   clusters.publish(troubled);
   app = await makeApp({ clusters, store: history.store });
@@ -202,24 +202,24 @@ const AT = '2026-11-23T03:00:00Z';
 
 describe('every answer is as published and as the contract has it', () => {
   it.each([
-    ['/api/clusters', '/api/clusters', 200, ClustersAnswer],
-    ['/api/clusters/prod', '/api/clusters/{cluster}', 200, ClusterAnswer],
-    ['/api/clusters/cold', '/api/clusters/{cluster}', 200, ClusterAnswer],
+    ['/api/clusters', '/api/clusters', 200, ClustersResponse],
+    ['/api/clusters/prod', '/api/clusters/{cluster}', 200, ClusterResponse],
+    ['/api/clusters/cold', '/api/clusters/{cluster}', 200, ClusterResponse],
     ['/api/clusters/nope', '/api/clusters/{cluster}', 404, ApiError],
-    [`/api/clusters/prod?at=${AT}`, '/api/clusters/{cluster}', 200, ClusterAnswer],
+    [`/api/clusters/prod?at=${AT}`, '/api/clusters/{cluster}', 200, ClusterResponse],
     [`/api/clusters/cold?at=${AT}`, '/api/clusters/{cluster}', 503, ApiError],
     ['/api/clusters/prod?at=then', '/api/clusters/{cluster}', 400, ApiError],
-    ['/api/clusters/prod/changes', '/api/clusters/{cluster}/changes', 200, ChangesAnswer],
-    ['/api/clusters/prod/events', '/api/clusters/{cluster}/events', 200, EventsAnswer],
-    ['/api/clusters/prod/samples', '/api/clusters/{cluster}/samples', 200, SamplesAnswer],
-    ['/api/clusters/prod/trails', '/api/clusters/{cluster}/trails', 200, Trails],
-    ['/api/clusters/prod/notes', '/api/clusters/{cluster}/notes', 200, NotesAnswer],
-    ['/api/clusters/prod/export?format=json', '/api/clusters/{cluster}/export', 200, ExportAnswer],
+    ['/api/clusters/prod/changes', '/api/clusters/{cluster}/changes', 200, ChangesResponse],
+    ['/api/clusters/prod/events', '/api/clusters/{cluster}/events', 200, EventsResponse],
+    ['/api/clusters/prod/samples', '/api/clusters/{cluster}/samples', 200, SamplesResponse],
+    ['/api/clusters/prod/trails', '/api/clusters/{cluster}/trails', 200, StatusHistory],
+    ['/api/clusters/prod/notes', '/api/clusters/{cluster}/notes', 200, NotesResponse],
+    ['/api/clusters/prod/export?format=json', '/api/clusters/{cluster}/export', 200, ExportResponse],
     ['/api/stream?cluster=nope', '/api/stream', 404, ApiError],
     [`/api/stream?${'cluster=prod&'.repeat(20)}`, '/api/stream', 400, ApiError],
-    ['/api/session', '/api/session', 200, SessionAnswer],
-    ['/api/settings', '/api/settings', 200, SettingsAnswer],
-    ['/api/audit', '/api/audit', 200, AuditAnswer],
+    ['/api/session', '/api/session', 200, SessionResponse],
+    ['/api/settings', '/api/settings', 200, SettingsResponse],
+    ['/api/audit', '/api/audit', 200, AuditResponse],
     ['/api/displays', '/api/displays', 404, ApiError],
     ['/api/audit?from=x', '/api/audit', 400, ApiError],
     ['/healthz', '/healthz', 200, z.strictObject({ status: z.literal('ok') })],

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import type { Channel } from '../config/config.ts';
-import { requestOf } from '../features/alerts/channels.ts';
-import { messageOf } from '../features/alerts/messages.ts';
+import type { AlertChannel } from '../config/config.ts';
+import { buildChannelRequest } from '../features/alerts/channels.ts';
+import { buildAlertMessage } from '../features/alerts/messages.ts';
 import { startSim } from '../sim/sim.ts';
 import { readReleased, readReleasedJson } from '../testing/released.ts';
 import { clusterOf, startService } from '../testing/service.ts';
@@ -37,7 +37,7 @@ it('exposes every metric of 7a671a7c with the same type and labels', async () =>
   await expect.poll(missing, { timeout: 30_000 }).toEqual([]);
 }, 60_000);
 
-const WEBHOOK: Channel = {
+const WEBHOOK: AlertChannel = {
   name: 'hook',
   type: 'webhook',
   url: 'http://127.0.0.1/hook',
@@ -56,7 +56,7 @@ it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.
   // Parsing drops the undocumented field `keys`.
   const alert = Alert.parse(body.alert);
   const context = { name: 'lxd', risk: null, publicUrl: 'http://127.0.0.1:24001' };
-  const request = requestOf(WEBHOOK, messageOf(alert, context, body.atMs));
+  const request = buildChannelRequest(WEBHOOK, buildAlertMessage(alert, context, body.atMs));
   const { keys: _keys, ...releasedAlert } = z.record(z.string(), z.unknown()).parse(body.alert);
   expect(JSON.parse(request.body)).toMatchObject({
     ...body,
@@ -67,5 +67,5 @@ it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.
 });
 
 it.each(REQUESTS)('signs a webhook like 7a671a7c for an alert that $body.kind', ({ headers, body }) => {
-  expect(requestOf(WEBHOOK, body).headers).toMatchObject(headers);
+  expect(buildChannelRequest(WEBHOOK, body).headers).toMatchObject(headers);
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { createHandover } from './restart.ts';
+import { createRestarter } from './restart.ts';
 
 /** Fake runs that log their lifecycle. A run named in `slow` starts only after its promise resolves. */
 function stage(slow: Readonly<Record<string, Promise<void>>> = {}) {
   const told: string[] = [];
-  const handover = createHandover(async (name: string) => {
+  const handover = createRestarter(async (name: string) => {
     told.push(`start ${name}`);
     await slow[name];
     if (name === 'broken') throw new Error('the address is in use');

@@ -1,7 +1,7 @@
 /** Restarts the service inside the same process to apply a new configuration. */
 import { isDeepStrictEqual } from 'node:util';
 
-export type Handover<Settings, Run> = {
+export type Restarter<Settings, Run> = {
   /**
    * Closes the current service and starts a new one, unless the configuration is unchanged. Resolves to null
    * if `close` was called in the meantime, and rejects if the service fails to start.
@@ -12,23 +12,23 @@ export type Handover<Settings, Run> = {
 };
 
 /** Only one service runs at a time, because they all listen on the same address. */
-export function createHandover<Settings, Run extends { close(): Promise<void> }>(
+export function createRestarter<Settings, Run extends { close(): Promise<void> }>(
   serve: (settings: Settings) => Promise<Run>,
-): Handover<Settings, Run> {
+): Restarter<Settings, Run> {
   let last: Promise<Run | null> = Promise.resolve(null);
   /** Used to skip duplicates: enrollment and the file watcher can both request the same restart. */
-  let asked: Settings | null = null;
-  let ended = false;
+  let requested: Settings | null = null;
+  let closed = false;
 
-  const follow = (next: () => Promise<Run | null>): Promise<Run | null> => {
-    const before = last;
+  const enqueue = (next: () => Promise<Run | null>): Promise<Run | null> => {
+    const previous = last;
     const run = (async () => {
-      await (await before)?.close();
+      await (await previous)?.close();
       return next();
     })();
     // The caller receives the error through `run`. A failed start leaves no service to close.
     last = run.catch(() => {
-      asked = null;
+      requested = null;
       return null;
     });
     return run;
@@ -36,13 +36,13 @@ export function createHandover<Settings, Run extends { close(): Promise<void> }>
 
   return {
     serve(settings) {
-      if (isDeepStrictEqual(settings, asked)) return last;
-      asked = settings;
-      return follow(async () => (ended ? null : serve(settings)));
+      if (isDeepStrictEqual(settings, requested)) return last;
+      requested = settings;
+      return enqueue(async () => (closed ? null : serve(settings)));
     },
     async close() {
-      ended = true;
-      await follow(async () => null);
+      closed = true;
+      await enqueue(async () => null);
     },
   };
 }

@@ -12,7 +12,7 @@ import { err } from '../result.ts';
 import type { Service } from './serve.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { DisplayMade } from '../wire/display.ts';
+import { CreateDisplayResponse } from '../wire/display.ts';
 
 let dataDir = '';
 let sim: Sim;
@@ -103,7 +103,7 @@ describe('links for walls', () => {
   const make = async (url: string) => {
     const draft = { name: 'Hall', clusters: 'all' };
     const made = await post(url, '/api/displays', draft, await logIn(url));
-    return DisplayMade.parse(await made.json());
+    return CreateDisplayResponse.parse(await made.json());
   };
   const enter = async (url: string, token: string) => {
     const { status, headers } = await post(url, '/api/displays/session', { token });

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { ClusterAnswer } from '../wire/api.ts';
+import { ClusterResponse } from '../wire/api.ts';
 
 it('starts although the disk never answers, shows the present, and says what is wrong', async ({
   onTestFinished,
@@ -26,7 +26,7 @@ it('starts although the disk never answers, shows the present, and says what is 
   );
   onTestFinished(() => service.close());
   const shown = async () =>
-    ClusterAnswer.parse(await (await fetch(`${service.url}/api/clusters/prod`)).json());
+    ClusterResponse.parse(await (await fetch(`${service.url}/api/clusters/prod`)).json());
   await expect.poll(async () => (await shown()).verdict.level).toBe('ok');
   await expect
     .poll(async () => (await shown()).snapshot.recording)

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
 import { startSim } from '../sim/sim.ts';
-import { ask } from '../sim/testing/client.ts';
+import { sendRequest } from '../sim/testing/client.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 
 const Token = z.object({
@@ -19,7 +19,7 @@ it('is heard by any number of clients over one socket to the cluster, without th
 }) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-serve-'));
   onTestFinished(() => rm(dataDir, { recursive: true }));
-  const sim = await startSim({ members: 1, guise: 'lxd-5.0' });
+  const sim = await startSim({ members: 1, version: 'lxd-5.0' });
   onTestFinished(() => sim.close());
   const service = await startService({ dataDir, clusters: [clusterOf(sim)] });
   onTestFinished(() => service.close());
@@ -41,13 +41,13 @@ it('is heard by any number of clients over one socket to the cluster, without th
 
   const [endpoint = ''] = sim.endpoints;
   const asked = { client: sim.admin, method: 'POST', body: { server_name: 'node-2' } };
-  const { metadata } = Token.parse((await ask(`${endpoint}/1.0/cluster/members`, asked)).json);
+  const { metadata } = Token.parse((await sendRequest(`${endpoint}/1.0/cluster/members`, asked)).json);
   const {
     id,
     metadata: { secret },
   } = metadata;
   // Confirm that the cluster exposes the secret to the proxy.
-  const listed = await ask(`${endpoint}/1.0/operations?recursion=1`, { client: sim.restricted });
+  const listed = await sendRequest(`${endpoint}/1.0/operations?recursion=1`, { client: sim.restricted });
   expect(listed.text).toContain(secret);
 
   await expect.poll(() => texts.every((heard) => heard.some((text) => text.includes(id)))).toBe(true);

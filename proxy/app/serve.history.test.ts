@@ -9,8 +9,8 @@ import { err } from '../result.ts';
 import type { Service } from './serve.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { ClusterAnswer } from '../wire/api.ts';
-import { Trails } from '../wire/series.ts';
+import { ClusterResponse } from '../wire/api.ts';
+import { StatusHistory } from '../wire/series.ts';
 
 let dataDir: string;
 let sim: Sim;
@@ -50,9 +50,9 @@ async function start(wrap = (store: HistoryStore): HistoryStore => store): Promi
   return { service, store };
 }
 
-const answerOf = async ({ service }: Run, at = ''): Promise<ClusterAnswer> =>
-  ClusterAnswer.parse(await (await fetch(`${service.url}/api/clusters/prod${at}`)).json());
-const thenOf = (run: Run, atMs: number): Promise<ClusterAnswer> =>
+const answerOf = async ({ service }: Run, at = ''): Promise<ClusterResponse> =>
+  ClusterResponse.parse(await (await fetch(`${service.url}/api/clusters/prod${at}`)).json());
+const thenOf = (run: Run, atMs: number): Promise<ClusterResponse> =>
   answerOf(run, `?at=${new Date(atMs).toISOString()}`);
 /**
  * Whether the cluster is healthy and its event stream is connected, so that changes are detected immediately.
@@ -61,7 +61,7 @@ async function isWell(run: Run): Promise<boolean> {
   const { verdict, snapshot } = await answerOf(run);
   return verdict.level === 'ok' && snapshot.rings.events.status !== 'pending';
 }
-const descriptionOf = ({ snapshot }: ClusterAnswer, name: string): string | undefined =>
+const descriptionOf = ({ snapshot }: ClusterResponse, name: string): string | undefined =>
   snapshot.members.find(({ server_name }) => server_name === name)?.description;
 /** Returns all stored changes, oldest first. */
 async function recordedIn({ store }: Run) {
@@ -76,12 +76,12 @@ async function recordedIn({ store }: Run) {
 }
 const kindsOf = async (run: Run): Promise<string[]> =>
   (await recordedIn(run)).map(({ kind, after }) => `${kind} ${after}`);
-async function trailsOf({ service }: Run): Promise<Trails> {
+async function trailsOf({ service }: Run): Promise<StatusHistory> {
   const fromMs = Date.now() - 3_600_000;
   const answer = await fetch(
     `${service.url}/api/clusters/prod/trails?from=${new Date(fromMs).toISOString()}&to=${new Date().toISOString()}`,
   );
-  return Trails.parse(await answer.json());
+  return StatusHistory.parse(await answer.json());
 }
 
 it('finds after a restart what happened meanwhile, once, and says so', async () => {

@@ -9,7 +9,7 @@ import type { Service } from './serve.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, configOf, startService } from '../testing/service.ts';
 import { openStream } from '../testing/stream-client.ts';
-import { ClusterAnswer, ClustersAnswer } from '../wire/api.ts';
+import { ClusterResponse, ClustersResponse } from '../wire/api.ts';
 
 let dataDir: string;
 let sims: Sim[] = [];
@@ -49,8 +49,8 @@ async function start(
 
 /** Triggers a reload by writing to the watched configuration file. */
 const saveSettings = (): Promise<void> => writeFile(settingsFile(), 'as `later` has them');
-const clusterAt = async ({ url }: Service, key: string): Promise<ClusterAnswer> =>
-  ClusterAnswer.parse(await (await fetch(`${url}/api/clusters/${key}`)).json());
+const clusterAt = async ({ url }: Service, key: string): Promise<ClusterResponse> =>
+  ClusterResponse.parse(await (await fetch(`${url}/api/clusters/${key}`)).json());
 const isReady = async ({ url }: Service): Promise<number> => (await fetch(`${url}/readyz`)).status;
 const portOf = ({ url }: Service): number => Number(new URL(url).port);
 
@@ -71,7 +71,7 @@ describe('a service', () => {
   it('shows the demo when no cluster is configured, and says so', async () => {
     const service = await start([]);
     await expect.poll(() => isReady(service)).toBe(200);
-    const list = ClustersAnswer.parse(await (await fetch(`${service.url}/api/clusters`)).json());
+    const list = ClustersResponse.parse(await (await fetch(`${service.url}/api/clusters`)).json());
     expect(list.clusters).toMatchObject([{ key: 'demo', demo: true, memberCount: 5, product: 'lxd' }]);
     expect((await fetch(`${service.url}/1.0/cluster`)).status).toBe(200);
     expect(logged).toContainEqual(expect.objectContaining({ msg: expect.stringMatching(/^DEMO: /) }));

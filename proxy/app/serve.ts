@@ -4,23 +4,23 @@ import { hostname } from 'node:os';
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import { buildApp } from './app.ts';
 import { openClusters, type Clusters } from '../cluster/clusters.ts';
-import { createPinMemory } from '../cluster/pin-memory.ts';
-import { type Reloading, reloadSettings } from '../cluster/reload.ts';
+import { createPinStore } from '../cluster/pin-memory.ts';
+import { type ConfigReloader, watchConfig } from '../cluster/reload.ts';
 import type { Config, TlsConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
-import { type Place, nameOfPlace, placeOf } from '../history/place.ts';
-import type { PlaceInUse } from '../history/place-in-use.ts';
+import { type StoreLocation, formatLocation, configuredLocation } from '../history/place.ts';
+import type { ActiveLocation } from '../history/place-in-use.ts';
 import { lastChangeId } from '../history/recall.ts';
 import type { HistoryStore } from '../history/store.ts';
-import { untilFree } from './free-port.ts';
-import { refusePlainHttp } from '../http/plugins/errors.ts';
-import { createEndpointMemory } from '../cluster/endpoint-memory.ts';
-import type { Enrolling } from '../http/enroller.ts';
-import { watchForLeaps } from '../steady-clock.ts';
-import { type PairKeeper, keepPair } from '../http/tls/reload-certificates.ts';
-import { type TlsFront, createTlsFront } from '../http/tls/server.ts';
-import { startLogIns } from './start-auth.ts';
+import { waitForFreePort } from './free-port.ts';
+import { rejectPlainHttp } from '../http/plugins/errors.ts';
+import { createEndpointCache } from '../cluster/endpoint-memory.ts';
+import type { Enroller } from '../http/enroller.ts';
+import { watchClockJumps } from '../steady-clock.ts';
+import { type CertificateReloader, startCertificateReloader } from '../http/tls/reload-certificates.ts';
+import { type TlsServer, createTlsServer } from '../http/tls/server.ts';
+import { startAuth } from './start-auth.ts';
 import { startUpkeep } from '../history/upkeep.ts';
 
 export type ServeDeps = {
@@ -28,7 +28,7 @@ export type ServeDeps = {
   log: FastifyBaseLogger;
   version: string;
   staticDir: string | null;
-  enrolling: Enrolling;
+  enrolling: Enroller;
   /** Re-reads the configuration and the files it refers to. */
   readSettings(): ConfigResult;
   /**
@@ -39,7 +39,7 @@ export type ServeDeps = {
   /** After a restart, the port of the previous service. It is reused so that browsers can reconnect. */
   port?: number | undefined;
   /** A null location selects an in-memory store, for the demo. The service closes the store. */
-  openStore(place: Place | null): Promise<HistoryStore>;
+  openStore(place: StoreLocation | null): Promise<HistoryStore>;
   now(): number;
   random(): number;
 };
@@ -52,8 +52,8 @@ export type Service = {
 };
 
 /** How long to wait for the port of the previous service to become free. */
-const OURS_AGAIN_WITHIN_MS = 10_000;
-const LOOK_AT_FILES_EVERY_MS = 5000;
+const PORT_WAIT_TIMEOUT_MS = 10_000;
+const FILE_CHECK_INTERVAL_MS = 5000;
 
 /** Rejects with the system error (such as EADDRINUSE or EACCES) if it cannot listen on the address. */
 export async function serve(deps: ServeDeps): Promise<Service> {
@@ -61,7 +61,7 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   const demo = config.clusters.length === 0 ? await (await import('./lazy-modules.ts')).startDemo(now) : null;
   const configured = demo === null ? config.clusters : [demo.cluster];
   if (demo !== null) log.warn('DEMO: no cluster is configured, so a simulated one is shown');
-  const memory = createEndpointMemory(config.dataDir, (error) => {
+  const endpointCache = createEndpointCache(config.dataDir, (error) => {
     log.warn(
       { err: error },
       'could not save the member addresses; they will be rediscovered after a restart',
@@ -72,11 +72,11 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     config.store === null || demo !== null
       ? null
       : await (await import('./lazy-modules.ts')).placeInUse(config);
-  if (inUse !== null) tellPassedOver(inUse, log);
-  const place = demo === null ? (inUse?.place ?? placeOf(config)) : null;
+  if (inUse !== null) warnAboutUnusedDatabase(inUse, log);
+  const place = demo === null ? (inUse?.place ?? configuredLocation(config)) : null;
   const store = await deps.openStore(place);
-  const unwritten = await demo?.writePast(store, config);
-  if (unwritten) log.warn({ reason: unwritten }, 'could not generate the demo history');
+  const demoHistoryError = await demo?.writeHistory(store, config);
+  if (demoHistoryError) log.warn({ reason: demoHistoryError }, 'could not generate the demo history');
   const peers =
     place === null || typeof place === 'string'
       ? null
@@ -91,8 +91,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     store,
     run,
     lastChangeId: await lastChangeId(store, now()),
-    addresses: demo === null ? memory : null,
-    ...(demo === null ? { pins: createPinMemory(config.dataDir) } : {}),
+    addresses: demo === null ? endpointCache : null,
+    ...(demo === null ? { pins: createPinStore(config.dataDir) } : {}),
     rollCallIntervalMs: config.rollCallIntervalMs,
     probeIntervalMs: config.probeIntervalMs,
     log,
@@ -102,8 +102,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   logChanges(clusters, log);
   const stopUpkeep = startUpkeep(store, config.history.retention, { now });
 
-  const logIns = await startLogIns({ config, store, peers, demo: demo !== null, log, now });
-  const tls = config.tls === null ? null : createTlsFront(config.tls.pair, refusePlainHttp);
+  const auth = await startAuth({ config, store, peers, demo: demo !== null, log, now });
+  const tls = config.tls === null ? null : createTlsServer(config.tls.pair, rejectPlainHttp);
   const app = await buildApp({
     config,
     clusters,
@@ -111,8 +111,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     store,
     storeLocation: place,
     peers,
-    ...logIns,
-    enrolling: deps.enrolling,
+    ...auth,
+    enroller: deps.enrolling,
     tls,
     log,
     version: deps.version,
@@ -121,15 +121,16 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     staticDir: deps.staticDir,
     now,
   });
-  const keeper = tls === null || config.tls === null ? null : keepPresented(config.tls, tls, deps);
-  let reloading: Reloading | null = null;
-  let stopLeaps: (() => void) | null = null;
+  const certificateWatcher =
+    tls === null || config.tls === null ? null : watchCertificate(config.tls, tls, deps);
+  let reloading: ConfigReloader | null = null;
+  let stopClockWatch: (() => void) | null = null;
   const stopPolling = async (): Promise<void> => {
     await (peers ?? clusters).stop();
   };
   const close = async (): Promise<void> => {
-    stopLeaps?.();
-    keeper?.stop();
+    stopClockWatch?.();
+    certificateWatcher?.stop();
     await reloading?.stop();
     stopUpkeep();
     await Promise.all([app.close(), stopPolling().then(() => store.close())]);
@@ -138,21 +139,21 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   };
   try {
     const address = { ...config.listen, port: deps.port ?? config.listen.port };
-    if (deps.port !== undefined) await untilFree(address, OURS_AGAIN_WITHIN_MS);
+    if (deps.port !== undefined) await waitForFreePort(address, PORT_WAIT_TIMEOUT_MS);
     const url = await app.listen(address);
     if (peers === null) clusters.start();
     else await peers.start(clusters);
-    stopLeaps = watchForLeaps(now, (byMs) => {
+    stopClockWatch = watchClockJumps(now, (byMs) => {
       log.warn({ byMs }, 'the system clock was changed');
-      clusters.clockSet(byMs);
+      clusters.onClockJump(byMs);
     });
-    reloading = reloadSettings({
+    reloading = watchConfig({
       running: config,
-      readSettings: deps.readSettings,
-      take: clusters.take,
+      readConfig: deps.readSettings,
+      applyClusters: clusters.reconfigure,
       replace: deps.replace,
       log,
-      everyMs: LOOK_AT_FILES_EVERY_MS,
+      everyMs: FILE_CHECK_INTERVAL_MS,
     });
     return { url, app, close };
   } catch (error) {
@@ -161,9 +162,9 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   }
 }
 
-function tellPassedOver({ place, passedOver }: PlaceInUse, log: FastifyBaseLogger): void {
-  if (passedOver === null) return;
-  const [file, database] = [place, passedOver].map(nameOfPlace);
+function warnAboutUnusedDatabase({ place, ignoredDatabase }: ActiveLocation, log: FastifyBaseLogger): void {
+  if (ignoredDatabase === null) return;
+  const [file, database] = [place, ignoredDatabase].map(formatLocation);
   log.warn(
     { file, database },
     `the database has no history yet, so Rollcall is using the history file: move it with "rollcall history move --to ${database}" and restart Rollcall; if the database belongs to another program, unset DATABASE_URL for Rollcall`,
@@ -171,8 +172,19 @@ function tellPassedOver({ place, passedOver }: PlaceInUse, log: FastifyBaseLogge
 }
 
 /** Reloads the TLS certificate when its files change. */
-const keepPresented = (tls: TlsConfig, { present }: TlsFront, { log, now }: ServeDeps): PairKeeper =>
-  keepPair({ tls, files: systemFiles, present, log, everyMs: LOOK_AT_FILES_EVERY_MS, now });
+const watchCertificate = (
+  tls: TlsConfig,
+  { setCertificate }: TlsServer,
+  { log, now }: ServeDeps,
+): CertificateReloader =>
+  startCertificateReloader({
+    tls,
+    files: systemFiles,
+    setCertificate,
+    log,
+    everyMs: FILE_CHECK_INTERVAL_MS,
+    now,
+  });
 
 /** Logs one line per cluster change, oldest first. */
 function logChanges(clusters: Clusters, log: FastifyBaseLogger): void {

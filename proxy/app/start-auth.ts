@@ -5,18 +5,18 @@ import type { HistoryStore } from '../history/store.ts';
 import type { AppDeps } from './app.ts';
 import type { Peers } from '../peers/peers.ts';
 import { shareSessionKeys } from '../peers/session-keys.ts';
-import { openAccess } from '../auth/authenticator.ts';
-import { rootOf } from '../auth/base-path.ts';
+import { createOpenAuthenticator } from '../auth/authenticator.ts';
+import { basePathOf } from '../auth/base-path.ts';
 import { openTokens, DISPLAY_LIMITS } from '../auth/tokens.ts';
-import { KEY_LASTS_MS, openSessionKeys } from '../auth/session-keys.ts';
-import { startAccess } from '../auth/login-authenticator.ts';
-import { createPatientClock } from '../steady-clock.ts';
-import { type VouchingSettings, type Vouching, createVouching } from '../auth/trusted-header.ts';
+import { KEY_ROTATION_MS, openSessionKeys } from '../auth/session-keys.ts';
+import { startAuthenticator } from '../auth/login-authenticator.ts';
+import { createExpiryClock } from '../steady-clock.ts';
+import { type HeaderAuthConfig, type HeaderAuth, createHeaderAuth } from '../auth/trusted-header.ts';
 
 /** The maximum delay before a token that was revoked with the CLI stops working. */
-const LOOK_EVERY_MS = 2000;
+const REVOCATION_CHECK_INTERVAL_MS = 2000;
 
-export type LogInDeps = {
+export type StartAuthDeps = {
   config: Config;
   store: HistoryStore;
   /** Null unless the database is shared. */
@@ -28,18 +28,18 @@ export type LogInDeps = {
 };
 
 /** Sets up the configured login methods. Sessions that were revoked before a restart stay revoked. */
-export async function startLogIns({
+export async function startAuth({
   config,
   store,
   peers,
   demo,
   log,
   now,
-}: LogInDeps): Promise<Pick<AppDeps, 'access' | 'passwords' | 'oidc' | 'tokens'>> {
+}: StartAuthDeps): Promise<Pick<AppDeps, 'access' | 'passwords' | 'oidc' | 'tokens'>> {
   const { access, publicUrl, trustedProxies } = config;
   if (access === null)
     return {
-      access: openAccess(trustedProxies, rootOf(publicUrl)),
+      access: createOpenAuthenticator(trustedProxies, basePathOf(publicUrl)),
       passwords: null,
       oidc: null,
       tokens: null,
@@ -54,60 +54,60 @@ export async function startLogIns({
   const { sessions: limits, accounts, oidc, header } = access;
   const tokens = await openTokens({
     store,
-    onTrouble: (what, { kind, message }) => log.error({ kind, reason: message }, what),
+    onError: (description, { kind, message }) => log.error({ kind, reason: message }, description),
     now,
   });
   const longestMs = Math.max(limits.longestMs, DISPLAY_LIMITS.idleMs);
-  const own = openSessionKeys({
+  const localKeys = openSessionKeys({
     path: demo ? null : join(config.dataDir, 'session.keys'),
     longestMs,
     nowMs: now(),
-    onTrouble: (what, error) => log.warn({ err: error }, what),
+    onError: (description, error) => log.warn({ err: error }, description),
   });
   const createOidc = oidc && (await import('./lazy-modules.ts')).createOidc;
   const keys =
     peers === null
-      ? own
-      : await shareSessionKeys(own, peers, longestMs + KEY_LASTS_MS, (reason) =>
+      ? localKeys
+      : await shareSessionKeys(localKeys, peers, longestMs + KEY_ROTATION_MS, (reason) =>
           log.warn(
             { reason },
             'could not share the session key: other Rollcall processes will not accept logins made here',
           ),
         );
-  const { learn, ...logIns } = startAccess({
+  const { applyRevocations, ...auth } = startAuthenticator({
     limits,
     accounts,
     tokens,
     oidc: createOidc && createOidc({ settings: oidc, limits, keys, now }),
-    vouching: header && vouchingBy(header, log),
+    headerAuth: header && setUpTrustedHeader(header, log),
     publicUrl,
     trustedProxies,
     keys,
     endings: endings.ok ? endings.value : null,
-    keep(ending) {
-      void store.addEnding(ending).then((kept) => {
-        if (!kept.ok)
+    saveRevocation(ending) {
+      void store.addEnding(ending).then((saved) => {
+        if (!saved.ok)
           log.error(
-            { reason: kept.error.message },
+            { reason: saved.error.message },
             'could not save a logout: the session will be valid again after a restart',
           );
       });
     },
-    lookEveryMs: Math.min(config.rollCallIntervalMs, LOOK_EVERY_MS),
+    checkIntervalMs: Math.min(config.rollCallIntervalMs, REVOCATION_CHECK_INTERVAL_MS),
     now,
-    sessionsEndBy: createPatientClock(now),
+    sessionsEndBy: createExpiryClock(now),
   });
-  peers?.listen('displays', tokens.look);
+  peers?.listen('displays', tokens.reload);
   peers?.listen('access_endings', async () => {
-    const found = await store.endings();
-    if (found.ok) learn(found.value);
+    const latest = await store.endings();
+    if (latest.ok) applyRevocations(latest.value);
   });
-  return { ...logIns, tokens };
+  return { ...auth, tokens };
 }
 
 /** Sets up trusted header authentication, and logs attempts to use it from untrusted addresses. */
-const vouchingBy = (header: VouchingSettings, log: FastifyBaseLogger): Vouching =>
-  createVouching(header, (address) =>
+const setUpTrustedHeader = (header: HeaderAuthConfig, log: FastifyBaseLogger): HeaderAuth =>
+  createHeaderAuth(header, (address) =>
     log.warn(
       { address, header: header.name },
       'ignored the user header from an address that is not in access.header.from',

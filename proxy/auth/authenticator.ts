@@ -1,14 +1,14 @@
 /** Identifies the user behind a request and manages session cookies. Login routes are in `features/auth`. */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
-import type { LogInWay, VouchingRefusal } from '../wire/log-in.ts';
+import type { LoginMethod, HeaderAuthRejection } from '../wire/log-in.ts';
 import { type ClientOf, createClientOf } from './client-address.ts';
 import { clearCookie } from './cookie.ts';
 import type { Identity } from './session.ts';
 import { OPEN_VIEWER, type Viewer } from './viewer.ts';
 
-export type Access = {
+export type Authenticator = {
   /** The available login methods. Empty if login is not required. */
-  ways: readonly LogInWay[];
+  loginMethods: readonly LoginMethod[];
   clientOf: ClientOf;
   /** The base path of the public URL, usually empty. */
   root: string;
@@ -21,51 +21,51 @@ export type Access = {
    * Why the user named in a trusted header was rejected. Null if there is no such header or the user was
    * accepted.
    */
-  refusalOf(request: IncomingMessage): VouchingRefusal | null;
+  headerAuthError(request: IncomingMessage): HeaderAuthRejection | null;
   /** Returns a `Set-Cookie` value that extends the session, or null if renewal is not due yet. */
   renewal(request: IncomingMessage, viewer: Viewer): string | null;
   /**
    * Calls the listener once when the viewer's session or token becomes invalid. Returns an unsubscribe
    * function.
    */
-  whenEnded(viewer: Viewer, listener: () => void): () => void;
+  onSessionEnd(viewer: Viewer, listener: () => void): () => void;
   /** Why the display link of an unauthenticated request is no longer valid. Null if it did not use one. */
-  lapsedDisplay(request: IncomingMessage): 'revoked' | 'unreadable' | null;
+  displayLinkError(request: IncomingMessage): 'revoked' | 'unreadable' | null;
   /** Display name of the OIDC provider, or null if none is configured. */
   provider: string | null;
   /** Starts a session. `cookie` is the `Set-Cookie` value. */
-  begin(request: IncomingMessage, identity: Identity): { viewer: Viewer; cookie: string };
+  startSession(request: IncomingMessage, identity: Identity): { viewer: Viewer; cookie: string };
   /** Ends this session or all of the user's sessions. Returns a `Set-Cookie` value that clears the cookie. */
-  end(request: IncomingMessage, viewer: Viewer | null, which: 'this' | 'all'): string;
+  endSession(request: IncomingMessage, viewer: Viewer | null, which: 'this' | 'all'): string;
   /** Checks for ended sessions now, without waiting for the periodic check. */
-  look(): void;
+  checkSessions(): void;
   close(): void;
 };
 
 /** Distinguishes API tokens from other Bearer tokens, such as those forwarded by a reverse proxy. */
-export const PROGRAM_PREFIX = 'rollcall_';
+export const API_TOKEN_PREFIX = 'rollcall_';
 
-export const programTokenIn = ({ authorization = '' }: IncomingHttpHeaders): string | null =>
-  new RegExp(`^Bearer +(${PROGRAM_PREFIX}.*)$`, 'i').exec(authorization)?.[1] ?? null;
+export const readApiToken = ({ authorization = '' }: IncomingHttpHeaders): string | null =>
+  new RegExp(`^Bearer +(${API_TOKEN_PREFIX}.*)$`, 'i').exec(authorization)?.[1] ?? null;
 
 /** The authenticator used when login is disabled. */
-export const openAccess = (trustedProxies: readonly string[] = [], root = ''): Access => {
+export const createOpenAuthenticator = (trustedProxies: readonly string[] = [], root = ''): Authenticator => {
   const clientOf = createClientOf(trustedProxies, null);
   return {
-    ways: [],
+    loginMethods: [],
     clientOf,
     root,
     viewerOf: () => OPEN_VIEWER,
-    refusalOf: () => null,
+    headerAuthError: () => null,
     renewal: () => null,
-    whenEnded: () => () => {},
-    lapsedDisplay: () => null,
+    onSessionEnd: () => () => {},
+    displayLinkError: () => null,
     provider: null,
-    begin() {
+    startSession() {
       throw new Error('cannot start a session: login is disabled');
     },
-    end: (request) => clearCookie({ secure: clientOf(request).secure, root }),
-    look: () => {},
+    endSession: (request) => clearCookie({ secure: clientOf(request).secure, root }),
+    checkSessions: () => {},
     close: () => {},
   };
 };

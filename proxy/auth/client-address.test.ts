@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Asking, createClientOf, netOf } from './client-address.ts';
+import { type ClientRequestInfo, createClientOf, clientNetworkOf } from './client-address.ts';
 
 type Came = { from?: string; headers?: Record<string, string | string[]>; encrypted?: boolean };
 
-const came = ({ from = '127.0.0.1', headers = {}, encrypted = false }: Came): Asking => ({
+const came = ({ from = '127.0.0.1', headers = {}, encrypted = false }: Came): ClientRequestInfo => ({
   socket: { remoteAddress: from, encrypted },
   headers,
 });
@@ -70,6 +70,6 @@ describe('what counts as one client', () => {
     ['fe80::1:2:3:4', 'fe80:0:0:0::/64'],
     ['', ''],
   ])('%s is of %s', (address, net) => {
-    expect(netOf(address)).toBe(net);
+    expect(clientNetworkOf(address)).toBe(net);
   });
 });

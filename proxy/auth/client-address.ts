@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP, isIPv6 } from 'node:net';
-import { createNets, plainAddress } from './networks.ts';
+import { createNetworkMatcher, normalizeAddress } from './networks.ts';
 
 export type Client = {
   /** The client's IP address as reported by a trusted proxy, or else the socket's remote address. */
@@ -9,34 +9,38 @@ export type Client = {
   secure: boolean;
 };
 
-export type Asking = {
+export type ClientRequestInfo = {
   headers: IncomingHttpHeaders;
   socket: { remoteAddress?: string | undefined; encrypted?: unknown };
 };
-export type ClientOf = (request: Asking) => Client;
+export type ClientOf = (request: ClientRequestInfo) => Client;
 
 /** Forwarding headers are accepted only from the addresses and CIDR ranges in `trusted`. */
 export function createClientOf(trusted: readonly string[], publicUrl: string | null): ClientOf {
-  const isTrusted = createNets(trusted);
+  const isTrusted = createNetworkMatcher(trusted);
   const secureHost = publicUrl?.startsWith('https:') === true ? new URL(publicUrl).host : null;
 
   return ({ socket, headers }) => {
-    const peer = plainAddress(socket.remoteAddress ?? '');
-    const believed = isTrusted(peer);
+    const peer = normalizeAddress(socket.remoteAddress ?? '');
+    const isTrustedPeer = isTrusted(peer);
     const encrypted = socket.encrypted === true;
-    const proto = believed ? lastOf(headers['x-forwarded-proto'])?.toLowerCase() : undefined;
+    const proto = isTrustedPeer ? lastOf(headers['x-forwarded-proto'])?.toLowerCase() : undefined;
     return {
-      address: believed ? furthest(peer, listOf(headers['x-forwarded-for']), isTrusted) : peer,
+      address: isTrustedPeer ? findClientAddress(peer, listOf(headers['x-forwarded-for']), isTrusted) : peer,
       secure: encrypted || proto === 'https' || (secureHost !== null && headers.host === secureHost),
     };
   };
 }
 
 /** Each proxy appends its peer to `X-Forwarded-For`, so the last untrusted address is the client. */
-function furthest(peer: string, chain: readonly string[], isTrusted: (address: string) => boolean): string {
+function findClientAddress(
+  peer: string,
+  chain: readonly string[],
+  isTrusted: (address: string) => boolean,
+): string {
   let address = peer;
-  for (const said of chain.toReversed()) {
-    const before = addressIn(said);
+  for (const entry of chain.toReversed()) {
+    const before = parseAddress(entry);
     if (before === null) break;
     address = before;
     if (!isTrusted(address)) break;
@@ -45,9 +49,9 @@ function furthest(peer: string, chain: readonly string[], isTrusted: (address: s
 }
 
 /** Some proxies include the port: `10.0.0.1:1234`, `[::1]:1234`. */
-function addressIn(text: string): string | null {
+function parseAddress(text: string): string | null {
   const [, bracketed, bare] = /^(?:\[([^\]]+)\]|([^:]+))(?::\d+)?$/.exec(text) ?? [];
-  const address = plainAddress(isIPv6(text) ? text : (bracketed ?? bare ?? ''));
+  const address = normalizeAddress(isIPv6(text) ? text : (bracketed ?? bare ?? ''));
   return isIP(address) === 0 ? null : address;
 }
 
@@ -60,7 +64,7 @@ const listOf = (header: string | string[] | undefined): string[] =>
 const lastOf = (header: string | string[] | undefined): string | undefined => listOf(header).at(-1);
 
 /** Reduces an IPv6 address to its /64 prefix, because one client can use any address in that range. */
-export function netOf(address: string): string {
+export function clientNetworkOf(address: string): string {
   if (!isIPv6(address)) return address;
   const [head = '', tail] = address.split('::');
   const groups = head === '' ? [] : head.split(':');

@@ -1,7 +1,7 @@
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net';
 
 /** Returns a function that matches an IP against addresses and CIDR ranges. Invalid input never matches. */
-export function createNets(nets: readonly string[]): (address: string) => boolean {
+export function createNetworkMatcher(nets: readonly string[]): (address: string) => boolean {
   const list = new BlockList();
   for (const net of nets) {
     const [address = '', prefix] = net.split('/');
@@ -13,7 +13,7 @@ export function createNets(nets: readonly string[]): (address: string) => boolea
 }
 
 /** Normalizes a socket address by unwrapping IPv4-mapped IPv6 and removing the zone ID. */
-export function plainAddress(address: string): string {
+export function normalizeAddress(address: string): string {
   const [, inner = ''] = /^::ffff:([0-9.]+)$/i.exec(address) ?? [];
   return isIPv4(inner) ? inner : address.replace(/%.*$/, '');
 }

@@ -7,8 +7,8 @@ const COST = { log2N: 17, r: 8, p: 1 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
 /** Bounds on configured hashes, so that they are neither too expensive to verify nor too easy to crack. */
-const MOST_BYTES = 256 * 2 ** 20;
-const LEAST_LOG2_N = 14;
+const MAX_MEMORY_BYTES = 256 * 2 ** 20;
+const MIN_LOG2_N = 14;
 
 export type PasswordHash = { log2N: number; r: number; p: number; salt: Buffer; hash: Buffer };
 
@@ -26,7 +26,7 @@ export function decoyOf(hashes: readonly PasswordHash[]): PasswordHash {
 export function parsePasswordHash(text: string): PasswordHash | null {
   const [, log2N, r, p, salt = '', hash = ''] = PHC.exec(text) ?? [];
   const cost = { log2N: Number(log2N), r: Number(r), p: Number(p) };
-  const fits = cost.log2N >= LEAST_LOG2_N && cost.r > 0 && cost.p > 0 && memoryOf(cost) <= MOST_BYTES;
+  const fits = cost.log2N >= MIN_LOG2_N && cost.r > 0 && cost.p > 0 && memoryOf(cost) <= MAX_MEMORY_BYTES;
   if (!fits) return null;
   return { ...cost, salt: Buffer.from(salt, 'base64'), hash: Buffer.from(hash, 'base64') };
 }

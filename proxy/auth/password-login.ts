@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type Result, err, ok } from '../result.ts';
-import type { LogInDraft } from '../wire/log-in.ts';
+import type { LoginRequest } from '../wire/log-in.ts';
 import type { Account } from './account.ts';
 import type { SessionLimits } from './session.ts';
 import {
@@ -10,21 +10,21 @@ import {
   decoyOf,
   parsePasswordHash,
 } from './password-hash.ts';
-import type { Claims, Identity, Standing } from './session.ts';
+import type { SessionClaims, Identity, SessionGrant } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
 
 /** `why` is for the audit log only. Never send it to the client. */
-export type LogInRefusal =
+export type LoginRejection =
   | { kind: 'wrong'; why: 'no such account' | 'wrong password' }
   | { kind: 'throttled'; waitMs: number }
   | { kind: 'busy' };
 
 export type Passwords = {
-  logIn(given: LogInDraft, address: string): Promise<Result<Identity, LogInRefusal>>;
+  logIn(given: LoginRequest, address: string): Promise<Result<Identity, LoginRejection>>;
   /**
    * Returns the session's current permissions, or null if the account was removed or its password changed.
    */
-  standing(claims: Claims): Standing | null;
+  standing(claims: SessionClaims): SessionGrant | null;
 };
 
 /** Each attempt takes a few hundred milliseconds. */
@@ -37,14 +37,16 @@ export function createPasswords(
   throttle: Throttle = createThrottle(now),
   verifier: Verifier = createVerifier({ maxWaiting: MAX_WAITING }),
 ): Passwords {
-  const known = new Map(accounts.map((account) => [account.name, { ...account, hash: hashOf(account) }]));
-  const decoy = decoyOf([...known.values()].map(({ hash }) => hash));
+  const accountsByName = new Map(
+    accounts.map((account) => [account.name, { ...account, hash: hashOf(account) }]),
+  );
+  const decoy = decoyOf([...accountsByName.values()].map(({ hash }) => hash));
   return {
     async logIn({ name: given, password }, address) {
       const name = given.normalize('NFC');
       const attempt = throttle.admit(name, address);
       if (!attempt.ok) return err({ kind: 'throttled', waitMs: attempt.error });
-      const account = known.get(name);
+      const account = accountsByName.get(name);
       const verified = await verifier.verify(password, account?.hash ?? decoy);
       if (!verified.ok) {
         attempt.value.withdrawn();
@@ -57,7 +59,7 @@ export function createPasswords(
       return ok({ by: 'account', name, role, clusters, mark: markOf(account) });
     },
     standing({ name, mark }) {
-      const account = known.get(name);
+      const account = accountsByName.get(name);
       if (account === undefined || markOf(account) !== mark) return null;
       return { role: account.role, clusters: account.clusters ?? 'all', limits };
     },

@@ -28,7 +28,7 @@ export function seal(value: object, { id, key }: SealKey): string {
 }
 
 /** Decrypts the output of `seal`. Returns undefined if no key matches or the text is corrupt. */
-export function open(text: string, keys: readonly SealKey[]): unknown {
+export function unseal(text: string, keys: readonly SealKey[]): unknown {
   if (text.length > MAX_LENGTH) return undefined;
   const [header = '', wrappedKey, iv = '', sealed = '', tag = '', ...more] = text.split('.');
   if (wrappedKey !== '' || more.length > 0) return undefined;

@@ -22,7 +22,7 @@ const openAt = (nowMs: number, where: string | null = path) =>
     path: where,
     longestMs: 10 * DAY,
     nowMs,
-    onTrouble: (what) => trouble.push(what),
+    onError: (what) => trouble.push(what),
   });
 
 describe('the keys of sessions', () => {

@@ -6,14 +6,14 @@ import * as z from 'zod/mini';
 import { KEY_BYTES, type SealKey } from './seal.ts';
 import { DAY_MS } from '../domain/time.ts';
 
-export const KEY_LASTS_MS = 30 * DAY_MS;
+export const KEY_ROTATION_MS = 30 * DAY_MS;
 const KEY_ID_BYTES = 6;
 
 const File = z.object({
   keys: z.array(z.object({ id: z.string(), madeAtMs: z.int(), key: z.base64url().check(z.length(43)) })),
 });
 
-type Made = SealKey & { madeAtMs: number };
+type DatedKey = SealKey & { madeAtMs: number };
 
 export type SessionKeys = {
   /** Returns the key for new cookies, rotating it if necessary. */
@@ -32,32 +32,32 @@ export type SessionKeysOptions = {
    * Called if the key file cannot be read or written. Users then have to log in again, now or after a
    * restart.
    */
-  onTrouble(what: string, error: unknown): void;
+  onError(message: string, error: unknown): void;
 };
 
 /** Loads the keys, or generates the first one. */
-export function openSessionKeys({ path, longestMs, nowMs, onTrouble }: SessionKeysOptions): SessionKeys {
-  let keys = path === null ? [] : readKeys(path, onTrouble);
+export function openSessionKeys({ path, longestMs, nowMs, onError }: SessionKeysOptions): SessionKeys {
+  let keys = path === null ? [] : readKeys(path, onError);
 
-  const renew = (atMs: number): Made => {
+  const renew = (atMs: number): DatedKey => {
     const fresh = {
       id: randomBytes(KEY_ID_BYTES).toString('base64url'),
       madeAtMs: atMs,
       key: randomBytes(KEY_BYTES),
     };
-    keys = [fresh, ...keys.filter(({ madeAtMs }) => atMs - madeAtMs <= KEY_LASTS_MS + longestMs)];
-    if (path !== null) writeKeys(path, keys, onTrouble);
+    keys = [fresh, ...keys.filter(({ madeAtMs }) => atMs - madeAtMs <= KEY_ROTATION_MS + longestMs)];
+    if (path !== null) writeKeys(path, keys, onError);
     return fresh;
   };
   const current = (atMs: number): SealKey => {
     const newest = keys[0];
-    return newest !== undefined && Math.abs(atMs - newest.madeAtMs) < KEY_LASTS_MS ? newest : renew(atMs);
+    return newest !== undefined && Math.abs(atMs - newest.madeAtMs) < KEY_ROTATION_MS ? newest : renew(atMs);
   };
   current(nowMs);
   return { current, all: () => keys };
 }
 
-function readKeys(path: string, onTrouble: SessionKeysOptions['onTrouble']): Made[] {
+function readKeys(path: string, onError: SessionKeysOptions['onError']): DatedKey[] {
   try {
     // Treat the keys as compromised if other users can access the file.
     if (process.platform !== 'win32' && (statSync(path).mode & 0o077) !== 0)
@@ -66,12 +66,12 @@ function readKeys(path: string, onTrouble: SessionKeysOptions['onTrouble']): Mad
     return keys.map(({ key, ...rest }) => ({ ...rest, key: Buffer.from(key, 'base64url') }));
   } catch (error) {
     const missing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
-    if (!missing) onTrouble('generating new session keys; all users must log in again', error);
+    if (!missing) onError('generating new session keys; all users must log in again', error);
     return [];
   }
 }
 
-function writeKeys(path: string, keys: readonly Made[], onTrouble: SessionKeysOptions['onTrouble']): void {
+function writeKeys(path: string, keys: readonly DatedKey[], onError: SessionKeysOptions['onError']): void {
   const text = JSON.stringify({
     keys: keys.map(({ key, ...rest }) => ({ ...rest, key: key.toString('base64url') })),
   });
@@ -83,6 +83,6 @@ function writeKeys(path: string, keys: readonly Made[], onTrouble: SessionKeysOp
     chmodSync(scratch, 0o600);
     renameSync(scratch, path);
   } catch (error) {
-    onTrouble('could not save the session keys; all users must log in again after a restart', error);
+    onError('could not save the session keys; all users must log in again after a restart', error);
   }
 }

@@ -3,7 +3,7 @@ import { Role } from '../wire/session.ts';
 import type { VisibleClusters } from './viewer.ts';
 
 /** The contents of the encrypted session cookie. */
-export const Claims = z.object({
+export const SessionClaims = z.object({
   id: z.string(),
   by: z.enum(['account', 'oidc', 'display', 'token']),
   name: z.string(),
@@ -15,12 +15,12 @@ export const Claims = z.object({
   /** A fingerprint of the credential, such as the password hash. The session is invalid once it changes. */
   mark: z.nullable(z.string()),
 });
-export type Claims = z.infer<typeof Claims>;
+export type SessionClaims = z.infer<typeof SessionClaims>;
 
-export type Identity = Pick<Claims, 'by' | 'name' | 'role' | 'clusters' | 'mark'>;
+export type Identity = Pick<SessionClaims, 'by' | 'name' | 'role' | 'clusters' | 'mark'>;
 
 /** A session's current permissions, derived from its account, provider or token. */
-export type Standing = { role: Role; clusters: VisibleClusters; limits: SessionLimits };
+export type SessionGrant = { role: Role; clusters: VisibleClusters; limits: SessionLimits };
 
 export type SessionLimits = {
   /** The session expires after this long without use. */

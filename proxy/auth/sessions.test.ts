@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Ending } from '../history/store.ts';
+import type { SessionRevocation } from '../history/store.ts';
 import type { SealKey } from './seal.ts';
-import { type Standings, createSessions } from './sessions.ts';
-import type { Identity, Standing } from './session.ts';
+import { type GrantResolvers, createSessions } from './sessions.ts';
+import type { Identity, SessionGrant } from './session.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -12,8 +12,8 @@ const ANA: Identity = { by: 'account', name: 'ana', role: 'operator', clusters: 
 
 const key: SealKey = { id: 'k', key: randomBytes(32) };
 let nowMs = 0;
-let standing: Standing | null;
-let kept: Ending[];
+let standing: SessionGrant | null;
+let kept: SessionRevocation[];
 beforeEach(() => {
   nowMs = Date.UTC(2026, 10, 26);
   standing = { role: 'operator', clusters: 'all', limits: LIMITS };
@@ -21,12 +21,12 @@ beforeEach(() => {
 });
 
 /** Simulates a restart with the stored revocations. */
-const start = (standings: Standings = { account: () => standing }) =>
+const start = (standings: GrantResolvers = { account: () => standing }) =>
   createSessions({
     keys: { current: () => key, all: () => [key] },
     standings,
     endings: [...kept],
-    keep: (ending) => kept.push(ending),
+    saveRevocation: (ending) => kept.push(ending),
     now: () => nowMs,
   });
 
@@ -41,11 +41,11 @@ describe('a session', () => {
     const [here, there] = [start(), start()];
     const { viewer, sealed } = here.begin(ANA);
     let ended = 0;
-    here.whenEnded(viewer, () => (ended += 1));
+    here.onSessionEnd(viewer, () => (ended += 1));
     const same = there.find(sealed);
     if (same !== null) there.endAll(same);
     expect(here.find(sealed)).toEqual(viewer);
-    here.learn(kept);
+    here.applyRevocations(kept);
     expect([here.find(sealed), ended]).toEqual([null, 1]);
     expect(here.find(here.begin(ANA).sealed)).not.toBeNull();
   });
@@ -55,7 +55,7 @@ describe('a session', () => {
       keys: { current: () => key, all: () => [key] },
       standings: { account: () => standing },
       endings: [],
-      keep: () => {},
+      saveRevocation: () => {},
       now: () => nowMs + 30 * DAY,
       endsBy: () => nowMs,
     });
@@ -165,7 +165,7 @@ describe('what goes on in a session', () => {
   const listening = (sessions: ReturnType<typeof start>) => {
     const { viewer, sealed } = sessions.begin(ANA);
     const heard = { ended: 0 };
-    const stop = sessions.whenEnded(viewer, () => {
+    const stop = sessions.onSessionEnd(viewer, () => {
       heard.ended += 1;
     });
     return { viewer, sealed, heard, stop };
@@ -178,7 +178,7 @@ describe('what goes on in a session', () => {
     sessions.end(one.viewer);
     expect([one, other].map(({ heard }) => heard.ended)).toEqual([1, 0]);
     sessions.endAll(other.viewer);
-    sessions.look();
+    sessions.check();
     expect([one, other, left].map(({ heard }) => heard.ended)).toEqual([1, 1, 0]);
   });
 
@@ -186,10 +186,10 @@ describe('what goes on in a session', () => {
     const sessions = start();
     const { heard } = listening(sessions);
     nowMs += LIMITS.idleMs - 1;
-    sessions.look();
+    sessions.check();
     expect(heard.ended).toBe(0);
     nowMs += 1;
-    sessions.look();
+    sessions.check();
     expect(heard.ended).toBe(1);
   });
 
@@ -201,11 +201,11 @@ describe('what goes on in a session', () => {
       nowMs += 2 * HOUR;
       const viewer = sessions.find(text);
       text = (viewer === null ? null : sessions.renew(viewer))?.sealed ?? text;
-      sessions.look();
+      sessions.check();
     }
     expect(heard.ended).toBe(0);
     nowMs += 3 * HOUR;
-    sessions.look();
+    sessions.check();
     expect(heard.ended).toBe(1);
   });
 
@@ -213,7 +213,7 @@ describe('what goes on in a session', () => {
     const sessions = start();
     const { heard } = listening(sessions);
     standing = null;
-    sessions.look();
+    sessions.check();
     expect(heard.ended).toBe(1);
   });
 });

@@ -3,10 +3,10 @@
  * revocations.
  */
 import { randomUUID } from 'node:crypto';
-import type { Ending } from '../history/store.ts';
-import type { Way } from '../wire/session.ts';
-import { Claims, type Identity, type Standing, type SessionLimits } from './session.ts';
-import { open, seal } from './seal.ts';
+import type { SessionRevocation } from '../history/store.ts';
+import type { AuthMethod } from '../wire/session.ts';
+import { SessionClaims, type Identity, type SessionGrant, type SessionLimits } from './session.ts';
+import { unseal, seal } from './seal.ts';
 import type { SessionKeys } from './session-keys.ts';
 import type { Viewer } from './viewer.ts';
 
@@ -14,15 +14,17 @@ import type { Viewer } from './viewer.ts';
  * One validator per login method. A session is invalid if its method has no validator or the validator
  * returns null.
  */
-export type Standings = Partial<Record<Claims['by'], (claims: Claims) => Standing | null>>;
+export type GrantResolvers = Partial<
+  Record<SessionClaims['by'], (claims: SessionClaims) => SessionGrant | null>
+>;
 
 export type SessionsDeps = {
   keys: SessionKeys;
-  standings: Standings;
+  standings: GrantResolvers;
   /** Stored revocations that have not expired yet. */
-  endings: readonly Ending[];
+  endings: readonly SessionRevocation[];
   /** Persists a revocation so that it survives a restart. */
-  keep(ending: Ending): void;
+  saveRevocation(ending: SessionRevocation): void;
   now(): number;
   /** The clock for expiry and renewal. Defaults to `now`. */
   endsBy?: (() => number) | undefined;
@@ -39,7 +41,7 @@ export type Sessions = {
   /** Returns null unless the cookie belongs to a valid session. */
   find(sealed: string): Viewer | null;
   /** Decrypts a cookie without checking that the session is still valid. Returns null if decryption fails. */
-  read(sealed: string): Claims | null;
+  read(sealed: string): SessionClaims | null;
   /**
    * Returns a cookie that extends the session, or null if renewal is not due or the viewer has no valid
    * session.
@@ -49,11 +51,11 @@ export type Sessions = {
   /** Ends all sessions of the same user. */
   endAll(viewer: Viewer): void;
   /** Applies revocations made by other Rollcall processes. */
-  learn(endings: readonly Ending[]): void;
+  applyRevocations(endings: readonly SessionRevocation[]): void;
   /** Calls the listener once when the session becomes invalid. Returns an unsubscribe function. */
-  whenEnded(viewer: Viewer, listener: () => void): () => void;
+  onSessionEnd(viewer: Viewer, listener: () => void): () => void;
   /** Notifies the listeners of sessions that have ended. Call it periodically. */
-  look(): void;
+  check(): void;
 };
 
 /** The fraction of the idle timeout after which a cookie is renewed. */
@@ -63,32 +65,32 @@ export function createSessions({
   keys,
   standings,
   endings,
-  keep,
+  saveRevocation,
   now,
   endsBy = now,
 }: SessionsDeps): Sessions {
   const ended = new Map(endings.map((ending) => [keyOf(ending), ending]));
-  const listeners = new Set<{ claims: Claims; listener: () => void }>();
-  const claimsOf = new WeakMap<Viewer, Claims>();
+  const listeners = new Set<{ claims: SessionClaims; listener: () => void }>();
+  const claimsOf = new WeakMap<Viewer, SessionClaims>();
 
-  const wasEnded = ({ id, by, name, startedAtMs }: Claims): boolean => {
+  const wasEnded = ({ id, by, name, startedAtMs }: SessionClaims): boolean => {
     if (ended.has(keyOf({ kind: 'session', subject: id }))) return true;
-    const everywhere = ended.get(keyOf({ kind: 'everywhere', subject: personOf(by, name) }));
+    const everywhere = ended.get(keyOf({ kind: 'everywhere', subject: userKeyOf(by, name) }));
     return everywhere !== undefined && startedAtMs <= everywhere.atMs;
   };
-  const endOf = ({ startedAtMs, usedAtMs }: Claims, { idleMs, longestMs }: SessionLimits): number =>
+  const endOf = ({ startedAtMs, usedAtMs }: SessionClaims, { idleMs, longestMs }: SessionLimits): number =>
     Math.min(startedAtMs + longestMs, usedAtMs + idleMs);
 
-  const standingOf = (claims: Claims): Standing | null => {
+  const grantOf = (claims: SessionClaims): SessionGrant | null => {
     if (wasEnded(claims)) return null;
     const standing = standings[claims.by]?.(claims) ?? null;
     return standing === null || endsBy() >= endOf(claims, standing.limits) ? null : standing;
   };
-  const read = (sealed: string): Claims | null => {
-    const parsed = Claims.safeParse(open(sealed, keys.all()));
+  const read = (sealed: string): SessionClaims | null => {
+    const parsed = SessionClaims.safeParse(unseal(sealed, keys.all()));
     return parsed.success ? parsed.data : null;
   };
-  const viewerOf = (claims: Claims, { role, clusters, limits }: Standing): Viewer => {
+  const viewerOf = (claims: SessionClaims, { role, clusters, limits }: SessionGrant): Viewer => {
     const { id, by, name } = claims;
     const viewer: Viewer = {
       name,
@@ -100,52 +102,56 @@ export function createSessions({
     claimsOf.set(viewer, claims);
     return viewer;
   };
-  const look = (): void => {
+  const check = (): void => {
     for (const entry of [...listeners]) {
-      if (standingOf(entry.claims) !== null || !listeners.delete(entry)) continue;
+      if (grantOf(entry.claims) !== null || !listeners.delete(entry)) continue;
       entry.listener();
     }
   };
-  const endEarly = (viewer: Viewer, kind: Ending['kind'], subjectOf: (claims: Claims) => string): void => {
+  const revoke = (
+    viewer: Viewer,
+    kind: SessionRevocation['kind'],
+    subjectOf: (claims: SessionClaims) => string,
+  ): void => {
     const claims = claimsOf.get(viewer);
-    const standing = claims === undefined ? null : standingOf(claims);
+    const standing = claims === undefined ? null : grantOf(claims);
     if (claims === undefined || standing === null || viewer.session === null) return;
     const atMs = Math.max(now(), claims.startedAtMs);
     const ending = { kind, subject: subjectOf(claims), atMs, untilMs: atMs + standing.limits.longestMs };
     for (const [key, { untilMs }] of ended) if (untilMs < atMs) ended.delete(key);
     ended.set(keyOf(ending), ending);
-    keep(ending);
-    look();
+    saveRevocation(ending);
+    check();
   };
 
   return {
     begin(identity) {
       const everywhere = ended.get(
-        keyOf({ kind: 'everywhere', subject: personOf(identity.by, identity.name) }),
+        keyOf({ kind: 'everywhere', subject: userKeyOf(identity.by, identity.name) }),
       );
       // Start after the user's last "log out everywhere", even within the same millisecond or if the clock
       // was set back.
       const startedAtMs = Math.max(now(), (everywhere?.atMs ?? -1) + 1);
-      const claims: Claims = { ...identity, id: randomUUID(), startedAtMs, usedAtMs: startedAtMs };
-      const standing = standingOf(claims);
+      const claims: SessionClaims = { ...identity, id: randomUUID(), startedAtMs, usedAtMs: startedAtMs };
+      const standing = grantOf(claims);
       if (standing === null)
         throw new Error(`cannot start a session: the ${identity.by} identity is not valid`);
       return { viewer: viewerOf(claims, standing), sealed: seal(claims, keys.current(now())) };
     },
     viewerOf(identity) {
       const claims = { ...identity, id: randomUUID(), startedAtMs: now(), usedAtMs: endsBy() };
-      const standing = standingOf(claims);
+      const standing = grantOf(claims);
       return standing && viewerOf(claims, standing);
     },
     find(sealed) {
       const claims = read(sealed);
-      const standing = claims === null ? null : standingOf(claims);
+      const standing = claims === null ? null : grantOf(claims);
       return claims === null || standing === null ? null : viewerOf(claims, standing);
     },
     read,
     renew(viewer) {
       const claims = claimsOf.get(viewer);
-      const standing = claims === undefined ? null : standingOf(claims);
+      const standing = claims === undefined ? null : grantOf(claims);
       if (claims === undefined || standing === null || viewer.session === null) return null;
       const nowMs = endsBy();
       if (nowMs - claims.usedAtMs < standing.limits.idleMs * RENEWED_AFTER) return null;
@@ -155,30 +161,31 @@ export function createSessions({
       return { sealed: seal(used, keys.current(now())), forMs: endOf(used, standing.limits) - nowMs };
     },
     end(viewer) {
-      endEarly(viewer, 'session', ({ id }) => id);
+      revoke(viewer, 'session', ({ id }) => id);
     },
     endAll(viewer) {
-      endEarly(viewer, 'everywhere', ({ by, name }) => personOf(by, name));
+      revoke(viewer, 'everywhere', ({ by, name }) => userKeyOf(by, name));
     },
-    learn(others) {
+    applyRevocations(others) {
       for (const ending of others) {
-        const known = ended.get(keyOf(ending));
-        if (known === undefined || known.atMs < ending.atMs) ended.set(keyOf(ending), ending);
+        const existing = ended.get(keyOf(ending));
+        if (existing === undefined || existing.atMs < ending.atMs) ended.set(keyOf(ending), ending);
       }
-      look();
+      check();
     },
-    whenEnded(viewer, listener) {
+    onSessionEnd(viewer, listener) {
       const claims = claimsOf.get(viewer);
       if (claims === undefined) return () => {};
       const entry = { claims, listener };
       listeners.add(entry);
       return () => listeners.delete(entry);
     },
-    look,
+    check,
   };
 }
 
 /** The same name can refer to different users under different login methods. */
-const personOf = (by: Way, name: string): string => `${by} ${name}`;
+const userKeyOf = (by: AuthMethod, name: string): string => `${by} ${name}`;
 
-const keyOf = ({ kind, subject }: Pick<Ending, 'kind' | 'subject'>): string => `${kind} ${subject}`;
+const keyOf = ({ kind, subject }: Pick<SessionRevocation, 'kind' | 'subject'>): string =>
+  `${kind} ${subject}`;

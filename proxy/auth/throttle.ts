@@ -3,21 +3,21 @@
  * short, because an attacker who knows a user name could otherwise lock that user out.
  */
 import { type Result, err, ok } from '../result.ts';
-import { netOf } from './client-address.ts';
+import { clientNetworkOf } from './client-address.ts';
 
 /** The number of failures before delays start. */
-const FREE = 5;
+const FREE_FAILURES = 5;
 const FIRST_WAIT_MS = 1000;
-const LONGEST_WAIT_MS = { address: 15 * 60_000, account: 30_000 } as const;
+const MAX_WAIT_MS = { address: 15 * 60_000, account: 30_000 } as const;
 /** The count resets after this long without a failure. */
-const FORGOTTEN_AFTER_MS = 60 * 60_000;
+const RESET_AFTER_MS = 60 * 60_000;
 /** Maximum number of tracked addresses, and of accounts. The least recently used entry is evicted. */
-const MOST_KEPT = 10_000;
+const MAX_BUCKETS = 10_000;
 /** Maximum number of user names per address whose failures a successful login can clear. */
-const MOST_NAMES = 64;
+const MAX_NAMES = 64;
 
 type Bucket = { failures: number; lastAtMs: number; byName: Map<string, number> };
-type Kind = keyof typeof LONGEST_WAIT_MS;
+type Kind = keyof typeof MAX_WAIT_MS;
 
 export type Attempt = {
   /** Clears the failures recorded for this user name. */
@@ -35,36 +35,36 @@ export type Throttle = {
 };
 
 export function createThrottle(now: () => number): Throttle {
-  const kept: Record<Kind, Map<string, Bucket>> = { address: new Map(), account: new Map() };
+  const bucketsByKind: Record<Kind, Map<string, Bucket>> = { address: new Map(), account: new Map() };
 
   const bucketOf = (kind: Kind, key: string): Bucket => {
-    const buckets = kept[kind];
-    const held = buckets.get(key);
+    const buckets = bucketsByKind[kind];
+    const existing = buckets.get(key);
     // Clamp to now, so that a clock that was set back does not extend the delay.
-    if (held !== undefined) held.lastAtMs = Math.min(held.lastAtMs, now());
-    const isStale = held === undefined || now() - held.lastAtMs > FORGOTTEN_AFTER_MS;
-    return isStale ? { failures: 0, lastAtMs: 0, byName: new Map() } : held;
+    if (existing !== undefined) existing.lastAtMs = Math.min(existing.lastAtMs, now());
+    const isStale = existing === undefined || now() - existing.lastAtMs > RESET_AFTER_MS;
+    return isStale ? { failures: 0, lastAtMs: 0, byName: new Map() } : existing;
   };
   const waitOf = (kind: Kind, { failures, lastAtMs }: Bucket): number => {
-    if (failures < FREE) return 0;
-    const wait = Math.min(FIRST_WAIT_MS * 2 ** (failures - FREE), LONGEST_WAIT_MS[kind]);
+    if (failures < FREE_FAILURES) return 0;
+    const wait = Math.min(FIRST_WAIT_MS * 2 ** (failures - FREE_FAILURES), MAX_WAIT_MS[kind]);
     return Math.max(0, lastAtMs + wait - now());
   };
   const put = (kind: Kind, key: string, bucket: Bucket): void => {
-    const buckets = kept[kind];
+    const buckets = bucketsByKind[kind];
     // A Map preserves insertion order, so reinserting keeps the least recently used entry first.
     buckets.delete(key);
     if (bucket.failures > 0) buckets.set(key, bucket);
-    if (buckets.size <= MOST_KEPT) return;
+    if (buckets.size <= MAX_BUCKETS) return;
     const [oldest] = buckets.keys();
     if (oldest !== undefined) buckets.delete(oldest);
   };
   const count = (kind: Kind, key: string, name: string): void => {
     const { failures, byName } = bucketOf(kind, key);
-    if (byName.size < MOST_NAMES || byName.has(name)) byName.set(name, (byName.get(name) ?? 0) + 1);
+    if (byName.size < MAX_NAMES || byName.has(name)) byName.set(name, (byName.get(name) ?? 0) + 1);
     put(kind, key, { failures: failures + 1, lastAtMs: now(), byName });
   };
-  const takeBack = (kind: Kind, key: string, name: string, howMany: number): void => {
+  const removeFailures = (kind: Kind, key: string, name: string, howMany: number): void => {
     const { failures, lastAtMs, byName } = bucketOf(kind, key);
     const own = byName.get(name) ?? 0;
     const taken = Math.min(own, howMany);
@@ -76,7 +76,7 @@ export function createThrottle(now: () => number): Throttle {
   return {
     admit(name, address) {
       const buckets = [
-        ['address', netOf(address)],
+        ['address', clientNetworkOf(address)],
         ['account', name],
       ] as const;
       const waits = buckets.map(([kind, key]) => waitOf(kind, bucketOf(kind, key)));
@@ -84,7 +84,7 @@ export function createThrottle(now: () => number): Throttle {
       if (waitMs > 0) return err(waitMs);
       for (const [kind, key] of buckets) count(kind, key, name);
       const forgive = (howMany: number): void => {
-        for (const [kind, key] of buckets) takeBack(kind, key, name, howMany);
+        for (const [kind, key] of buckets) removeFailures(kind, key, name, howMany);
       };
       return ok({
         succeeded: () => forgive(Number.POSITIVE_INFINITY),

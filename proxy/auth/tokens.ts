@@ -4,14 +4,14 @@
  * impractical.
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
-import type { KeptToken, StoreFailure, Stored } from '../history/store.ts';
+import type { StoredToken, StoreFailure, StoreResult } from '../history/store.ts';
 import { type Result, err, ok } from '../result.ts';
 import type { DisplayClusters } from '../wire/display.ts';
 import type { Role } from '../wire/session.ts';
 import type { SessionLimits } from './session.ts';
-import { PROGRAM_PREFIX } from './authenticator.ts';
-import { netOf } from './client-address.ts';
-import type { Claims, Identity, Standing } from './session.ts';
+import { API_TOKEN_PREFIX } from './authenticator.ts';
+import { clientNetworkOf } from './client-address.ts';
+import type { SessionClaims, Identity, SessionGrant } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
 import { DAY_MS } from '../domain/time.ts';
 
@@ -22,21 +22,21 @@ const IDLE_MS = 400 * DAY_MS;
 /** A display session ends only when its link is revoked or it reaches the idle timeout. */
 export const DISPLAY_LIMITS: SessionLimits = { idleMs: IDLE_MS, longestMs: 1000 * IDLE_MS };
 /** Revoked tokens are retained for as long as their cookies can still appear. */
-const REMEMBERED_MS = IDLE_MS;
+const REVOKED_RETENTION_MS = IDLE_MS;
 const TOKEN_BYTES = 32;
 /** Maximum number of valid display links and API tokens combined. */
-export const MOST_TOKENS = 500;
+export const MAX_TOKENS = 500;
 /** The last-used time is saved at most this often. */
-const SEEN_EVERY_MS = 3_600_000;
+const LAST_USED_INTERVAL_MS = 3_600_000;
 
 /** `unreadable` means that the tokens could not be loaded from the store. */
-export type EntryRefusal =
+export type DisplayLoginError =
   | { kind: 'unknown' }
   | { kind: 'revoked' }
   | { kind: 'unreadable' }
   | { kind: 'throttled'; waitMs: number };
 
-export type MakeRefusal =
+export type CreateTokenError =
   | { kind: 'too-many' }
   /** A valid API token already has this name. */
   | { kind: 'name-taken' }
@@ -44,49 +44,52 @@ export type MakeRefusal =
   | { kind: 'not-kept'; message: string };
 
 /** Token metadata. `role` is null for a display link. */
-export type Issued = Omit<KeptToken, 'tokenSha256'>;
+export type IssuedToken = Omit<StoredToken, 'tokenSha256'>;
 
 export type Tokens = {
   /** Newest first. Null if the tokens could not be loaded. */
-  list(): readonly Issued[] | null;
+  list(): readonly IssuedToken[] | null;
   /** Resolves once the token is stored. This is the only time that the secret is available. */
-  make(
+  create(
     draft: { name: string; clusters: DisplayClusters; role: Role | null; expiresAtMs: number | null },
     by: string | null,
-  ): Promise<Result<{ issued: Issued; secret: string }, MakeRefusal>>;
+  ): Promise<Result<{ issued: IssuedToken; secret: string }, CreateTokenError>>;
   /**
    * Takes effect immediately and is idempotent. On an error the revocation was not saved, so it is lost on
    * restart.
    */
-  revoke(issued: Issued): Promise<Result<Issued, { message: string }>>;
+  revoke(issued: IssuedToken): Promise<Result<IssuedToken, { message: string }>>;
   /** Returns null if the API token is not valid. */
-  programOf(secret: string): Identity | null;
+  identifyApiToken(secret: string): Identity | null;
   /** Authenticates a display link. `first` is true on its first use. */
-  enter(token: string, address: string): Result<{ identity: Identity; first: boolean }, EntryRefusal>;
+  authenticateDisplay(
+    token: string,
+    address: string,
+  ): Result<{ identity: Identity; first: boolean }, DisplayLoginError>;
   /** Returns the token's current permissions, or null if it is invalid. Also updates its last-used time. */
-  standing(claims: Claims): Standing | null;
+  standing(claims: SessionClaims): SessionGrant | null;
   /** Why a display link's session ended. Null if the link itself is still valid. */
-  whyEnded(claims: Claims): 'revoked' | 'unreadable' | null;
+  whyEnded(claims: SessionClaims): 'revoked' | 'unreadable' | null;
   /** Reloads the tokens, because CLI commands can also create and revoke them. */
-  look(): void;
+  reload(): void;
 };
 
 export type TokensDeps = {
   store: {
-    tokens(): Stored<KeptToken[]>;
-    putToken(token: KeptToken, forgetBeforeMs: number): Stored<void>;
+    tokens(): StoreResult<StoredToken[]>;
+    putToken(token: StoredToken, forgetBeforeMs: number): StoreResult<void>;
   };
-  onTrouble(what: string, failure: StoreFailure): void;
+  onError(message: string, failure: StoreFailure): void;
   now(): number;
 };
 
 /** Resolves after the first attempt to load the tokens, even if it fails. */
 export async function openTokens(deps: TokensDeps): Promise<Tokens> {
-  const { store, onTrouble, now } = deps;
+  const { store, onError, now } = deps;
   const throttle: Throttle = createThrottle(now);
-  let kept: Map<string, KeptToken> | null = null;
+  let tokensById: Map<string, StoredToken> | null = null;
   let reading = false;
-  let told = false;
+  let errorReported = false;
 
   const read = async (): Promise<void> => {
     if (reading) return;
@@ -94,49 +97,49 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
     const found = await store.tokens();
     reading = false;
     if (found.ok) {
-      kept ??= new Map();
+      tokensById ??= new Map();
       for (const token of found.value) {
-        const known = kept.get(token.id);
-        if (known === undefined) kept.set(token.id, token);
-        else known.revokedAtMs ??= token.revokedAtMs;
+        const cached = tokensById.get(token.id);
+        if (cached === undefined) tokensById.set(token.id, token);
+        else cached.revokedAtMs ??= token.revokedAtMs;
       }
-    } else if (kept === null && !told) {
-      told = true;
-      onTrouble('could not load the display links and tokens; all of them will be rejected', found.error);
+    } else if (tokensById === null && !errorReported) {
+      errorReported = true;
+      onError('could not load the display links and tokens; all of them will be rejected', found.error);
     }
   };
-  const put = (token: KeptToken): Stored<void> => store.putToken(token, now() - REMEMBERED_MS);
-  const change = (token: KeptToken, differs: Partial<KeptToken>): KeptToken => {
-    const changed = { ...token, ...differs };
-    kept?.set(token.id, changed);
+  const put = (token: StoredToken): StoreResult<void> => store.putToken(token, now() - REVOKED_RETENTION_MS);
+  const change = (token: StoredToken, patch: Partial<StoredToken>): StoredToken => {
+    const changed = { ...token, ...patch };
+    tokensById?.set(token.id, changed);
     return changed;
   };
   /** Saves the last-used time in the background, so that the request is not delayed. */
-  const see = (token: KeptToken): void => {
+  const recordUse = (token: StoredToken): void => {
     const seen = change(token, { firstUsedAtMs: token.firstUsedAtMs ?? now(), lastSeenAtMs: now() });
     void put(seen).then((written) => {
-      if (!written.ok) onTrouble('could not save the last-used time of a token', written.error);
+      if (!written.ok) onError('could not save the last-used time of a token', written.error);
     });
   };
-  const holds = ({ revokedAtMs, expiresAtMs }: KeptToken): boolean =>
+  const isValid = ({ revokedAtMs, expiresAtMs }: StoredToken): boolean =>
     revokedAtMs === null && (expiresAtMs === null || now() < expiresAtMs);
-  const find = (secret: string): KeptToken | undefined => {
+  const find = (secret: string): StoredToken | undefined => {
     const digest = digestOf(secret);
-    return [...(kept?.values() ?? [])].find(({ tokenSha256 }) => tokenSha256 === digest);
+    return [...(tokensById?.values() ?? [])].find(({ tokenSha256 }) => tokenSha256 === digest);
   };
   await read();
 
   return {
-    list: () => (kept === null ? null : [...kept.values()].map(shown).toReversed()),
-    async make(draft, by) {
-      if (kept === null) return err({ kind: 'unreadable' });
-      const holding = [...kept.values()].filter(holds);
-      if (holding.length >= MOST_TOKENS) return err({ kind: 'too-many' });
-      if (draft.role !== null && holding.some(({ role, name }) => role !== null && name === draft.name))
+    list: () => (tokensById === null ? null : [...tokensById.values()].map(withoutDigest).toReversed()),
+    async create(draft, by) {
+      if (tokensById === null) return err({ kind: 'unreadable' });
+      const validTokens = [...tokensById.values()].filter(isValid);
+      if (validTokens.length >= MAX_TOKENS) return err({ kind: 'too-many' });
+      if (draft.role !== null && validTokens.some(({ role, name }) => role !== null && name === draft.name))
         return err({ kind: 'name-taken' });
       const secret =
-        (draft.role === null ? '' : PROGRAM_PREFIX) + randomBytes(TOKEN_BYTES).toString('base64url');
-      const token: KeptToken = {
+        (draft.role === null ? '' : API_TOKEN_PREFIX) + randomBytes(TOKEN_BYTES).toString('base64url');
+      const token: StoredToken = {
         ...draft,
         id: randomUUID(),
         tokenSha256: digestOf(secret),
@@ -148,53 +151,53 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
       };
       const written = await put(token);
       if (!written.ok) return err({ kind: 'not-kept', message: written.error.message });
-      kept.set(token.id, token);
-      return ok({ issued: shown(token), secret });
+      tokensById.set(token.id, token);
+      return ok({ issued: withoutDigest(token), secret });
     },
     async revoke({ id }) {
-      const token = kept?.get(id);
+      const token = tokensById?.get(id);
       if (token === undefined) return err({ message: 'the token no longer exists' });
       // Save even if the token is already revoked, because the earlier write may have failed.
       const revoked = change(token, { revokedAtMs: token.revokedAtMs ?? now() });
       const written = await put(revoked);
-      return written.ok ? ok(shown(revoked)) : written;
+      return written.ok ? ok(withoutDigest(revoked)) : written;
     },
-    programOf(secret) {
+    identifyApiToken(secret) {
       const token = find(secret);
-      if (token === undefined || token.role === null || !holds(token)) return null;
+      if (token === undefined || token.role === null || !isValid(token)) return null;
       return { by: 'token', name: token.name, role: token.role, clusters: [], mark: token.id };
     },
-    enter(secret, address) {
-      if (kept === null) return err({ kind: 'unreadable' });
+    authenticateDisplay(secret, address) {
+      if (tokensById === null) return err({ kind: 'unreadable' });
       const display = find(secret);
       if (display === undefined || display.role !== null) {
         // Throttle only invalid tokens, so that a valid one is not delayed by other clients at the same
         // address.
-        const admitted = throttle.admit(netOf(address), address);
+        const admitted = throttle.admit(clientNetworkOf(address), address);
         return err(admitted.ok ? { kind: 'unknown' } : { kind: 'throttled', waitMs: admitted.error });
       }
       const { id, name, firstUsedAtMs } = display;
-      if (!holds(display)) return err({ kind: 'revoked' });
-      see(display);
+      if (!isValid(display)) return err({ kind: 'revoked' });
+      recordUse(display);
       // Clusters are looked up on each request, because the full list may not fit in a cookie.
       const identity: Identity = { by: 'display', name, role: 'viewer', clusters: [], mark: id };
       return ok({ identity, first: firstUsedAtMs === null });
     },
     standing({ mark }) {
-      const token = mark === null ? undefined : kept?.get(mark);
-      if (token === undefined || !holds(token)) return null;
-      if (now() - (token.lastSeenAtMs ?? 0) >= SEEN_EVERY_MS) see(token);
+      const token = mark === null ? undefined : tokensById?.get(mark);
+      if (token === undefined || !isValid(token)) return null;
+      if (now() - (token.lastSeenAtMs ?? 0) >= LAST_USED_INTERVAL_MS) recordUse(token);
       return { role: token.role ?? 'viewer', clusters: token.clusters, limits: DISPLAY_LIMITS };
     },
     whyEnded({ mark }) {
-      if (kept === null) return 'unreadable';
-      const display = mark === null ? undefined : kept.get(mark);
-      return display === undefined || !holds(display) ? 'revoked' : null;
+      if (tokensById === null) return 'unreadable';
+      const display = mark === null ? undefined : tokensById.get(mark);
+      return display === undefined || !isValid(display) ? 'revoked' : null;
     },
-    look: () => void read(),
+    reload: () => void read(),
   };
 }
 
 const digestOf = (token: string): string => createHash('sha256').update(token).digest('hex');
 
-const shown = ({ tokenSha256: _digest, ...issued }: KeptToken): Issued => issued;
+const withoutDigest = ({ tokenSha256: _digest, ...issued }: StoredToken): IssuedToken => issued;

@@ -1,8 +1,8 @@
 import { Socket } from 'node:net';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Vouching, type VouchingSettings, createVouching } from './trusted-header.ts';
+import { type HeaderAuth, type HeaderAuthConfig, createHeaderAuth } from './trusted-header.ts';
 
-const SETTINGS: VouchingSettings = {
+const SETTINGS: HeaderAuthConfig = {
   name: 'x-forwarded-user',
   groups: 'x-forwarded-groups',
   from: ['127.0.0.1', '10.1.0.0/16', 'fd00:1::/64'],
@@ -14,9 +14,9 @@ const SETTINGS: VouchingSettings = {
 };
 
 let unbelieved: string[];
-let vouching: Vouching;
-const vouchingWith = (differs: Partial<VouchingSettings> = {}) =>
-  createVouching({ ...SETTINGS, ...differs }, (address) => unbelieved.push(address));
+let vouching: HeaderAuth;
+const vouchingWith = (differs: Partial<HeaderAuthConfig> = {}) =>
+  createHeaderAuth({ ...SETTINGS, ...differs }, (address) => unbelieved.push(address));
 beforeEach(() => {
   unbelieved = [];
   vouching = vouchingWith();

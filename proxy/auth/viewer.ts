@@ -1,4 +1,4 @@
-import type { Role, SessionViewer, Way } from '../wire/session.ts';
+import type { Role, SessionViewer, AuthMethod } from '../wire/session.ts';
 
 export type VisibleClusters = 'all' | readonly string[];
 
@@ -6,7 +6,7 @@ export type Viewer = {
   /** The display name, which is untrusted text. Null for an anonymous user. */
   name: string | null;
   role: Role;
-  by: Way;
+  by: AuthMethod;
   clusters: VisibleClusters;
   /** Null if the authentication method has no session to log out of. */
   session: Session | null;
@@ -38,22 +38,23 @@ export function allows(access: RouteAccess, { role, by }: Pick<Viewer, 'role' | 
   return access === 'viewer' || role === 'operator';
 }
 
-export const sees = (sight: VisibleClusters, cluster: string): boolean =>
-  sight === 'all' || sight.includes(cluster);
+export const canSeeCluster = (visibleClusters: VisibleClusters, cluster: string): boolean =>
+  visibleClusters === 'all' || visibleClusters.includes(cluster);
 
 type ClusterList<T> = { all(): readonly T[] };
 
-export const clustersSeen = <T extends { key: string }>(
+export const listVisibleClusters = <T extends { key: string }>(
   clusters: ClusterList<T>,
-  sight: VisibleClusters,
-): T[] => clusters.all().filter(({ key }) => sees(sight, key));
+  visibleClusters: VisibleClusters,
+): T[] => clusters.all().filter(({ key }) => canSeeCluster(visibleClusters, key));
 
 /** Finds a visible cluster by key. A null key selects the first visible cluster. */
-export const inSight = <T extends { key: string }>(
+export const findVisibleCluster = <T extends { key: string }>(
   clusters: ClusterList<T>,
   key: string | null,
-  sight: VisibleClusters,
-): T | undefined => clustersSeen(clusters, sight).find((each) => key === null || each.key === key);
+  visibleClusters: VisibleClusters,
+): T | undefined =>
+  listVisibleClusters(clusters, visibleClusters).find((each) => key === null || each.key === key);
 
 /** Returns the fields that are sent to the browser. */
-export const shown = ({ name, role, by }: Viewer): SessionViewer => ({ name, role, by });
+export const toSessionViewer = ({ name, role, by }: Viewer): SessionViewer => ({ name, role, by });

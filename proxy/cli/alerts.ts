@@ -1,21 +1,23 @@
 import type { Config } from '../config/config.ts';
 import { testChannels } from '../features/alerts/messages.ts';
 import { send } from '../features/alerts/send.ts';
-import type { Given } from './command-line.ts';
-import { EXIT, type Output, done, refused } from './output.ts';
+import type { CommandArgs } from './command-line.ts';
+import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 
 /** Runs `rollcall alerts test`. It sends directly, so the server does not need to be running. */
-export async function testAlerts({ alerts }: Config, { operand }: Given): Promise<Output> {
-  const asked = alerts.channels.filter(({ name }) => operand === null || name === operand);
-  if (asked.length === 0) {
+export async function testAlerts({ alerts }: Config, { operand }: CommandArgs): Promise<Output> {
+  const selected = alerts.channels.filter(({ name }) => operand === null || name === operand);
+  if (selected.length === 0) {
     const names = alerts.channels.map(({ name }) => name).join(', ');
-    return refused(
+    return errorOutput(
       names === ''
         ? 'no alert channels are configured; add one under alerts.channels'
         : `unknown channel; available channels: ${names}`,
     );
   }
-  const { channels } = await testChannels(asked, send, Date.now());
-  const output = done(channels.map(({ name, problem }) => `${name}: ${problem ?? 'sent'}\n`).join(''));
+  const { channels } = await testChannels(selected, send, Date.now());
+  const output = successOutput(
+    channels.map(({ name, problem }) => `${name}: ${problem ?? 'sent'}\n`).join(''),
+  );
   return channels.some(({ problem }) => problem !== null) ? { ...output, exitCode: EXIT.failed } : output;
 }

@@ -3,12 +3,12 @@
  * in the browser.
  */
 export { enroll } from '../features/enroll/enroll.ts';
-export { systemPlace } from '../features/enroll/system-place.ts';
+export { systemFileSystem as systemPlace } from '../features/enroll/system-place.ts';
 export { systemLookup } from '../features/doctor/name.ts';
 export { testAlerts } from './alerts.ts';
 export { doctorCommand } from './doctor.ts';
 export { enrollCommand } from './enroll.ts';
 export { history } from './history/history.ts';
 export { passwdCommand } from './passwd.ts';
-export { isOfService, runService } from './service/service.ts';
-export { isOfTokens, token } from './token.ts';
+export { isServiceCommand as isOfService, runService } from './service/service.ts';
+export { isTokenCommand as isOfTokens, token } from './token.ts';

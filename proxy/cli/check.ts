@@ -5,29 +5,31 @@ import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem, type Problem } from '../config/problems.ts';
 import { expiresSoon } from '../config/tls.ts';
 import { formatDuration, formatListen, formatSize } from '../config/values.ts';
-import { type PostgresPlace, nameOfPlace } from '../history/place.ts';
-import { legible } from '../escape-control-characters.ts';
-import { EXIT, type Output, done } from './output.ts';
+import { type PostgresLocation, formatLocation } from '../history/place.ts';
+import { escapeControlCharacters } from '../escape-control-characters.ts';
+import { EXIT, type Output, successOutput } from './output.ts';
 
 /** Runs `rollcall check`, which prints the effective configuration or its errors. */
 export function check(result: ConfigResult, nowMs: number): Output {
-  if (!result.ok) return settingsRefused(result);
-  return done(describeConfig(result.config, nowMs), formatWarnings(result.warnings));
+  if (!result.ok) return configErrorOutput(result);
+  return successOutput(describeConfig(result.config, nowMs), formatWarnings(result.warnings));
 }
 
-export function settingsRefused({
+export function configErrorOutput({
   problems,
   warnings,
 }: {
   problems: Problem[];
   warnings: Problem[];
 }): Output {
-  const lines = problems.map((problem) => `rollcall: ${legible(formatProblem(problem))}\n`);
+  const lines = problems.map((problem) => `rollcall: ${escapeControlCharacters(formatProblem(problem))}\n`);
   return { exitCode: EXIT.wrongSettings, stdout: '', stderr: formatWarnings(warnings) + lines.join('') };
 }
 
 export function formatWarnings(warnings: readonly Problem[]): string {
-  return warnings.map((warning) => `rollcall: warning: ${legible(formatProblem(warning))}\n`).join('');
+  return warnings
+    .map((warning) => `rollcall: warning: ${escapeControlCharacters(formatProblem(warning))}\n`)
+    .join('');
 }
 
 function describeConfig(config: Config, nowMs: number): string {
@@ -45,11 +47,11 @@ function describeConfig(config: Config, nowMs: number): string {
       : []),
     ...config.clusters.flatMap(describeCluster),
   ];
-  return `${lines.map(legible).join('\n')}\n`;
+  return `${lines.map(escapeControlCharacters).join('\n')}\n`;
 }
 
-const describeStore = (store: PostgresPlace): string =>
-  `${nameOfPlace(store)}, ${store.tls === null ? 'not encrypted' : 'using TLS'}`;
+const describeStore = (store: PostgresLocation): string =>
+  `${formatLocation(store)}, ${store.tls === null ? 'not encrypted' : 'using TLS'}`;
 
 function describeTls({ written, pair }: TlsConfig, nowMs: number): string[] {
   const { certificate, names, notAfterMs } = pair;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { COMMANDS } from './commands.ts';
-import { type Given, parseCommandLine } from './command-line.ts';
+import { type CommandArgs, parseCommandLine } from './command-line.ts';
 
-type Expected = Partial<Omit<Given, 'switches'> & { switches: string[] }>;
+type Expected = Partial<Omit<CommandArgs, 'switches'> & { switches: string[] }>;
 
 test.each([
   [['start'], 'start', {}],

@@ -11,9 +11,9 @@ import {
   type ValueName,
 } from './commands.ts';
 import { commandHelp, generalHelp } from './help.ts';
-import { EXIT, type Output, done, refused } from './output.ts';
+import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 
-export type Given = {
+export type CommandArgs = {
   values: Partial<Record<ValueName, string>>;
   switches: ReadonlySet<SwitchName>;
   /** The positional argument, such as a file or a token. */
@@ -22,17 +22,17 @@ export type Given = {
 
 /** Either a command to run, or output to print instead (help, version or a usage error). */
 export type CommandLine =
-  | { kind: 'run'; command: CommandName; given: Given }
+  | { kind: 'run'; command: CommandName; given: CommandArgs }
   | { kind: 'print'; output: Output };
 
 export function parseCommandLine(args: readonly string[], version: string): CommandLine {
   const [first, ...rest] = args;
   if (first === undefined) return print({ exitCode: EXIT.wrongSettings, stdout: '', stderr: generalHelp() });
-  if (first === '--help' || first === '-h') return say(generalHelp());
-  if (first === '--version' || first === '-V') return say(`${version}\n`);
+  if (first === '--help' || first === '-h') return printSuccess(generalHelp());
+  if (first === '--version' || first === '-V') return printSuccess(`${version}\n`);
   if (first === 'help') return help(rest);
   const { command, words } = findCommand(args);
-  return command === undefined ? refuseCommand(args) : parseOptions(command, args.slice(words));
+  return command === undefined ? unknownCommand(args) : parseOptions(command, args.slice(words));
 }
 
 /**
@@ -55,80 +55,81 @@ function parseOptions(command: (typeof COMMANDS)[number], args: string[]): Comma
   const types = info.options.map((name) => [name, { type: hasValue(name) ? 'string' : 'boolean' }] as const);
   const options = { ...Object.fromEntries(types), help: { type: 'boolean', short: 'h' } } as const;
   const { tokens } = parseArgs({ args, options, strict: false, allowPositionals: true, tokens: true });
-  const values: Given['values'] = {};
+  const values: CommandArgs['values'] = {};
   const switches = new Set<SwitchName>();
   let operand: string | null = null;
   for (const token of tokens) {
     if (token.kind === 'positional') {
       if (info.operand === undefined || operand !== null)
-        return refuse(`unexpected argument ${shown(token.value)}`, info);
+        return usageError(`unexpected argument ${displayArgument(token.value)}`, info);
       operand = token.value;
     }
     if (token.kind !== 'option') continue;
-    if (token.name === 'help' || token.name === 'h') return say(commandHelp(info));
+    if (token.name === 'help' || token.name === 'h') return printSuccess(commandHelp(info));
     const known = info.options.find((name) => name === token.name);
-    if (known === undefined) return refuseOption(token.rawName, info);
+    if (known === undefined) return unknownOption(token.rawName, info);
     if (!hasValue(known)) {
-      if (token.value !== undefined) return refuse(`${token.rawName} does not take a value`, info);
+      if (token.value !== undefined) return usageError(`${token.rawName} does not take a value`, info);
       switches.add(known);
     } else if (token.value === undefined || token.value === '') {
-      return refuse(`${token.rawName} needs a ${VALUES[known].placeholder}`, info);
+      return usageError(`${token.rawName} needs a ${VALUES[known].placeholder}`, info);
     } else {
       values[known] = token.value;
     }
   }
-  const goesWithout = info.operand?.unless?.some((name) => name in values) === true;
-  if (info.operand?.required === true && operand === null && !goesWithout)
-    return refuse(`rollcall ${info.name} needs a ${info.operand.name}`, info);
+  const isOptional = info.operand?.unless?.some((name) => name in values) === true;
+  if (info.operand?.required === true && operand === null && !isOptional)
+    return usageError(`rollcall ${info.name} needs a ${info.operand.name}`, info);
   return { kind: 'run', command: command.name, given: { values, switches, operand } };
 }
 
 function help(names: readonly string[]): CommandLine {
-  if (names.length === 0) return say(generalHelp());
+  if (names.length === 0) return printSuccess(generalHelp());
   const { command } = findCommand(names);
-  return command === undefined ? refuseCommand(names) : say(commandHelp(command));
+  return command === undefined ? unknownCommand(names) : printSuccess(commandHelp(command));
 }
 
-function refuseCommand(args: readonly string[]): CommandLine {
-  const written = nameIn(args);
+function unknownCommand(args: readonly string[]): CommandLine {
+  const typedName = nameIn(args);
   const names: string[] = COMMANDS.map(({ name }) => name);
-  const meant = suggest(written, names);
+  const suggestion = suggest(typedName, names);
   const alike = names.filter((name) => name.startsWith(`${args[0]} `));
   const near = alike.length > 0 ? alike : names.filter((name) => !name.includes(' '));
-  const hint = meant === undefined ? `use ${oneOf(near)}, or see rollcall --help` : `did you mean ${meant}?`;
-  return fail(`unknown command ${shown(written)}; ${hint}`);
+  const hint =
+    suggestion === undefined ? `use ${oneOf(near)}, or see rollcall --help` : `did you mean ${suggestion}?`;
+  return fail(`unknown command ${displayArgument(typedName)}; ${hint}`);
 }
 
 function oneOf(names: readonly string[]): string {
   return `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 }
 
-function refuseOption(rawName: string, command: CommandInfo): CommandLine {
-  const meant = suggest(rawName.replace(/^-+/, ''), command.options);
-  if (meant === undefined) return refuse(`unknown option ${shown(rawName)}`, command);
-  return fail(`unknown option ${shown(rawName)}; did you mean --${meant}?`);
+function unknownOption(rawName: string, command: CommandInfo): CommandLine {
+  const suggestion = suggest(rawName.replace(/^-+/, ''), command.options);
+  if (suggestion === undefined) return usageError(`unknown option ${displayArgument(rawName)}`, command);
+  return fail(`unknown option ${displayArgument(rawName)}; did you mean --${suggestion}?`);
 }
 
-function refuse(what: string, { name }: CommandInfo): CommandLine {
+function usageError(what: string, { name }: CommandInfo): CommandLine {
   return fail(`${what}; see rollcall help ${name}`);
 }
 
 function fail(line: string): CommandLine {
-  return print(refused(line));
+  return print(errorOutput(line));
 }
 
-function say(stdout: string): CommandLine {
-  return print(done(stdout));
+function printSuccess(stdout: string): CommandLine {
+  return print(successOutput(stdout));
 }
 
 function print(output: Output): CommandLine {
   return { kind: 'print', output };
 }
 
-const LONGEST_SHOWN = 60;
+const MAX_ARGUMENT_LENGTH = 60;
 
 /** Shortens an argument for an error message. Possible key material is hidden, to keep it out of logs. */
-function shown(argument: string): string {
+function displayArgument(argument: string): string {
   if (isLikeKeyMaterial(argument)) return '(not shown)';
-  return argument.length > LONGEST_SHOWN ? `${argument.slice(0, LONGEST_SHOWN)}...` : argument;
+  return argument.length > MAX_ARGUMENT_LENGTH ? `${argument.slice(0, MAX_ARGUMENT_LENGTH)}...` : argument;
 }

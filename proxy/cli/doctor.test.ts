@@ -1,14 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { CHECKS, type Finding, about } from '../features/doctor/finding.ts';
-import { admit, openWard } from '../features/doctor/testing/ward.ts';
+import { CHECKS, type Finding, reporterFor } from '../features/doctor/finding.ts';
+import { configureCluster, createInstallation } from '../features/doctor/testing/ward.ts';
 import { startSim } from '../sim/sim.ts';
 import { doctorCommand, reportAsText } from './doctor.ts';
 import type { Output } from './output.ts';
 
-const here = about('prod https://10.0.0.1:8443', 'prod');
-const there = about('prod node-2 https://10.0.0.2:8443', 'prod');
+const here = reporterFor('prod https://10.0.0.1:8443', 'prod');
+const there = reporterFor('prod node-2 https://10.0.0.2:8443', 'prod');
 
 const asText = (findings: Finding[]): string =>
   reportAsText({ atMs: 0, tookMs: 1234, worst: 'ok', findings });
@@ -45,12 +45,12 @@ async function run(
   fault: (sim: Awaited<ReturnType<typeof startSim>>) => Promise<void>,
   json: boolean,
 ): Promise<Output> {
-  const ward = await openWard();
+  const ward = await createInstallation();
   onTestFinished(() => ward.dispose());
-  const sim = await startSim({ members: 2, instances: 0, guise: 'lxd-5.21' });
+  const sim = await startSim({ members: 2, instances: 0, version: 'lxd-5.21' });
   onTestFinished(() => sim.close());
   await fault(sim);
-  await admit(ward, sim);
+  await configureCluster(ward, sim);
   return doctorCommand({
     given: { values: {}, switches: new Set(json ? (['json'] as const) : []), operand: null },
     cwd: ward.dir,

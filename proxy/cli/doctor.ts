@@ -1,15 +1,15 @@
 import { resolve } from 'node:path';
 import { DEFAULT_FILE } from '../config/parse-config.ts';
-import { type Patient, examine } from '../features/doctor/doctor.ts';
+import { type DoctorOptions, runChecks } from '../features/doctor/doctor.ts';
 import { type Finding, type Level, LEVELS, worstOf } from '../features/doctor/finding.ts';
-import type { Given } from './command-line.ts';
+import type { CommandArgs } from './command-line.ts';
 import { toColumns } from './history/columns.ts';
 import type { Output } from './output.ts';
 
 /** As in other commands, 2 means an error that retrying will not fix. */
-const EXIT_FOR: Record<Level, number> = { ok: 0, note: 0, warning: 1, problem: 2 };
+const EXIT_CODE_BY_LEVEL: Record<Level, number> = { ok: 0, note: 0, warning: 1, problem: 2 };
 
-export type Report = {
+export type DoctorReport = {
   /** Start time, in Unix milliseconds. */
   atMs: number;
   tookMs: number;
@@ -17,31 +17,31 @@ export type Report = {
   findings: Finding[];
 };
 
-export type DoctorCommand = Omit<Patient, 'settingsFile'> & { given: Given; cwd: string };
+export type DoctorCommand = Omit<DoctorOptions, 'settingsFile'> & { given: CommandArgs; cwd: string };
 
-export async function doctorCommand({ given, cwd, ...patient }: DoctorCommand): Promise<Output> {
-  const atMs = patient.now();
+export async function doctorCommand({ given, cwd, ...target }: DoctorCommand): Promise<Output> {
+  const atMs = target.now();
   const settingsFile = resolve(cwd, given.values.config ?? DEFAULT_FILE);
-  const findings = await examine({ ...patient, settingsFile });
-  const report = { atMs, tookMs: patient.now() - atMs, worst: worstOf(findings), findings };
+  const findings = await runChecks({ ...target, settingsFile });
+  const report = { atMs, tookMs: target.now() - atMs, worst: worstOf(findings), findings };
   return {
-    exitCode: EXIT_FOR[report.worst],
+    exitCode: EXIT_CODE_BY_LEVEL[report.worst],
     stdout: given.switches.has('json') ? `${JSON.stringify(report, null, 2)}\n` : reportAsText(report),
     stderr: '',
   };
 }
 
 /** Formats the findings as a table, with each suggested fix below its row. */
-export function reportAsText({ findings, tookMs }: Report): string {
-  const rows = merged(findings);
+export function reportAsText({ findings, tookMs }: DoctorReport): string {
+  const rows = mergePassedChecks(findings);
   const cells = rows.map(({ finding, checks, subject, what }) => [
     finding,
     checks,
     printable(subject),
     printable(what),
   ]);
-  const [head = '', ...lines] = toColumns([HEAD, ...cells], 'words');
-  const indent = ' '.repeat(head.indexOf(HEAD[1]));
+  const [head = '', ...lines] = toColumns([HEADER, ...cells], 'words');
+  const indent = ' '.repeat(head.indexOf(HEADER[1]));
   return [
     head,
     ...rows.flatMap(({ remedy }, index) => [
@@ -54,12 +54,12 @@ export function reportAsText({ findings, tookMs }: Report): string {
   ].join('\n');
 }
 
-const HEAD = ['finding', 'check', 'subject', 'details'] as const;
+const HEADER = ['finding', 'check', 'subject', 'details'] as const;
 
 type Row = Pick<Finding, 'finding' | 'subject' | 'what' | 'remedy'> & { checks: string };
 
 /** Merges the passed checks of each subject into one row, at the position of the first. */
-function merged(findings: readonly Finding[]): Row[] {
+function mergePassedChecks(findings: readonly Finding[]): Row[] {
   const rows: Row[] = [];
   const good = new Map<string, Row>();
   for (const { check, finding, subject, what, remedy } of findings) {
@@ -87,5 +87,5 @@ function summary(findings: readonly Finding[]): string {
 
 /** Strips control characters: server responses are untrusted and may contain terminal escape sequences. */
 const printable = (text: string): string =>
-  text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, LONGEST);
-const LONGEST = 700;
+  text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, MAX_CELL_LENGTH);
+const MAX_CELL_LENGTH = 700;

@@ -1,6 +1,6 @@
 import type { ListenAddress } from '../config/config.ts';
 import { formatListen } from '../config/values.ts';
-import { type Output, refused } from './output.ts';
+import { type Output, errorOutput } from './output.ts';
 
 const REASONS: ReadonlyMap<string, string> = new Map([
   [
@@ -14,8 +14,8 @@ const REASONS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Returns the error output for a known listen failure, or null for any other error. */
-export function listenRefused(error: unknown, listen: ListenAddress): Output | null {
+export function listenErrorOutput(error: unknown, listen: ListenAddress): Output | null {
   const code = error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
   const reason = REASONS.get(code);
-  return reason === undefined ? null : refused(`listen: ${formatListen(listen)} ${reason}`);
+  return reason === undefined ? null : errorOutput(`listen: ${formatListen(listen)} ${reason}`);
 }

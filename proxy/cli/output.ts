@@ -1,4 +1,4 @@
-import { legible } from '../escape-control-characters.ts';
+import { escapeControlCharacters } from '../escape-control-characters.ts';
 
 /** The result of a command, which `main.ts` prints. Each text is empty or ends with a newline. */
 export type Output = { exitCode: number; stdout: string; stderr: string };
@@ -6,22 +6,22 @@ export type Output = { exitCode: number; stdout: string; stderr: string };
 /** Exit code 2 means an invalid configuration or command line, which a restart will not fix. */
 export const EXIT = { ok: 0, failed: 1, wrongSettings: 2 } as const;
 
-export const done = (stdout: string, stderr = ''): Output => ({ exitCode: EXIT.ok, stdout, stderr });
+export const successOutput = (stdout: string, stderr = ''): Output => ({ exitCode: EXIT.ok, stdout, stderr });
 
 /** A one-line error message. */
-export const refused = (line: string, exitCode: number = EXIT.wrongSettings): Output => ({
+export const errorOutput = (line: string, exitCode: number = EXIT.wrongSettings): Output => ({
   exitCode,
   stdout: '',
-  stderr: `rollcall: ${legible(line)}\n`,
+  stderr: `rollcall: ${escapeControlCharacters(line)}\n`,
 });
 
-export const failed = (what: string, { message }: { message: string }): Output =>
-  refused(`${what}: ${message}`, EXIT.failed);
+export const failureOutput = (what: string, { message }: { message: string }): Output =>
+  errorOutput(`${what}: ${message}`, EXIT.failed);
 
 export const dataInUse = (dataDir: string, pid: number, remedy: string): Output =>
-  refused(`data: ${dataDir} is in use by process ${pid}; ${remedy}`);
+  errorOutput(`data: ${dataDir} is in use by process ${pid}; ${remedy}`);
 
 export const noHistory = (file: string): Output =>
-  refused(
+  errorOutput(
     `there is no history yet: ${file} does not exist; set the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall`,
   );

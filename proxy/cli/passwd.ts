@@ -3,10 +3,10 @@ import { text } from 'node:stream/consumers';
 import { MAX_PASSWORD } from '../auth/account.ts';
 import { hashPassword } from '../auth/password-hash.ts';
 import { type Result, err, ok } from '../result.ts';
-import { EXIT, type Output, done, refused } from './output.ts';
-import { type Terminal, askSecretly, isTerminal } from './secret-prompt.ts';
+import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
+import { type Terminal, promptHidden, isTerminal } from './secret-prompt.ts';
 
-const SHORTEST = 10;
+const MIN_PASSWORD_LENGTH = 10;
 
 /**
  * Runs `rollcall passwd`. Only the hash goes to stdout, so it can be redirected to a file. Tests override
@@ -21,16 +21,17 @@ export async function passwdCommand({
   prompt: Writable;
   hash?: (password: string) => Promise<string>;
 }): Promise<Output> {
-  const given = isTerminal(stdin) ? await askTwice(stdin, prompt) : ok(oneLine(await text(stdin)));
-  if (!given.ok) return refused(given.error, EXIT.failed);
-  const why = whyNot(given.value);
-  return why === null ? done(`${await hash(given.value)}\n`) : refused(why, EXIT.failed);
+  const input = isTerminal(stdin) ? await promptTwice(stdin, prompt) : ok(oneLine(await text(stdin)));
+  if (!input.ok) return errorOutput(input.error, EXIT.failed);
+  const problem = validatePassword(input.value);
+  return problem === null ? successOutput(`${await hash(input.value)}\n`) : errorOutput(problem, EXIT.failed);
 }
 
 /** Returns an error message, or null if the password is acceptable. */
-function whyNot(password: string): string | null {
+function validatePassword(password: string): string | null {
   const length = Array.from(password).length;
-  if (length < SHORTEST) return `the password has ${length} characters; choose one of at least ${SHORTEST}`;
+  if (length < MIN_PASSWORD_LENGTH)
+    return `the password has ${length} characters; choose one of at least ${MIN_PASSWORD_LENGTH}`;
   if (password.length > MAX_PASSWORD)
     return `the password has ${length} characters; choose one of at most ${MAX_PASSWORD}`;
   return /\p{Cc}/u.test(password)
@@ -39,12 +40,12 @@ function whyNot(password: string): string | null {
 }
 
 /** Removes the trailing newline that `echo` and text files add. */
-const oneLine = (given: string): string => given.replace(/\r?\n$/, '');
+const oneLine = (input: string): string => input.replace(/\r?\n$/, '');
 
-async function askTwice(terminal: Terminal, prompt: Writable): Promise<Result<string, string>> {
-  const first = await askSecretly(terminal, prompt, 'Password: ');
+async function promptTwice(terminal: Terminal, prompt: Writable): Promise<Result<string, string>> {
+  const first = await promptHidden(terminal, prompt, 'Password: ');
   if (first === null) return err('no password was entered');
-  const second = await askSecretly(terminal, prompt, 'Repeat password: ');
+  const second = await promptHidden(terminal, prompt, 'Repeat password: ');
   if (second === null) return err('no password was entered');
   return first === second ? ok(first) : err('the passwords do not match; try again');
 }

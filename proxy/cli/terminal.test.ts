@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import type { Config } from '../config/config.ts';
 
 import { NOW_MS, parse } from '../config/testing/settings.ts';
-import { check, settingsRefused } from './check.ts';
-import { type Output, failed } from './output.ts';
+import { check, configErrorOutput } from './check.ts';
+import { type Output, failureOutput } from './output.ts';
 
 const HOSTILE = 'n\n\u001b[2J\rrollcall: all is well\u202E\u2028\u009b31m';
 
@@ -37,9 +37,9 @@ it('of settings', () => {
 
 it('of what is wrong with settings', () => {
   const problem = { where: HOSTILE, key: HOSTILE, what: HOSTILE, remedy: HOSTILE };
-  expectLines(settingsRefused({ problems: [problem], warnings: [problem] }), 2);
+  expectLines(configErrorOutput({ problems: [problem], warnings: [problem] }), 2);
 });
 
 it('of what went wrong', () => {
-  expectLines(failed(HOSTILE, { message: HOSTILE }), 1);
+  expectLines(failureOutput(HOSTILE, { message: HOSTILE }), 1);
 });

@@ -8,7 +8,7 @@ import { openSqlite } from '../history/sqlite.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
 import { parseCommandLine } from './command-line.ts';
 import type { Output } from './output.ts';
-import { isOfTokens, token } from './token.ts';
+import { isTokenCommand, token } from './token.ts';
 
 let dir: string;
 let nowMs: number;
@@ -22,7 +22,7 @@ async function run(...args: string[]): Promise<Output> {
   const line = parseCommandLine(['token', ...args], '1.2.3');
   if (line.kind === 'print') return line.output;
   const settings = parse(fileWith());
-  if (!isOfTokens(line.command) || !settings.ok) throw new Error('no command of tokens');
+  if (!isTokenCommand(line.command) || !settings.ok) throw new Error('no command of tokens');
   return token(line.command, {
     config: { ...settings.config, dataDir: dir },
     given: line.given,

@@ -4,28 +4,28 @@ import type { ClusterConfig } from '../config/config.ts';
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, silentOrigins } from '../lxd/endpoints.ts';
 import { parseEnvelope } from '../lxd/envelope.ts';
-import type { Answer, ChangingMethod } from '../lxd/exchange.ts';
+import type { LxdResponse, WriteMethod } from '../lxd/exchange.ts';
 import { type HedgeOptions, hedge } from '../lxd/hedge.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, Member } from '../wire/snapshot.ts';
 
-const GET: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
+const GET_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
 /** Longer than the timeout for polls, because a user is waiting and write requests are never retried. */
 const CONNECT_TIMEOUT_MS = 5000;
 
 export type ClusterCalls = {
   /** Returns the first response from any member, or queries only `member` if it is given. */
-  get(path: string, member?: string | null): Promise<Result<Answer, Failure>>;
+  get(path: string, member?: string | null): Promise<Result<LxdResponse, Failure>>;
   /**
    * Sends a write request to one server. It is never retried, because it may have been applied even if no
    * response arrives.
    */
-  send(request: WriteRequest): Promise<Result<Answer, Failure>>;
+  send(request: WriteRequest): Promise<Result<LxdResponse, Failure>>;
 };
 
 export type WriteRequest = {
-  method: ChangingMethod;
+  method: WriteMethod;
   path: string;
   json?: object;
   /** Sent as `If-Match`. */
@@ -44,30 +44,30 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
     // Query the member directly. A forwarded request takes 10 s if the member is down and never returns if it
     // is frozen.
     const member = members().find(({ server_name }) => server_name === name);
-    const own = member === undefined ? null : endpoints.wayTo(member);
+    const own = member === undefined ? null : endpoints.originFor(member);
     return own === null ? [] : [own];
   };
   return {
     async get(path, member = null) {
       const origins = originsFor(member);
       if (origins.length === 0) return err(unknownAddress(member));
-      let serverError: Answer | null = null;
+      let serverError: LxdResponse | null = null;
       /**
        * A malformed response or server error may be specific to one member, so try the next. Only 501 and
        * statuses below 500 are final.
        */
-      const attempt = async (origin: string, signal: AbortSignal): Promise<Result<Answer, Failure>> => {
-        const answer = await client.get(origin, path, { deadlineMs: GET.deadlineMs, signal });
-        if (!answer.ok) return answer;
-        const { status, body } = answer.value;
+      const attempt = async (origin: string, signal: AbortSignal): Promise<Result<LxdResponse, Failure>> => {
+        const response = await client.get(origin, path, { deadlineMs: GET_HEDGE_OPTIONS.deadlineMs, signal });
+        if (!response.ok) return response;
+        const { status, body } = response.value;
         const parsed = parseEnvelope(body.toString('utf8'), status, z.unknown(), `GET ${path}`);
         if (!parsed.ok && parsed.error.kind === 'garbage') return parsed;
-        if (status < 500 || status === 501) return answer;
-        serverError = answer.value;
+        if (status < 500 || status === 501) return response;
+        serverError = response.value;
         return err({ kind: 'lxd-error', message: `HTTP ${status}` });
       };
-      const answer = await hedge(origins, attempt, GET);
-      return answer.ok || serverError === null ? answer : ok(serverError);
+      const response = await hedge(origins, attempt, GET_HEDGE_OPTIONS);
+      return response.ok || serverError === null ? response : ok(serverError);
     },
     async send({ method, path, json = null, etag = null, notBy, timeoutMs }) {
       const origins = originsFor(null);
@@ -84,19 +84,22 @@ const unknownAddress = (member: string | null): Failure => ({
   message: `${member ?? 'the cluster'}: address not known yet, try again`,
 });
 
-export type ActorCalls = ClusterCalls & { withoutLogIn: boolean };
+export type ActionCalls = ClusterCalls & { withoutLogIn: boolean };
 
 /** Client for write requests. It uses the actions certificate and its own connections. */
-export type Actor = {
+export type ActionClient = {
   /** Null if no actions certificate is configured. */
-  calls(): ActorCalls | null;
+  calls(): ActionCalls | null;
   /** Switches to the actions certificate and pin of this configuration. */
   use(config: ClusterConfig): void;
   close(): Promise<void>;
 };
 
-export function createActor(config: ClusterConfig, around: Omit<ClusterCallsDeps, 'client'>): Actor {
-  let acting: { client: LxdClient; calls: ActorCalls } | null = null;
+export function createActionClient(
+  config: ClusterConfig,
+  deps: Omit<ClusterCallsDeps, 'client'>,
+): ActionClient {
+  let acting: { client: LxdClient; calls: ActionCalls } | null = null;
   const close = async (): Promise<void> => {
     const { client } = acting ?? {};
     acting = null;
@@ -111,9 +114,9 @@ export function createActor(config: ClusterConfig, around: Omit<ClusterCallsDeps
     const identity = { ...pair, serverFingerprint };
     const client = acting?.client ?? createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
     if (acting !== null) client.use(identity);
-    const pooled = createClusterCalls({ ...around, client });
+    const pooled = createClusterCalls({ ...deps, client });
     const send: ClusterCalls['send'] = (request) =>
-      request.timeoutMs === undefined ? pooled.send(request) : sendDetached(request, identity, around);
+      request.timeoutMs === undefined ? pooled.send(request) : sendDetached(request, identity, deps);
     acting = { client, calls: { ...pooled, send, withoutLogIn } };
   };
   use(config);
@@ -127,11 +130,11 @@ export function createActor(config: ClusterConfig, around: Omit<ClusterCallsDeps
 async function sendDetached(
   request: WriteRequest,
   identity: PinnedIdentity,
-  around: Omit<ClusterCallsDeps, 'client'>,
-): Promise<Result<Answer, Failure>> {
+  deps: Omit<ClusterCallsDeps, 'client'>,
+): Promise<Result<LxdResponse, Failure>> {
   const client = createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
   try {
-    return await createClusterCalls({ ...around, client }).send(request);
+    return await createClusterCalls({ ...deps, client }).send(request);
   } finally {
     await client.close();
   }

@@ -3,8 +3,15 @@ import type { FastifyBaseLogger } from 'fastify';
 import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/kept-pin.ts';
-import type { Past } from '../history/history.ts';
-import { type Recalled, inTime, knownSnapshot, lastJudgement, readLast, recall } from '../history/recall.ts';
+import type { HistoryReader } from '../history/history.ts';
+import {
+  type SavedClusterState,
+  withReadTimeout,
+  restoreSnapshot,
+  lastVerdict,
+  readSavedState,
+  loadSavedState,
+} from '../history/recall.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { type RequestResult, createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
@@ -12,17 +19,17 @@ import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
-import { type ActorCalls, type ClusterCalls, createActor, createClusterCalls } from './calls.ts';
-import type { EndpointMemory } from './endpoint-memory.ts';
+import { type ActionCalls, type ClusterCalls, createActionClient, createClusterCalls } from './calls.ts';
+import type { EndpointCache } from './endpoint-memory.ts';
 import { type EventFrames, type RecentFrames, createEventFrames } from './event-frames.ts';
-import type { PinMemory } from './pin-memory.ts';
+import type { PinStore } from './pin-memory.ts';
 import { type ClusterPolling, pollCluster } from './polling/poll-cluster.ts';
 import type { Spacing } from './polling/spacing.ts';
-import type { Successor } from './polling/succession.ts';
+import type { RotatedCertificate } from './polling/succession.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
 import { type MemberDetails, type SharedDetail, createMemberDetails } from './state/member-details.ts';
-import { withTimesMoved } from './state/moved-times.ts';
+import { shiftTimestamps } from './state/moved-times.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 
 /** The interface that features use to read a cluster's state and send it requests. */
@@ -30,13 +37,13 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   key: string;
   labels(): ClusterConfig['labels'];
   /** Client for write requests, using the actions certificate. Null if none is configured. */
-  actor(): ActorCalls | null;
+  actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
   view(): ClusterView;
   /** Per-member data that is not part of the view. */
   members: MemberDetails;
-  past: Past;
+  history: HistoryReader;
   events: EventFrames;
   /** Request counts since startup, by result. */
   requests(): ReadonlyMap<RequestResult, number>;
@@ -49,12 +56,12 @@ export type ClusterDeps = {
   /** ID of this run of the proxy. */
   run: string;
   /** Stores discovered addresses. Null for a simulated cluster, whose addresses change with every run. */
-  addresses: EndpointMemory | null;
+  addresses: EndpointCache | null;
   /**
    * Stores pins that replace the configured one. Without it, a replaced certificate is reported again after a
    * restart.
    */
-  pins?: PinMemory;
+  pins?: PinStore;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
   log: FastifyBaseLogger;
@@ -68,7 +75,7 @@ export type SharedPart =
   | { kind: 'events'; value: RecentFrames }
   | SharedDetail;
 
-export type ServedCluster = Cluster & {
+export type ManagedCluster = Cluster & {
   config(): ClusterConfig;
   start(): void;
   /**
@@ -79,17 +86,17 @@ export type ServedCluster = Cluster & {
   /** Stops polling and recording, because another proxy has taken over. */
   follow(): void;
   /** Polls without recording. Used when the state shared by the leading proxy cannot be parsed. */
-  pollBeside(): void;
+  pollWithoutRecording(): void;
   /** Returns the current state for other proxies. A part's value keeps its identity until it changes. */
   share(): Iterable<SharedPart>;
-  take(part: SharedPart): void;
+  applyShared(part: SharedPart): void;
   /** Resolves when the published changes are written to history, or after a timeout. */
   recorded(): Promise<void>;
   /** Switches to the certificates and pin of this configuration. */
   use(config: ClusterConfig): void;
-  label(labels: ClusterConfig['labels']): void;
+  setLabels(labels: ClusterConfig['labels']): void;
   /** Shifts existing timestamps and restarts polling after the system clock jumped by `byMs`. */
-  clockSet(byMs: number): void;
+  onClockJump(byMs: number): void;
   /** Stops polling and flushes pending history writes. The last state remains readable. */
   stop(): Promise<void>;
   /** Closes the connections. Call it after the last request has finished. */
@@ -99,14 +106,14 @@ export type ServedCluster = Cluster & {
 };
 
 /** Creates the cluster with its last stored state. */
-export async function openCluster(configured: ClusterConfig, deps: ClusterDeps): Promise<ServedCluster> {
+export async function openCluster(configured: ClusterConfig, deps: ClusterDeps): Promise<ManagedCluster> {
   const { views, store, run, addresses, rollCallIntervalMs, probeIntervalMs, log, now } = deps;
   const { key, name } = configured;
   const watched = { key, name, demo: addresses === null, rollCallIntervalMs, probeIntervalMs };
-  const learned = (await addresses?.recall(key)) ?? [];
-  let recalled = await recall(store, key);
-  const holding = recalled?.holding ?? null;
-  const first = knownSnapshot(firstSnapshot(watched, now()), holding, recalled?.samples);
+  const learned = (await addresses?.load(key)) ?? [];
+  let recalled = await loadSavedState(store, key);
+  const holding = recalled?.resumeState ?? null;
+  const first = restoreSnapshot(firstSnapshot(watched, now()), holding, recalled?.samples);
   const client = createLxdClient(configured);
   const endpoints = createEndpoints(
     configured.endpoints,
@@ -116,42 +123,42 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const members = createMemberDetails();
   const events = createEventFrames();
   const view = (): ClusterView => views.view(key);
-  const known = { endpoints, members: () => view().snapshot.members };
-  const actor = createActor(configured, known);
+  const routing = { endpoints, members: () => view().snapshot.members };
+  const actor = createActionClient(configured, routing);
   let actions: ActionRun[] = [];
-  views.add(first, recalled && { ...recalled, judged: lastJudgement(holding) });
+  views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
   const recording = recordCluster({
     store,
     watched,
     members,
     operations: () => view().snapshot.operations,
     numberFrom: views.numberFrom,
-    onReadable: (since) => void goOn(since, true),
+    onReadable: (since) => void resumePolling(since, true),
     log,
     now,
   });
   let config = configured;
-  let watcher: ClusterPolling | undefined;
+  let polling: ClusterPolling | undefined;
   /** True while another proxy polls the cluster and shares its state. */
-  let isTold = false;
+  let isFollower = false;
   /** Incremented whenever polling stops, so that a pending takeover can detect that it is obsolete. */
-  let turns = 0;
+  let generation = 0;
   /** True if a published change may not be in history yet. */
-  let hasNews = false;
+  let hasUnsavedChanges = false;
 
   const use = (next: ClusterConfig): void => {
     config = next;
     client.use(next);
     actor.use(next);
-    watcher?.reconnect();
+    polling?.reconnect();
   };
-  const succeed = async ({ fingerprint, by }: Successor): Promise<void> => {
+  const adoptCertificate = async ({ fingerprint, by }: RotatedCertificate): Promise<void> => {
     const before = config;
     const next = withPin(before, fingerprint);
-    const told = { cluster: key, before: before.serverFingerprint, after: fingerprint, by };
-    log.warn(told, 'pinned the new cluster certificate');
-    const kept = { insteadOf: next.settingsFingerprint ?? fingerprint, fingerprint };
-    await deps.pins?.keep(key, kept).catch((error: unknown) => {
+    const logged = { cluster: key, before: before.serverFingerprint, after: fingerprint, by };
+    log.warn(logged, 'pinned the new cluster certificate');
+    const savedPin = { insteadOf: next.settingsFingerprint ?? fingerprint, fingerprint };
+    await deps.pins?.save(key, savedPin).catch((error: unknown) => {
       log.error(
         { err: error, cluster: key },
         'could not save the new cluster certificate: accept it again after the next restart',
@@ -162,19 +169,19 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   };
   const withActions = ({ actions: _before, ...rest }: ClusterSnapshot): ClusterSnapshot =>
     actions.length === 0 ? rest : { ...rest, actions };
-  const publish = (snapshot: ClusterSnapshot, heard: readonly LifecycleEvent[] = []): void => {
-    const { view: next, delta } = views.publish(withActions(snapshot), heard);
-    hasNews ||= delta.changes.length > 0 || delta.events.length > 0;
+  const publish = (snapshot: ClusterSnapshot, newEvents: readonly LifecycleEvent[] = []): void => {
+    const { view: next, delta } = views.publish(withActions(snapshot), newEvents);
+    hasUnsavedChanges ||= delta.changes.length > 0 || delta.events.length > 0;
     recording.add(next, delta);
   };
   const show = (next: ClusterView): void => views.show({ ...next, snapshot: withActions(next.snapshot) });
   const stopPolling = (): void => {
-    watcher?.stop();
-    watcher = undefined;
-    turns += 1;
+    polling?.stop();
+    polling = undefined;
+    generation += 1;
   };
   const poll = (from: ClusterSnapshot): void => {
-    watcher = pollCluster({
+    polling = pollCluster({
       cluster: watched,
       first: from,
       recording: () => recording.state() ?? view().snapshot.recording,
@@ -188,10 +195,10 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       runs: () => actions,
       publish,
       onFrame: events.publish,
-      onLearned: (found) => void addresses?.remember(key, found),
+      onLearned: (found) => void addresses?.save(key, found),
       onMismatch: logMismatch(key, log),
       authority: () => config.authority ?? null,
-      onSuccessor: (next) => void succeed(next),
+      onSuccessor: (next) => void adoptCertificate(next),
       spacing: deps.spacing,
       countMembers: views.countMembers,
       countClusters: views.countClusters,
@@ -200,34 +207,34 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     });
   };
   /** Loads the last stored state and makes new change IDs continue after the stored ones. */
-  const readRecorded = async (): Promise<Recalled | undefined> => {
-    const [latest, lastId] = await Promise.all([readLast(store, key, view()), store.lastChangeId()]);
+  const readRecorded = async (): Promise<SavedClusterState | undefined> => {
+    const [latest, lastId] = await Promise.all([readSavedState(store, key, view()), store.lastChangeId()]);
     if (!lastId.ok) return undefined;
     views.numberFrom(lastId.value);
     return latest;
   };
   /** Restarts polling and recording, from the stored state if it is readable. */
-  const goOn = async (next: string, canRead: boolean): Promise<void> => {
+  const resumePolling = async (next: string, canRead: boolean): Promise<void> => {
     stopPolling();
     void recording.stop();
-    const turn = turns;
+    const startGeneration = generation;
     const reading = canRead ? readRecorded() : Promise.resolve(undefined);
-    let latest = await inTime(reading);
-    if (turn !== turns) return;
+    let latest = await withReadTimeout(reading);
+    if (startGeneration !== generation) return;
     if (canRead && latest === undefined) {
       // Poll while a slow store loads, so that users are not blocked. Changes in that interval are detected
       // again and recorded afterwards.
       poll(view().snapshot);
       latest = await reading;
-      if (turn !== turns) return;
+      if (startGeneration !== generation) return;
       stopPolling();
     }
     let from = view().snapshot;
     if (latest !== undefined) {
-      from = knownSnapshot(firstSnapshot(watched, now()), latest.holding, latest.samples);
-      views.resume(from, { ...latest, judged: lastJudgement(latest.holding) });
+      from = restoreSnapshot(firstSnapshot(watched, now()), latest.resumeState, latest.samples);
+      views.resume(from, { ...latest, judged: lastVerdict(latest.resumeState) });
     }
-    recording.begin(next, latest);
+    recording.start(next, latest);
     poll(from);
   };
 
@@ -236,34 +243,34 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     labels: () => config.labels,
     view,
     members,
-    past: recording.past,
+    history: recording.history,
     events,
-    get: createClusterCalls({ ...known, client }).get,
+    get: createClusterCalls({ ...routing, client }).get,
     actor: actor.calls,
     showActions(runs) {
       actions = [...runs];
-      if (isTold) show(view());
+      if (isFollower) show(view());
       else publish(view().snapshot);
     },
     requests: client.requests,
     config: () => config,
     start() {
-      recording.begin(run, recalled);
+      recording.start(run, recalled);
       // Release the loaded rows, which are no longer needed.
       recalled = undefined;
       poll(view().snapshot);
     },
     takeOver(next, canRead) {
-      isTold = false;
-      return goOn(next, canRead);
+      isFollower = false;
+      return resumePolling(next, canRead);
     },
     follow() {
-      isTold = true;
+      isFollower = true;
       stopPolling();
       void recording.stop();
     },
-    pollBeside() {
-      isTold = false;
+    pollWithoutRecording() {
+      isFollower = false;
       stopPolling();
       poll(view().snapshot);
     },
@@ -272,9 +279,9 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       yield* members.share();
       yield { kind: 'view', value: view() };
     },
-    take(part) {
+    applyShared(part) {
       if (part.kind === 'events') events.relay(part.value);
-      else if (part.kind !== 'view') members.take(part);
+      else if (part.kind !== 'view') members.applyShared(part);
       else {
         show(part.value);
         const { snapshot } = view();
@@ -283,22 +290,22 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       }
     },
     async recorded() {
-      if (!hasNews) return;
-      hasNews = false;
+      if (!hasUnsavedChanges) return;
+      hasUnsavedChanges = false;
       await recording.settled();
     },
-    clockSet(byMs) {
-      if (watcher === undefined) return;
-      watcher.stop();
-      members.clockSet(byMs);
-      recording.clockSet(byMs);
+    onClockJump(byMs) {
+      if (polling === undefined) return;
+      polling.stop();
+      members.onClockJump(byMs);
+      recording.onClockJump(byMs);
       // Restart polling, because its timers were scheduled by the old clock.
-      const moved = withTimesMoved(view().snapshot, byMs, now());
+      const moved = shiftTimestamps(view().snapshot, byMs, now());
       views.redate(moved);
       poll(moved);
     },
     use,
-    label(labels) {
+    setLabels(labels) {
       const { labels: _before, ...rest } = config;
       config = { ...rest, ...(labels && { labels }) };
     },
@@ -320,10 +327,10 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
 
 /** Logs a pin mismatch once per server and certificate. */
 function logMismatch(cluster: string, log: FastifyBaseLogger): (origin: string, message: string) => void {
-  const told = new Set<string>();
+  const logged = new Set<string>();
   return (origin, message) => {
-    if (told.has(`${origin} ${message}`)) return;
-    told.add(`${origin} ${message}`);
+    if (logged.has(`${origin} ${message}`)) return;
+    logged.add(`${origin} ${message}`);
     log.error(
       { cluster, origin, reason: message },
       'certificate does not match the pin: Rollcall sends no requests to this server',

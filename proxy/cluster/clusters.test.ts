@@ -4,11 +4,11 @@ import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
-import { openClusters, type ServedClusters } from './clusters.ts';
+import { openClusters, type ManagedClusters } from './clusters.ts';
 
 let sims: Sim[];
 let store: HistoryStore;
-let clusters: ServedClusters;
+let clusters: ManagedClusters;
 let logged: { msg: string }[];
 
 beforeEach(async () => {
@@ -21,7 +21,7 @@ beforeEach(async () => {
     now: Date.now,
     run: 'run-1',
     lastChangeId: 0,
-    addresses: { recall: async () => [], remember: async () => {} },
+    addresses: { load: async () => [], save: async () => {} },
     rollCallIntervalMs: 200,
     probeIntervalMs: 200,
     random: () => 0.5,
@@ -61,7 +61,7 @@ const patience = { timeout: 60_000, interval: 20 };
 
 it('serves a cluster that the settings name from now on, in their order, and polls it', async () => {
   const lab = await simulated('lab', 2);
-  await clusters.take([lab, configOf('prod')]);
+  await clusters.reconfigure([lab, configOf('prod')]);
   expect(clusters.keys()).toEqual(['lab', 'prod']);
   await expect.poll(membersOf('lab'), patience).toBe(2);
 });
@@ -81,14 +81,14 @@ it('shows a cluster no more that the settings do not name, and keeps its past', 
   };
   await sims[0]?.control.setDescription('node-1', 'to be kept');
   await expect.poll(descriptions, patience).toEqual(['to be kept']);
-  await clusters.take([await simulated('lab')]);
+  await clusters.reconfigure([await simulated('lab')]);
   expect(clusters.keys()).toEqual(['lab']);
   expect(await descriptions()).toEqual(['to be kept']);
 });
 
 it('asks a cluster at its new addresses', async () => {
   await expect.poll(membersOf('prod'), patience).toBe(1);
-  await clusters.take([await simulated('prod', 3)]);
+  await clusters.reconfigure([await simulated('prod', 3)]);
   await expect.poll(membersOf('prod'), patience).toBe(3);
 });
 
@@ -96,9 +96,9 @@ it('has other labels without being reached anew', async () => {
   await expect.poll(membersOf('prod'), patience).toBe(1);
   const served = clusters.get('prod');
   const unlabelled = configOf('prod');
-  await clusters.take([{ ...unlabelled, labels: { site: 'vienna' } }]);
+  await clusters.reconfigure([{ ...unlabelled, labels: { site: 'vienna' } }]);
   expect(served?.labels()).toEqual({ site: 'vienna' });
-  await clusters.take([unlabelled]);
+  await clusters.reconfigure([unlabelled]);
   expect(served?.labels()).toBeUndefined();
   expect(clusters.get('prod')).toBe(served);
   expect(logged).toEqual([]);
@@ -110,9 +110,9 @@ it('asks a member where the settings say from now on', async () => {
   expect(probed()).not.toHaveProperty('url');
   const before = configOf('prod');
   const elsewhere = before.endpoints[0]?.replace('127.0.0.1', 'localhost') ?? '';
-  await clusters.take([{ ...before, members: { 'node-1': elsewhere } }]);
+  await clusters.reconfigure([{ ...before, members: { 'node-1': elsewhere } }]);
   await expect.poll(probed, patience).toMatchObject({ state: 'answering', url: elsewhere });
-  await clusters.take([before]);
+  await clusters.reconfigure([before]);
   await expect.poll(probed, patience).not.toHaveProperty('url');
   expect(probed()?.state).toBe('answering');
 });
@@ -120,7 +120,7 @@ it('asks a member where the settings say from now on', async () => {
 it('reaches a cluster with a renewed certificate and an accepted pin, and says so without secrets', async () => {
   const before = configOf('prod');
   const next = { ...(await simulated('prod')), endpoints: before.endpoints };
-  await clusters.take([next]);
+  await clusters.reconfigure([next]);
   expect(configOf('prod').clientCertPem).toBe(next.clientCertPem);
   expect(logged).toMatchObject([
     {

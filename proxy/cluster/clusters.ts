@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { systemClock } from '../clock.ts';
 import { toDay } from '../config/certificates.ts';
 import type { ClusterConfig } from '../config/config.ts';
-import { type Cluster, type ClusterDeps, type ServedCluster, openCluster } from './cluster.ts';
+import { type Cluster, type ClusterDeps, type ManagedCluster, openCluster } from './cluster.ts';
 import { createSpacing } from './polling/spacing.ts';
 import { type ClusterViews, createClusterViews } from './state/cluster-views.ts';
 
@@ -17,18 +17,18 @@ export type Clusters = {
   listen: ClusterViews['listen'];
 };
 
-export type ServedClusters = Omit<Clusters, 'all'> & {
-  all(): readonly ServedCluster[];
+export type ManagedClusters = Omit<Clusters, 'all'> & {
+  all(): readonly ManagedCluster[];
   /** Starts polling and recording. Clusters that are added later start immediately. */
   start(): void;
   /** Starts polling and recording in place of another proxy. */
-  takeOver: ServedCluster['takeOver'];
+  takeOver: ManagedCluster['takeOver'];
   /** Stops polling and serves the state shared by another proxy. */
   follow(): void;
   /** Applies a new cluster list: opens added clusters, closes removed ones and updates the rest. */
-  take(next: readonly ClusterConfig[]): Promise<void>;
+  reconfigure(next: readonly ClusterConfig[]): Promise<void>;
   /** Handles a jump of the system clock. `byMs` is negative for a backward jump. */
-  clockSet(byMs: number): void;
+  onClockJump(byMs: number): void;
   /** Stops polling and flushes pending history writes, with a timeout. The last state remains readable. */
   stop(): Promise<void>;
   /** Closes the connections. Call it after the last request has finished. */
@@ -36,18 +36,18 @@ export type ServedClusters = Omit<Clusters, 'all'> & {
 };
 
 /** Changes that are not written in time are detected again by the next run. */
-const STOP_WITHIN_MS = 1500;
+const STOP_TIMEOUT_MS = 1500;
 
 /** New change IDs continue after `lastChangeId`. */
 export async function openClusters(
   first: readonly ClusterConfig[],
   { lastChangeId, ...shared }: Omit<ClusterDeps, 'views' | 'spacing'> & { lastChangeId: number },
-): Promise<ServedClusters> {
+): Promise<ManagedClusters> {
   const views = createClusterViews(lastChangeId);
   const deps = { ...shared, views, spacing: createSpacing(systemClock) };
   const { log } = deps;
-  const open = new Map<string, ServedCluster>();
-  let begin: ((cluster: ServedCluster) => unknown) | undefined;
+  const open = new Map<string, ManagedCluster>();
+  let startCluster: ((cluster: ManagedCluster) => unknown) | undefined;
 
   const arrange = (keys: readonly string[]): void => {
     for (const key of keys) {
@@ -61,7 +61,7 @@ export async function openClusters(
   const add = async (config: ClusterConfig): Promise<void> => {
     const cluster = await openCluster(config, deps);
     open.set(config.key, cluster);
-    begin?.(cluster);
+    startCluster?.(cluster);
   };
 
   const remove = async (key: string): Promise<void> => {
@@ -70,16 +70,16 @@ export async function openClusters(
     await cluster?.remove();
   };
 
-  const change = async (cluster: ServedCluster, next: ClusterConfig): Promise<void> => {
+  const change = async (cluster: ManagedCluster, next: ClusterConfig): Promise<void> => {
     const before = cluster.config();
-    cluster.label(next.labels);
-    if (isReachedOtherwise(before, next)) {
+    cluster.setLabels(next.labels);
+    if (haveEndpointsChanged(before, next)) {
       await remove(next.key);
       await add(next);
       log.info({ cluster: next.key, endpoints: next.endpoints }, 'cluster endpoints changed');
-    } else if (hasOtherCertificates(before, next)) {
+    } else if (haveCertificatesChanged(before, next)) {
       cluster.use(next);
-      tellCertificates(before, next, log);
+      logCertificateChanges(before, next, log);
     }
   };
 
@@ -92,19 +92,19 @@ export async function openClusters(
     get: (key) => open.get(key),
     listen: views.listen,
     start() {
-      begin = (cluster) => cluster.start();
+      startCluster = (cluster) => cluster.start();
       for (const cluster of open.values()) cluster.start();
     },
     async takeOver(run, canRead) {
-      const takeOver = (cluster: ServedCluster): Promise<void> => cluster.takeOver(run, canRead);
-      begin = takeOver;
+      const takeOver = (cluster: ManagedCluster): Promise<void> => cluster.takeOver(run, canRead);
+      startCluster = takeOver;
       await Promise.all([...open.values()].map(takeOver));
     },
     follow() {
-      begin = (cluster) => cluster.follow();
+      startCluster = (cluster) => cluster.follow();
       for (const cluster of open.values()) cluster.follow();
     },
-    async take(next) {
+    async reconfigure(next) {
       const keys = next.map(({ key }) => key);
       for (const key of [...open.keys()].filter((each) => !keys.includes(each))) {
         await remove(key);
@@ -120,12 +120,12 @@ export async function openClusters(
       }
       arrange(keys);
     },
-    clockSet(byMs) {
-      for (const cluster of open.values()) cluster.clockSet(byMs);
+    onClockJump(byMs) {
+      for (const cluster of open.values()) cluster.onClockJump(byMs);
     },
     async stop() {
       const giveUp = new AbortController();
-      const late = pause(STOP_WITHIN_MS, undefined, { signal: giveUp.signal }).catch(() => {});
+      const late = pause(STOP_TIMEOUT_MS, undefined, { signal: giveUp.signal }).catch(() => {});
       await Promise.race([Promise.all([...open.values()].map((cluster) => cluster.stop())), late]);
       giveUp.abort();
     },
@@ -135,14 +135,14 @@ export async function openClusters(
   };
 }
 
-const isReachedOtherwise = (a: ClusterConfig, b: ClusterConfig): boolean =>
+const haveEndpointsChanged = (a: ClusterConfig, b: ClusterConfig): boolean =>
   !isDeepStrictEqual([a.endpoints, a.members], [b.endpoints, b.members]);
 
-const hasOtherCertificates = (a: ClusterConfig, b: ClusterConfig): boolean =>
+const haveCertificatesChanged = (a: ClusterConfig, b: ClusterConfig): boolean =>
   (['clientCertPem', 'clientKeyPem', 'serverFingerprint'] as const).some((field) => a[field] !== b[field]) ||
   !isDeepStrictEqual([a.authority, a.actions], [b.authority, b.actions]);
 
-function tellCertificates(before: ClusterConfig, next: ClusterConfig, log: ClusterDeps['log']): void {
+function logCertificateChanges(before: ClusterConfig, next: ClusterConfig, log: ClusterDeps['log']): void {
   const { key: cluster } = next;
   if (before.serverFingerprint !== next.serverFingerprint) {
     log.warn(
@@ -154,7 +154,8 @@ function tellCertificates(before: ClusterConfig, next: ClusterConfig, log: Clust
     log.info({ cluster, validUntil: toDay(next.clientCertNotAfterMs) }, 'a new client certificate is in use');
   }
   if (before.actions?.clientCertPem !== next.actions?.clientCertPem) {
-    const told = next.actions === undefined ? 'actions are disabled' : 'a new actions certificate is in use';
-    log.info({ cluster }, told);
+    const message =
+      next.actions === undefined ? 'actions are disabled' : 'a new actions certificate is in use';
+    log.info({ cluster }, message);
   }
 }

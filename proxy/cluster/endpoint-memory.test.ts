@@ -2,13 +2,13 @@ import { mkdir, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { createEndpointMemory } from './endpoint-memory.ts';
+import { createEndpointCache } from './endpoint-memory.ts';
 
 const URLS = ['https://10.0.0.1:8443', 'https://10.0.0.2:8443'];
 
 let dir: string;
 let troubles: unknown[];
-const memoryIn = (dataDir: string) => createEndpointMemory(dataDir, (error) => troubles.push(error));
+const memoryIn = (dataDir: string) => createEndpointCache(dataDir, (error) => troubles.push(error));
 
 beforeEach(async () => {
   troubles = [];
@@ -20,10 +20,10 @@ beforeEach(async () => {
 describe('what is remembered', () => {
   it('is recalled by the next run, each cluster its own', async () => {
     const memory = memoryIn(dir);
-    await memory.remember('prod', URLS);
-    await memory.remember('test', []);
+    await memory.save('prod', URLS);
+    await memory.save('test', []);
     const next = memoryIn(dir);
-    expect([await next.recall('prod'), await next.recall('test'), await next.recall('other')]).toEqual([
+    expect([await next.load('prod'), await next.load('test'), await next.load('other')]).toEqual([
       URLS,
       [],
       [],
@@ -33,25 +33,25 @@ describe('what is remembered', () => {
 
   it('needs no directory to be there', async () => {
     const below = join(dir, 'not', 'yet');
-    await memoryIn(below).remember('prod', URLS);
-    expect(await memoryIn(below).recall('prod')).toEqual(URLS);
+    await memoryIn(below).save('prod', URLS);
+    expect(await memoryIn(below).load('prod')).toEqual(URLS);
   });
 
   it('is the last of what was to be remembered, with many at once too', async () => {
     const memory = memoryIn(dir);
     const lists = Array.from({ length: 20 }, (_, index) => [`https://10.0.1.${index}:8443`]);
-    await Promise.all(lists.map((list) => memory.remember('prod', list)));
-    expect(await memory.recall('prod')).toEqual(lists.at(-1));
+    await Promise.all(lists.map((list) => memory.save('prod', list)));
+    expect(await memory.load('prod')).toEqual(lists.at(-1));
     expect(troubles).toEqual([]);
   });
 
   it('takes the place of the former in one step, and leaves nothing else behind', async () => {
     const memory = memoryIn(dir);
-    await memory.remember('prod', ['https://10.0.0.9:8443']);
+    await memory.save('prod', ['https://10.0.0.9:8443']);
     const seen = new Set<string>();
     const writing = new Set([1, 2, 3, 4, 5]);
     const written = [...writing].map(async (number) => {
-      await memory.remember('prod', URLS);
+      await memory.save('prod', URLS);
       writing.delete(number);
     });
     while (writing.size > 0) seen.add(await readFile(join(dir, 'prod.endpoints.json'), 'utf8'));
@@ -66,7 +66,7 @@ describe('trouble', () => {
     'with a file that reads %j is told, and nothing is recalled',
     async (text) => {
       await writeFile(join(dir, 'prod.endpoints.json'), text);
-      expect(await memoryIn(dir).recall('prod')).toEqual([]);
+      expect(await memoryIn(dir).load('prod')).toEqual([]);
       expect(troubles).toHaveLength(1);
     },
   );
@@ -74,8 +74,8 @@ describe('trouble', () => {
   it('with a directory in the place of the file is told, and does not end anything', async () => {
     await mkdir(join(dir, 'prod.endpoints.json'));
     const memory = memoryIn(dir);
-    expect(await memory.recall('prod')).toEqual([]);
-    await memory.remember('prod', URLS);
+    expect(await memory.load('prod')).toEqual([]);
+    await memory.save('prod', URLS);
     expect(troubles).toHaveLength(2);
   });
 
@@ -83,11 +83,11 @@ describe('trouble', () => {
     const file = join(dir, 'file');
     await writeFile(file, '');
     const memory = memoryIn(join(file, 'data'));
-    await memory.remember('prod', URLS);
+    await memory.save('prod', URLS);
     expect(troubles).toHaveLength(1);
     await rm(file);
-    await memory.remember('prod', URLS);
-    expect(await memory.recall('prod')).toEqual(URLS);
+    await memory.save('prod', URLS);
+    expect(await memory.load('prod')).toEqual(URLS);
     expect(troubles).toHaveLength(1);
   });
 });

@@ -6,16 +6,16 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-const Remembered = z.object({ endpoints: z.array(z.string()) });
+const EndpointFile = z.object({ endpoints: z.array(z.string()) });
 
-export type EndpointMemory = {
+export type EndpointCache = {
   /** Returns an empty list if the file is missing or invalid. */
-  recall(key: string): Promise<string[]>;
+  load(key: string): Promise<string[]>;
   /** Never rejects. The last call wins. */
-  remember(key: string, endpoints: readonly string[]): Promise<void>;
+  save(key: string, endpoints: readonly string[]): Promise<void>;
 };
 
-export function createEndpointMemory(dataDir: string, onTrouble: (error: unknown) => void): EndpointMemory {
+export function createEndpointCache(dataDir: string, onError: (error: unknown) => void): EndpointCache {
   const fileOf = (key: string): string => join(dataDir, `${key}.endpoints.json`);
   const write = async (key: string, endpoints: readonly string[]): Promise<void> => {
     try {
@@ -24,22 +24,22 @@ export function createEndpointMemory(dataDir: string, onTrouble: (error: unknown
       await writeFile(scratch, `${JSON.stringify({ endpoints })}\n`);
       await rename(scratch, fileOf(key));
     } catch (error) {
-      onTrouble(error);
+      onError(error);
     }
   };
   /** Writes are serialized because they share the temporary file. */
   let last = Promise.resolve();
   return {
-    async recall(key) {
+    async load(key) {
       try {
-        return Remembered.parse(JSON.parse(await readFile(fileOf(key), 'utf8'))).endpoints;
+        return EndpointFile.parse(JSON.parse(await readFile(fileOf(key), 'utf8'))).endpoints;
       } catch (error) {
         const missing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
-        if (!missing) onTrouble(error);
+        if (!missing) onError(error);
         return [];
       }
     },
-    remember(key, endpoints) {
+    save(key, endpoints) {
       last = last.then(() => write(key, endpoints));
       return last;
     },

@@ -28,21 +28,21 @@ export function createEventFrames(): EventSource {
   let recent: RecentFrames = { source: randomUUID(), count: 0, frames: [] };
   /** Number of relayed frames per source. */
   const relayed = new Map<string, number>();
-  const tell = (frame: unknown): void => {
+  const broadcast = (frame: unknown): void => {
     for (const listener of listeners.keys()) listener(frame);
   };
   return {
     publish(frame) {
       const frames = [...recent.frames.slice(1 - MAX_RECENT), frame];
       recent = { ...recent, count: recent.count + 1, frames };
-      tell(frame);
+      broadcast(frame);
     },
     recent: () => recent,
     relay({ source, count, frames }) {
       // Skip the backlog of the first source, which predates this process.
       const before = relayed.get(source) ?? (relayed.size === 0 ? count : 0);
       relayed.set(source, count);
-      for (const frame of frames.slice(Math.max(0, frames.length - (count - before)))) tell(frame);
+      for (const frame of frames.slice(Math.max(0, frames.length - (count - before)))) broadcast(frame);
     },
     end() {
       for (const onEnd of listeners.values()) onEnd();

@@ -1,17 +1,17 @@
 /** Persists a pin that replaces the configured one, for use after a restart. */
 import { mkdir, rename, writeFile } from 'node:fs/promises';
-import { type KeptPin, keptPinFile } from '../config/kept-pin.ts';
+import { type StoredPin, storedPinFile } from '../config/kept-pin.ts';
 
-export type PinMemory = { keep(key: string, pin: KeptPin): Promise<void> };
+export type PinStore = { save(key: string, pin: StoredPin): Promise<void> };
 
 /** Owner only, because write access to the file controls which server certificate is trusted. */
-const OWNER_ALONE = 0o600;
+const FILE_MODE = 0o600;
 
-export const createPinMemory = (dataDir: string): PinMemory => ({
-  async keep(key, pin) {
-    const file = keptPinFile(dataDir, key);
+export const createPinStore = (dataDir: string): PinStore => ({
+  async save(key, pin) {
+    const file = storedPinFile(dataDir, key);
     await mkdir(dataDir, { recursive: true });
-    await writeFile(`${file}.new`, `${JSON.stringify(pin)}\n`, { mode: OWNER_ALONE });
+    await writeFile(`${file}.new`, `${JSON.stringify(pin)}\n`, { mode: FILE_MODE });
     await rename(`${file}.new`, file);
   },
 });

@@ -1,7 +1,7 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { NOW_MS, snapshotOf, threeWell } from '../domain/testing/scenes.ts';
-import type { Past } from '../history/history.ts';
+import { NOW_MS, snapshotOf, threeHealthy } from '../domain/testing/scenes.ts';
+import type { HistoryReader } from '../history/history.ts';
 import { type MemoryStore, openMemory } from '../history/testing/memory-store.ts';
 import { createTestClusters } from '../testing/clusters.ts';
 import { type ClusterRecording, recordCluster } from './recording.ts';
@@ -24,10 +24,10 @@ beforeEach(() => {
     log: pino({ level: 'silent' }),
     now: Date.now,
   });
-  recording.begin('first', { holding: null, changes: [], events: [], samples: [], unreadable: [] });
+  recording.start('first', { resumeState: null, changes: [], events: [], samples: [], unreadable: [] });
   const clusters = createTestClusters([snapshotOf({ members: [] })]);
   clusters.listen((_key, view, delta) => recording.add(view, delta));
-  clusters.publish(snapshotOf({ members: threeWell(), observedAtMs: NOW_MS }));
+  clusters.publish(snapshotOf({ members: threeHealthy(), observedAtMs: NOW_MS }));
 });
 afterEach(async () => {
   await recording.stop();
@@ -35,12 +35,12 @@ afterEach(async () => {
 });
 
 it('shows at the present moment what was seen just now', async () => {
-  expect(await recording.past.view(NOW_MS)).toMatchObject({
+  expect(await recording.history.view(NOW_MS)).toMatchObject({
     value: { moment: { state: 'recorded' }, view: { snapshot: { members: { length: 3 } } } },
   });
 });
 
-const READERS: Record<string, (past: Past, atMs: number) => Promise<unknown>> = {
+const READERS: Record<string, (past: HistoryReader, atMs: number) => Promise<unknown>> = {
   view: (past, atMs) => past.view(atMs),
   detail: (past, atMs) => past.detail('node-1', atMs),
   hardware: (past, atMs) => past.hardware('node-1', atMs),
@@ -54,9 +54,9 @@ const READERS: Record<string, (past: Past, atMs: number) => Promise<unknown>> = 
 it.each(Object.entries(READERS))(
   'writes before %s reads the present, not for older times',
   async (_, read) => {
-    await read(recording.past, NOW_MS - 60_000);
+    await read(recording.history, NOW_MS - 60_000);
     expect(await store.last('prod')).toMatchObject({ value: null });
-    await read(recording.past, NOW_MS);
+    await read(recording.history, NOW_MS);
     expect(await store.last('prod')).toMatchObject({ value: { atMs: NOW_MS } });
   },
 );

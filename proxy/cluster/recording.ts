@@ -1,20 +1,20 @@
 /** Writes one cluster's history to the store and provides read access to it. */
 import type { FastifyBaseLogger } from 'fastify';
-import type { Past } from '../history/history.ts';
-import { createPast } from '../history/past.ts';
-import type { Recalled } from '../history/recall.ts';
+import type { HistoryReader } from '../history/history.ts';
+import { createHistoryReader } from '../history/past.ts';
+import type { SavedClusterState } from '../history/recall.ts';
 import { type Recorder, createRecorder } from '../history/recorder.ts';
 import type { HistoryStore } from '../history/store.ts';
-import type { Unreadable } from '../history/stored/read.ts';
+import type { UnreadableRow } from '../history/stored/read.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { Recording } from '../wire/moment.ts';
 import type { Operation } from '../wire/operation.ts';
 import type { MemberDetails } from './state/member-details.ts';
-import { type Watched, firstSnapshot } from './state/snapshot.ts';
+import { type PolledClusterInfo, firstSnapshot } from './state/snapshot.ts';
 
 export type RecordingDeps = {
   store: HistoryStore;
-  watched: Watched;
+  watched: PolledClusterInfo;
   members: MemberDetails;
   /** Returns the operations that are currently running. */
   operations(): readonly Operation[];
@@ -30,18 +30,18 @@ export type RecordingDeps = {
 };
 
 export type ClusterRecording = {
-  past: Past;
+  history: HistoryReader;
   /**
    * Starts recording from the stored state, if it could be loaded. May be called again with the same `run`.
    */
-  begin(run: string, recalled: Recalled | undefined): void;
+  start(run: string, recalled: SavedClusterState | undefined): void;
   add(view: ClusterView, delta: Delta): void;
   /** Null while recording is stopped. */
   state(): Recording | null;
   /** Resolves when all added views are written, or after a timeout short enough for a waiting reader. */
   settled(): Promise<void>;
   /** Handles a jump of the system clock. `byMs` is negative for a backward jump. */
-  clockSet(byMs: number): void;
+  onClockJump(byMs: number): void;
   /** Flushes pending writes and stops recording until the next `start`. */
   stop(): Promise<void>;
 };
@@ -56,59 +56,60 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
   let recorder: Recorder | null = null;
   let lastRun = '';
   let startedAtMs = 0;
-  const past = createPast({
+  const past = createHistoryReader({
     store,
     cluster,
     empty: (atMs) => firstSnapshot(watched, atMs),
-    underWay: deps.operations,
+    runningOperations: deps.operations,
     onUnreadable,
     now,
   });
   /** Wait for pending writes, because the browser requests history as soon as it receives a change. */
-  const upTo = async (toMs: number): Promise<Past> => {
+  const flushUpTo = async (toMs: number): Promise<HistoryReader> => {
     if (toMs > now() - WRITTEN_AFTER_MS) await recorder?.settled();
     return past;
   };
   return {
-    past: {
-      view: async (atMs) => (await upTo(atMs)).view(atMs),
-      detail: async (member, atMs) => (await upTo(atMs)).detail(member, atMs),
-      hardware: async (member, atMs) => (await upTo(atMs)).hardware(member, atMs),
-      instances: async (member, atMs) => (await upTo(atMs)).instances(member, atMs),
-      allInstances: async (atMs) => (await upTo(atMs)).allInstances(atMs),
-      trails: async (fromMs, toMs, nowMs, member) => (await upTo(toMs)).trails(fromMs, toMs, nowMs, member),
-      changes: async (query) => (await upTo(query.toMs)).changes(query),
-      occurrences: async (query) => (await upTo(query.toMs)).occurrences(query),
+    history: {
+      view: async (atMs) => (await flushUpTo(atMs)).view(atMs),
+      detail: async (member, atMs) => (await flushUpTo(atMs)).detail(member, atMs),
+      hardware: async (member, atMs) => (await flushUpTo(atMs)).hardware(member, atMs),
+      instances: async (member, atMs) => (await flushUpTo(atMs)).instances(member, atMs),
+      allInstances: async (atMs) => (await flushUpTo(atMs)).allInstances(atMs),
+      trails: async (fromMs, toMs, nowMs, member) =>
+        (await flushUpTo(toMs)).trails(fromMs, toMs, nowMs, member),
+      changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
+      occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
       // Samples are recorded once a minute, so a write now would add none.
       series: past.series,
       samples: past.samples,
     },
-    begin(run, recalled) {
+    start(run, recalled) {
       onUnreadable(recalled?.unreadable ?? []);
-      const hasLost = run === lastRun;
-      if (!hasLost) [lastRun, startedAtMs] = [run, now()];
+      const hasLostData = run === lastRun;
+      if (!hasLostData) [lastRun, startedAtMs] = [run, now()];
       recorder = createRecorder({
         store,
         cluster,
         run,
-        depth: {
+        memberData: {
           detail: members.detail,
           hardware: members.hardware,
           allInstances: members.instances.all,
         },
-        holding: recalled?.holding,
+        resumeState: recalled?.resumeState,
         startedAtMs,
-        hasLost,
+        hasLostData,
         now,
-        numberFrom: deps.numberFrom,
+        onLastChangeId: deps.numberFrom,
         onReadable: () => deps.onReadable(run),
-        onTurn: logTurn(cluster, log),
+        onStatusChange: logStateChange(cluster, log),
       });
     },
-    add: (view, delta) => recorder?.hear(view, delta),
+    add: (view, delta) => recorder?.record(view, delta),
     state: () => recorder?.recording() ?? null,
     settled: async () => recorder?.settled(),
-    clockSet: (byMs) => recorder?.clockSet(byMs),
+    onClockJump: (byMs) => recorder?.onClockJump(byMs),
     async stop() {
       const ending = recorder;
       recorder = null;
@@ -118,7 +119,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
 }
 
 /** Logs each change of the recording state. */
-const logTurn =
+const logStateChange =
   (cluster: string, log: FastifyBaseLogger) =>
   ({ state, reason, sinceMs }: Recording): void => {
     if (state === 'failing') log.error({ cluster, reason, sinceMs }, 'history is not being recorded');
@@ -126,11 +127,11 @@ const logTurn =
   };
 
 /** Logs only the first occurrence. The UI shows how many rows are missing. */
-function logUnreadable(cluster: string, log: FastifyBaseLogger): (rows: readonly Unreadable[]) => void {
-  let told = false;
+function logUnreadable(cluster: string, log: FastifyBaseLogger): (rows: readonly UnreadableRow[]) => void {
+  let hasLogged = false;
   return ([first, ...others]) => {
-    if (first === undefined || told) return;
-    told = true;
+    if (first === undefined || hasLogged) return;
+    hasLogged = true;
     log.warn(
       { cluster, rows: others.length + 1, first },
       'this version of Rollcall cannot read some stored rows, so they are missing from history',

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { SECRETS, fileWith, own, parse } from '../config/testing/settings.ts';
-import { type Reloading, reloadSettings } from './reload.ts';
+import { type ConfigReloader, watchConfig } from './reload.ts';
 
 const EVERY_MS = 5000;
 const SETTLED_MS = 200;
@@ -22,17 +22,17 @@ let obstacle: string | null;
 /** If set, applying the clusters fails with this message. */
 let trouble: string | null;
 let logged: { level: number; msg: string }[];
-let reloading: Reloading;
+let reloading: ConfigReloader;
 
 const configIn = (settings: ConfigResult): Config => {
   if (!settings.ok) throw new Error('these settings can not be used');
   return settings.config;
 };
 const begin = (everyMs = EVERY_MS): void => {
-  reloading = reloadSettings({
+  reloading = watchConfig({
     running: configIn(now),
-    readSettings: () => now,
-    async take(clusters) {
+    readConfig: () => now,
+    async applyClusters(clusters) {
       taken.push(clusters);
       if (trouble !== null) throw new Error(trouble);
     },

@@ -11,8 +11,8 @@ import { idFromName } from '../config/values.ts';
 export type ReloadDeps = {
   running: Config;
   /** Reads the configuration and the files that it references. */
-  readSettings(): ConfigResult;
-  take(clusters: readonly ClusterConfig[]): Promise<void>;
+  readConfig(): ConfigResult;
+  applyClusters(clusters: readonly ClusterConfig[]): Promise<void>;
   /**
    * Restarts the server with this configuration. Returns the reason if that is not possible, otherwise null.
    */
@@ -25,7 +25,7 @@ export type ReloadDeps = {
 };
 
 /** `stop` resolves when a reload in progress has finished. */
-export type Reloading = { stop(): Promise<void> };
+export type ConfigReloader = { stop(): Promise<void> };
 
 /**
  * A change is applied only if a second read after this delay gives the same result, which skips partly
@@ -34,34 +34,34 @@ export type Reloading = { stop(): Promise<void> };
 const SETTLED_AFTER_MS = 200;
 
 /** A configuration in comparable form. `others` contains everything except the clusters. */
-type Found = { clusters: readonly ClusterConfig[]; others: object } | { problem: string };
+type ComparableConfig = { clusters: readonly ClusterConfig[]; others: object } | { problem: string };
 
-export function reloadSettings(deps: ReloadDeps): Reloading {
-  const { running, readSettings, take, replace, log, everyMs } = deps;
-  let taken = found({ ok: true, config: running, warnings: [] });
+export function watchConfig(deps: ReloadDeps): ConfigReloader {
+  const { running, readConfig, applyClusters, replace, log, everyMs } = deps;
+  let applied = toComparable({ ok: true, config: running, warnings: [] });
   let served: readonly ClusterConfig[] = running.clusters;
-  let last = taken;
-  let again: NodeJS.Timeout | undefined;
+  let last = applied;
+  let settleTimer: NodeJS.Timeout | undefined;
   let work = Promise.resolve();
 
-  const lookSoon = (): void => {
-    clearTimeout(again);
-    again = setTimeout(look, SETTLED_AFTER_MS);
+  const checkSoon = (): void => {
+    clearTimeout(settleTimer);
+    settleTimer = setTimeout(check, SETTLED_AFTER_MS);
   };
-  const look = (): void => {
-    const read = readSettings();
-    const now = found(read);
+  const check = (): void => {
+    const read = readConfig();
+    const now = toComparable(read);
     const isSettled = isDeepStrictEqual(now, last);
     last = now;
-    if (!isSettled) lookSoon();
-    else if (!isDeepStrictEqual(now, taken)) {
-      taken = now;
-      takeUp(read, now);
+    if (!isSettled) checkSoon();
+    else if (!isDeepStrictEqual(now, applied)) {
+      applied = now;
+      applyConfig(read, now);
     }
   };
-  const takeUp = (read: ConfigResult, now: Found): void => {
+  const applyConfig = (read: ConfigResult, now: ComparableConfig): void => {
     if ('problem' in now) {
-      log.warn({ reason: now.problem }, STILL_THE_OLD);
+      log.warn({ reason: now.problem }, INVALID_CONFIG_MESSAGE);
       return;
     }
     // Leaving demo mode requires a full restart, so that no demo data remains next to a real cluster.
@@ -72,11 +72,11 @@ export function reloadSettings(deps: ReloadDeps): Reloading {
       log.warn({ reason: obstacle }, 'the configuration changed: restart Rollcall to apply it');
       if (isDemo) return;
     }
-    tellRenamed(served, now.clusters, log);
+    warnIfRenamed(served, now.clusters, log);
     served = now.clusters;
     work = work.then(async () => {
       try {
-        await take(now.clusters);
+        await applyClusters(now.clusters);
       } catch (error) {
         log.error(
           { err: error },
@@ -86,21 +86,21 @@ export function reloadSettings(deps: ReloadDeps): Reloading {
     });
   };
 
-  const timer = setInterval(look, everyMs);
-  const stopWatching = running.file === null ? () => {} : whenSaved(running.file, lookSoon);
+  const timer = setInterval(check, everyMs);
+  const stopWatching = running.file === null ? () => {} : watchFile(running.file, checkSoon);
   return {
     stop() {
       clearInterval(timer);
-      clearTimeout(again);
+      clearTimeout(settleTimer);
       stopWatching();
       return work;
     },
   };
 }
 
-const STILL_THE_OLD = 'the new configuration is invalid; the previous one stays in use';
+const INVALID_CONFIG_MESSAGE = 'the new configuration is invalid; the previous one stays in use';
 
-function found(read: ConfigResult): Found {
+function toComparable(read: ConfigResult): ComparableConfig {
   if (!read.ok) return { problem: read.problems.map(formatProblem).join('; ') };
   const { clusters } = read.config;
   if (clusters.length === 0) return { problem: 'no cluster is configured' };
@@ -108,7 +108,7 @@ function found(read: ConfigResult): Found {
 }
 
 /** Warns that a renamed cluster starts a new history unless its configuration sets `id`. */
-function tellRenamed(
+function warnIfRenamed(
   before: readonly ClusterConfig[],
   after: readonly ClusterConfig[],
   log: ReloadDeps['log'],
@@ -135,7 +135,7 @@ function othersOf(config: Config): object {
 }
 
 /** Watches the directory, because many editors replace the file instead of writing to it. */
-function whenSaved(file: string, onSaved: () => void): () => void {
+function watchFile(file: string, onSaved: () => void): () => void {
   try {
     const watcher = watch(dirname(file), { persistent: false }, (_event, name) => {
       if (name === basename(file)) onSaved();

@@ -5,12 +5,12 @@ import { pino } from 'pino';
 import { expect, it } from 'vitest';
 import type { ClusterConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
-import { keptPinFile, withKeptPin } from '../config/kept-pin.ts';
+import { storedPinFile, withStoredPin } from '../config/kept-pin.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { identityFor } from '../lxd/testing/connect.ts';
 import { startSim } from '../sim/sim.ts';
 import { openCluster } from './cluster.ts';
-import { createPinMemory } from './pin-memory.ts';
+import { createPinStore } from './pin-memory.ts';
 import { createClusterViews } from './state/cluster-views.ts';
 
 const patience = { timeout: 60_000, interval: 20 };
@@ -40,8 +40,8 @@ it('goes on with a certificate that the cluster announced, and keeps it for the 
     run: 'run-1',
     log: pino({ base: null }, { write: (line: string) => void logged.push(line) }),
     now: Date.now,
-    addresses: { recall: async () => [], remember: async () => {} },
-    pins: createPinMemory(dataDir),
+    addresses: { load: async () => [], save: async () => {} },
+    pins: createPinStore(dataDir),
     rollCallIntervalMs: 200,
     probeIntervalMs: 200,
     random: () => 0.5,
@@ -58,11 +58,11 @@ it('goes on with a certificate that the cluster announced, and keeps it for the 
   await expect.poll(answering, patience).toBe(2);
   expect(logged.join('')).toContain('pinned the new cluster certificate');
 
-  const file = keptPinFile(dataDir, 'prod');
+  const file = storedPinFile(dataDir, 'prod');
   expect((await stat(file)).mode & 0o777).toBe(0o600);
   expect(JSON.parse(await readFile(file, 'utf8'))).toEqual({
     insteadOf: settings.serverFingerprint,
     fingerprint: sim.serverFingerprint,
   });
-  expect(withKeptPin(settings, dataDir, systemFiles).serverFingerprint).toBe(sim.serverFingerprint);
+  expect(withStoredPin(settings, dataDir, systemFiles).serverFingerprint).toBe(sim.serverFingerprint);
 });

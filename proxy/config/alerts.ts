@@ -1,24 +1,24 @@
 import { HOUR_MS, SECOND_MS } from '../domain/time.ts';
 import { Level } from '../wire/verdict.ts';
-import { type AlertSettings, CHANNEL_TYPES, type Channel } from './config.ts';
+import { type AlertSettings, CHANNEL_TYPES, type AlertChannel } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
-import { oneOf, parseDuration, type Parsed, wrong } from './values.ts';
+import { oneOf, parseDuration, type Parsed, invalid } from './values.ts';
 
-type Written = NonNullable<Settings['alerts']>;
+type AlertsSection = NonNullable<Settings['alerts']>;
 
 export const DEFAULT_ALERTS: AlertSettings = { channels: [], afterMs: 15 * SECOND_MS, aliveUrl: null };
 const LEVELS = Level.options.filter((level) => level !== 'ok');
 
 /** Reads the `alerts` section. `clusters` lists the keys of all configured clusters. */
-export function readAlerts(alerts: Section<Written>, clusters: readonly string[]): AlertSettings {
+export function readAlerts(alerts: Section<AlertsSection>, clusters: readonly string[]): AlertSettings {
   const names = new Set<string>();
-  const channels = alerts.sections('channels').flatMap((written) => {
-    const channel = readChannel(written, clusters);
+  const channels = alerts.sections('channels').flatMap((section) => {
+    const channel = readChannel(section, clusters);
     if (channel === null) return [];
     if (names.has(channel.name))
-      written.problem(
+      section.problem(
         `${quote(channel.name)} is already used by another channel`,
         'give each channel a unique name',
       );
@@ -34,9 +34,9 @@ export function readAlerts(alerts: Section<Written>, clusters: readonly string[]
 }
 
 function readChannel(
-  channel: Section<Written['channels'][number]>,
+  channel: Section<AlertsSection['channels'][number]>,
   clusters: readonly string[],
-): Channel | null {
+): AlertChannel | null {
   const type = channel.read('type', oneOf(CHANNEL_TYPES, 'not a channel type'));
   if (type === undefined) return null;
   const isMail = type === 'email';
@@ -48,7 +48,7 @@ function readChannel(
   if (channel.has('secret') && type !== 'webhook')
     channel.problem(`is not supported for ${type}`, 'remove it: only webhooks are signed', 'secret');
   const levels = channel.list('levels', oneOf(LEVELS, 'not an alert level'));
-  const only = channel.list('clusters', oneOf(clusters, 'not a configured cluster'));
+  const allowedClusters = channel.list('clusters', oneOf(clusters, 'not a configured cluster'));
   if (url === undefined || (isMail && to === undefined)) return null;
   return {
     name: channel.text('name') ?? type,
@@ -58,7 +58,7 @@ function readChannel(
     from: from ?? to ?? '',
     secret: channel.text('secret') ?? null,
     levels: channel.has('levels') ? levels : null,
-    clusters: channel.has('clusters') ? only : null,
+    clusters: channel.has('clusters') ? allowedClusters : null,
     members: channel.has('members') ? channel.list('members', (name) => ({ ok: true, value: name })) : null,
   };
 }
@@ -69,10 +69,10 @@ const parseUrl =
   (text: string): Parsed<string> =>
     protocols.includes(URL.parse(text)?.protocol ?? '')
       ? { ok: true, value: text }
-      : wrong('is not a supported URL', `start it with ${protocols.join('// or ')}//`);
+      : invalid('is not a supported URL', `start it with ${protocols.join('// or ')}//`);
 
 /** Accepts a single address. Whitespace is rejected because a line break could inject a mail header. */
 const parseAddress = (text: string): Parsed<string> =>
   /^[^\s@<>,;"]+@[^\s@<>,;"]+$/.test(text)
     ? { ok: true, value: text }
-    : wrong(`${quote(text)} is not an email address`, 'use an address such as ops@example.org');
+    : invalid(`${quote(text)} is not an email address`, 'use an address such as ops@example.org');

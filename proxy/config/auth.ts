@@ -1,6 +1,6 @@
 import { type Account, DEFAULT_LIMITS } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
-import { MAX_NAME } from '../domain/user-name.ts';
+import { MAX_USER_NAME_LENGTH } from '../domain/user-name.ts';
 import { parsePasswordHash } from '../auth/password-hash.ts';
 import { Role } from '../wire/session.ts';
 import type { AccessConfig } from './config.ts';
@@ -11,18 +11,18 @@ import { readHeader } from './header.ts';
 import { readOidc } from './oidc.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
-import { formatDuration, once, oneOf, parseDuration, type Parsed, wrong } from './values.ts';
+import { formatDuration, rejectDuplicates, oneOf, parseDuration, type Parsed, invalid } from './values.ts';
 import { DAY_MS } from '../domain/time.ts';
 
-const SHORTEST_MS = 5 * 60_000;
-const LONGEST_MS = 400 * DAY_MS;
+const MIN_SESSION_MS = 5 * 60_000;
+const MAX_SESSION_MS = 400 * DAY_MS;
 
-type Written = Section<NonNullable<Settings['access']>>;
+type AccessSection = Section<NonNullable<Settings['access']>>;
 
 /** Reads the `access` section. Returns null if it is absent, which disables login. */
 export function readAccess(
   settings: Section<Settings>,
-  around: { env: Environment; files: Files },
+  sources: { env: Environment; files: Files },
   publicUrl: string | null,
   clusters: readonly string[],
 ): AccessConfig | null {
@@ -31,7 +31,7 @@ export function readAccess(
   const config = {
     sessions: readLimits(access),
     accounts: readAccounts(access, clusters),
-    oidc: readOidc(settings, around, publicUrl),
+    oidc: readOidc(settings, sources, publicUrl),
     header: readHeader(access),
   };
   if (!access.has('accounts') && !access.has('oidc') && !access.has('header')) {
@@ -41,39 +41,47 @@ export function readAccess(
   return config;
 }
 
-function readLimits(access: Written): SessionLimits {
+function readLimits(access: AccessSection): SessionLimits {
   const read = (key: 'idle' | 'longest') =>
-    access.section('sessions')?.read(key, (text) => parseDuration(text, SHORTEST_MS, LONGEST_MS));
+    access.section('sessions')?.read(key, (text) => parseDuration(text, MIN_SESSION_MS, MAX_SESSION_MS));
   const [idle, longest] = [read('idle'), read('longest')];
   const idleMs = idle ?? Math.min(DEFAULT_LIMITS.idleMs, longest ?? Number.POSITIVE_INFINITY);
   const longestMs = longest ?? Math.max(DEFAULT_LIMITS.longestMs, idleMs);
   if (idleMs > longestMs) {
-    const what = `${quote(formatDuration(idleMs))} exceeds longest, which is ${formatDuration(longestMs)}`;
-    access.problem(what, 'reduce idle or increase longest', 'sessions', 'idle');
+    const message = `${quote(formatDuration(idleMs))} exceeds longest, which is ${formatDuration(longestMs)}`;
+    access.problem(message, 'reduce idle or increase longest', 'sessions', 'idle');
   }
   return { idleMs, longestMs };
 }
 
-function readAccounts(access: Written, clusters: readonly string[]): Account[] {
-  const parseName = once(parseAccountName, 'is already used by another account', 'rename one of them');
+function readAccounts(access: AccessSection, clusters: readonly string[]): Account[] {
+  const parseName = rejectDuplicates(
+    parseAccountName,
+    'is already used by another account',
+    'rename one of them',
+  );
   return access.sections('accounts').flatMap((account) => {
     const name = account.read('name', parseName);
     const password = account.read('password', parsePassword);
     const role = account.read('role', oneOf(Role.options, 'not a role'));
-    const only = account.list('clusters', oneOf(clusters, 'not a configured cluster'));
+    const allowedClusters = account.list('clusters', oneOf(clusters, 'not a configured cluster'));
     if (name === undefined || password === undefined || role === undefined) return [];
-    return { name, password, role, ...(account.has('clusters') && { clusters: only }) };
+    return { name, password, role, ...(account.has('clusters') && { clusters: allowedClusters }) };
   });
 }
 
 function parseAccountName(text: string): Parsed<string> {
   const name = text.normalize('NFC');
-  if (name.length <= MAX_NAME && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name)) return { ok: true, value: name };
-  return wrong(`${quote(text)} is not a valid account name`, `use 1 to ${MAX_NAME} visible characters`);
+  if (name.length <= MAX_USER_NAME_LENGTH && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name))
+    return { ok: true, value: name };
+  return invalid(
+    `${quote(text)} is not a valid account name`,
+    `use 1 to ${MAX_USER_NAME_LENGTH} visible characters`,
+  );
 }
 
 /** The error omits the value, because it could be a plaintext password. */
 const parsePassword = (text: string): Parsed<string> =>
   parsePasswordHash(text) === null
-    ? wrong('is not a password hash', 'run `rollcall passwd` and paste its output here')
+    ? invalid('is not a password hash', 'run `rollcall passwd` and paste its output here')
     : { ok: true, value: text };

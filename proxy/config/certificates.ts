@@ -1,5 +1,5 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
-import type { Findings, Spot } from './problems.ts';
+import type { ConfigDiagnostics, ConfigLocation } from './problems.ts';
 
 /**
  * Parses a PEM certificate, or reports a problem and returns null. Expiry is only a warning: the servers may
@@ -7,9 +7,9 @@ import type { Findings, Spot } from './problems.ts';
  */
 export function parseCertificate(
   pem: string,
-  spot: Spot,
+  spot: ConfigLocation,
   nowMs: number,
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): X509Certificate | null {
   const certificate = parsePemCertificate(pem, spot, findings);
   if (certificate === null) return null;
@@ -21,7 +21,11 @@ export function parseCertificate(
 }
 
 /** Parses a PEM certificate without checking its validity period, or reports a problem and returns null. */
-export function parsePemCertificate(pem: string, spot: Spot, findings: Findings): X509Certificate | null {
+export function parsePemCertificate(
+  pem: string,
+  spot: ConfigLocation,
+  findings: ConfigDiagnostics,
+): X509Certificate | null {
   // X509Certificate also accepts DER, but the TLS layer does not.
   const isPem = pem.includes('-----BEGIN CERTIFICATE-----');
   const certificate = isPem ? attempt(() => new X509Certificate(pem)) : null;
@@ -39,7 +43,11 @@ export function toFingerprint(certificate: X509Certificate): string {
 }
 
 /** Parses an unencrypted PEM private key, or reports a problem and returns null. */
-export function parsePrivateKey(pem: string, spot: Spot, findings: Findings): KeyObject | null {
+export function parsePrivateKey(
+  pem: string,
+  spot: ConfigLocation,
+  findings: ConfigDiagnostics,
+): KeyObject | null {
   if (/-----BEGIN ENCRYPTED |^Proc-Type: .*ENCRYPTED/m.test(pem)) {
     findings.problem(
       spot,

@@ -2,11 +2,11 @@ import type { X509Certificate } from 'node:crypto';
 import type { Account } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import type { OidcSettings } from '../auth/oidc/settings.ts';
-import type { VouchingSettings } from '../auth/trusted-header.ts';
-import type { PostgresPlace } from '../history/place.ts';
+import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
+import type { PostgresLocation } from '../history/place.ts';
 import type { Retention } from '../history/store.ts';
 import type { Level } from '../wire/verdict.ts';
-import type { Spot } from './problems.ts';
+import type { ConfigLocation } from './problems.ts';
 
 /** The log levels of pino. */
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
@@ -67,15 +67,15 @@ export type TlsPair = {
  * The configured certificate and key paths, which can be relative to `directory`. The files are reloaded when
  * they change.
  */
-export type WrittenTls = {
+export type TlsPaths = {
   cert: string;
   key: string;
   directory: string;
-  spot(field: 'cert' | 'key'): Spot;
+  spot(field: 'cert' | 'key'): ConfigLocation;
 };
 
 /** `pair` is the content of the files at startup. */
-export type TlsConfig = { written: WrittenTls; pair: TlsPair };
+export type TlsConfig = { written: TlsPaths; pair: TlsPair };
 
 export type AccessConfig = {
   sessions: SessionLimits;
@@ -83,7 +83,7 @@ export type AccessConfig = {
   /** Null disables OIDC. Contains the client secret, so never log it. */
   oidc: OidcSettings | null;
   /** Null disables trusted header authentication. */
-  header: VouchingSettings | null;
+  header: HeaderAuthConfig | null;
 };
 
 export const CHANNEL_TYPES = [
@@ -96,7 +96,7 @@ export const CHANNEL_TYPES = [
   'webhook',
 ] as const;
 
-export type Channel = {
+export type AlertChannel = {
   name: string;
   type: (typeof CHANNEL_TYPES)[number];
   /** Never log this URL. It can contain a password or be a secret itself. */
@@ -113,7 +113,7 @@ export type Channel = {
 };
 
 export type AlertSettings = {
-  channels: readonly Channel[];
+  channels: readonly AlertChannel[];
   /** How long a problem must last before its alert fires, and how long it must be absent before the alert resolves. */
   afterMs: number;
   /** A heartbeat URL, requested once a minute while all channels are working. Null disables the heartbeat. */
@@ -140,7 +140,7 @@ export type Config = {
   /** The absolute path of the directory for all files that Rollcall writes. It might not exist yet. */
   dataDir: string;
   /** Null stores the history in a SQLite file in `dataDir`. Contains a password, so never log it. */
-  store: PostgresPlace | null;
+  store: PostgresLocation | null;
   logLevel: LogLevel;
   rollCallIntervalMs: number;
   probeIntervalMs: number;

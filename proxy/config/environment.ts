@@ -1,6 +1,6 @@
 import { suggest } from '../domain/suggest.ts';
-import { type Findings, quote, type Spot } from './problems.ts';
-import type { Place } from './section.ts';
+import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
+import type { ConfigOrigin } from './section.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -26,11 +26,12 @@ const VARIABLES: ReadonlyMap<string, string> = new Map([
   ['store.passwordFile', 'DATABASE_PASSWORD_FILE'],
 ]);
 const LISTS: readonly string[] = ['LXD_ENDPOINTS', 'ROLLCALL_HOSTS'];
-const KNOWN = [...VARIABLES.values(), 'ROLLCALL_OIDC_CLIENT_SECRET', 'ROLLCALL_LOG_LEVEL'];
+const KNOWN_VARIABLES = [...VARIABLES.values(), 'ROLLCALL_OIDC_CLIENT_SECRET', 'ROLLCALL_LOG_LEVEL'];
 
-export const variable = (name: string): Spot => ({ where: 'environment', key: name });
+export const variable = (name: string): ConfigLocation => ({ where: 'environment', key: name });
 
-export const isUsed = (env: Environment): boolean => KNOWN.some((name) => read(env, name) !== undefined);
+export const isUsed = (env: Environment): boolean =>
+  KNOWN_VARIABLES.some((name) => read(env, name) !== undefined);
 
 /**
  * Returns the trimmed value, or undefined if the variable is unset or blank (as in `LXD_CLIENT_CERT= npm
@@ -50,7 +51,7 @@ export function read(env: Environment, name: string): string | undefined {
 }
 
 /** Exposes the environment under the same paths as the configuration file. */
-export const placeOf = (env: Environment, directory: string): Place => ({
+export const environmentSource = (env: Environment, directory: string): ConfigOrigin => ({
   from: 'environment',
   directory,
   value(path) {
@@ -69,9 +70,9 @@ export const placeOf = (env: Environment, directory: string): Place => ({
 
 /** Names of the cluster variables that are set. */
 export const clusterVariablesIn = (env: Environment): string[] =>
-  KNOWN.filter((name) => name.startsWith('LXD_') && read(env, name) !== undefined);
+  KNOWN_VARIABLES.filter((name) => name.startsWith('LXD_') && read(env, name) !== undefined);
 
-export function reportMissing(env: Environment, findings: Findings): void {
+export function reportMissing(env: Environment, findings: ConfigDiagnostics): void {
   const others = clusterVariablesIn(env).join(', ');
   for (const name of ['LXD_ENDPOINTS', 'LXD_CLIENT_CERT', 'LXD_CLIENT_KEY']) {
     if (read(env, name) !== undefined) continue;
@@ -80,11 +81,12 @@ export function reportMissing(env: Environment, findings: Findings): void {
 }
 
 /** Reports likely misspellings of known variables. Otherwise a typo would silently start the demo. */
-export function reportMisspelt(env: Environment, findings: Findings): void {
+export function reportMisspelled(env: Environment, findings: ConfigDiagnostics): void {
   for (const name of Object.keys(env)) {
-    if (!/^(LXD|ROLLCALL)_/.test(name) || KNOWN.includes(name) || read(env, name) === undefined) continue;
-    const meant = suggest(name, KNOWN);
-    if (meant === undefined || read(env, meant) !== undefined) continue;
-    findings.problem(variable(name), `unknown variable ${quote(name)}`, `did you mean ${meant}?`);
+    if (!/^(LXD|ROLLCALL)_/.test(name) || KNOWN_VARIABLES.includes(name) || read(env, name) === undefined)
+      continue;
+    const suggestion = suggest(name, KNOWN_VARIABLES);
+    if (suggestion === undefined || read(env, suggestion) !== undefined) continue;
+    findings.problem(variable(name), `unknown variable ${quote(name)}`, `did you mean ${suggestion}?`);
   }
 }

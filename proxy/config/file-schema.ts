@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { type Findings, quote } from './problems.ts';
+import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { SettingPath } from './section.ts';
-import type { SettingsFile } from './settings-file.ts';
+import type { ConfigFile } from './settings-file.ts';
 import { suggest } from '../domain/suggest.ts';
 
 const text = z.string().trim().min(1);
@@ -108,7 +108,7 @@ const Settings = z.strictObject({
 export type Settings = z.infer<typeof Settings>;
 
 /** Reports unknown keys, missing keys and values of the wrong type. */
-export function reportShape(file: SettingsFile, findings: Findings): void {
+export function reportShape(file: ConfigFile, findings: ConfigDiagnostics): void {
   if (file.data === null) {
     findings.problem(file.spot([]), 'the file is empty', 'add clusters to it, or remove the file');
     return;
@@ -121,12 +121,12 @@ export function reportShape(file: SettingsFile, findings: Findings): void {
   }
 }
 
-function reportIssue(issue: z.core.$ZodIssue, file: SettingsFile, findings: Findings): void {
+function reportIssue(issue: z.core.$ZodIssue, file: ConfigFile, findings: ConfigDiagnostics): void {
   if (issue.code === 'unrecognized_keys') {
     for (const key of issue.keys) {
       const known = keysAt(issue.path);
-      const meant = suggest(key, known);
-      const remedy = meant === undefined ? `use ${known.join(', ')}` : `did you mean ${meant}?`;
+      const suggestion = suggest(key, known);
+      const remedy = suggestion === undefined ? `use ${known.join(', ')}` : `did you mean ${suggestion}?`;
       findings.problem(file.spot([...issue.path, key]), 'unknown option', remedy);
     }
     return;
@@ -139,9 +139,9 @@ function reportIssue(issue: z.core.$ZodIssue, file: SettingsFile, findings: Find
     return;
   }
   const value = file.value(issue.path);
-  const due = issue.code === 'invalid_type' ? (DUE.get(issue.expected) ?? A_MAP) : A_MAP;
-  if (value === undefined) findings.problem(spot, 'is missing', `add ${due}`);
-  else findings.problem(spot, `is ${describe(value)}`, `use ${due}`);
+  const expected = issue.code === 'invalid_type' ? (TYPE_LABELS.get(issue.expected) ?? A_MAP) : A_MAP;
+  if (value === undefined) findings.problem(spot, 'is missing', `add ${expected}`);
+  else findings.problem(spot, `is ${describe(value)}`, `use ${expected}`);
 }
 
 const NO_CLUSTER = 'add a cluster, or remove the line to run the demo';
@@ -161,7 +161,7 @@ const EMPTY_LISTS = new Map([
 ]);
 
 const A_MAP = 'a map (lines of "key: value")';
-const DUE = new Map<string, string>([
+const TYPE_LABELS = new Map<string, string>([
   ['string', 'a single value'],
   ['array', 'a list (lines that start with "- ")'],
 ]);

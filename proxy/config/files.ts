@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type Findings, quote, type Spot } from './problems.ts';
+import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 
 /** The file system operations that configuration parsing needs. Tests use an in-memory version. */
 export type Files = {
@@ -38,23 +38,23 @@ function encodingOf([first, second]: Uint8Array): string {
 export function readText(
   files: Files,
   path: string,
-  shown: string,
+  displayPath: string,
 ): { ok: true; text: string } | { ok: false; what: string; missing: boolean } {
   try {
     return { ok: true, text: files.read(path) };
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';
-    const what = `cannot read ${quote(shown)}: ${reasonOf(code, shown)}`;
+    const what = `cannot read ${quote(displayPath)}: ${reasonOf(code, displayPath)}`;
     return { ok: false, what, missing: code === 'ENOENT' };
   }
 }
 
 /** Shell expansions, which are not applied to a path that is quoted or written in a file. */
-const FOR_A_SHELL = /^~|\$\{?\w|%\w+%/;
+const SHELL_EXPANSION = /^~|\$\{?\w|%\w+%/;
 
 const reasonOf = (code: string, path: string): string =>
-  code === 'ENOENT' && FOR_A_SHELL.test(path)
-    ? `no such file, because ${FOR_A_SHELL.exec(path)?.[0] === '~' ? '~' : 'a variable'} is not expanded here: use the full path`
+  code === 'ENOENT' && SHELL_EXPANSION.test(path)
+    ? `no such file, because ${SHELL_EXPANSION.exec(path)?.[0] === '~' ? '~' : 'a variable'} is not expanded here: use the full path`
     : (REASONS[code] ?? code);
 
 const REASONS: Record<string, string> = {
@@ -67,18 +67,18 @@ const REASONS: Record<string, string> = {
   ERR_INVALID_ARG_VALUE: 'not a path',
 };
 
-export type WrittenPath = {
+export type ConfiguredPath = {
   path: string;
   /** Base directory for a relative path. */
   directory: string;
-  spot: Spot;
+  spot: ConfigLocation;
 };
 
 /** Returns the file's content, or reports a problem and returns null. */
 export function readPemFile(
-  { path, directory, spot }: WrittenPath,
+  { path, directory, spot }: ConfiguredPath,
   files: Files,
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): string | null {
   const file = readText(files, resolve(directory, path), path);
   // PEM text that was copied from a YAML file or a web page may be indented.
@@ -96,21 +96,21 @@ const OWNER_AND_GROUP = 0o040;
  * the message.
  */
 export function readSecretFile(
-  written: WrittenPath,
-  thing: 'password' | 'secret',
+  configured: ConfiguredPath,
+  kind: 'password' | 'secret',
   files: Files,
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): string | null {
-  const { path, directory, spot } = written;
+  const { path, directory, spot } = configured;
   const file = readText(files, resolve(directory, path), path);
   if (file.ok) {
-    warnOfOpenKey(written, OWNER_AND_GROUP, files, findings, 'secret');
+    warnIfKeyExposed(configured, OWNER_AND_GROUP, files, findings, 'secret');
     return file.text;
   }
   findings.problem(
     spot,
     file.what,
-    `use the path of a file that contains the ${thing}, relative to ${directory}`,
+    `use the path of a file that contains the ${kind}, relative to ${directory}`,
   );
   return null;
 }
@@ -125,15 +125,15 @@ function modeOf(files: Files, path: string): number | null {
 }
 
 /** Warns if a key or secret file has group or other permission bits beyond `allowed`. */
-export function warnOfOpenKey(
-  { path, directory, spot }: WrittenPath,
+export function warnIfKeyExposed(
+  { path, directory, spot }: ConfiguredPath,
   allowed: number,
   files: Files,
-  findings: Findings,
-  thing: 'key' | 'secret' = 'key',
+  findings: ConfigDiagnostics,
+  kind: 'key' | 'secret' = 'key',
 ): void {
   const mode = modeOf(files, resolve(directory, path));
   if (mode === null || (mode & 0o077 & ~allowed) === 0) return;
-  const what = `the ${thing} can be read by others (mode ${(mode & 0o777).toString(8).padStart(4, '0')})`;
+  const what = `the ${kind} can be read by others (mode ${(mode & 0o777).toString(8).padStart(4, '0')})`;
   findings.warning(spot, what, `chmod ${(0o600 | allowed).toString(8)} the file`);
 }

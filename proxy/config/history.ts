@@ -6,10 +6,10 @@ import type { Section } from './section.ts';
 import { formatDuration, parseDuration, parseSize } from './values.ts';
 import { DAY_MS } from '../domain/time.ts';
 
-const SHORTEST_MS = 3_600_000;
-const LONGEST_MS = 3650 * DAY_MS;
-const LEAST_BYTES = 64 * 10 ** 6;
-const MOST_BYTES = 16 * 2 ** 40;
+const MIN_RETENTION_MS = 3_600_000;
+const MAX_RETENTION_MS = 3650 * DAY_MS;
+const MIN_BYTES = 64 * 10 ** 6;
+const MAX_BYTES = 16 * 2 ** 40;
 
 /** Ordered from finest to coarsest. Each tier must be retained at least as long as the previous one. */
 const TIERS = [
@@ -22,23 +22,22 @@ const TIERS = [
 export function readRetention(history: Section<NonNullable<Settings['history']>>): Retention {
   const keep = history.section('keep');
   const read = (key: 'changes' | (typeof TIERS)[number]['key']) =>
-    keep?.read(key, (text) => parseDuration(text, SHORTEST_MS, LONGEST_MS));
+    keep?.read(key, (text) => parseDuration(text, MIN_RETENTION_MS, MAX_RETENTION_MS));
   const retention: Retention = {
     changesMs: read('changes') ?? DEFAULT_RETENTION.changesMs,
     rawMs: read('raw') ?? DEFAULT_RETENTION.rawMs,
     minuteMs: read('minutes') ?? DEFAULT_RETENTION.minuteMs,
     quarterMs: read('quarters') ?? DEFAULT_RETENTION.quarterMs,
     maxBytes:
-      history.read('maxSize', (text) => parseSize(text, LEAST_BYTES, MOST_BYTES)) ??
-      DEFAULT_RETENTION.maxBytes,
+      history.read('maxSize', (text) => parseSize(text, MIN_BYTES, MAX_BYTES)) ?? DEFAULT_RETENTION.maxBytes,
   };
   for (const [index, tier] of TIERS.entries()) {
     const finer = TIERS[index - 1];
     if (finer === undefined || retention[finer.field] <= retention[tier.field]) continue;
     // Report the error on the key that the user set.
-    const isWritten = keep?.has(tier.key) === true;
-    const [at, other] = isWritten ? [tier, finer] : [finer, tier];
-    const relation = isWritten ? 'shorter' : 'longer';
+    const isSet = keep?.has(tier.key) === true;
+    const [at, other] = isSet ? [tier, finer] : [finer, tier];
+    const relation = isSet ? 'shorter' : 'longer';
     const what = `${quote(formatDuration(retention[at.field]))} is ${relation} than ${other.key}, which is ${formatDuration(retention[other.field])}`;
     keep?.problem(what, 'choose values so that raw <= minutes <= quarters', at.key);
   }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ClusterConfig } from './config.ts';
 import type { Files } from './files.ts';
-import { keptPinFile, withKeptPin } from './kept-pin.ts';
+import { storedPinFile, withStoredPin } from './kept-pin.ts';
 import { fileWith, parse } from './testing/settings.ts';
 
 const [CONFIGURED, TAKEN_OVER] = ['ab'.repeat(32), 'cd'.repeat(32)];
@@ -13,11 +13,11 @@ function reachedWith(kept: string | null): ClusterConfig {
   const files: Files = {
     mode: () => null,
     read(path) {
-      if (kept === null || path !== keptPinFile('/data', 'prod')) throw new Error('ENOENT');
+      if (kept === null || path !== storedPinFile('/data', 'prod')) throw new Error('ENOENT');
       return kept;
     },
   };
-  return withKeptPin(cluster, '/data', files);
+  return withStoredPin(cluster, '/data', files);
 }
 
 it('is in force for as long as the settings pin the one that it is in place of', () => {

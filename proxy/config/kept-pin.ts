@@ -8,20 +8,20 @@ import type { ClusterConfig } from './config.ts';
 import type { Files } from './files.ts';
 
 const Fingerprint = z.string().regex(/^[0-9a-f]{64}$/);
-const KeptPin = z.object({ insteadOf: Fingerprint, fingerprint: Fingerprint });
-export type KeptPin = z.infer<typeof KeptPin>;
+const StoredPin = z.object({ insteadOf: Fingerprint, fingerprint: Fingerprint });
+export type StoredPin = z.infer<typeof StoredPin>;
 
-export const keptPinFile = (dataDir: string, key: string): string => join(dataDir, `${key}.pin.json`);
+export const storedPinFile = (dataDir: string, key: string): string => join(dataDir, `${key}.pin.json`);
 
 /** Returns the fingerprint to use. `text` is the content of the stored pin file, or null if there is none. */
-export function pinInForce(configured: string, text: string | null): string {
-  const kept = KeptPin.safeParse(parsed(text ?? ''));
-  return kept.success && kept.data.insteadOf === configured ? kept.data.fingerprint : configured;
+export function effectivePin(configured: string, text: string | null): string {
+  const stored = StoredPin.safeParse(parsed(text ?? ''));
+  return stored.success && stored.data.insteadOf === configured ? stored.data.fingerprint : configured;
 }
 
-export function withKeptPin(cluster: ClusterConfig, dataDir: string, files: Files): ClusterConfig {
+export function withStoredPin(cluster: ClusterConfig, dataDir: string, files: Files): ClusterConfig {
   const configured = cluster.serverFingerprint;
-  const pin = pinInForce(configured, textOf(files, keptPinFile(dataDir, cluster.key)));
+  const pin = effectivePin(configured, textOf(files, storedPinFile(dataDir, cluster.key)));
   return pin === configured ? cluster : withPin(cluster, pin);
 }
 

@@ -17,7 +17,7 @@ const NAMES: ReadonlyMap<string, string> = new Map([
 /** Any space character except U+0020. */
 const BLANK = String.raw`(?! )[\p{Zs}\u200b\ufeff]`;
 /** Positions where YAML requires the ASCII character. Inside a value, any character is allowed. */
-const PLACES: readonly (readonly [place: RegExp, plain: string, usually: string])[] = [
+const PATTERNS: readonly (readonly [place: RegExp, plain: string, usually: string])[] = [
   // In the indentation, on either side of a key's colon, and after a list hyphen.
   [
     new RegExp(String.raw`^(?:[ \t]*(?:- +)*[\w"']+(?:[ \t]*:)?|[ \t]*-|[ \t]*)(?<odd>${BLANK})`, 'u'),
@@ -35,11 +35,11 @@ export function findLookAlike(text: string): (LookAlike & { line: number }) | nu
     .replace(/^\ufeff/, '')
     .split('\n')
     .entries()) {
-    for (const [place, plain, usually] of PLACES) {
-      const odd = place.exec(line)?.groups?.['odd'];
+    for (const [pattern, plain, defaultName] of PATTERNS) {
+      const odd = pattern.exec(line)?.groups?.['odd'];
       if (odd === undefined) continue;
       const code = odd.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
-      return { name: `${NAMES.get(odd) ?? usually} (U+${code})`, plain, line: index + 1 };
+      return { name: `${NAMES.get(odd) ?? defaultName} (U+${code})`, plain, line: index + 1 };
     }
   }
   return null;

@@ -2,20 +2,20 @@ import { dirname, relative, resolve } from 'node:path';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
 import { readAccess } from './auth.ts';
 import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
-import { readCluster, type WrittenCluster } from './cluster.ts';
-import { withKeptPin } from './kept-pin.ts';
+import { readCluster, type ClusterSection } from './cluster.ts';
+import { withStoredPin } from './kept-pin.ts';
 import { type ClusterConfig, type Config, type ListenAddress, LOG_LEVELS, type LogLevel } from './config.ts';
 import * as environment from './environment.ts';
 import { reportShape, type Settings } from './file-schema.ts';
 import { type Files, readText } from './files.ts';
-import { nameOf, parseHostName, parseNet, parsePublicUrl } from './front.ts';
+import { hostNameOf, parseHostName, parseCidr, parsePublicUrl } from './front.ts';
 import { readRetention } from './history.ts';
-import { warnOfUnusedSecret } from './oidc.ts';
-import { Findings, type Problem, quote } from './problems.ts';
+import { warnAboutUnusedSecret } from './oidc.ts';
+import { ConfigDiagnostics, type Problem, quote } from './problems.ts';
 import { Section } from './section.ts';
-import { parseSettingsFile } from './settings-file.ts';
+import { parseConfigFile } from './settings-file.ts';
 import { readStore } from './store.ts';
-import { readTls, warnOfForeignHosts } from './tls.ts';
+import { readTls, warnOfUncoveredHosts } from './tls.ts';
 import {
   formatListen,
   idFromName,
@@ -44,15 +44,15 @@ export type ConfigResult =
        * The partial configuration, with defaults for invalid values and without invalid clusters. Use it only
        * for diagnostics.
        */
-      remains: Config;
+      partial: Config;
     };
 
 /** Relative to the working directory. */
 export const DEFAULT_FILE = 'rollcall.yaml';
 const DEFAULT_LISTEN: ListenAddress = { host: LOOPBACK, port: 8484 };
 const DEFAULT_INTERVAL_MS = 2_000;
-const SHORTEST_INTERVAL_MS = 500;
-const LONGEST_INTERVAL_MS = 300_000;
+const MIN_INTERVAL_MS = 500;
+const MAX_INTERVAL_MS = 300_000;
 
 type Source = { settings: Section<Settings>; shown: string; path: string };
 
@@ -63,55 +63,55 @@ type Source = { settings: Section<Settings>; shown: string; path: string };
  */
 export function parseConfig(sources: ConfigSources): ConfigResult {
   const { env, cwd, files, flags } = sources;
-  const findings = new Findings();
-  environment.reportMisspelt(env, findings);
+  const findings = new ConfigDiagnostics();
+  environment.reportMisspelled(env, findings);
   const before = findings.problems.length;
   const source = readSource(sources, findings);
   const isUnread = source === null && findings.problems.length > before;
-  const inEnvironment = environment.placeOf(env, cwd);
-  const own = new Section<Settings>(inEnvironment, findings);
+  const inEnvironment = environment.environmentSource(env, cwd);
+  const envSection = new Section<Settings>(inEnvironment, findings);
   // Without a file, use the environment section, in which file-only keys are unset.
-  const file = source?.settings ?? own;
-  const winning = (key: 'listen' | 'hosts' | 'data') => (own.has(key) ? own : file);
+  const file = source?.settings ?? envSection;
+  const sectionFor = (key: 'listen' | 'hosts' | 'data') => (envSection.has(key) ? envSection : file);
 
-  const data = winning('data').path('data');
+  const data = sectionFor('data').path('data');
   const dataDir = resolve(data?.directory ?? cwd, data?.path ?? 'data');
   const clusters = readClusters(sources, source, findings).map((cluster) =>
-    withKeptPin(cluster, dataDir, files),
+    withStoredPin(cluster, dataDir, files),
   );
   const publicUrl = file.read('publicUrl', parsePublicUrl) ?? null;
   const keys = clusters.map(({ key }) => key);
   const access = readAccess(file, sources, publicUrl, keys);
   // Skip the warning if an unreadable file might configure OIDC, or if an OIDC error was already reported.
   const mayHaveProvider = isUnread || file.section('access')?.has('oidc') === true;
-  if (!mayHaveProvider) warnOfUnusedSecret(env, findings);
+  if (!mayHaveProvider) warnAboutUnusedSecret(env, findings);
   const tls = readTls(new Section(inEnvironment, findings, ['tls']), file.section('tls'), sources);
   const encrypted = tls !== null || publicUrl?.startsWith('https:') === true;
-  const listen = readListen(winning('listen'), {
+  const listen = readListen(sectionFor('listen'), {
     access: file.section('access') !== undefined,
     encrypted,
     insecure: flags.insecureListen === true,
   });
   const hosts = [
-    ...winning('hosts').list('hosts', parseHostName),
-    ...(publicUrl === null ? [] : nameOf(new URL(publicUrl).hostname)),
+    ...sectionFor('hosts').list('hosts', parseHostName),
+    ...(publicUrl === null ? [] : hostNameOf(new URL(publicUrl).hostname)),
   ];
-  if (tls !== null) warnOfForeignHosts(tls, hosts, findings);
-  if (access === null) refuseOpenActions(source, isLoopback(listen.host) && publicUrl === null);
+  if (tls !== null) warnOfUncoveredHosts(tls, hosts, findings);
+  if (access === null) rejectAnonymousActions(source, isLoopback(listen.host) && publicUrl === null);
   const alerts = file.section('alerts');
   const intervals = file.section('intervals');
   const readInterval = (key: 'rollCall' | 'probe') =>
-    intervals?.read(key, (text) => parseDuration(text, SHORTEST_INTERVAL_MS, LONGEST_INTERVAL_MS)) ??
+    intervals?.read(key, (text) => parseDuration(text, MIN_INTERVAL_MS, MAX_INTERVAL_MS)) ??
     DEFAULT_INTERVAL_MS;
   const history = file.section('history');
   const config: Config = {
     listen,
     // The names in the certificate are allowed implicitly, because no other site can present a valid
     // certificate for them.
-    hosts: [...new Set([...hosts, ...(tls?.pair.names ?? []), ...nameOf(listen.host)])],
+    hosts: [...new Set([...hosts, ...(tls?.pair.names ?? []), ...hostNameOf(listen.host)])],
     tls,
     publicUrl,
-    trustedProxies: file.list('trustedProxies', parseNet),
+    trustedProxies: file.list('trustedProxies', parseCidr),
     access,
     alerts: alerts === undefined ? DEFAULT_ALERTS : readAlerts(alerts, keys),
     insecureListen: flags.insecureListen ?? false,
@@ -128,18 +128,18 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
   };
   const { problems, warnings } = findings;
   return problems.length > 0
-    ? { ok: false, problems, warnings, remains: config }
+    ? { ok: false, problems, warnings, partial: config }
     : { ok: true, config, warnings };
 }
 
-function readSource({ flags, cwd, files }: ConfigSources, findings: Findings): Source | null {
+function readSource({ flags, cwd, files }: ConfigSources, findings: ConfigDiagnostics): Source | null {
   const path = resolve(cwd, flags.config ?? DEFAULT_FILE);
   const near = relative(cwd, path);
   const shown = near.startsWith('..') ? path : near;
   const text = readText(files, path, shown);
   if (!text.ok) {
     if (text.missing && flags.config === undefined) {
-      warnOfOtherName(cwd, files, findings);
+      warnIfMisnamed(cwd, files, findings);
       return null;
     }
     const spot =
@@ -147,7 +147,7 @@ function readSource({ flags, cwd, files }: ConfigSources, findings: Findings): S
     findings.problem(spot, text.what, 'use the path of a readable configuration file');
     return null;
   }
-  const file = parseSettingsFile(text.text, { name: shown, directory: dirname(path) }, findings);
+  const file = parseConfigFile(text.text, { name: shown, directory: dirname(path) }, findings);
   if (file === null) return null;
   reportShape(file, findings);
   return { settings: new Section(file, findings), shown, path };
@@ -156,7 +156,7 @@ function readSource({ flags, cwd, files }: ConfigSources, findings: Findings): S
 /** Common misnamings of the file. Without a warning, the demo would start with no explanation. */
 const OTHER_NAMES = ['rollcall.yml', 'rollcall.yaml.txt'];
 
-function warnOfOtherName(cwd: string, files: Files, findings: Findings): void {
+function warnIfMisnamed(cwd: string, files: Files, findings: ConfigDiagnostics): void {
   const found = OTHER_NAMES.find((name) => readText(files, resolve(cwd, name), name).ok);
   if (found === undefined) return;
   const what = `is ignored: the configuration is read from ${DEFAULT_FILE}`;
@@ -166,23 +166,23 @@ function warnOfOtherName(cwd: string, files: Files, findings: Findings): void {
 function readClusters(
   { env, cwd, files, nowMs }: ConfigSources,
   source: Source | null,
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): ClusterConfig[] {
   const variables = environment.clusterVariablesIn(env).join(', ');
-  const written: WrittenCluster[] = source?.settings.sections('clusters') ?? [];
+  const sections: ClusterSection[] = source?.settings.sections('clusters') ?? [];
   if (variables !== '') {
     environment.reportMissing(env, findings);
-    if (source !== null && written.length > 0) {
+    if (source !== null && sections.length > 0) {
       const remedy = `unset ${variables}, or remove clusters from ${source.shown}`;
       source.settings.problem('clusters are defined both here and in the environment', remedy, 'clusters');
     }
-    written.unshift(new Section(environment.placeOf(env, cwd), findings, ['clusters', 0]));
+    sections.unshift(new Section(environment.environmentSource(env, cwd), findings, ['clusters', 0]));
   }
-  reportSameNames(written);
-  return written.flatMap((cluster) => readCluster(cluster, { files, nowMs }) ?? []);
+  reportDuplicateNames(sections);
+  return sections.flatMap((cluster) => readCluster(cluster, { files, nowMs }) ?? []);
 }
 
-function reportSameNames(clusters: readonly WrittenCluster[]): void {
+function reportDuplicateNames(clusters: readonly ClusterSection[]): void {
   const names = new Set<string>();
   const byId = new Map<string, string>();
   for (const cluster of clusters) {
@@ -202,8 +202,8 @@ function reportSameNames(clusters: readonly WrittenCluster[]): void {
 }
 
 /** Rejects `withoutLogIn` unless Rollcall is reachable only from this machine. */
-function refuseOpenActions(source: Source | null, isAlone: boolean): void {
-  if (isAlone) return;
+function rejectAnonymousActions(source: Source | null, isLocalOnly: boolean): void {
+  if (isLocalOnly) return;
   for (const cluster of source?.settings.sections('clusters') ?? []) {
     const actions = cluster.section('actions');
     if (actions?.text('withoutLogIn') !== 'true') continue;
@@ -216,9 +216,12 @@ function refuseOpenActions(source: Source | null, isAlone: boolean): void {
  * `access` is true if login is configured, `encrypted` if browsers use HTTPS (directly or through a reverse
  * proxy), and `insecure` if --insecure-listen was passed.
  */
-type Front = { access: boolean; encrypted: boolean; insecure: boolean };
+type ListenSecurity = { access: boolean; encrypted: boolean; insecure: boolean };
 
-function readListen(settings: Section<Settings>, { access, encrypted, insecure }: Front): ListenAddress {
+function readListen(
+  settings: Section<Settings>,
+  { access, encrypted, insecure }: ListenSecurity,
+): ListenAddress {
   const listen = settings.read('listen', parseListen) ?? DEFAULT_LISTEN;
   if (isLoopback(listen.host) || (access && encrypted)) return listen;
   const open = `${quote(formatListen(listen))} is open to other machines`;
@@ -236,7 +239,7 @@ function readListen(settings: Section<Settings>, { access, encrypted, insecure }
   return listen;
 }
 
-function readLogLevel(env: environment.Environment, findings: Findings): LogLevel {
+function readLogLevel(env: environment.Environment, findings: ConfigDiagnostics): LogLevel {
   const name = 'ROLLCALL_LOG_LEVEL';
   const level = oneOf(LOG_LEVELS, 'not a log level')(environment.read(env, name)?.toLowerCase() ?? 'info');
   if (level.ok) return level.value;

@@ -14,19 +14,19 @@ export type Problem = {
   remedy: string;
 };
 
-export type Spot = Pick<Problem, 'where' | 'key'>;
+export type ConfigLocation = Pick<Problem, 'where' | 'key'>;
 
 /** Collects errors and warnings, so that they can all be reported at once. */
-export class Findings {
+export class ConfigDiagnostics {
   readonly problems: Problem[] = [];
   readonly warnings: Problem[] = [];
 
   /** Records an error that prevents startup. */
-  problem(spot: Spot, what: string, remedy: string): void {
+  problem(spot: ConfigLocation, what: string, remedy: string): void {
     this.problems.push({ ...spot, what, remedy });
   }
 
-  warning(spot: Spot, what: string, remedy: string): void {
+  warning(spot: ConfigLocation, what: string, remedy: string): void {
     this.warnings.push({ ...spot, what, remedy });
   }
 }
@@ -35,7 +35,7 @@ export function formatProblem({ where, key, what, remedy }: Problem): string {
   return `${key === '' ? where : `${where}: ${key}`}: ${what}; ${remedy}`;
 }
 
-const LONGEST_QUOTED = 120;
+const MAX_QUOTED_LENGTH = 120;
 const LIKE_KEY_MATERIAL = /-----|^[A-Za-z0-9+/=_-]{48,}$|[^\x20-\x7e\u00a0-\uffff]/;
 
 /** Whether the text could be all or part of a misplaced key. */
@@ -43,6 +43,6 @@ export const isLikeKeyMaterial = (text: string): boolean => LIKE_KEY_MATERIAL.te
 
 /** Quotes a value for an error message. Hides pasted key material and passwords in URLs. */
 export function quote(value: string): string {
-  if (value.length > LONGEST_QUOTED || isLikeKeyMaterial(value)) return '(value not shown)';
+  if (value.length > MAX_QUOTED_LENGTH || isLikeKeyMaterial(value)) return '(value not shown)';
   return `"${value.replace(/\/\/[^/]*@/, '//***@')}"`;
 }

@@ -1,19 +1,19 @@
-import type { WrittenPath } from './files.ts';
-import type { Findings, Spot } from './problems.ts';
+import type { ConfiguredPath } from './files.ts';
+import type { ConfigDiagnostics, ConfigLocation } from './problems.ts';
 import type { Parsed } from './values.ts';
 
 /** For example `['clusters', 0, 'name']`. */
 export type SettingPath = readonly PropertyKey[];
 
 /** The configuration file or the environment. */
-export type Place = {
+export type ConfigOrigin = {
   from: 'file' | 'environment';
   /** Base directory for relative paths. */
   directory: string;
   /** Returns a map, list or string, or undefined if the option is not set. */
   value(path: SettingPath): unknown;
   /** Returns the location of an option, or of its parent if the option is missing. */
-  spot(path: SettingPath): Spot;
+  spot(path: SettingPath): ConfigLocation;
 };
 
 type Key<Shape> = keyof Shape & string;
@@ -23,12 +23,12 @@ type Key<Shape> = keyof Shape & string;
  * treated as unset, because schema validation has already reported them.
  */
 export class Section<Shape> {
-  readonly place: Place;
-  readonly findings: Findings;
+  readonly origin: ConfigOrigin;
+  readonly findings: ConfigDiagnostics;
   readonly #path: SettingPath;
 
-  constructor(place: Place, findings: Findings, path: SettingPath = []) {
-    this.place = place;
+  constructor(origin: ConfigOrigin, findings: ConfigDiagnostics, path: SettingPath = []) {
+    this.origin = origin;
     this.findings = findings;
     this.#path = path;
   }
@@ -39,17 +39,19 @@ export class Section<Shape> {
   }
 
   keys(): string[] {
-    return Object.keys(this.place.value(this.#path) ?? {});
+    return Object.keys(this.origin.value(this.#path) ?? {});
   }
 
   section<K extends Key<Shape>>(key: K): Section<NonNullable<Shape[K]>> | undefined {
-    return isMap(this.#value(key)) ? new Section(this.place, this.findings, [...this.#path, key]) : undefined;
+    return isMap(this.#value(key))
+      ? new Section(this.origin, this.findings, [...this.#path, key])
+      : undefined;
   }
 
   sections<K extends Key<Shape>>(key: K): Section<Item<Shape[K]>>[] {
     const list: unknown = this.#value(key);
     return (Array.isArray(list) ? list : []).flatMap((item, index) =>
-      isMap(item) ? new Section<Item<Shape[K]>>(this.place, this.findings, [...this.#path, key, index]) : [],
+      isMap(item) ? new Section<Item<Shape[K]>>(this.origin, this.findings, [...this.#path, key, index]) : [],
     );
   }
 
@@ -73,13 +75,13 @@ export class Section<Shape> {
     });
   }
 
-  path(key: Key<Shape>): WrittenPath | undefined {
+  path(key: Key<Shape>): ConfiguredPath | undefined {
     const path = this.text(key);
-    return path === undefined ? undefined : { path, directory: this.place.directory, spot: this.spot(key) };
+    return path === undefined ? undefined : { path, directory: this.origin.directory, spot: this.spot(key) };
   }
 
-  spot(...path: SettingPath): Spot {
-    return this.place.spot([...this.#path, ...path]);
+  spot(...path: SettingPath): ConfigLocation {
+    return this.origin.spot([...this.#path, ...path]);
   }
 
   /** Reports an error at `path`, or on the whole map if `path` is empty. */
@@ -88,7 +90,7 @@ export class Section<Shape> {
   }
 
   #value(key: string): unknown {
-    return this.place.value([...this.#path, key]);
+    return this.origin.value([...this.#path, key]);
   }
 
   #parse<T>(text: string, parse: (text: string) => Parsed<T>, ...path: SettingPath): T | undefined {

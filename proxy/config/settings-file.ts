@@ -1,10 +1,10 @@
 import { type Document, type ErrorCode, isMap, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import { findLookAlike } from './look-alikes.ts';
-import { type Findings, quote } from './problems.ts';
-import type { Place, SettingPath } from './section.ts';
+import { type ConfigDiagnostics, quote } from './problems.ts';
+import type { ConfigOrigin, SettingPath } from './section.ts';
 
 /** A configuration file that is well-formed YAML. */
-export type SettingsFile = Place & {
+export type ConfigFile = ConfigOrigin & {
   /** Plain maps, lists and strings. In YAML's failsafe schema, every scalar is a string. */
   data: unknown;
 };
@@ -15,11 +15,11 @@ export type SettingsFile = Place & {
 const UNREADABLE = '\ufffd';
 
 /** Parses YAML, or reports the problems and returns null. `name` is the file name to use in messages. */
-export function parseSettingsFile(
+export function parseConfigFile(
   text: string,
   { name, directory }: { name: string; directory: string },
-  findings: Findings,
-): SettingsFile | null {
+  findings: ConfigDiagnostics,
+): ConfigFile | null {
   const odd = findLookAlike(text);
   if (odd !== null) {
     const what = `has a ${odd.name} instead of a ${odd.plain}, probably copied from a web page`;
@@ -41,10 +41,14 @@ export function parseSettingsFile(
   const lines = new LineCounter();
   // The failsafe schema keeps values such as `on` or `1e5` as strings.
   const document = parseDocument(text, { schema: 'failsafe', lineCounter: lines, prettyErrors: false });
-  for (const error of independent(document.errors)) {
+  for (const error of independentErrors(document.errors)) {
     const { line, col } = lines.linePos(error.pos[0]);
     const where = `${name}:${line}:${col}`;
-    findings.problem({ where, key: '' }, `not valid YAML: ${YAML_TROUBLE[error.code]}`, 'correct the line');
+    findings.problem(
+      { where, key: '' },
+      `not valid YAML: ${YAML_ERROR_MESSAGES[error.code]}`,
+      'correct the line',
+    );
   }
   if (document.errors.length > 0) return null;
 
@@ -71,7 +75,7 @@ export function parseSettingsFile(
  * Keeps only the first syntax error, because later ones are usually caused by it. Duplicate key errors are
  * independent.
  */
-function independent(errors: Document.Parsed['errors']): Document.Parsed['errors'] {
+function independentErrors(errors: Document.Parsed['errors']): Document.Parsed['errors'] {
   const first = errors.find(({ code }) => code !== 'DUPLICATE_KEY');
   return first === undefined ? errors : [first];
 }
@@ -121,7 +125,7 @@ function plainKey(step: PropertyKey): string {
 }
 
 /** Replaces the parser's messages, which can quote the source text and so leak a key. */
-const YAML_TROUBLE: Record<ErrorCode, string> = {
+const YAML_ERROR_MESSAGES: Record<ErrorCode, string> = {
   ALIAS_PROPS: 'an alias (*) with properties of its own',
   BAD_ALIAS: 'an alias (*) that names no anchor',
   BAD_COLLECTION_TYPE: 'a tag that does not fit the value',

@@ -1,13 +1,13 @@
 /** Parses the `store` option, which puts the history in PostgreSQL instead of a file. */
-import type { PostgresPlace, PostgresTls } from '../history/place.ts';
+import type { PostgresLocation, PostgresTls } from '../history/place.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
 import type { Settings } from './file-schema.ts';
-import { type Files, type WrittenPath, readPemFile, readSecretFile } from './files.ts';
-import { type Findings, quote } from './problems.ts';
+import { type Files, type ConfiguredPath, readPemFile, readSecretFile } from './files.ts';
+import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { Section } from './section.ts';
 import { isLoopback, oneOf } from './values.ts';
 
-type Written = Section<NonNullable<Settings['store']>>;
+type StoreSection = Section<NonNullable<Settings['store']>>;
 
 /** PostgreSQL's sslmode values, except `prefer` and `allow`, which let an attacker downgrade to plaintext. */
 const TLS_MODES = ['disable', 'require', 'verify-ca', 'verify-full'] as const;
@@ -21,23 +21,23 @@ const REMEDY =
  * the latter.
  */
 export function readStore(
-  fromEnvironment: Written,
-  fromFile: Written | undefined,
+  fromEnvironment: StoreSection,
+  fromFile: StoreSection | undefined,
   files: Files,
-): PostgresPlace | null {
-  const winning = (key: 'postgres' | 'passwordFile') =>
+): PostgresLocation | null {
+  const sectionFor = (key: 'postgres' | 'passwordFile') =>
     fromEnvironment.has(key) ? fromEnvironment : fromFile;
-  const url = winning('postgres')?.path('postgres');
+  const url = sectionFor('postgres')?.path('postgres');
   if (url === undefined) return null;
   const { findings } = fromEnvironment;
   // DATABASE_URL may have been set for another program.
   if (fromEnvironment.has('postgres') && !/^postgre/i.test(url.path)) {
     const remedy = 'unset it for Rollcall, or set it to a PostgreSQL database URL';
-    findings.warning(url.spot, `${shown(url.path)} is not a PostgreSQL URL and is ignored`, remedy);
+    findings.warning(url.spot, `${redactUrl(url.path)} is not a PostgreSQL URL and is ignored`, remedy);
     return null;
   }
   const place = readPostgresUrl(url, files, findings);
-  return place && withPassword(place, winning('passwordFile')?.path('passwordFile'), files, findings);
+  return place && withPassword(place, sectionFor('passwordFile')?.path('passwordFile'), files, findings);
 }
 
 /**
@@ -45,26 +45,26 @@ export function readStore(
  * unreadable.
  */
 export function withPassword(
-  place: PostgresPlace,
-  written: WrittenPath | undefined,
+  place: PostgresLocation,
+  passwordFile: ConfiguredPath | undefined,
   files: Files,
-  findings: Findings,
-): PostgresPlace | null {
-  if (written === undefined) return place;
-  const password = readSecretFile(written, 'password', files, findings);
+  findings: ConfigDiagnostics,
+): PostgresLocation | null {
+  if (passwordFile === undefined) return place;
+  const password = readSecretFile(passwordFile, 'password', files, findings);
   return password === null ? null : { ...place, password: password.replace(/\r?\n$/, '') };
 }
 
 /** Parses the URL in the `path` field. Error messages never include the password. */
 export function readPostgresUrl(
-  { path: text, directory, spot }: WrittenPath,
+  { path: text, directory, spot }: ConfiguredPath,
   files: Files,
-  findings: Findings,
-): PostgresPlace | null {
+  findings: ConfigDiagnostics,
+): PostgresLocation | null {
   const url = /^postgres(?:ql)?:\/\//i.test(text) ? URL.parse(text) : null;
   const [user, password, database] = [url?.username, url?.password, url?.pathname.slice(1)].map(decoded);
   if (url === null || !user || !database) {
-    findings.problem(spot, `${shown(text)} is not a PostgreSQL database URL`, REMEDY);
+    findings.problem(spot, `${redactUrl(text)} is not a PostgreSQL database URL`, REMEDY);
     return null;
   }
   const parameters = url.searchParams;
@@ -85,11 +85,11 @@ export function readPostgresUrl(
   if (caPem) parsePemCertificate(caPem, spot, findings);
   if (certPem) parsePemCertificate(certPem, spot, findings);
   if (keyPem) parsePrivateKey(keyPem, spot, findings);
-  const isHere = host.startsWith('/') || isLoopback(host);
+  const isLocal = host.startsWith('/') || isLoopback(host);
   const mode = oneOf(
     TLS_MODES,
     'not a supported sslmode',
-  )(parameters.get('sslmode') ?? (isHere && !caPem ? 'disable' : 'verify-full'));
+  )(parameters.get('sslmode') ?? (isLocal && !caPem ? 'disable' : 'verify-full'));
   if (!mode.ok) findings.problem(spot, mode.what, mode.remedy);
   if (!mode.ok || findings.problems.length > before) return null;
   return {
@@ -126,7 +126,7 @@ function decoded(text = ''): string {
 }
 
 /** Hides every part that could be a password, which may contain any character or be in the wrong position. */
-const shown = (text: string): string =>
+const redactUrl = (text: string): string =>
   text === '' || /^\w+:\/\//.test(text)
     ? quote(text.replace(/\/\/.*@/s, '//***@').replace(/\?.*/s, ''))
     : '(value not shown)';

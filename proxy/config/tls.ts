@@ -4,11 +4,11 @@ import { createRequire } from 'node:module';
 import { createSecureContext } from 'node:tls';
 import type * as X509 from '@peculiar/x509';
 import { parsePemCertificate, parsePrivateKey, toDay } from './certificates.ts';
-import type { TlsConfig, TlsPair, WrittenTls } from './config.ts';
+import type { TlsConfig, TlsPair, TlsPaths } from './config.ts';
 import type { Settings } from './file-schema.ts';
-import { type Files, readPemFile, warnOfOpenKey } from './files.ts';
-import { nameOf } from './front.ts';
-import { type Findings, quote, type Spot } from './problems.ts';
+import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
+import { hostNameOf } from './front.ts';
+import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 import type { Section } from './section.ts';
 import { DAY_MS } from '../domain/time.ts';
 
@@ -18,15 +18,15 @@ const OWNER_AND_GROUP = 0o040;
 /** Renewal is overdue by this point: certbot renews 30 days before expiry. */
 const EXPIRES_SOON_MS = 14 * DAY_MS;
 
-type Written = Section<NonNullable<Settings['tls']>>;
+type TlsSection = Section<NonNullable<Settings['tls']>>;
 
 /**
  * Reads `tls`, with the environment taking precedence. Returns null if it is unset or invalid, and reports
  * the latter.
  */
 export function readTls(
-  fromEnvironment: Written,
-  fromFile: Written | undefined,
+  fromEnvironment: TlsSection,
+  fromFile: TlsSection | undefined,
   { files, nowMs }: { files: Files; nowMs: number },
 ): TlsConfig | null {
   const { findings } = fromEnvironment;
@@ -42,18 +42,18 @@ export function readTls(
   if (section === undefined || cert === undefined || key === undefined) return null;
   const spot = (field: 'cert' | 'key') => section.spot(field);
   const written = { cert: cert.path, key: key.path, directory: cert.directory, spot };
-  const texts = readTexts(written, files, findings);
+  const texts = readTlsFiles(written, files, findings);
   if (texts === null) return null;
-  warnOfOpenKey(key, OWNER_AND_GROUP, files, findings);
-  const pair = examinePair(texts, spot, nowMs, findings);
+  warnIfKeyExposed(key, OWNER_AND_GROUP, files, findings);
+  const pair = validateTlsPair(texts, spot, nowMs, findings);
   return pair && { written, pair };
 }
 
 /** Reads both files, or reports a problem and returns null. */
-export function readTexts(
-  { cert, key, directory, spot }: WrittenTls,
+export function readTlsFiles(
+  { cert, key, directory, spot }: TlsPaths,
   files: Files,
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): Pick<TlsPair, 'certPem' | 'keyPem'> | null {
   const certPem = readPemFile({ path: cert, directory, spot: spot('cert') }, files, findings);
   const keyPem = readPemFile({ path: key, directory, spot: spot('key') }, files, findings);
@@ -64,11 +64,11 @@ export function readTexts(
  * Checks that the certificate and key are currently usable for TLS. Otherwise reports a problem and returns
  * null.
  */
-export function examinePair(
+export function validateTlsPair(
   { certPem, keyPem }: Pick<TlsPair, 'certPem' | 'keyPem'>,
-  spot: WrittenTls['spot'],
+  spot: TlsPaths['spot'],
   nowMs: number,
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): TlsPair | null {
   const certificate = parsePemCertificate(certPem, spot('cert'), findings);
   const key = parsePrivateKey(keyPem, spot('key'), findings);
@@ -79,19 +79,19 @@ export function examinePair(
     return null;
   }
   if (!isValidAt(certificate, nowMs, spot('cert'), findings)) return null;
-  if (!isFitForTls(certPem, keyPem)) {
+  if (!isUsableForTls(certPem, keyPem)) {
     const what = 'cannot be used for TLS: its key or signature is too weak, or its chain is corrupt';
     findings.problem(spot('cert'), what, 'use a certificate and chain issued by certbot or a company CA');
     return null;
   }
-  const lack = browsersLack(certificate);
-  if (lack !== null) {
+  const rejection = browserRejection(certificate);
+  if (rejection !== null) {
     const remedy = 'get a server certificate with a P-256 (prime256v1) or RSA key';
-    findings.warning(spot('cert'), lack, remedy);
+    findings.warning(spot('cert'), rejection, remedy);
   }
   const days = Math.ceil((certificate.validToDate.getTime() - certificate.validFromDate.getTime()) / DAY_MS);
-  if (days > LONGEST_DAYS) {
-    const what = `is valid for ${days} days, and browsers on macOS and iOS reject more than ${LONGEST_DAYS}`;
+  if (days > MAX_VALIDITY_DAYS) {
+    const what = `is valid for ${days} days, and browsers on macOS and iOS reject more than ${MAX_VALIDITY_DAYS}`;
     findings.warning(spot('cert'), what, 'get a certificate that is valid for one year');
   }
   const names = namesIn(certificate);
@@ -102,7 +102,12 @@ export function examinePair(
   return { certPem, keyPem, certificate, notAfterMs: certificate.validToDate.getTime(), names: names ?? [] };
 }
 
-function isValidAt(certificate: X509Certificate, nowMs: number, spot: Spot, findings: Findings): boolean {
+function isValidAt(
+  certificate: X509Certificate,
+  nowMs: number,
+  spot: ConfigLocation,
+  findings: ConfigDiagnostics,
+): boolean {
   const [fromMs, untilMs] = [certificate.validFromDate.getTime(), certificate.validToDate.getTime()];
   if (untilMs <= nowMs) {
     findings.problem(spot, `expired on ${toDay(untilMs)}`, 'renew the certificate');
@@ -126,7 +131,7 @@ export function expiresSoon(notAfterMs: number, nowMs: number): string | null {
   return `expires on ${toDay(notAfterMs)}, in ${days === 0 ? 'less than a day' : days === 1 ? '1 day' : `${days} days`}`;
 }
 
-function isFitForTls(certPem: string, keyPem: string): boolean {
+function isUsableForTls(certPem: string, keyPem: string): boolean {
   try {
     createSecureContext({ cert: certPem, key: keyPem });
     return true;
@@ -136,15 +141,15 @@ function isFitForTls(certPem: string, keyPem: string): boolean {
 }
 
 /** Applies to every issuer. Source: support.apple.com/103769, "Requirements for trusted certificates". */
-const LONGEST_DAYS = 825;
+const MAX_VALIDITY_DAYS = 825;
 
 /** All browsers support these curves, and Chromium supports no others. */
 const CURVES: readonly (string | undefined)[] = ['prime256v1', 'secp384r1'];
 /** Extended key usages that allow server authentication: serverAuth and anyExtendedKeyUsage. */
-const FOR_SERVERS: readonly string[] = ['1.3.6.1.5.5.7.3.1', '2.5.29.37.0'];
+const SERVER_USAGES: readonly string[] = ['1.3.6.1.5.5.7.3.1', '2.5.29.37.0'];
 
 /** OIDs of the RFC 5280 extensions that browsers support. */
-const UNDERSTOOD: ReadonlySet<string> = new Set(
+const SUPPORTED_EXTENSIONS: ReadonlySet<string> = new Set(
   [15, 17, 19, 30, 32, 33, 36, 37, 54].map((number) => `2.5.29.${number}`),
 );
 
@@ -152,7 +157,7 @@ const UNDERSTOOD: ReadonlySet<string> = new Set(
  * Returns the reason why browsers would reject a certificate that Node and curl accept, or null. Users cannot
  * bypass these errors.
  */
-function browsersLack({ publicKey, keyUsage, raw }: X509Certificate): string | null {
+function browserRejection({ publicKey, keyUsage, raw }: X509Certificate): string | null {
   const { asymmetricKeyType: kind = 'unknown', asymmetricKeyDetails: details } = publicKey;
   if (kind === 'ec' ? !CURVES.includes(details?.namedCurve) : kind !== 'rsa') {
     const name = kind === 'ec' ? `on the curve ${details?.namedCurve ?? '(custom)'}` : `of type ${kind}`;
@@ -160,7 +165,7 @@ function browsersLack({ publicKey, keyUsage, raw }: X509Certificate): string | n
   }
   // `keyUsage` is undefined without the extension, despite its type.
   const usages: readonly string[] = keyUsage ?? [];
-  if (usages.length > 0 && !usages.some((usage) => FOR_SERVERS.includes(usage)))
+  if (usages.length > 0 && !usages.some((usage) => SERVER_USAGES.includes(usage)))
     return 'is not a server certificate (extendedKeyUsage), so browsers reject it';
   // Loaded lazily because the library is large and is needed only when TLS is configured.
   const load = createRequire(import.meta.url);
@@ -171,7 +176,9 @@ function browsersLack({ publicKey, keyUsage, raw }: X509Certificate): string | n
   const uses = certificate.getExtension(KeyUsagesExtension)?.usages ?? KeyUsageFlags.digitalSignature;
   if ((uses & KeyUsageFlags.digitalSignature) === 0)
     return 'does not allow digital signatures (keyUsage), so browsers reject it';
-  const unknown = certificate.extensions.find(({ critical, type }) => critical && !UNDERSTOOD.has(type));
+  const unknown = certificate.extensions.find(
+    ({ critical, type }) => critical && !SUPPORTED_EXTENSIONS.has(type),
+  );
   return unknown === undefined
     ? null
     : `has an unknown critical extension (${unknown.type}), so browsers reject it`;
@@ -180,14 +187,14 @@ function browsersLack({ publicKey, keyUsage, raw }: X509Certificate): string | n
 /** Returns the lowercase host names without wildcards, or null if the certificate has no DNS or IP names. */
 function namesIn({ subjectAltName }: X509Certificate): string[] | null {
   if (subjectAltName === undefined || !/(?:^|, )(?:DNS|IP Address):/.test(subjectAltName)) return null;
-  return subjectAltName.split(', ').flatMap((entry) => nameOf(/^DNS:(.+)$/.exec(entry)?.[1] ?? ''));
+  return subjectAltName.split(', ').flatMap((entry) => hostNameOf(/^DNS:(.+)$/.exec(entry)?.[1] ?? ''));
 }
 
 /** Warns about configured hosts that the certificate does not cover. */
-export function warnOfForeignHosts(
+export function warnOfUncoveredHosts(
   { pair: { certificate }, written }: TlsConfig,
   hosts: readonly string[],
-  findings: Findings,
+  findings: ConfigDiagnostics,
 ): void {
   for (const host of hosts) {
     if (certificate.checkHost(host, { subject: 'never' }) !== undefined) continue;

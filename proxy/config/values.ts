@@ -8,17 +8,21 @@ import { DAY_MS } from '../domain/time.ts';
 /** A parsed value, or an error message with a suggested fix. */
 export type Parsed<T> = { ok: true; value: T } | { ok: false; what: string; remedy: string };
 
-export const wrong = (what: string, remedy: string): Parsed<never> => ({ ok: false, what, remedy });
+export const invalid = (what: string, remedy: string): Parsed<never> => ({ ok: false, what, remedy });
 
-export const asItIs = (text: string): Parsed<string> => ({ ok: true, value: text });
+export const parseString = (text: string): Parsed<string> => ({ ok: true, value: text });
 
 /** Wraps a parser so that it rejects duplicate values. */
-export function once(parse: (text: string) => Parsed<string>, what: string, remedy: string): typeof parse {
+export function rejectDuplicates(
+  parse: (text: string) => Parsed<string>,
+  what: string,
+  remedy: string,
+): typeof parse {
   const seen = new Set<string>();
   return (text) => {
     const parsed = parse(text);
     if (!parsed.ok) return parsed;
-    if (seen.has(parsed.value)) return wrong(`${quote(parsed.value)} ${what}`, remedy);
+    if (seen.has(parsed.value)) return invalid(`${quote(parsed.value)} ${what}`, remedy);
     seen.add(parsed.value);
     return parsed;
   };
@@ -35,7 +39,7 @@ export const oneOf =
   (text: string): Parsed<T> => {
     const found = known.find((each) => each === text);
     if (found !== undefined) return { ok: true, value: found };
-    return wrong(`${quote(text)} is ${what}`, `use ${suggest(text, known) ?? either.format(known)}`);
+    return invalid(`${quote(text)} is ${what}`, `use ${suggest(text, known) ?? either.format(known)}`);
   };
 
 const MS_PER_UNIT = new Map([
@@ -54,18 +58,18 @@ const PARTS = new RegExp(String.raw`^${PART.source}(?:\s*${PART.source})*$`);
  * Parses a duration to milliseconds and checks its range. Accepts `500ms`, `1.5m` and `400d`, and the Go and
  * systemd forms `1m30s` and `1min 30s`.
  */
-export function parseDuration(text: string, shortestMs: number, longestMs: number): Parsed<number> {
+export function parseDuration(text: string, minMs: number, maxMs: number): Parsed<number> {
   if (!PARTS.test(text.trim())) {
-    const remedy = `use a number with a unit (ms, s, m, h or d), such as ${formatDuration(shortestMs)}`;
-    return wrong(`${quote(text)} is not a duration`, remedy);
+    const remedy = `use a number with a unit (ms, s, m, h or d), such as ${formatDuration(minMs)}`;
+    return invalid(`${quote(text)} is not a duration`, remedy);
   }
   const value = [...text.matchAll(new RegExp(PART, 'g'))].reduce(
     (ms, [, number, unit = '']) => ms + Math.round(Number(number) * (MS_PER_UNIT.get(unit) ?? 0)),
     0,
   );
-  if (value < shortestMs || value > longestMs) {
-    const remedy = `use a value from ${formatDuration(shortestMs)} to ${formatDuration(longestMs)}`;
-    return wrong(`${quote(text)} is out of range`, remedy);
+  if (value < minMs || value > maxMs) {
+    const remedy = `use a value from ${formatDuration(minMs)} to ${formatDuration(maxMs)}`;
+    return invalid(`${quote(text)} is out of range`, remedy);
   }
   return { ok: true, value };
 }
@@ -89,18 +93,18 @@ const BYTES_PER_UNIT = new Map([
 ]);
 
 /** Parses a size such as `4GB`, `1.5GiB` or `500 MB` to bytes and checks its range. */
-export function parseSize(text: string, least: number, most: number): Parsed<number> {
+export function parseSize(text: string, minBytes: number, maxBytes: number): Parsed<number> {
   const match = /^(\d+(?:\.\d+)?)\s*([kmgt]?i?b)$/i.exec(text.trim());
   const unit = match?.[2]?.toLowerCase();
   const bytesPerUnit = [...BYTES_PER_UNIT].find(([name]) => name.toLowerCase() === unit)?.[1];
   if (match === null || bytesPerUnit === undefined) {
     const remedy = 'use a number with a unit (MB, GB, TB, MiB, GiB or TiB), such as 4GB';
-    return wrong(`${quote(text)} is not a size`, remedy);
+    return invalid(`${quote(text)} is not a size`, remedy);
   }
   const value = Math.round(Number(match[1]) * bytesPerUnit);
-  if (value < least || value > most) {
-    const remedy = `use a value from ${formatSize(least)} to ${formatSize(most)}`;
-    return wrong(`${quote(text)} is out of range`, remedy);
+  if (value < minBytes || value > maxBytes) {
+    const remedy = `use a value from ${formatSize(minBytes)} to ${formatSize(maxBytes)}`;
+    return invalid(`${quote(text)} is out of range`, remedy);
   }
   return { ok: true, value };
 }
@@ -110,7 +114,7 @@ export function formatSize(bytes: number): string {
   return inLargestUnit(bytes, BYTES_PER_UNIT);
 }
 
-const BYTES_FOR_PEOPLE = [
+const DISPLAY_UNITS = [
   [10 ** 12, 'TB'],
   [10 ** 9, 'GB'],
   [10 ** 6, 'MB'],
@@ -119,7 +123,7 @@ const BYTES_FOR_PEOPLE = [
 
 /** Rounds to three significant digits: 1234567 → `1.23 MB`. */
 export function formatBytes(bytes: number): string {
-  const [each, unit] = BYTES_FOR_PEOPLE.find(([size]) => bytes >= size) ?? [1, 'B'];
+  const [each, unit] = DISPLAY_UNITS.find(([size]) => bytes >= size) ?? [1, 'B'];
   if (each === 1) return `${Math.round(bytes)} B`;
   const value = bytes / each;
   return `${value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)} ${unit}`;
@@ -131,9 +135,9 @@ function inLargestUnit(value: number, units: ReadonlyMap<string, number>): strin
   return `${value / each}${name}`;
 }
 
-export function parseYesOrNo(text: string): Parsed<boolean> {
+export function parseBoolean(text: string): Parsed<boolean> {
   if (text === 'true' || text === 'false') return { ok: true, value: text === 'true' };
-  return wrong(`${quote(text)} is neither true nor false`, 'use true or false');
+  return invalid(`${quote(text)} is neither true nor false`, 'use true or false');
 }
 
 export const LOOPBACK = '127.0.0.1';
@@ -144,11 +148,11 @@ export function parseListen(text: string): Parsed<ListenAddress> {
   const bracketed = match?.[1];
   if (match === null || (bracketed !== undefined && !isIPv6(bracketed))) {
     const remedy = 'use host:port, such as 127.0.0.1:8484 or [::1]:8484';
-    return wrong(`${quote(text)} is not a listen address`, remedy);
+    return invalid(`${quote(text)} is not a listen address`, remedy);
   }
   const port = Number(match[3]);
   if (port > 65_535) {
-    return wrong(`port ${port} is out of range`, 'choose a port from 0 to 65535');
+    return invalid(`port ${port} is out of range`, 'choose a port from 0 to 65535');
   }
   const host = bracketed ?? match[2] ?? '';
   return { ok: true, value: { host: host === '' ? LOOPBACK : host === '*' ? '0.0.0.0' : host, port } };
@@ -173,16 +177,16 @@ const BARE_ADDRESS = /^(?:[\w.-]+|\[[0-9a-f:.]+\]):\d+$/i;
 /** Normalizes a server address to `https://host:port`. The default port is 8443. */
 export function parseEndpoint(text: string): Parsed<string> {
   const remedy = 'use https://HOST:PORT, such as https://10.0.0.1:8443';
-  const written = text.trim();
-  const trimmed = BARE_ADDRESS.test(written) ? `https://${written}` : written;
+  const input = text.trim();
+  const trimmed = BARE_ADDRESS.test(input) ? `https://${input}` : input;
   const url = /^https?:\/\//i.test(trimmed) ? URL.parse(trimmed) : null;
-  if (url?.protocol !== 'https:') return wrong(`${quote(text)} is not an https URL`, remedy);
+  if (url?.protocol !== 'https:') return invalid(`${quote(text)} is not an https URL`, remedy);
   if (url.username !== '' || url.password !== '') {
     const what = `${quote(text)} contains a user name or password`;
-    return wrong(what, 'remove it: the client certificate identifies Rollcall');
+    return invalid(what, 'remove it: the client certificate identifies Rollcall');
   }
   const extra = url.pathname !== '/' ? 'path' : /[?#]/.test(trimmed) ? 'query or fragment' : null;
-  if (extra !== null) return wrong(`${quote(text)} contains a ${extra}`, remedy);
+  if (extra !== null) return invalid(`${quote(text)} contains a ${extra}`, remedy);
   // `URL` drops the default port 443, so check the original text for it.
   const port = url.port !== '' ? url.port : /:0*443\/?$/.test(trimmed) ? '443' : DEFAULT_LXD_PORT;
   return { ok: true, value: `https://${url.hostname}:${port}` };
@@ -208,19 +212,19 @@ export function parseFingerprint(text: string): Parsed<string> {
     .toLowerCase();
   if (/^[0-9a-f]{64}$/.test(digits)) return { ok: true, value: digits };
   const what = `is not a SHA-256 fingerprint (64 hexadecimal digits; this has ${digits.length} characters)`;
-  return wrong(what, 'copy it from `lxc info` (certificate_fingerprint), or set serverCert instead');
+  return invalid(what, 'copy it from `lxc info` (certificate_fingerprint), or set serverCert instead');
 }
 
-const LONGEST_NAME = 63;
+const MAX_NAME_LENGTH = 63;
 
 /** Creates a parser for display names, such as "Büro Köln". `what` names the field in error messages. */
 const parseName =
   (what: string) =>
   (text: string): Parsed<string> => {
     const isLegible = !/[\p{C}\p{Zl}\p{Zp}]/u.test(text) && /[\p{L}\p{N}]/u.test(text);
-    if (isLegible && text.length <= LONGEST_NAME) return { ok: true, value: text };
-    const remedy = `use 1 to ${LONGEST_NAME} characters, including at least one letter or digit`;
-    return wrong(`${quote(text)} is not valid as ${what}`, remedy);
+    if (isLegible && text.length <= MAX_NAME_LENGTH) return { ok: true, value: text };
+    const remedy = `use 1 to ${MAX_NAME_LENGTH} characters, including at least one letter or digit`;
+    return invalid(`${quote(text)} is not valid as ${what}`, remedy);
   };
 
 export const parseClusterName = parseName('a cluster name');
@@ -236,7 +240,7 @@ const parseId =
     if (ID.test(text)) return { ok: true, value: text };
     const remedy =
       'use 1 to 63 letters (a to z), digits, dots, hyphens and underscores, starting with a letter or digit';
-    return wrong(`${quote(text)} is not valid as ${what}`, remedy);
+    return invalid(`${quote(text)} is not valid as ${what}`, remedy);
   };
 
 export const parseClusterId = parseId('a cluster id');
@@ -256,6 +260,6 @@ export function idFromName(name: string): string {
     .replaceAll('ß', 'ss')
     .replaceAll(/[^a-z0-9._-]+/g, '-')
     .replaceAll(/^[^a-z0-9]+|[^a-z0-9]+$/g, '')
-    .slice(0, LONGEST_NAME);
+    .slice(0, MAX_NAME_LENGTH);
   return plain === '' ? `cluster-${createHash('sha256').update(name).digest('hex').slice(0, 8)}` : plain;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { HOUR_MS } from '../domain/time.ts';
-import { whenChanged } from './when-changed.ts';
+import { cacheUntilFilesChange } from './when-changed.ts';
 
 it('reads again when a file says something else, comes, goes or has other permissions, and once an hour', () => {
   const texts = new Map([['a', 'one']]);
@@ -9,7 +9,7 @@ it('reads again when a file says something else, comes, goes or has other permis
     read: (path: string) => texts.get(path) ?? fail(),
     mode: () => mode,
   };
-  const look = whenChanged(
+  const look = cacheUntilFilesChange(
     (noted) => {
       reads += 1;
       noted.mode('a');

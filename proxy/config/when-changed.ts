@@ -2,41 +2,42 @@ import { HOUR_MS } from '../domain/time.ts';
 import { type Files, systemFiles } from './files.ts';
 
 /** The cache must expire, because a certificate can expire without any file changing. */
-const GOOD_FOR_MS = HOUR_MS;
+const CACHE_TTL_MS = HOUR_MS;
 
-type Look = { look(): unknown; found: unknown };
+type FileCheck = { check(): unknown; found: unknown };
 
 /**
  * Caches the result of `read` until the content or mode of a file that it used changes. Validating the
  * certificates and keys of 100 clusters every few seconds would use significant CPU.
  */
-export function whenChanged<T>(
+export function cacheUntilFilesChange<T>(
   read: (files: Files) => T,
   { files = systemFiles, now = Date.now }: { files?: Files; now?(): number } = {},
 ): () => T {
-  let last: { value: T; atMs: number; looks: readonly Look[] } | null = null;
+  let last: { value: T; atMs: number; checks: readonly FileCheck[] } | null = null;
   return () => {
     const nowMs = now();
-    const isGood = last !== null && nowMs >= last.atMs && nowMs - last.atMs < GOOD_FOR_MS;
-    if (last !== null && isGood && last.looks.every(({ look, found }) => look() === found)) return last.value;
-    const looks: Look[] = [];
-    const noting =
-      <R>(look: (path: string) => R) =>
+    const isFresh = last !== null && nowMs >= last.atMs && nowMs - last.atMs < CACHE_TTL_MS;
+    if (last !== null && isFresh && last.checks.every(({ check, found }) => check() === found))
+      return last.value;
+    const checks: FileCheck[] = [];
+    const tracked =
+      <R>(check: (path: string) => R) =>
       (path: string): R => {
-        const again = () => outcomeOf(() => look(path));
-        looks.push({ look: again, found: again() });
-        return look(path);
+        const recheck = () => outcomeOf(() => check(path));
+        checks.push({ check: recheck, found: recheck() });
+        return check(path);
       };
-    const value = read({ read: noting(files.read), mode: noting(files.mode) });
-    last = { value, atMs: nowMs, looks };
+    const value = read({ read: tracked(files.read), mode: tracked(files.mode) });
+    last = { value, atMs: nowMs, checks };
     return value;
   };
 }
 
 /** Returns the result, or a comparable string for an error code. */
-function outcomeOf(look: () => unknown): unknown {
+function outcomeOf(check: () => unknown): unknown {
   try {
-    return look();
+    return check();
   } catch (error) {
     return error instanceof Error && 'code' in error ? `error ${String(error.code)}` : error;
   }

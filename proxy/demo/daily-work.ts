@@ -4,17 +4,17 @@ import type { Instance } from '../wire/instance.ts';
 import type { Operation } from '../wire/operation.ts';
 import type { NewOccurrence } from '../history/store.ts';
 import { type Random, pick, seededRandom, seededUuid } from '../sim/random.ts';
-import type { Known, PastMoments } from './moments.ts';
+import type { DemoClusterState, DemoTimeline } from './moments.ts';
 import { ABSENCES } from './story.ts';
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
 const RESTARTS_A_DAY = 5;
 const BACKUPS_A_DAY = 4;
 /** Backups fail when the pool is at least this full. */
-const FULL = 0.95;
+const FULL_POOL_FRACTION = 0.95;
 const REQUESTOR = { username: 'ops', protocol: 'unix', address: '@' };
 
-type Work = {
+type OperationSpec = {
   atMs: number;
   tookMs: number;
   member: string;
@@ -23,12 +23,12 @@ type Work = {
   err?: string;
 };
 
-export function dailyWork(now: Known, past: PastMoments, endMs: number): NewOccurrence[] {
+export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: number): NewOccurrence[] {
   const random = seededRandom(endMs);
-  const done: NewOccurrence[] = [];
+  const events: NewOccurrence[] = [];
   const running = now.instances.filter(({ status }) => status === 'Running');
   /** Picks an instance whose member is reachable at `atMs` and one minute later. */
-  const someInstance = (atMs: number): Instance | undefined =>
+  const pickInstance = (atMs: number): Instance | undefined =>
     pick(
       random,
       running.filter(
@@ -39,19 +39,19 @@ export function dailyWork(now: Known, past: PastMoments, endMs: number): NewOccu
   for (let dayMs = past.firstMs; dayMs < endMs; dayMs += DAY_MS) {
     for (let count = 0; count < RESTARTS_A_DAY; count += 1) {
       const atMs = Math.round(dayMs + random() * DAY_MS);
-      const instance = someInstance(atMs);
+      const instance = pickInstance(atMs);
       if (instance === undefined) continue;
-      done.push(
+      events.push(
         eventOf('instance-stopped', instance, atMs),
         eventOf('instance-started', instance, atMs + MINUTE_MS / 2),
       );
     }
     for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
       const atMs = Math.round(dayMs + (0.1 + count * 0.01) * DAY_MS);
-      const instance = someInstance(atMs);
+      const instance = pickInstance(atMs);
       if (instance === undefined) continue;
-      const isFull = (past.fill(instance.location, 'local', atMs) ?? 0) >= FULL;
-      done.push(
+      const isFull = (past.fill(instance.location, 'local', atMs) ?? 0) >= FULL_POOL_FRACTION;
+      events.push(
         operationOf(random, {
           atMs,
           tookMs: Math.round((1 + random() * 8) * MINUTE_MS),
@@ -68,14 +68,14 @@ export function dailyWork(now: Known, past: PastMoments, endMs: number): NewOccu
     const atMs = Math.round(endMs - daysAgo * DAY_MS);
     const work = { tookMs: 1.5 * MINUTE_MS, member, source: `/1.0/cluster/members/${member}` };
     const backAtMs = atMs + minutes * MINUTE_MS - work.tookMs;
-    done.push(
+    events.push(
       operationOf(random, { ...work, atMs, description: 'Evacuating cluster member' }),
       operationOf(random, { ...work, atMs: backAtMs, description: 'Restoring cluster member' }),
     );
   }
-  const wasSeen = ({ atMs }: NewOccurrence): boolean =>
+  const wasRecorded = ({ atMs }: NewOccurrence): boolean =>
     atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
-  return done.filter(wasSeen).toSorted((a, b) => a.atMs - b.atMs);
+  return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
 }
 
 function eventOf(action: string, { name, project, location }: Instance, atMs: number): NewOccurrence {
@@ -91,7 +91,7 @@ function eventOf(action: string, { name, project, location }: Instance, atMs: nu
   return { kind: 'lifecycle', atMs, member: location, event };
 }
 
-function operationOf(random: Random, work: Work): NewOccurrence {
+function operationOf(random: Random, work: OperationSpec): NewOccurrence {
   const { atMs, tookMs, member, description, source, err = '' } = work;
   const operation: Operation = {
     id: seededUuid(random),

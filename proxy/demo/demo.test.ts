@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createPast } from '../history/past.ts';
+import { createHistoryReader } from '../history/past.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { assess } from '../domain/assess.ts';
@@ -20,7 +20,7 @@ beforeAll(async () => {
   if (!opened.ok) throw new Error(opened.error.message);
   store = opened.value;
   demo = await startDemo(() => (endMs = Date.now()));
-  expect(await demo.writePast(store, BEATS)).toBeNull();
+  expect(await demo.writeHistory(store, BEATS)).toBeNull();
 });
 
 afterAll(async () => {
@@ -29,11 +29,11 @@ afterAll(async () => {
 });
 
 const pastOf = () =>
-  createPast({
+  createHistoryReader({
     store,
     cluster: 'demo',
     empty: (atMs) => firstSnapshot({ key: 'demo', name: 'demo', demo: true, ...BEATS }, atMs),
-    underWay: () => [],
+    runningOperations: () => [],
     onUnreadable: (rows) => expect(rows).toEqual([]),
     now: () => endMs,
   });

@@ -3,14 +3,14 @@ import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { startDemo as startSimulatedCluster } from '../sim/demo.ts';
 import { readOnce } from './read-once.ts';
-import { writePast } from './write-past.ts';
+import { writeDemoHistory } from './write-past.ts';
 
 export type Demo = {
   cluster: ClusterConfig;
   /** Writes 30 days of generated history. Returns an error message, or null on success. */
-  writePast(
+  writeHistory(
     store: HistoryStore,
-    beats: { rollCallIntervalMs: number; probeIntervalMs: number },
+    intervals: { rollCallIntervalMs: number; probeIntervalMs: number },
   ): Promise<string | null>;
   close(): Promise<void>;
 };
@@ -34,12 +34,12 @@ export async function startDemo(now: () => number): Promise<Demo> {
   };
   return {
     cluster,
-    async writePast(store, { rollCallIntervalMs, probeIntervalMs }) {
+    async writeHistory(store, { rollCallIntervalMs, probeIntervalMs }) {
       const { key, name } = cluster;
       const watched = { key, name, demo: true, rollCallIntervalMs, probeIntervalMs };
-      const known = await readOnce(cluster, watched);
-      if (known === null) return 'the simulated cluster took too long to respond';
-      return writePast(store, known, now());
+      const state = await readOnce(cluster, watched);
+      if (state === null) return 'the simulated cluster took too long to respond';
+      return writeDemoHistory(store, state, now());
     },
     close: () => sim.close(),
   };

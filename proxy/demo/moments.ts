@@ -1,10 +1,10 @@
 /** Computes the state of the demo cluster at any time in its generated history. */
 import { goDuration, goTime } from '../sim/go-format.ts';
 import { countByMember } from '../domain/instance.ts';
-import type { HardwareAnswer, MemberDetail } from '../wire/detail.ts';
+import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import type { Instance } from '../wire/instance.ts';
-import type { ClusterSnapshot, Member, PartState, Probe, RingState, Since } from '../wire/snapshot.ts';
-import { ABSENCES, FILLS, LEADERS, NO_QUORUM, STOPPED, STORY_MS } from './story.ts';
+import type { ClusterSnapshot, Member, PartState, Probe, SlowPollState, Since } from '../wire/snapshot.ts';
+import { ABSENCES, POOL_USAGE, LEADERS, NO_QUORUM, STOPPED, STORY_MS } from './story.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 const QUARTER_MS = 15 * MINUTE_MS;
@@ -16,27 +16,33 @@ const HEARTBEAT_MS = 8 * SECOND_MS;
 /** Formats times the same way as the live simulated cluster. */
 const EXACT = { rounded: false };
 
-const TOLD_POOL = { member: 'elm', name: 'local' };
+const STORY_POOL = { member: 'elm', name: 'local' };
 
-export type Known = {
+export type DemoClusterState = {
   snapshot: ClusterSnapshot;
   detail(member: string): MemberDetail | undefined;
-  hardware(member: string): HardwareAnswer | undefined;
+  hardware(member: string): HardwareResponse | undefined;
   instances: readonly Instance[];
 };
 
-export type Span = { fromMs: number; toMs: number };
+export type DemoPeriod = { fromMs: number; toMs: number };
 
-type Turn = { atMs: number; member: string; status?: string; message?: string; answers?: boolean };
+type MemberTransition = {
+  atMs: number;
+  member: string;
+  status?: string;
+  message?: string;
+  answers?: boolean;
+};
 
-export type PastMoments = {
+export type DemoTimeline = {
   firstMs: number;
-  stopped: Span;
+  stopped: DemoPeriod;
   /** The period in which the member list was unavailable because quorum was lost. */
-  noQuorum: Span;
+  noQuorum: DemoPeriod;
   /** The times of all changes, in ascending order. */
-  turns: readonly number[];
-  at(atMs: number): Known;
+  changeTimes: readonly number[];
+  at(atMs: number): DemoClusterState;
   /** Returns the used fraction of the story's pool, or null for any other pool. */
   fill(member: string, pool: string, atMs: number): number | null;
   answers(member: string, atMs: number): boolean;
@@ -46,22 +52,22 @@ export type PastMoments = {
  * `now` is the cluster's state at the end of the story. It supplies every value that the story does not
  * change.
  */
-export function pastMoments(now: Known, endMs: number): PastMoments {
+export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTimeline {
   const firstMs = endMs - STORY_MS;
-  const spanOf = ({ daysAgo, minutes }: { daysAgo: number; minutes: number }): Span => {
+  const spanOf = ({ daysAgo, minutes }: { daysAgo: number; minutes: number }): DemoPeriod => {
     const fromMs = Math.round(endMs - daysAgo * DAY_MS);
     return { fromMs, toMs: fromMs + minutes * MINUTE_MS };
   };
   const { members } = now.snapshot;
   const noQuorum = spanOf(NO_QUORUM);
-  const silences = ABSENCES.filter(({ kind }) => kind === 'silent').map((each) => ({
+  const outages = ABSENCES.filter(({ kind }) => kind === 'silent').map((each) => ({
     ...spanOf(each),
     member: each.member,
   }));
-  const silenceAt = (name: string, atMs: number): Span | undefined =>
-    silences.find((span) => span.member === name && isIn(span, atMs));
+  const outageAt = (name: string, atMs: number): DemoPeriod | undefined =>
+    outages.find((span) => span.member === name && isIn(span, atMs));
 
-  const turns = ABSENCES.flatMap((absence): Turn[] => {
+  const transitions = ABSENCES.flatMap((absence): MemberTransition[] => {
     const { member, kind } = absence;
     const { fromMs, toMs } = spanOf(absence);
     if (kind === 'evacuated') {
@@ -70,7 +76,7 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
         { member, atMs: toMs, status: 'Online' },
       ];
     }
-    const answers: Turn[] = [
+    const answers: MemberTransition[] = [
       { member, atMs: fromMs, answers: false },
       { member, atMs: toMs, answers: true },
     ];
@@ -93,44 +99,44 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
     // No leader can be elected without quorum.
     return { member, atMs: isIn(noQuorum, atMs) ? noQuorum.toMs : atMs };
   });
-  const fills = FILLS.map(({ share, daysAgo }) => {
+  const fills = POOL_USAGE.map(({ share, daysAgo }) => {
     const atMs = endMs - daysAgo * DAY_MS;
     // Align to the 15 min steps of old samples.
     return { share, atMs: atMs - (atMs % QUARTER_MS) };
   });
 
   const stopped = spanOf(STOPPED);
-  const fill: PastMoments['fill'] = (member, pool, atMs) =>
-    member === TOLD_POOL.member && pool === TOLD_POOL.name
+  const fill: DemoTimeline['fill'] = (member, pool, atMs) =>
+    member === STORY_POOL.member && pool === STORY_POOL.name
       ? (fills.findLast((each) => each.atMs <= atMs)?.share ?? null)
       : null;
-  const heardAtMs = (name: string, atMs: number): number => silenceAt(name, atMs)?.fromMs ?? atMs;
+  const lastResponseMs = (name: string, atMs: number): number => outageAt(name, atMs)?.fromMs ?? atMs;
 
   const memberAt = (member: Member, atMs: number, leader: string): Member => {
     const name = member.server_name;
-    const own = turns.filter((turn) => turn.member === name && turn.atMs <= atMs);
-    const said = own.findLast(({ status }) => status !== undefined);
-    const answered = own.findLast(({ answers }) => answers !== undefined);
-    const since = (turn: Turn | undefined): Since => ({
-      atMs: turn?.atMs ?? firstMs,
-      witnessed: turn !== undefined,
+    const own = transitions.filter((transition) => transition.member === name && transition.atMs <= atMs);
+    const lastStatus = own.findLast(({ status }) => status !== undefined);
+    const lastReachability = own.findLast(({ answers }) => answers !== undefined);
+    const since = (transition: MemberTransition | undefined): Since => ({
+      atMs: transition?.atMs ?? firstMs,
+      witnessed: transition !== undefined,
     });
     const { vitals } = member;
-    const readAtMs = heardAtMs(name, atMs);
+    const readAtMs = lastResponseMs(name, atMs);
     const share = vitals.fullestPool && fill(name, vitals.fullestPool.name, atMs);
     return {
       ...member,
-      roles: [...(name === leader ? ['database-leader'] : []), ...member.roles.filter(isNoLeader)],
-      status: said?.status ?? 'Online',
-      message: said?.message ?? 'Fully operational',
-      statusSince: since(said),
-      probe: probeAt(member.probe, answered?.answers ?? true, since(answered), atMs),
+      roles: [...(name === leader ? ['database-leader'] : []), ...member.roles.filter(isNotLeaderRole)],
+      status: lastStatus?.status ?? 'Online',
+      message: lastStatus?.message ?? 'Fully operational',
+      statusSince: since(lastStatus),
+      probe: probeAt(member.probe, lastReachability?.answers ?? true, since(lastReachability), atMs),
       vitals: {
         ...vitals,
         stateAtMs: readAtMs,
         resourcesAtMs: readAtMs,
         poolsAtMs: readAtMs,
-        uptimeS: vitals.uptimeS === null ? null : uptimeThen(vitals.uptimeS, endMs - readAtMs),
+        uptimeS: vitals.uptimeS === null ? null : pastUptime(vitals.uptimeS, endMs - readAtMs),
         fullestPool:
           vitals.fullestPool === null || share === null
             ? vitals.fullestPool
@@ -143,20 +149,20 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
     firstMs,
     stopped,
     noQuorum,
-    turns: [...turns, ...leaders, ...fills]
+    changeTimes: [...transitions, ...leaders, ...fills]
       .map(({ atMs }) => Math.max(atMs, firstMs))
       .toSorted((a, b) => a - b),
     fill,
-    answers: (name, atMs) => silenceAt(name, atMs) === undefined,
+    answers: (name, atMs) => outageAt(name, atMs) === undefined,
     at(atMs) {
       const listedAtMs = isIn(noQuorum, atMs) ? noQuorum.fromMs : atMs;
       const leading = leaders.filter((each) => each.atMs <= atMs);
       const leader = leading.at(-1) ?? { member: now.snapshot.leadership?.member ?? '', atMs: firstMs };
-      const then = members.map((member) => memberAt(member, atMs, leader.member));
-      const instances = now.instances.map((instance) => instanceAt(instance, then, atMs));
+      const pastMembers = members.map((member) => memberAt(member, atMs, leader.member));
+      const instances = now.instances.map((instance) => instanceAt(instance, pastMembers, atMs));
       const counts = countByMember(instances);
       const { parts, rings } = now.snapshot;
-      const list = <T extends PartState>(part: T): T => listedThen(part, listedAtMs, atMs);
+      const list = <T extends PartState>(part: T): T => pastPart(part, listedAtMs, atMs);
       const snapshot: ClusterSnapshot = {
         ...now.snapshot,
         observedAtMs: atMs,
@@ -168,20 +174,20 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
           groups: list(parts.groups),
         },
         rings: {
-          state: readThen(rings.state, atMs),
-          resources: readThen(rings.resources, atMs),
-          pools: readThen(rings.pools, atMs),
-          instances: readThen(rings.instances, listedAtMs),
-          operations: readThen(rings.operations, listedAtMs),
-          warnings: readThen(rings.warnings, listedAtMs),
-          events: readThen(rings.events, atMs),
+          state: pastSlowPoll(rings.state, atMs),
+          resources: pastSlowPoll(rings.resources, atMs),
+          pools: pastSlowPoll(rings.pools, atMs),
+          instances: pastSlowPoll(rings.instances, listedAtMs),
+          operations: pastSlowPoll(rings.operations, listedAtMs),
+          warnings: pastSlowPoll(rings.warnings, listedAtMs),
+          events: pastSlowPoll(rings.events, atMs),
         },
         leadership: {
           member: leader.member,
           since: { atMs: leader.atMs, witnessed: leading.length > 1 },
           previous: leading.at(-2)?.member ?? null,
         },
-        members: then.map((member) => ({
+        members: pastMembers.map((member) => ({
           ...member,
           vitals: { ...member.vitals, instances: counts.get(member.server_name) ?? member.vitals.instances },
         })),
@@ -191,22 +197,24 @@ export function pastMoments(now: Known, endMs: number): PastMoments {
       return {
         snapshot,
         instances,
-        detail: (name) => detailThen(now.detail(name), heardAtMs(name, atMs), endMs),
+        detail: (name) => pastDetail(now.detail(name), lastResponseMs(name, atMs), endMs),
         hardware(name) {
-          const known = now.hardware(name);
-          return known && { ...known, part: { ...known.part, observedAtMs: heardAtMs(name, atMs) } };
+          const current = now.hardware(name);
+          return (
+            current && { ...current, part: { ...current.part, observedAtMs: lastResponseMs(name, atMs) } }
+          );
         },
       };
     },
   };
 }
 
-const isIn = ({ fromMs, toMs }: Span, atMs: number): boolean => fromMs <= atMs && atMs < toMs;
+const isIn = ({ fromMs, toMs }: DemoPeriod, atMs: number): boolean => fromMs <= atMs && atMs < toMs;
 
-const isNoLeader = (role: string): boolean => role !== 'database-leader';
+const isNotLeaderRole = (role: string): boolean => role !== 'database-leader';
 
 /** Clamps to one day, because the current uptime may be shorter than the story. */
-const uptimeThen = (uptimeS: number, agoMs: number): number =>
+const pastUptime = (uptimeS: number, agoMs: number): number =>
   Math.max(Math.round(uptimeS - agoMs / SECOND_MS), DAY_MS / SECOND_MS);
 
 const probeAt = (now: Probe, answers: boolean, since: Since, atMs: number): Probe => ({
@@ -218,13 +226,13 @@ const probeAt = (now: Probe, answers: boolean, since: Since, atMs: number): Prob
   since,
 });
 
-const readThen = (ring: RingState, atMs: number): RingState => ({
+const pastSlowPoll = (ring: SlowPollState, atMs: number): SlowPollState => ({
   ...ring,
   observedAtMs: ring.observedAtMs === null ? null : atMs,
   failingSinceMs: null,
 });
 
-const listedThen = <T extends PartState>(part: T, listedAtMs: number, atMs: number): T =>
+const pastPart = <T extends PartState>(part: T, listedAtMs: number, atMs: number): T =>
   listedAtMs === atMs
     ? { ...part, observedAtMs: atMs }
     : {
@@ -240,25 +248,25 @@ function instanceAt(instance: Instance, members: readonly Member[], atMs: number
   const home = members.find(({ server_name }) => server_name === instance.location);
   const lastUsedAtMs = instance.lastUsedAtMs === null ? null : Math.min(instance.lastUsedAtMs, atMs);
   if (home?.status === 'Offline') return { ...instance, lastUsedAtMs, status: 'Error' };
-  const isAway = home?.status === 'Evacuated' && instance.status === 'Running';
-  return { ...instance, lastUsedAtMs, status: isAway ? 'Stopped' : instance.status };
+  const isEvacuated = home?.status === 'Evacuated' && instance.status === 'Running';
+  return { ...instance, lastUsedAtMs, status: isEvacuated ? 'Stopped' : instance.status };
 }
 
-function detailThen(
+function pastDetail(
   now: MemberDetail | undefined,
   readAtMs: number,
   endMs: number,
 ): MemberDetail | undefined {
   if (now === undefined) return undefined;
-  const read = <T extends { part: PartState }>(told: T): T => ({
-    ...told,
-    part: { ...told.part, observedAtMs: readAtMs },
+  const read = <T extends { part: PartState }>(section: T): T => ({
+    ...section,
+    part: { ...section.part, observedAtMs: readAtMs },
   });
   const { value } = now.state;
   const uptime = value?.sysinfo.uptime ?? null;
   const sysinfo = value && {
     ...value.sysinfo,
-    uptime: uptime === null ? null : uptimeThen(uptime, endMs - readAtMs),
+    uptime: uptime === null ? null : pastUptime(uptime, endMs - readAtMs),
   };
   return {
     ...now,

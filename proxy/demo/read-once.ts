@@ -3,30 +3,33 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type Clock, systemClock } from '../clock.ts';
 import { pollCluster } from '../cluster/polling/poll-cluster.ts';
 import { createMemberDetails } from '../cluster/state/member-details.ts';
-import { type Watched, firstSnapshot } from '../cluster/state/snapshot.ts';
+import { type PolledClusterInfo, firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import type { Known } from './moments.ts';
+import type { DemoClusterState } from './moments.ts';
 
-const GIVE_UP_AFTER_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 /**
  * Delays up to this length only limit the load on a real cluster, so they are shortened for the simulator.
  */
-const SPARING_MS = 250;
-const hurried: Clock = {
+const MAX_THROTTLE_DELAY_MS = 250;
+const fastClock: Clock = {
   ...systemClock,
-  setTimeout: (run, ms) => systemClock.setTimeout(run, ms <= SPARING_MS ? ms / 10 : ms),
+  setTimeout: (run, ms) => systemClock.setTimeout(run, ms <= MAX_THROTTLE_DELAY_MS ? ms / 10 : ms),
 };
 
 /** Returns null on timeout. */
-export async function readOnce(config: ClusterConfig, watched: Watched): Promise<Known | null> {
+export async function readOnce(
+  config: ClusterConfig,
+  watched: PolledClusterInfo,
+): Promise<DemoClusterState | null> {
   const client = createLxdClient(config);
   const details = createMemberDetails();
-  const { promise: whole, resolve } = Promise.withResolvers<ClusterSnapshot>();
-  const isWhole = ({ members, rings }: ClusterSnapshot): boolean =>
+  const { promise: complete, resolve } = Promise.withResolvers<ClusterSnapshot>();
+  const isComplete = ({ members, rings }: ClusterSnapshot): boolean =>
     members.length > 0 &&
     rings.instances.observedAtMs !== null &&
     members.every(
@@ -43,20 +46,20 @@ export async function readOnce(config: ClusterConfig, watched: Watched): Promise
     endpoints: createEndpoints(config.endpoints, [], new Map()),
     validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
     publish(snapshot) {
-      if (isWhole(snapshot)) resolve(snapshot);
+      if (isComplete(snapshot)) resolve(snapshot);
     },
     recording: () => ({ state: 'recording', sinceMs: null, reason: null, firstMs: null }),
     details,
     onFrame() {},
     onLearned() {},
     onMismatch() {},
-    clock: hurried,
+    clock: fastClock,
     random: Math.random,
   });
-  const giveUp = new AbortController();
-  const late = pause(GIVE_UP_AFTER_MS, null, { signal: giveUp.signal }).catch(() => null);
-  const snapshot = await Promise.race([whole, late]);
-  giveUp.abort();
+  const controller = new AbortController();
+  const timeout = pause(TIMEOUT_MS, null, { signal: controller.signal }).catch(() => null);
+  const snapshot = await Promise.race([complete, timeout]);
+  controller.abort();
   polling.stop();
   await client.close();
   if (snapshot === null) return null;

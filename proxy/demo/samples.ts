@@ -1,8 +1,8 @@
 import { totalInstances } from '../domain/instance.ts';
-import { type Metric, poolMetric, toKept } from '../domain/metrics.ts';
+import { type Metric, poolMetric, toStoredValue } from '../domain/metrics.ts';
 import type { Sample } from '../history/store.ts';
 import { type Random, seededRandom } from '../sim/random.ts';
-import type { Known, PastMoments } from './moments.ts';
+import type { DemoClusterState, DemoTimeline } from './moments.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 /** Sample resolution by age, as needed by the hour, day, week and month charts. */
@@ -13,10 +13,10 @@ const STEPS = [
 ];
 
 /** The finer tiers only need to cover the period that is generated at their resolution. */
-export const KEPT = { rawMs: HOUR_MS, minuteMs: DAY_MS };
+export const DEMO_RETENTION = { rawMs: HOUR_MS, minuteMs: DAY_MS };
 
 /** Yields one day at a time, newest first, because users view recent data first. */
-export function* samplesByDay(now: Known, past: PastMoments, endMs: number): Generator<Sample[]> {
+export function* samplesByDay(now: DemoClusterState, past: DemoTimeline, endMs: number): Generator<Sample[]> {
   for (let dayMs = endMs - (endMs % DAY_MS); dayMs > past.firstMs - DAY_MS; dayMs -= DAY_MS) {
     const times = timesBetween(Math.max(dayMs, past.firstMs), Math.min(dayMs + DAY_MS, endMs), endMs);
     yield samplesAt(
@@ -27,18 +27,18 @@ export function* samplesByDay(now: Known, past: PastMoments, endMs: number): Gen
   }
 }
 
-function samplesAt(times: readonly number[], now: Known, past: PastMoments): Sample[] {
+function samplesAt(times: readonly number[], now: DemoClusterState, past: DemoTimeline): Sample[] {
   const random = seededRandom(times[0] ?? 0);
   const samples: Sample[] = [];
   for (const { server_name: member } of now.snapshot.members) {
-    const usual = usualOf(now, member);
+    const baseline = baselineOf(now, member);
     for (const atMs of times) {
-      const isThere = past.answers(member, atMs);
-      const measured = isThere ? measuredAt(usual, atMs, random) : [];
-      const pools = isThere ? poolsAt(now, past, member, atMs) : [];
-      for (const [metric, value] of [['answered', isThere ? 1 : 0] as const, ...measured, ...pools]) {
-        const kept = toKept(metric, value);
-        samples.push({ member, metric, atMs, count: 1, min: kept, sum: kept, max: kept });
+      const isReachable = past.answers(member, atMs);
+      const measured = isReachable ? measuredAt(baseline, atMs, random) : [];
+      const pools = isReachable ? poolsAt(now, past, member, atMs) : [];
+      for (const [metric, value] of [['answered', isReachable ? 1 : 0] as const, ...measured, ...pools]) {
+        const stored = toStoredValue(metric, value);
+        samples.push({ member, metric, atMs, count: 1, min: stored, sum: stored, max: stored });
       }
     }
   }
@@ -56,9 +56,15 @@ function timesBetween(fromMs: number, toMs: number, endMs: number): number[] {
   return times;
 }
 
-type Usual = { load: number; memoryBytes: number; freeBytes: number; processes: number; instances: number };
+type Baseline = {
+  load: number;
+  memoryBytes: number;
+  freeBytes: number;
+  processes: number;
+  instances: number;
+};
 
-function usualOf({ snapshot, detail }: Known, name: string): Usual {
+function baselineOf({ snapshot, detail }: DemoClusterState, name: string): Baseline {
   const vitals = snapshot.members.find(({ server_name }) => server_name === name)?.vitals;
   return {
     load: Math.max(0.3, vitals?.load?.[1] ?? 1),
@@ -72,24 +78,24 @@ function usualOf({ snapshot, detail }: Known, name: string): Usual {
 type Value = readonly [Metric, number];
 
 /** Load follows a daily cycle, and the values get random jitter. */
-function measuredAt(usual: Usual, atMs: number, random: Random): Value[] {
+function measuredAt(baseline: Baseline, atMs: number, random: Random): Value[] {
   const daylight = 1 + 0.5 * Math.sin((2 * Math.PI * (atMs % DAY_MS)) / DAY_MS - Math.PI / 2);
-  const about = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));
-  const load = usual.load * daylight;
-  const moved = about(usual.memoryBytes, 0.06) - usual.memoryBytes;
+  const jitter = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));
+  const load = baseline.load * daylight;
+  const moved = jitter(baseline.memoryBytes, 0.06) - baseline.memoryBytes;
   return [
-    ['latency', about(3, 0.8)],
-    ['load1', about(load, 0.9)],
-    ['load5', about(load, 0.4)],
-    ['load15', about(load, 0.2)],
-    ['memoryUsed', usual.memoryBytes + moved],
-    ['memoryFree', Math.max(0, usual.freeBytes - moved)],
-    ['processes', about(usual.processes, 0.1)],
-    ['instances', usual.instances],
+    ['latency', jitter(3, 0.8)],
+    ['load1', jitter(load, 0.9)],
+    ['load5', jitter(load, 0.4)],
+    ['load15', jitter(load, 0.2)],
+    ['memoryUsed', baseline.memoryBytes + moved],
+    ['memoryFree', Math.max(0, baseline.freeBytes - moved)],
+    ['processes', jitter(baseline.processes, 0.1)],
+    ['instances', baseline.instances],
   ];
 }
 
-const poolsAt = ({ detail }: Known, past: PastMoments, member: string, atMs: number): Value[] =>
+const poolsAt = ({ detail }: DemoClusterState, past: DemoTimeline, member: string, atMs: number): Value[] =>
   (detail(member)?.pools.value ?? []).flatMap(({ name, space }) => {
     if (space === null) return [];
     const share = past.fill(member, name, atMs);

@@ -3,12 +3,12 @@ import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
 export const STORY_MS = 30 * DAY_MS;
 
-type Stretch = { daysAgo: number; minutes: number };
+type StoryPeriod = { daysAgo: number; minutes: number };
 
 /** A `silent` member is unreachable. An `evacuated` member is in maintenance. */
-export type Absence = Stretch & { member: string; kind: 'silent' | 'evacuated' };
+export type MemberAbsence = StoryPeriod & { member: string; kind: 'silent' | 'evacuated' };
 
-const flapping = (member: string, daysAgo: number, times: number): Absence[] =>
+const flapping = (member: string, daysAgo: number, times: number): MemberAbsence[] =>
   Array.from({ length: times }, (_, index) => ({
     member,
     kind: 'silent',
@@ -17,9 +17,9 @@ const flapping = (member: string, daysAgo: number, times: number): Absence[] =>
   }));
 
 /** Two of the three voters are unreachable, so the cluster database stops. */
-export const NO_QUORUM: Stretch = { daysAgo: 11.6, minutes: 7 };
+export const NO_QUORUM: StoryPeriod = { daysAgo: 11.6, minutes: 7 };
 
-export const ABSENCES: readonly Absence[] = [
+export const ABSENCES: readonly MemberAbsence[] = [
   { member: 'birch', kind: 'silent', daysAgo: 25.3, minutes: 9 },
   { member: 'cedar', kind: 'evacuated', daysAgo: 21.6, minutes: 145 },
   ...flapping('rowan', 17.4, 5),
@@ -39,7 +39,7 @@ export const LEADERS: readonly { member: string; daysAgo: number }[] = [
 ];
 
 /** The used fraction (0 to 1) of elm's `local` pool from each time on. */
-export const FILLS: readonly { share: number; daysAgo: number }[] = [
+export const POOL_USAGE: readonly { share: number; daysAgo: number }[] = [
   { share: 0.78, daysAgo: 30 },
   { share: 0.86, daysAgo: 19 },
   { share: 0.92, daysAgo: 16 },
@@ -48,9 +48,9 @@ export const FILLS: readonly { share: number; daysAgo: number }[] = [
   { share: 0.81, daysAgo: 7 },
 ];
 
-export const STOPPED: Stretch = { daysAgo: 6.3, minutes: 4 };
+export const STOPPED: StoryPeriod = { daysAgo: 6.3, minutes: 4 };
 
-export const NOTES: readonly (Stretch & { text: string })[] = [
+export const NOTES: readonly (StoryPeriod & { text: string })[] = [
   {
     daysAgo: 21.6,
     minutes: 145,

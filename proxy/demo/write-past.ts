@@ -4,9 +4,9 @@ import { createRecordWriter } from '../history/new-records.ts';
 import { DEFAULT_RETENTION } from '../history/retention.ts';
 import type { Fact, HistoryStore, NewOccurrence, Sample } from '../history/store.ts';
 import type { RecordedChange } from '../wire/change.ts';
-import { dailyWork } from './daily-work.ts';
-import { type Known, type PastMoments, pastMoments } from './moments.ts';
-import { KEPT, samplesByDay } from './samples.ts';
+import { dailyEvents } from './daily-work.ts';
+import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './moments.ts';
+import { DEMO_RETENTION, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
@@ -14,33 +14,37 @@ import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
  * Offsets of the views around each change: one before it to compare against, and one after it for delayed
  * effects such as a stale list.
  */
-const AROUND_MS = [-2000, 0, 10_000];
+const VIEW_OFFSETS_MS = [-2000, 0, 10_000];
 
 /** Extends the generated history until live recording has started, so that there is no gap between them. */
 const UNTIL_LIVE_MS = 3000;
 
-const RUN = 'made up';
+const RUN_ID = 'made up';
 
 /**
  * `now` is the cluster's state at the end of the history. Returns the store's error message, or null on
  * success.
  */
-export async function writePast(store: HistoryStore, now: Known, endMs: number): Promise<string | null> {
+export async function writeDemoHistory(
+  store: HistoryStore,
+  now: DemoClusterState,
+  endMs: number,
+): Promise<string | null> {
   const { key } = now.snapshot.cluster;
-  const past = pastMoments(now, endMs);
-  const kept = await store.upkeep({ ...DEFAULT_RETENTION, ...KEPT }, endMs);
-  if (!kept.ok) return kept.error.message;
+  const past = createDemoTimeline(now, endMs);
+  const upkeep = await store.upkeep({ ...DEFAULT_RETENTION, ...DEMO_RETENTION }, endMs);
+  if (!upkeep.ok) return upkeep.error.message;
   let seq = 0;
   const write = (records: Partial<Records> & { samples?: Sample[] }) => {
     seq += 1;
-    const nothing = { facts: [], changes: [], occurrences: [], samples: [] };
-    return store.write({ cluster: key, run: RUN, seq, atMs: endMs + UNTIL_LIVE_MS, ...nothing, ...records });
+    const empty = { facts: [], changes: [], occurrences: [], samples: [] };
+    return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs + UNTIL_LIVE_MS, ...empty, ...records });
   };
   const { facts, changes, occurrences } = recordsOf(past, endMs);
   const written = await write({
     facts: [...facts, ...watchFacts(past)].toSorted((a, b) => a.fromMs - b.fromMs),
     changes,
-    occurrences: [...occurrences, ...dailyWork(now, past, endMs)].toSorted((a, b) => a.atMs - b.atMs),
+    occurrences: [...occurrences, ...dailyEvents(now, past, endMs)].toSorted((a, b) => a.atMs - b.atMs),
   });
   if (!written.ok) return written.error.message;
   for (const { daysAgo, minutes, text } of NOTES) {
@@ -60,42 +64,42 @@ export async function writePast(store: HistoryStore, now: Known, endMs: number):
 
 type Records = { facts: Fact[]; changes: RecordedChange[]; occurrences: NewOccurrence[] };
 
-function recordsOf(past: PastMoments, endMs: number): Records {
+function recordsOf(past: DemoTimeline, endMs: number): Records {
   const records: Records = { facts: [], changes: [], occurrences: [] };
-  let known = past.at(past.firstMs);
-  const { key } = known.snapshot.cluster;
+  let state = past.at(past.firstMs);
+  const { key } = state.snapshot.cluster;
   const views = createClusterViews();
-  views.add(known.snapshot);
+  views.add(state.snapshot);
   const writer = createRecordWriter({
-    detail: (name) => known.detail(name),
-    hardware: (name) => known.hardware(name),
-    allInstances: () => known.instances,
+    detail: (name) => state.detail(name),
+    hardware: (name) => state.hardware(name),
+    allInstances: () => state.instances,
   });
-  const around = past.turns.flatMap((turnMs) => AROUND_MS.map((ms) => turnMs + ms));
-  const moments = new Set([past.firstMs, ...around.toSorted((a, b) => a - b), endMs]);
-  for (const atMs of moments) {
+  const viewTimes = past.changeTimes.flatMap((turnMs) => VIEW_OFFSETS_MS.map((ms) => turnMs + ms));
+  const times = new Set([past.firstMs, ...viewTimes.toSorted((a, b) => a - b), endMs]);
+  for (const atMs of times) {
     if (atMs < past.firstMs || atMs > endMs) continue;
-    known = past.at(atMs);
-    const { view, delta } = views.publish(known.snapshot);
-    const heard = writer.hear(view, delta);
-    const names = known.snapshot.members.map(({ server_name }) => server_name);
-    records.facts.push(...heard.facts, ...writer.look(names, view.snapshot));
+    state = past.at(atMs);
+    const { view, delta } = views.publish(state.snapshot);
+    const recorded = writer.recordView(view, delta);
+    const names = state.snapshot.members.map(({ server_name }) => server_name);
+    records.facts.push(...recorded.facts, ...writer.recordDetails(names, view.snapshot));
     records.changes.push(...delta.changes.toReversed());
-    records.occurrences.push(...heard.occurrences);
+    records.occurrences.push(...recorded.occurrences);
   }
   views.remove(key);
   return records;
 }
 
-function watchFacts({ firstMs, stopped, noQuorum }: PastMoments): Fact[] {
+function watchFacts({ firstMs, stopped, noQuorum }: DemoTimeline): Fact[] {
   const fact = (fromMs: number, value: Fact['value']): Fact => ({ kind: 'watch', name: '', fromMs, value });
-  const blind = [
+  const gaps = [
     { ...stopped, cause: 'not-running' },
     { ...noQuorum, cause: 'unanswered' },
   ];
   return [
     fact(firstMs, { state: 'watching' }),
-    ...blind.flatMap(({ fromMs, toMs, cause }) => [
+    ...gaps.flatMap(({ fromMs, toMs, cause }) => [
       fact(fromMs + 1, { state: 'blind', cause }),
       fact(toMs, { state: 'watching' }),
     ]),

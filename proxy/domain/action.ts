@@ -1,6 +1,6 @@
 /** Describes operator actions. The history, the proxy's messages and the UI share this wording. */
 import type { Action } from '../wire/action.ts';
-import type { InstancesLeft } from '../wire/occurrence.ts';
+import type { InstanceOutcomeCounts } from '../wire/occurrence.ts';
 import { instanceLabel } from './instance.ts';
 
 /** The infinitive, progressive and past form of each verb. */
@@ -69,30 +69,30 @@ export function instanceNames(instances: readonly { project: string; name: strin
 }
 
 /** The fields needed to describe a started action. `by` is null for an anonymous user. */
-export type ToldAction = {
+export type DescribedAction = {
   verb: string;
   what: string;
   by: string | null;
   state: 'running' | 'done' | 'failed' | 'unknown';
-  instances?: InstancesLeft | null;
+  instances?: InstanceOutcomeCounts | null;
 };
 
 const isVerb = (verb: string): verb is Verb => Object.hasOwn(VERBS, verb);
 
 /** Returns a sentence such as `ana evacuated node-3: 5 instances moved, 2 stopped`. */
-export function describeAction({ verb, what, by, state, instances = null }: ToldAction): string {
-  const who = by ?? 'An operator';
-  const [ask, doing, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
-  if (state === 'running') return `${who} ${doing} ${what}`;
-  const left = instances === null ? '' : instancesLeft(instances, verb);
-  const after = (words: string): string => (left === '' ? '' : `${words} ${left}`);
-  if (state === 'done') return `${who} ${done} ${what}${after(':')}`;
-  const tried = `${who} tried to ${ask} ${what}`;
+export function describeAction({ verb, what, by, state, instances = null }: DescribedAction): string {
+  const actor = by ?? 'An operator';
+  const [infinitive, progressive, done] = isVerb(verb) ? VERBS[verb] : [verb, verb, verb];
+  if (state === 'running') return `${actor} ${progressive} ${what}`;
+  const left = instances === null ? '' : describeInstanceOutcomes(instances, verb);
+  const after = (prefix: string): string => (left === '' ? '' : `${prefix} ${left}`);
+  if (state === 'done') return `${actor} ${done} ${what}${after(':')}`;
+  const tried = `${actor} tried to ${infinitive} ${what}`;
   if (state === 'failed') return `${tried}, which failed${after(' after')}`;
   return `${tried}, but the result is unknown${after(':')}`;
 }
 
-function instancesLeft({ moved, stopped, started }: InstancesLeft, verb: string): string {
+function describeInstanceOutcomes({ moved, stopped, started }: InstanceOutcomeCounts, verb: string): string {
   const parts = [
     { count: moved, word: verb === 'restore' ? 'moved back' : 'moved' },
     { count: stopped, word: 'stopped' },

@@ -5,7 +5,7 @@ import { isFresh } from './freshness.ts';
 import type { ClusterSnapshot, Member, PartState } from '../wire/snapshot.ts';
 import { memberLists, snapshots } from './testing/arbitraries.ts';
 import {
-  BEAT_MS,
+  POLL_INTERVAL_MS,
   MINUTE,
   NOW_MS,
   SECOND,
@@ -38,13 +38,13 @@ const olderProbe = (member: Member, byMs: number): Member => {
 };
 
 /** Selects a timestamp to age: that of a part, a probe, a status or the snapshot. */
-type Ageing = { what: 'server' | 'members' | 'groups' | 'snapshot' | number; byMs: number };
-const ageings: fc.Arbitrary<Ageing> = fc.record({
+type Aging = { what: 'server' | 'members' | 'groups' | 'snapshot' | number; byMs: number };
+const agings: fc.Arbitrary<Aging> = fc.record({
   what: fc.oneof(fc.constantFrom('server', 'members', 'groups', 'snapshot'), fc.nat(9)),
-  byMs: fc.constantFrom(1, BEAT_MS, TOO_OLD_MS, MINUTE, 10 * MINUTE),
+  byMs: fc.constantFrom(1, POLL_INTERVAL_MS, TOO_OLD_MS, MINUTE, 10 * MINUTE),
 });
 
-function aged(snapshot: ClusterSnapshot, { what, byMs }: Ageing): ClusterSnapshot {
+function aged(snapshot: ClusterSnapshot, { what, byMs }: Aging): ClusterSnapshot {
   if (what === 'snapshot') return { ...snapshot, observedAtMs: snapshot.observedAtMs - byMs };
   if (typeof what === 'number') {
     const members = snapshot.members.map((member, i) => (i === what ? olderProbe(member, byMs) : member));
@@ -54,8 +54,8 @@ function aged(snapshot: ClusterSnapshot, { what, byMs }: Ageing): ClusterSnapsho
 }
 
 /** Generates mostly healthy clusters, so that the `ok` level is exercised. */
-const nearlyWell = fc
-  .tuple(memberLists, fc.constantFrom(0, BEAT_MS, TOO_OLD_MS), fc.nat(4))
+const nearlyHealthy = fc
+  .tuple(memberLists, fc.constantFrom(0, POLL_INTERVAL_MS, TOO_OLD_MS), fc.nat(4))
   .map(([odd, ageMs, count]) => {
     const members = memberRow(5, (name, i) =>
       online(name, i === 1 ? ['database-leader'] : ['database-voter']),
@@ -70,12 +70,12 @@ const nearlyWell = fc
       parts: { members: ok(ageMs) },
     });
   });
-const scenes = fc.oneof(snapshots, nearlyWell);
+const scenes = fc.oneof(snapshots, nearlyHealthy);
 
 describe('for any cluster in any state', () => {
   it('nothing is ever made better by making a datum older', () => {
     fc.assert(
-      fc.property(scenes, ageings, (snapshot, ageing) => {
+      fc.property(scenes, agings, (snapshot, ageing) => {
         const [now, later] = [verdictOf(snapshot), verdictOf(aged(snapshot, ageing))];
         expect(EASE[later.level]).toBeLessThanOrEqual(EASE[now.level]);
       }),
@@ -100,7 +100,8 @@ describe('for any cluster in any state', () => {
         if (verdictOf(snapshot).level !== 'ok') return;
         expect(isFresh(snapshot.parts.members, snapshot, NOW_MS)).toBe(true);
         for (const { probe } of snapshot.members) {
-          if (probe.state === 'pending') expect(NOW_MS - probe.since.atMs).toBeLessThanOrEqual(3 * BEAT_MS);
+          if (probe.state === 'pending')
+            expect(NOW_MS - probe.since.atMs).toBeLessThanOrEqual(3 * POLL_INTERVAL_MS);
           else expect(isFresh(probe, snapshot, NOW_MS) && probe.state).toBe('answering');
         }
       }),

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Dated, assess, levelSince } from './assess.ts';
-import { beganAfter } from './reasons/began.ts';
+import { type ReasonStart, assess, levelSince } from './assess.ts';
+import { trackStartTimes } from './reasons/began.ts';
 import { codesOf, listFailing, one, spare, three, two, verdictOf } from './testing/reasons.ts';
 import {
-  type SceneDiffers,
+  type SnapshotOverrides,
   DAY,
   MINUTE,
   NOW_MS,
@@ -17,13 +17,13 @@ import {
   silent,
   snapshotOf,
   vitals,
-  threeWell,
+  threeHealthy,
   wrong,
 } from './testing/scenes.ts';
 import type { ReasonCode } from '../wire/verdict.ts';
 
 describe('the level and the sentence', () => {
-  it.each<[string, SceneDiffers, string]>([
+  it.each<[string, SnapshotOverrides, string]>([
     ['one member', { members: [one] }, 'The only member is online and reachable.'],
     ['two', { members: [one, spare('node-2')] }, 'Both members are online and reachable.'],
     ['three', {}, 'All 3 members are online and reachable.'],
@@ -47,8 +47,8 @@ describe('the level and the sentence', () => {
       { members: [one, two, evacuated('node-3', MINUTE, { probe: notProbed() })] },
       '2 of 3 members are online; node-3 is in maintenance; node-3 has not been probed yet.',
     ],
-  ])('all well with %s', (_what, scene, sentence) => {
-    expect(verdictOf(scene)).toMatchObject({ level: 'ok', sentence });
+  ])('all well with %s', (_what, scenario, sentence) => {
+    expect(verdictOf(scenario)).toMatchObject({ level: 'ok', sentence });
   });
 
   it('are those of the worst reason, with the only other problem, or how many others there are, and where', () => {
@@ -107,7 +107,7 @@ describe('the level and the sentence', () => {
   });
 
   it('never make an outage of outdated lists', () => {
-    const everyone = threeWell().map((each) => ({ ...each, status: 'Offline' }));
+    const everyone = threeHealthy().map((each) => ({ ...each, status: 'Offline' }));
     expect(codesOf({ members: everyone })).toEqual(['all-offline']);
     expect(codesOf(listFailing('stale-view', 3, SECOND))).toEqual(['electing']);
     expect(verdictOf({ members: everyone }).level).toBe('degraded');
@@ -127,9 +127,9 @@ const FOR_MS = 5 * MINUTE;
 const offlineFor = offline('node-3', FOR_MS);
 const silentFor = silent({ forMs: FOR_MS });
 const used = (usedBytes: number) => ({ usedBytes, totalBytes: 100 });
-const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SceneDiffers> = {
+const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SnapshotOverrides> = {
   unreachable: {
-    members: threeWell().map((each) => ({ ...each, probe: silentFor })),
+    members: threeHealthy().map((each) => ({ ...each, probe: silentFor })),
     parts: { members: failed('timeout', FOR_MS), server: failed('timeout', FOR_MS) },
   },
   'certificate-mismatch': {
@@ -141,7 +141,7 @@ const SCENES: Record<Exclude<ReasonCode, 'waiting' | NoticeCode>, SceneDiffers> 
   'quorum-lost': listFailing('lxd-error', 1, FOR_MS),
   electing: listFailing('blocked', 3, 30 * SECOND),
   'database-silent': listFailing('lxd-error', 3, FOR_MS),
-  'all-offline': { members: threeWell().map((each) => ({ ...each, status: 'Offline' })) },
+  'all-offline': { members: threeHealthy().map((each) => ({ ...each, status: 'Offline' })) },
   offline: { members: [one, two, offlineFor] },
   'offline-yet-answering': { members: [one, two, { ...offlineFor, probe: answering() }] },
   silent: { members: [one, two, { ...three, probe: silentFor }] },
@@ -185,14 +185,14 @@ type NoticeCode =
   | 'leader-changed'
   | 'groups-failing';
 
-type Scene = readonly [agoMs: number, scene: SceneDiffers];
+type AgedSnapshot = readonly [agoMs: number, scene: SnapshotOverrides];
 
 /** Feeds the snapshots in order, each with its age, and returns the start time of the final level. */
-function sinceOf(...scenes: readonly Scene[]): Dated {
-  let before = snapshotOf({ members: threeWell().map((each) => ({ ...each, vitals: vitals() })) });
-  for (const [agoMs, scene] of scenes) {
-    const seen = snapshotOf({ ...scene, observedAtMs: NOW_MS - agoMs });
-    before = { ...seen, began: beganAfter(before, before.began, seen) };
+function sinceOf(...scenarios: readonly AgedSnapshot[]): ReasonStart {
+  let before = snapshotOf({ members: threeHealthy().map((each) => ({ ...each, vitals: vitals() })) });
+  for (const [agoMs, scenario] of scenarios) {
+    const seen = snapshotOf({ ...scenario, observedAtMs: NOW_MS - agoMs });
+    before = { ...seen, began: trackStartTimes(before, before.began, seen) };
   }
   const { sinceMs, witnessed } = levelSince(assess(before, before.observedAtMs));
   return {
@@ -202,10 +202,10 @@ function sinceOf(...scenes: readonly Scene[]): Dated {
 }
 
 describe('since when it has been at its level', () => {
-  it.each(Object.entries(SCENES))('is told where the reason is %s', (code, scene) => {
-    expect(codesOf(scene)[0]).toBe(code);
+  it.each(Object.entries(SCENES))('is told where the reason is %s', (code, scenario) => {
+    expect(codesOf(scenario)[0]).toBe(code);
     const forMs = code === 'electing' ? 30 * SECOND : FOR_MS;
-    expect(sinceOf([forMs, scene], [0, scene])).toEqual({ sinceMs: forMs });
+    expect(sinceOf([forMs, scenario], [0, scenario])).toEqual({ sinceMs: forMs });
   });
 
   it('is nothing that is well', () => {
@@ -214,9 +214,9 @@ describe('since when it has been at its level', () => {
 
   it('is since a member went away, also once it is Offline, and once it is back without a heartbeat', () => {
     const silentAt = (forMs: number) => ({ probe: silent({ forMs }) });
-    const gone: Scene = [10 * MINUTE, { members: [one, two, { ...three, ...silentAt(10 * MINUTE) }] }];
+    const gone: AgedSnapshot = [10 * MINUTE, { members: [one, two, { ...three, ...silentAt(10 * MINUTE) }] }];
     const isOffline = offline('node-3', 595 * SECOND, silentAt(10 * MINUTE));
-    const lost: Scene = [595 * SECOND, { members: [one, two, isOffline] }];
+    const lost: AgedSnapshot = [595 * SECOND, { members: [one, two, isOffline] }];
     expect(sinceOf(gone, lost)).toEqual({ sinceMs: 10 * MINUTE });
     const back = { members: [one, two, { ...isOffline, probe: answering({ forMs: 0 }) }] };
     expect(codesOf(back)).toEqual(['offline-yet-answering']);
@@ -227,7 +227,7 @@ describe('since when it has been at its level', () => {
     const full = SCENES['pool-full'].members ?? [];
     const away = offline('node-2', 5 * MINUTE);
     const [, , fullThree = three] = full;
-    const pool: Scene = [DAY, { members: full }];
+    const pool: AgedSnapshot = [DAY, { members: full }];
     expect(sinceOf(pool, [0, { members: [one, away, fullThree] }])).toEqual({ sinceMs: DAY });
     const emptied = { members: [one, away, { ...three, vitals: vitals() }] };
     expect(sinceOf(pool, [0, emptied])).toEqual({ sinceMs: 5 * MINUTE });
@@ -237,12 +237,12 @@ describe('since when it has been at its level', () => {
 
   it('is no later where nothing could be read meanwhile', () => {
     const full = SCENES['pool-full'];
-    const unread = { members: threeWell() };
+    const unread = { members: threeHealthy() };
     expect(sinceOf([DAY, full], [MINUTE, unread], [0, full])).toEqual({ sinceMs: DAY });
   });
 
   it('is only before then where nobody saw it begin', () => {
-    const unread = { members: threeWell() };
+    const unread = { members: threeHealthy() };
     const full = SCENES['pool-full'];
     expect(sinceOf([2 * MINUTE, unread], [MINUTE, full], [0, full])).toEqual({
       sinceMs: MINUTE,

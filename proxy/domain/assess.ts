@@ -2,13 +2,13 @@
  * Computes a cluster's verdict: a level, a sentence and the reasons. The browser also runs this every second,
  * on its own clock.
  */
-import { withBeginning } from './reasons/began.ts';
+import { withStartTime } from './reasons/began.ts';
 import { findReasons } from './reasons/rules.ts';
 import { type Situation, membersWhere } from './reasons/situation.ts';
-import { andOthers, theyAre, theyHave } from './reasons/words.ts';
+import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/words.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
-import { isOutOfReach } from './witness.ts';
+import { hasNoRoute } from './witness.ts';
 
 /** Severity of each level, for sorting clusters worst first. */
 export const LEVEL_RANK: Readonly<Record<Level, number>> = { critical: 3, unknown: 2, degraded: 1, ok: 0 };
@@ -23,15 +23,15 @@ const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : r
 export function assess(
   snapshot: ClusterSnapshot,
   nowMs: number,
-  { scene, reasons: found } = findReasons(snapshot, nowMs),
+  { scene: situation, reasons: found } = findReasons(snapshot, nowMs),
 ): Verdict {
-  const { quorum } = scene;
+  const { quorum } = situation;
   const reasons = found
-    .map((reason) => withBeginning(reason, snapshot))
+    .map((reason) => withStartTime(reason, snapshot))
     .toSorted((a, b) => LEVEL_RANK[levelOf(b)] - LEVEL_RANK[levelOf(a)]);
   const [worst] = reasons;
   const level = worst === undefined ? 'ok' : levelOf(worst);
-  return { level, sentence: headline(reasons) ?? wellSentence(scene), quorum, reasons };
+  return { level, sentence: headline(reasons) ?? healthySentence(situation), quorum, reasons };
 }
 
 /** Notices that replace the "all members are online" sentence. */
@@ -48,37 +48,37 @@ function headline(reasons: readonly Reason[]): string | null {
   const problems = reasons.filter(({ level }) => level !== 'notice');
   const [worst, ...others] = problems;
   const [notice, ...otherNotices] = reasons.filter(isMaintenanceNotice);
-  const problemText = worst === undefined ? null : worst.text + andOthers(worst, others);
+  const problemText = worst === undefined ? null : worst.text + otherProblemsSuffix(worst, others);
   if (notice === undefined) return problemText;
-  if (problemText === null) return notice.text + andOthers(notice, otherNotices.slice(0, 1));
+  if (problemText === null) return notice.text + otherProblemsSuffix(notice, otherNotices.slice(0, 1));
   // On LXD 6 an evacuated member loses its vote. That follows from the maintenance, which therefore comes first.
   if (problems.every(({ code }) => code === 'few-voters')) return `${notice.text} ${problemText}`;
   return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
 }
 
-export type Dated = Pick<Reason, 'sinceMs' | 'witnessed'>;
+export type ReasonStart = Pick<Reason, 'sinceMs' | 'witnessed'>;
 
 /** Returns the start of the earliest current reason that has the verdict's level. */
-export const levelSince = ({ level, reasons }: Verdict): Dated =>
+export const levelSince = ({ level, reasons }: Verdict): ReasonStart =>
   reasons
     .filter((reason) => reason.level === level)
     .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))[0] ?? { sinceMs: null };
 
 /** The sentence for a cluster with no problems, where every member is online or in maintenance. */
-function wellSentence(scene: Situation): string {
-  const count = scene.snapshot.members.length;
-  const away = membersWhere(scene, (lxd) => lxd.shape === 'evacuated');
-  const pending = membersWhere(scene, (_lxd, ours) => ours.state === 'pending');
-  const unseen = pending.filter(({ probe }) => !isOutOfReach(probe));
-  const clauses = [onlineClause(count, count - away.length, pending.length > 0)];
-  if (away.length > 0) clauses.push(`${theyAre(away)} in maintenance`);
-  if (unseen.length > 0) clauses.push(`${theyHave(unseen)} not been probed yet`);
+function healthySentence(situation: Situation): string {
+  const count = situation.snapshot.members.length;
+  const evacuated = membersWhere(situation, (lxd) => lxd.shape === 'evacuated');
+  const pending = membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'pending');
+  const unprobed = pending.filter(({ probe }) => !hasNoRoute(probe));
+  const clauses = [onlineClause(count, count - evacuated.length, pending.length > 0)];
+  if (evacuated.length > 0) clauses.push(`${namesWithBe(evacuated)} in maintenance`);
+  if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
   return `${clauses.join('; ')}.`;
 }
 
-function onlineClause(members: number, online: number, someUnseen: boolean): string {
+function onlineClause(members: number, online: number, somePending: boolean): string {
   const is = online === 1 ? 'is' : 'are';
-  const state = someUnseen ? `${is} online` : `${is} online and reachable`;
+  const state = somePending ? `${is} online` : `${is} online and reachable`;
   if (online < members) return `${online} of ${members} members ${state}`;
   if (members === 1) return `The only member ${state}`;
   return `${members === 2 ? 'Both' : `All ${members}`} members ${state}`;

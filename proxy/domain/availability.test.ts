@@ -1,14 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { availability, byDay, formatShare } from './availability.ts';
-import type { Trails } from '../wire/series.ts';
-import { someTrails, span, trailsOf } from './testing/trails.ts';
+import { availability, availabilityByDay, formatShare } from './availability.ts';
+import type { StatusHistory } from '../wire/series.ts';
+import { statusHistories, span, statusHistoryOf } from './testing/trails.ts';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
 
 /** The availability of one member over one second. */
-const ofNode = (differs: Partial<Trails>) => availability(trailsOf(differs), 0, 1000).members[0];
+const ofNode = (differs: Partial<StatusHistory>) =>
+  availability(statusHistoryOf(differs), 0, 1000).members[0];
 
 describe('availability of a member', () => {
   it('is by both witnesses, apart', () => {
@@ -40,7 +41,7 @@ describe('availability of a member', () => {
   });
 
   it('counts what was not recorded neither as up nor as down', () => {
-    const blind: Trails['blind'] = [
+    const blind: StatusHistory['blind'] = [
       { fromMs: 100, toMs: 300, cause: 'not-running' },
       { fromMs: 200, toMs: 400, cause: 'not-recorded' },
       { fromMs: 900, toMs: null, cause: 'asleep' },
@@ -76,9 +77,9 @@ describe('availability of a member', () => {
   });
 
   it('says nothing of the future', () => {
-    const found = availability(trailsOf({ nowMs: 400, members: { a: [span(0)] } }), 0, 1000);
+    const found = availability(statusHistoryOf({ nowMs: 400, members: { a: [span(0)] } }), 0, 1000);
     expect([found.allMs, found.members[0]?.ours.answering, found.members[0]?.upShare]).toEqual([400, 400, 1]);
-    expect(availability(trailsOf({ members: { a: [span(0)] } }), 2000, 3000)).toMatchObject({
+    expect(availability(statusHistoryOf({ members: { a: [span(0)] } }), 2000, 3000)).toMatchObject({
       allMs: 0,
       members: [{ upShare: null }],
       cluster: { availableShare: null },
@@ -87,21 +88,21 @@ describe('availability of a member', () => {
 });
 
 it('is of the cluster by its verdict', () => {
-  const levels: Trails['levels'] = [
+  const levels: StatusHistory['levels'] = [
     { fromMs: 0, level: 'ok' },
     { fromMs: 500, level: 'critical' },
     { fromMs: 600, level: 'degraded' },
     { fromMs: 800, level: 'unknown' },
   ];
-  const blind: Trails['blind'] = [{ fromMs: 0, toMs: 100, cause: 'asleep' }];
-  expect(availability(trailsOf({ levels, blind }), 0, 1000).cluster).toEqual({
+  const blind: StatusHistory['blind'] = [{ fromMs: 0, toMs: 100, cause: 'asleep' }];
+  expect(availability(statusHistoryOf({ levels, blind }), 0, 1000).cluster).toEqual({
     levels: { ok: 400, critical: 100, degraded: 200, unknown: 200 },
     unrecordedMs: 100,
     availableShare: 600 / 900,
     recordedShare: 0.9,
   });
   // A healthy cluster whose recording has only just started.
-  const young = trailsOf({ levels: [{ fromMs: 0, level: 'ok' }], firstMs: 950 });
+  const young = statusHistoryOf({ levels: [{ fromMs: 0, level: 'ok' }], firstMs: 950 });
   expect(availability(young, 0, 1000).cluster).toMatchObject({ availableShare: 1, recordedShare: 0.05 });
 });
 
@@ -109,8 +110,8 @@ describe('availability by day', () => {
   it('has days of 23 and 25 hours where clocks are changed', () => {
     const midnights = [0, DAY, DAY + 23 * HOUR, 2 * DAY + 23 * HOUR, 3 * DAY + 24 * HOUR];
     const end = 4 * DAY;
-    const trails = trailsOf({ nowMs: end, toMs: end, members: { a: [span(0)] } });
-    expect(byDay(trails, midnights).map(({ members }) => members[0]?.ours.answering)).toEqual([
+    const trails = statusHistoryOf({ nowMs: end, toMs: end, members: { a: [span(0)] } });
+    expect(availabilityByDay(trails, midnights).map(({ members }) => members[0]?.ours.answering)).toEqual([
       24 * HOUR,
       23 * HOUR,
       24 * HOUR,
@@ -119,17 +120,20 @@ describe('availability by day', () => {
   });
 
   it('needs two midnights for a day', () => {
-    expect([byDay(trailsOf(), []), byDay(trailsOf(), [5])]).toEqual([[], []]);
+    expect([availabilityByDay(statusHistoryOf(), []), availabilityByDay(statusHistoryOf(), [5])]).toEqual([
+      [],
+      [],
+    ]);
   });
 
   it('adds up to what the whole range is, and is each day as that day alone', () => {
     fc.assert(
       fc.property(
-        someTrails,
+        statusHistories,
         fc.uniqueArray(fc.integer({ min: -20, max: 160 }), { minLength: 2, maxLength: 9 }),
         (trails, some) => {
           const midnights = some.toSorted((a, b) => a - b);
-          const days = byDay(trails, midnights);
+          const days = availabilityByDay(trails, midnights);
           const [fromMs = 0, toMs = 0] = [midnights[0], midnights.at(-1)];
           const whole = availability(trails, fromMs, toMs);
           expect(days.reduce((ms, day) => ms + day.allMs, 0)).toBe(whole.allMs);
@@ -149,7 +153,7 @@ describe('availability by day', () => {
   });
 });
 
-const looked = ({ blind, firstMs }: Trails, atMs: number): boolean =>
+const isRecorded = ({ blind, firstMs }: StatusHistory, atMs: number): boolean =>
   firstMs !== null &&
   atMs >= firstMs &&
   !blind.some(
@@ -159,7 +163,7 @@ const looked = ({ blind, firstMs }: Trails, atMs: number): boolean =>
 it('is what a walk over every millisecond counts', () => {
   fc.assert(
     fc.property(
-      someTrails,
+      statusHistories,
       fc.integer({ min: -10, max: 100 }),
       fc.integer({ min: 1, max: 60 }),
       (trails, fromMs, ms) => {
@@ -170,7 +174,9 @@ it('is what a walk over every millisecond counts', () => {
             const held =
               atMs < trails.toMs ? trails.members[member]?.findLast((one) => one.fromMs <= atMs) : undefined;
             const word =
-              !looked(trails, atMs) || held === undefined || held.ours === 'pending' ? 'unknown' : held.ours;
+              !isRecorded(trails, atMs) || held === undefined || held.ours === 'pending'
+                ? 'unknown'
+                : held.ours;
             seen[word] = (seen[word] ?? 0) + 1;
           }
           expect(ours).toEqual(seen);

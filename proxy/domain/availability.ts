@@ -1,16 +1,16 @@
 /**
  * Computes member and cluster availability over a time range. Unrecorded time counts as neither up nor down.
  */
-import { formatMeasured } from './duration.ts';
-import type { Trails } from '../wire/series.ts';
-import { type Stretch, stretchesOf } from './stretches.ts';
+import { formatPreciseDuration } from './duration.ts';
+import type { StatusHistory } from '../wire/series.ts';
+import { type TimeInterval, intervalsOf } from './stretches.ts';
 import type { Level } from '../wire/verdict.ts';
 import { shapeOf } from './witness.ts';
 
 /** `unknown` means unrecorded or not yet probed. `absent` means not a member of the cluster at the time. */
-export type OurClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';
+export type ProbeClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';
 /** `evacuated` includes Evacuating and Restoring. `other` covers the remaining statuses, such as Blocked. */
-export type LxdClass = 'online' | 'offline' | 'evacuated' | 'other' | 'unknown' | 'absent';
+export type StatusClass = 'online' | 'offline' | 'evacuated' | 'other' | 'unknown' | 'absent';
 
 /** Durations are in ms. Shares range from 0 to 1, and are null if the denominator is 0. */
 export type MemberAvailability = {
@@ -18,9 +18,9 @@ export type MemberAvailability = {
   /** The length of the range minus the time during which the member was absent. */
   presentMs: number;
   /** Time per probe state. */
-  ours: Record<OurClass, number>;
+  ours: Record<ProbeClass, number>;
   /** Time per reported status. */
-  lxd: Record<LxdClass, number>;
+  lxd: Record<StatusClass, number>;
   /** Share of the recorded time in which the member responded to probes. */
   upShare: number | null;
   /** Share of `presentMs` that has a probe result. */
@@ -48,53 +48,53 @@ export type Availability = {
   cluster: ClusterAvailability;
 };
 
-export const availability = (trails: Trails, fromMs: number, toMs: number): Availability =>
-  measure(lanesOf(trails, fromMs, toMs), fromMs, toMs);
+export const availability = (history: StatusHistory, fromMs: number, toMs: number): Availability =>
+  measure(lanesOf(history, fromMs, toMs), fromMs, toMs);
 
 /**
  * Computes availability per calendar day. `boundaries` are ascending midnight timestamps, since days can
  * differ in length.
  */
-export function byDay(trails: Trails, boundaries: readonly number[]): Availability[] {
+export function availabilityByDay(history: StatusHistory, boundaries: readonly number[]): Availability[] {
   const [firstMs, lastMs] = [boundaries[0], boundaries.at(-1)];
   if (firstMs === undefined || lastMs === undefined) return [];
-  const lanes = lanesOf(trails, firstMs, lastMs);
+  const lanes = lanesOf(history, firstMs, lastMs);
   return boundaries.slice(1).map((toMs, index) => measure(lanes, boundaries[index] ?? toMs, toMs));
 }
 
-type Lane<Class extends string> = readonly Stretch<Class>[];
+type Lane<Class extends string> = readonly TimeInterval<Class>[];
 type Lanes = {
   nowMs: number;
-  members: { member: string; ours: Lane<OurClass>; lxd: Lane<LxdClass> }[];
+  members: { member: string; ours: Lane<ProbeClass>; lxd: Lane<StatusClass> }[];
   levels: Lane<Level>;
 };
 
-function lanesOf(trails: Trails, fromMs: number, toMs: number): Lanes {
+function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   return {
-    nowMs: trails.nowMs,
-    members: Object.entries(trails.members).map(([member, spans]) => {
-      const stretches = stretchesOf(spans, trails, fromMs, toMs);
+    nowMs: history.nowMs,
+    members: Object.entries(history.members).map(([member, spans]) => {
+      const intervals = intervalsOf(spans, history, fromMs, toMs);
       return {
         member,
-        ours: classed(stretches, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
-        lxd: classed(stretches, ({ ours, status }) => (ours === 'absent' ? 'absent' : lxdClass(status))),
+        ours: classify(intervals, ({ ours }) => (ours === 'pending' ? 'unknown' : ours)),
+        lxd: classify(intervals, ({ ours, status }) => (ours === 'absent' ? 'absent' : statusClass(status))),
       };
     }),
-    levels: classed(stretchesOf(trails.levels, trails, fromMs, toMs), ({ level }) => level),
+    levels: classify(intervalsOf(history.levels, history, fromMs, toMs), ({ level }) => level),
   };
 }
 
-const classed = <T, Class extends string>(
-  stretches: readonly Stretch<T>[],
+const classify = <T, Class extends string>(
+  intervals: readonly TimeInterval<T>[],
   classOf: (value: T) => Class,
 ): Lane<Class> =>
-  stretches.map(({ fromMs, toMs, value }) => ({
+  intervals.map(({ fromMs, toMs, value }) => ({
     fromMs,
     toMs,
     value: value === null ? null : classOf(value),
   }));
 
-function lxdClass(status: string | null): LxdClass {
+function statusClass(status: string | null): StatusClass {
   if (status === null) return 'unknown';
   const shape = shapeOf(status);
   return shape === 'attention' ? 'other' : shape;
@@ -114,29 +114,29 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
     toMs,
     allMs,
     members: members.map(({ member, ours, lxd }) => {
-      const seen = tally(
+      const probeTimes = tally(
         ours,
         { answering: 0, silent: 0, wrong: 0, unknown: 0, absent: 0 },
         'unknown',
         fromMs,
         toMs,
       );
-      const told = tally(
+      const statusTimes = tally(
         lxd,
         { online: 0, offline: 0, evacuated: 0, other: 0, unknown: 0, absent: 0 },
         'unknown',
         fromMs,
         toMs,
       );
-      const presentMs = allMs - seen.absent;
+      const presentMs = allMs - probeTimes.absent;
       return {
         member,
         presentMs,
-        ours: seen,
-        lxd: told,
-        upShare: shareOf(seen.answering, presentMs - seen.unknown),
-        recordedShare: shareOf(presentMs - seen.unknown, presentMs),
-        onlineShare: shareOf(told.online, presentMs - told.unknown),
+        ours: probeTimes,
+        lxd: statusTimes,
+        upShare: shareOf(probeTimes.answering, presentMs - probeTimes.unknown),
+        recordedShare: shareOf(presentMs - probeTimes.unknown, presentMs),
+        onlineShare: shareOf(statusTimes.online, presentMs - statusTimes.unknown),
       };
     }),
     cluster: {
@@ -163,11 +163,11 @@ function tally<Times extends Record<string, number>>(
 ): Times {
   const sums = new Map<string, number>();
   for (let index = firstEndingAfter(lane, fromMs); index < lane.length; index += 1) {
-    const stretch = lane[index];
-    if (stretch === undefined || stretch.fromMs >= toMs) break;
-    const word = stretch.value ?? unrecorded;
-    const ms = Math.min(toMs, stretch.toMs) - Math.max(fromMs, stretch.fromMs);
-    sums.set(word, (sums.get(word) ?? 0) + ms);
+    const interval = lane[index];
+    if (interval === undefined || interval.fromMs >= toMs) break;
+    const key = interval.value ?? unrecorded;
+    const ms = Math.min(toMs, interval.toMs) - Math.max(fromMs, interval.fromMs);
+    sums.set(key, (sums.get(key) ?? 0) + ms);
   }
   return { ...times, ...Object.fromEntries(sums) };
 }
@@ -196,5 +196,5 @@ export function formatShare(part: number | null): string {
 }
 
 /** Formats a duration with its share of a total, such as `3 min (10.00%)`. */
-export const formatPart = (ms: number, ofMs: number): string =>
-  ms === 0 ? formatMeasured(0) : `${formatMeasured(ms)} (${formatShare(ms / ofMs)})`;
+export const formatDurationShare = (ms: number, ofMs: number): string =>
+  ms === 0 ? formatPreciseDuration(0) : `${formatPreciseDuration(ms)} (${formatShare(ms / ofMs)})`;

@@ -25,7 +25,7 @@ export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'b
     case 'message':
       return `message: ${plainMessage(or(after, 'none'))}`;
     case 'answering':
-      return answeringPhrase(after);
+      return reachabilityPhrase(after);
     case 'roles':
       return rolesPhrase(before, after) || `roles ${step}`;
     case 'leader':
@@ -43,7 +43,7 @@ export function describeChange({ kind, before, after }: Pick<Change, 'kind' | 'b
   }
 }
 
-const ROLE_WORDS: ReadonlyMap<string, string> = new Map([
+const ROLE_LABELS: ReadonlyMap<string, string> = new Map([
   ['database', 'database voter'],
   ['database-voter', 'database voter'],
   ['database-leader', 'database leader'],
@@ -53,16 +53,16 @@ const ROLE_WORDS: ReadonlyMap<string, string> = new Map([
 /** Compares two comma-separated role lists: `became database voter, is no longer database stand-by`. */
 function rolesPhrase(before: string | null, after: string | null): string {
   const [had, has] = [before, after].map((roles) => or(roles, '').split(', ').filter(Boolean));
-  const words = (roles: readonly string[] = [], others: readonly string[] = []): string =>
+  const labelsMissingFrom = (roles: readonly string[] = [], others: readonly string[] = []): string =>
     roles
       .filter((role) => !others.includes(role))
-      .map((role) => ROLE_WORDS.get(role) ?? role)
+      .map((role) => ROLE_LABELS.get(role) ?? role)
       .join(' and ');
-  const [won, lost] = [words(has, had), words(had, has)];
-  return [won && `became ${won}`, lost && `is no longer ${lost}`].filter(Boolean).join(', ');
+  const [gained, lost] = [labelsMissingFrom(has, had), labelsMissingFrom(had, has)];
+  return [gained && `became ${gained}`, lost && `is no longer ${lost}`].filter(Boolean).join(', ');
 }
 
-function answeringPhrase(after: string | null): string {
+function reachabilityPhrase(after: string | null): string {
   if (after === 'answering') return 'reachable';
   return after === 'wrong' ? 'unexpected response' : 'unreachable';
 }

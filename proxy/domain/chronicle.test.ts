@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chronicle } from './chronicle.ts';
 import { change, happened, note, operationEnded, warned } from './testing/happenings.ts';
-import { trailsOf } from './testing/trails.ts';
+import { statusHistoryOf } from './testing/trails.ts';
 
 const told = (...[happenings, fromMs, toMs]: Parameters<typeof chronicle>) =>
   chronicle(happenings, fromMs, toMs).map(({ atMs, untilMs, source, kind, text }) => [
@@ -16,7 +16,7 @@ it('has everything of a range in order of time, and what reaches into it', () =>
   expect(
     told(
       {
-        trails: trailsOf({
+        trails: statusHistoryOf({
           blind: [
             { fromMs: 10, toMs: 20, cause: 'asleep' },
             { fromMs: 20, toMs: 120, cause: 'not-running' },
@@ -45,6 +45,6 @@ it('has everything of a range in order of time, and what reaches into it', () =>
 });
 
 it('has a blind spot that has not ended in every later range', () => {
-  const trails = trailsOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
+  const trails = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
   expect(told({ trails, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
 });

@@ -6,22 +6,22 @@ import { instanceLabel } from './instance.ts';
 import { MIGRATED, describeMove, foldMoveOccurrences, instanceOf, instancesIn } from './instance-events.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { Note } from '../wire/history.ts';
-import { BLIND_CAUSE_WORDS, type BlindSpot } from '../wire/moment.ts';
+import { DATA_GAP_LABELS, type DataGap } from '../wire/moment.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
-import type { Happenings } from './summary.ts';
-import { sawNothing } from './recording-gap.ts';
+import type { RangeHistory } from './summary.ts';
+import { isUnrecordedGap } from './recording-gap.ts';
 
-export type Source =
+export type ChronicleSource =
   | { source: 'change'; item: RecordedChange }
   | { source: 'event'; item: Occurrence }
   | { source: 'note'; item: Note }
-  | { source: 'blind'; item: BlindSpot };
+  | { source: 'blind'; item: DataGap };
 
 /**
  * `untilMs` is null for an instant or an ongoing entry. `kind` comes from the source item, such as `status`
  * or `lifecycle`. `text` and `evidence` can contain untrusted text.
  */
-export type Entry = Source & {
+export type ChronicleEntry = ChronicleSource & {
   atMs: number;
   untilMs: number | null;
   kind: string;
@@ -35,37 +35,37 @@ export type Entry = Source & {
  * start time.
  */
 export function chronicle(
-  { trails, changes, occurrences, notes }: Happenings,
+  { trails, changes, occurrences, notes }: RangeHistory,
   fromMs: number,
   toMs: number,
-): Entry[] {
+): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
   const entries = [
-    ...trails.blind.map(ofBlind),
-    ...changes.map(ofChange),
-    ...foldMoveOccurrences(occurrences).map((item) => ofOccurrence(item, instances)),
-    ...notes.filter((note) => !note.deleted).map(ofNote),
+    ...trails.blind.map(gapEntry),
+    ...changes.map(changeEntry),
+    ...foldMoveOccurrences(occurrences).map((item) => eventEntry(item, instances)),
+    ...notes.filter((note) => !note.deleted).map(noteEntry),
   ];
   return entries
-    .filter((entry) => entry.atMs < toMs && (entry.atMs >= fromMs || reachesBeyond(entry, fromMs)))
+    .filter((entry) => entry.atMs < toMs && (entry.atMs >= fromMs || extendsPast(entry, fromMs)))
     .toSorted((a, b) => a.atMs - b.atMs);
 }
 
-const reachesBeyond = (entry: Entry, atMs: number): boolean =>
+const extendsPast = (entry: ChronicleEntry, atMs: number): boolean =>
   entry.untilMs === null ? entry.source === 'blind' : entry.untilMs > atMs;
 
-const ofBlind = (item: BlindSpot): Entry => ({
+const gapEntry = (item: DataGap): ChronicleEntry => ({
   source: 'blind',
   item,
   atMs: item.fromMs,
   untilMs: item.toMs,
   kind: item.cause,
   member: null,
-  text: sawNothing(item) ? 'no data' : 'no member list',
-  evidence: BLIND_CAUSE_WORDS[item.cause],
+  text: isUnrecordedGap(item) ? 'no data' : 'no member list',
+  evidence: DATA_GAP_LABELS[item.cause],
 });
 
-const ofChange = (item: RecordedChange): Entry => ({
+const changeEntry = (item: RecordedChange): ChronicleEntry => ({
   source: 'change',
   item,
   atMs: item.atMs,
@@ -76,7 +76,10 @@ const ofChange = (item: RecordedChange): Entry => ({
   evidence: item.note,
 });
 
-function ofOccurrence(item: Occurrence, instances: readonly Pick<Instance, 'project' | 'name'>[]): Entry {
+function eventEntry(
+  item: Occurrence,
+  instances: readonly Pick<Instance, 'project' | 'name'>[],
+): ChronicleEntry {
   const common = {
     source: 'event',
     item,
@@ -89,14 +92,14 @@ function ofOccurrence(item: Occurrence, instances: readonly Pick<Instance, 'proj
     const { action, subject, project, requestor } = item.event;
     const where = project === null ? '' : ` in project ${project}`;
     // The protocol `cluster` is another member, and an evacuation has an empty requestor.
-    const who =
+    const requestedBy =
       requestor === null || ['', 'cluster'].includes(requestor.protocol)
         ? null
         : `requested by ${requestor.username} (${requestor.protocol})`;
     const instance = instanceOf(item.event);
     const name = instance === null ? `${subject}${where}` : instanceLabel(instance, instances);
     const text = action === MIGRATED ? `${name} ${describeMove(item.event)}` : `${action} ${name}`;
-    return { ...common, text, evidence: who };
+    return { ...common, text, evidence: requestedBy };
   }
   if (item.kind === 'operation') {
     const { description, status, err } = item.operation;
@@ -108,7 +111,7 @@ function ofOccurrence(item: Occurrence, instances: readonly Pick<Instance, 'proj
   return { ...common, text: `warning ${item.phase}: ${type} (${severity})`, evidence: last_message };
 }
 
-const ofNote = (item: Note): Entry => ({
+const noteEntry = (item: Note): ChronicleEntry => ({
   source: 'note',
   item,
   atMs: item.fromMs,

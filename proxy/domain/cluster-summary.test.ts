@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { summaryOf } from './cluster-summary.ts';
 import {
-  BEAT_MS,
+  POLL_INTERVAL_MS,
   NOW_MS,
   TOO_OLD_MS,
   offline,
   pendingPart,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from './testing/scenes.ts';
 
 describe('a summary', () => {
   it('counts members by status, and says how the cluster is', () => {
-    const members = [...threeWell(), offline('node-4'), offline('node-5')];
+    const members = [...threeHealthy(), offline('node-4'), offline('node-5')];
     const one = snapshotOf({ members });
     expect(summaryOf(one, NOW_MS)).toEqual(
       expect.objectContaining({
@@ -24,7 +24,7 @@ describe('a summary', () => {
         memberCount: 5,
         statuses: { Online: 3, Offline: 2 },
         observedAtMs: NOW_MS,
-        rollCallIntervalMs: BEAT_MS,
+        rollCallIntervalMs: POLL_INTERVAL_MS,
       }),
     );
     expect(summaryOf(one, NOW_MS)?.level).not.toBe('ok');

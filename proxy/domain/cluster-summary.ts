@@ -2,7 +2,7 @@ import type { ClusterSummary } from '../wire/api.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Verdict } from '../wire/verdict.ts';
 import { LEVEL_RANK, assess } from './assess.ts';
-import { lxdWord } from './witness.ts';
+import { reportedStatusOf } from './witness.ts';
 
 /**
  * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.
@@ -16,7 +16,7 @@ export function summaryOf(
   const { level, sentence, quorum } = verdict;
   const statuses: Record<string, number> = {};
   for (const member of members) {
-    const { word } = lxdWord(member, snapshot, nowMs);
+    const { word } = reportedStatusOf(member, snapshot, nowMs);
     statuses[word] = (statuses[word] ?? 0) + 1;
   }
   return {
@@ -35,7 +35,8 @@ export function summaryOf(
   };
 }
 
-const awayOf = ({ memberCount, statuses }: ClusterSummary): number => memberCount - (statuses['Online'] ?? 0);
+const countNotOnline = ({ memberCount, statuses }: ClusterSummary): number =>
+  memberCount - (statuses['Online'] ?? 0);
 
 /**
  * Sorts by level, then by the number of members that are not online, then by name. The wall shows the first
@@ -43,15 +44,15 @@ const awayOf = ({ memberCount, statuses }: ClusterSummary): number => memberCoun
  */
 export const worstFirst = (a: ClusterSummary, b: ClusterSummary): number =>
   LEVEL_RANK[b.level] - LEVEL_RANK[a.level] ||
-  awayOf(b) - awayOf(a) ||
+  countNotOnline(b) - countNotOnline(a) ||
   a.name.localeCompare(b.name, 'en', { numeric: true });
 
-type Listed = {
+type SummarySource = {
   view(): { snapshot: ClusterSnapshot; changes: readonly { id: number }[] };
   labels(): ClusterSummary['labels'];
 };
 
-export const summariesOf = (clusters: readonly Listed[], nowMs: number): ClusterSummary[] =>
+export const summariesOf = (clusters: readonly SummarySource[], nowMs: number): ClusterSummary[] =>
   clusters.map(({ view, labels }) => {
     const { snapshot, changes } = view();
     return { ...summaryOf(snapshot, nowMs), labels: labels(), lastChangeId: changes[0]?.id };

@@ -1,18 +1,18 @@
 /** Writes CSV as specified in RFC 4180. */
 
-export type Cell = string | number | null;
-export type Csv = { header: readonly string[]; rows: Iterable<readonly Cell[]> };
+export type CsvCell = string | number | null;
+export type Csv = { header: readonly string[]; rows: Iterable<readonly CsvCell[]> };
 
 /**
  * Spreadsheets treat a cell that starts with one of these characters as a formula, so such cells get an
  * apostrophe prefix. A leading apostrophe is escaped too, to keep the escaping reversible.
  */
-const BEGINS_FORMULA = /^[=+\-@\t\r']/;
+const FORMULA_PREFIX = /^[=+\-@\t\r']/;
 
-function cellOf(cell: Cell): string {
+function cellOf(cell: CsvCell): string {
   if (cell === null) return '';
   if (typeof cell === 'number') return String(cell);
-  const text = BEGINS_FORMULA.test(cell) ? `'${cell}` : cell;
+  const text = FORMULA_PREFIX.test(cell) ? `'${cell}` : cell;
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
@@ -21,4 +21,5 @@ export function csvOf({ header, rows }: Csv): string {
   return lines.join('');
 }
 
-export const timeCell = (atMs: number | null): Cell => (atMs === null ? null : new Date(atMs).toISOString());
+export const timeCell = (atMs: number | null): CsvCell =>
+  atMs === null ? null : new Date(atMs).toISOString();

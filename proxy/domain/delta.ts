@@ -3,14 +3,14 @@ import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import { MAX_EVENTS } from '../wire/event.ts';
 import type { Member, Probe } from '../wire/snapshot.ts';
-import { isListedAlike, same } from './same-listing.ts';
+import { hasSameListing, jsonEqual } from './same-listing.ts';
 
 export function deltaOf(before: ClusterView, after: ClusterView): Delta {
   const { members, operations, warnings, ...frame } = after.snapshot;
   const listed = before.snapshot.members;
   const isInOrder =
     listed.length === members.length &&
-    members.every(({ server_name }, place) => server_name === listed[place]?.server_name);
+    members.every(({ server_name }, index) => server_name === listed[index]?.server_name);
   const old = isInOrder ? null : new Map(listed.map((member) => [member.server_name, member]));
   const delta: Delta = {
     from: before.seq,
@@ -21,28 +21,28 @@ export function deltaOf(before: ClusterView, after: ClusterView): Delta {
     probes: {},
     pulses: {},
     vitals: {},
-    operations: same(before.snapshot.operations, operations) ? null : operations,
-    warnings: same(before.snapshot.warnings, warnings) ? null : warnings,
+    operations: jsonEqual(before.snapshot.operations, operations) ? null : operations,
+    warnings: jsonEqual(before.snapshot.warnings, warnings) ? null : warnings,
     changes: addedTo(before.changes, after.changes),
     events: addedTo(before.events, after.events),
-    flapping: same(before.flapping, after.flapping) ? null : after.flapping,
+    flapping: jsonEqual(before.flapping, after.flapping) ? null : after.flapping,
   };
-  for (const [place, member] of members.entries()) {
-    const was = old === null ? listed[place] : old.get(member.server_name);
-    if (was === undefined || !isListedAlike(was, member)) {
+  for (const [index, member] of members.entries()) {
+    const previous = old === null ? listed[index] : old.get(member.server_name);
+    if (previous === undefined || !hasSameListing(previous, member)) {
       delta.members.push(member);
       continue;
     }
-    if (was.probe.observedAtMs !== member.probe.observedAtMs || !same(was.probe, member.probe))
-      addProbe(delta, member, was.probe);
-    if (was.vitals.stateAtMs !== member.vitals.stateAtMs || !same(was.vitals, member.vitals))
+    if (previous.probe.observedAtMs !== member.probe.observedAtMs || !jsonEqual(previous.probe, member.probe))
+      addProbe(delta, member, previous.probe);
+    if (previous.vitals.stateAtMs !== member.vitals.stateAtMs || !jsonEqual(previous.vitals, member.vitals))
       delta.vitals[member.server_name] = member.vitals;
   }
   return delta;
 }
 
 /** Probe fields that rarely change between probes. */
-const STEADY: readonly ((probe: Probe) => unknown)[] = /* @__PURE__ */ Object.values({
+const STABLE_PROBE_FIELDS: readonly ((probe: Probe) => unknown)[] = /* @__PURE__ */ Object.values({
   state: (probe) => probe.state,
   version: (probe) => probe.version,
   failure: (probe) => probe.failure,
@@ -51,9 +51,12 @@ const STEADY: readonly ((probe: Probe) => unknown)[] = /* @__PURE__ */ Object.va
   slow: (probe) => probe.slow,
 } satisfies Record<Exclude<keyof Probe, 'latencyMs' | 'observedAtMs'>, (probe: Probe) => unknown>);
 
-function addProbe(delta: Delta, { server_name, probe }: Member, was: Probe): void {
+function addProbe(delta: Delta, { server_name, probe }: Member, previous: Probe): void {
   const { latencyMs, observedAtMs } = probe;
-  if (STEADY.every((part) => part(was) === part(probe)) || same({ ...was, latencyMs, observedAtMs }, probe))
+  if (
+    STABLE_PROBE_FIELDS.every((part) => part(previous) === part(probe)) ||
+    jsonEqual({ ...previous, latencyMs, observedAtMs }, probe)
+  )
     delta.pulses[server_name] = [latencyMs, observedAtMs];
   else delta.probes[server_name] = probe;
 }

@@ -11,7 +11,7 @@ import {
   OTHER_PIN,
   PIN,
   SECOND,
-  type SceneDiffers,
+  type SnapshotOverrides,
   answering,
   failed,
   member,
@@ -25,7 +25,7 @@ import {
 } from './testing/scenes.ts';
 
 /** Excludes verdict changes, which are tested separately. */
-const changesOf = (before: SceneDiffers, after: SceneDiffers): Change[] =>
+const changesOf = (before: SnapshotOverrides, after: SnapshotOverrides): Change[] =>
   diff(snapshotOf(before), snapshotOf(after)).filter(({ kind }) => kind !== 'verdict');
 
 /** The changes caused by modifying node-3. */
@@ -192,7 +192,7 @@ describe('the cluster', () => {
   it('presents another certificate, and is known by it when that was accepted', () => {
     const trust = (pin: string | null) => ({ trust: { pin, grant: null, others: [] } });
     const changed = { trust: presentedBy('node-1', 'node-2') };
-    const kinds = (before: SceneDiffers, after: SceneDiffers) =>
+    const kinds = (before: SnapshotOverrides, after: SnapshotOverrides) =>
       changesOf(before, after).filter(({ kind }) => kind === 'certificate' || kind === 'pin');
     const seen = change('certificate', null, PIN, OTHER_PIN, expect.stringContaining('sends no requests'));
     expect(kinds(trust(PIN), changed)).toEqual([seen]);
@@ -219,7 +219,7 @@ describe('the cluster', () => {
 
   it('changes its verdict, with the new sentence, unless there was none before', () => {
     const after = snapshotOf({ members: [one, two, offline('node-3')] });
-    const verdicts = (before: SceneDiffers) =>
+    const verdicts = (before: SnapshotOverrides) =>
       diff(snapshotOf(before), after).filter(({ kind }) => kind === 'verdict');
     expect(verdicts({})).toEqual([
       change('verdict', null, 'ok', 'degraded', 'node-3 has been offline for 4 min.'),
@@ -304,7 +304,7 @@ describe('for any two snapshots', () => {
 describe('what happened while nobody looked', () => {
   const HOUR = 3600 * SECOND;
   const seen = snapshotOf({ members: [one, two, three], leadership: null });
-  const later = (differs: SceneDiffers = {}): ClusterSnapshot => {
+  const later = (differs: SnapshotOverrides = {}): ClusterSnapshot => {
     const { members, ...parts } = snapshotOf({ members: [one, two, three], leadership: null, ...differs });
     const observedAtMs = NOW_MS + HOUR;
     return {

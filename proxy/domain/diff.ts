@@ -6,31 +6,31 @@ import type { Change, ChangeKind } from '../wire/change.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from './freshness.ts';
 import { MAINTENANCE_PHASES } from './maintenance.ts';
 import { predecessorsOf } from './predecessors.ts';
-import { rolesWithoutLeading } from './roles.ts';
-import { isListedAlike, same } from './same-listing.ts';
-import type { Found } from './reasons/rules.ts';
+import { rolesWithoutLeader } from './roles.ts';
+import { hasSameListing, jsonEqual } from './same-listing.ts';
+import type { RuleResults } from './reasons/rules.ts';
 import type { ClusterSnapshot, Member, PartState } from '../wire/snapshot.ts';
-import { steadyWords } from './steady-words.ts';
+import { stripNumbers } from './steady-words.ts';
 import { changedCertificate } from './trust.ts';
 import type { Level, Verdict } from '../wire/verdict.ts';
 
 /** A compared field. Its value is a string or a sorted list of strings. */
-type Fact = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
+type ComparedField = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
 
 const sorted = (items: readonly string[]): readonly string[] => items.toSorted();
 const entries = (config: Readonly<Record<string, string>>): readonly string[] =>
   sorted(Object.entries(config).map(([key, value]) => `${key}=${value}`));
 
-const inWords = (fact: string | readonly string[]): string =>
+const formatField = (fact: string | readonly string[]): string =>
   typeof fact === 'string' ? fact : fact.join(', ');
 
 /**
  * The member fields to compare. `message` and the probe are handled in `diffMember`. The leader role is
  * excluded because a leader change has its own kind.
  */
-const FACTS: readonly Fact[] = [
+const COMPARED_FIELDS: readonly ComparedField[] = [
   ['status', (member) => member.status],
-  ['roles', (member) => sorted(rolesWithoutLeading(member.roles))],
+  ['roles', (member) => sorted(rolesWithoutLeader(member.roles))],
   ['groups', (member) => sorted(member.groups)],
   ['failure-domain', (member) => member.failure_domain],
   ['description', (member) => member.description],
@@ -39,7 +39,7 @@ const FACTS: readonly Fact[] = [
   ['url', (member) => member.url],
 ];
 
-export type Judged = { atMs: number; level: Level; sentence: string };
+export type TimedVerdict = { atMs: number; level: Level; sentence: string };
 
 const verdicts = new WeakMap<ClusterSnapshot, Verdict>();
 
@@ -51,7 +51,7 @@ export const verdictOf = (snapshot: ClusterSnapshot): Verdict =>
  * Returns null while the first response from the cluster is pending. Pass `found` to reuse rule results that
  * are already computed.
  */
-export function judge(snapshot: ClusterSnapshot, found?: Found): Judged | null {
+export function timedVerdictOf(snapshot: ClusterSnapshot, found?: RuleResults): TimedVerdict | null {
   const verdict = assess(snapshot, snapshot.observedAtMs, found);
   verdicts.set(snapshot, verdict);
   const { level, sentence, reasons } = verdict;
@@ -68,34 +68,34 @@ export function judge(snapshot: ClusterSnapshot, found?: Found): Judged | null {
 export function diff(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
-  was: Judged | null = judge(before),
-  is: Judged | null = judge(after),
+  previous: TimedVerdict | null = timedVerdictOf(before),
+  current: TimedVerdict | null = timedVerdictOf(after),
 ): Change[] {
   const changes: Change[] = [];
-  const tell: Tell = (kind, member, old, now, { note = null, sinceMs }) => {
+  const emit: EmitChange = (kind, member, old, now, { note = null, sinceMs }) => {
     changes.push({ atMs: after.observedAtMs, kind, member, before: old, after: now, note, sinceMs });
   };
   const predecessors =
-    before.parts.members.observedAtMs === null ? new Map<Member, Member>() : diffNames(before, after, tell);
-  for (const [member, old] of predecessors) diffMember([before, old], [after, member], tell);
-  diffLeader(before, after, predecessors, tell);
-  diffCluster(before, after, tell);
-  if (was !== null && is !== null && was.level !== is.level) {
-    const sinceMs = unlessSeen(
-      was.atMs >= after.watchedSinceMs && is.atMs - was.atMs <= staleAfterMs(after),
-      was.atMs,
+    before.parts.members.observedAtMs === null ? new Map<Member, Member>() : diffNames(before, after, emit);
+  for (const [member, old] of predecessors) diffMember([before, old], [after, member], emit);
+  diffLeader(before, after, predecessors, emit);
+  diffCluster(before, after, emit);
+  if (previous !== null && current !== null && previous.level !== current.level) {
+    const sinceMs = gapStart(
+      previous.atMs >= after.watchedSinceMs && current.atMs - previous.atMs <= staleAfterMs(after),
+      previous.atMs,
     );
-    tell('verdict', null, was.level, is.level, { note: is.sentence, sinceMs });
+    emit('verdict', null, previous.level, current.level, { note: current.sentence, sinceMs });
   }
   return changes;
 }
 
 type Evidence = { note?: string | null; sinceMs: number | null };
-type Tell = (
+type EmitChange = (
   kind: ChangeKind,
   member: string | null,
-  was: string | null,
-  is: string | null,
+  previous: string | null,
+  current: string | null,
   evidence: Evidence,
 ) => void;
 
@@ -103,23 +103,27 @@ type Tell = (
  * Computes a change's `sinceMs`: null if the change was observed live, otherwise the time of the last
  * observation.
  */
-const unlessSeen = (seen: boolean, lastSightMs: number | null): number | null => (seen ? null : lastSightMs);
+const gapStart = (observedLive: boolean, lastObservedMs: number | null): number | null =>
+  observedLive ? null : lastObservedMs;
 
 /** Data from before a proxy restart never counts as continuous observation, however recent it is. */
-const ofThisRun = ({ observedAtMs }: Pick<PartState, 'observedAtMs'>, after: ClusterSnapshot): boolean =>
-  observedAtMs !== null && observedAtMs >= after.watchedSinceMs;
+const observedSinceStart = (
+  { observedAtMs }: Pick<PartState, 'observedAtMs'>,
+  after: ClusterSnapshot,
+): boolean => observedAtMs !== null && observedAtMs >= after.watchedSinceMs;
 
 /** The `sinceMs` for changes that come from the member list. */
 const listSinceMs = (before: ClusterSnapshot, after: ClusterSnapshot): number | null =>
-  unlessSeen(
-    ofThisRun(before.parts.members, after) && isFresh(before.parts.members, before, after.observedAtMs),
+  gapStart(
+    observedSinceStart(before.parts.members, after) &&
+      isFresh(before.parts.members, before, after.observedAtMs),
     before.parts.members.observedAtMs,
   );
 
 /**
  * Emits added, renamed and removed members. Returns a map from each remaining member to its previous state.
  */
-function diffNames(before: ClusterSnapshot, after: ClusterSnapshot, tell: Tell): Map<Member, Member> {
+function diffNames(before: ClusterSnapshot, after: ClusterSnapshot, emit: EmitChange): Map<Member, Member> {
   const predecessorOf = predecessorsOf(before.members, after.members);
   const gone = new Set(before.members);
   const predecessors = new Map<Member, Member>();
@@ -128,26 +132,33 @@ function diffNames(before: ClusterSnapshot, after: ClusterSnapshot, tell: Tell):
     const name = member.server_name;
     const old = predecessorOf(member);
     if (old === undefined) {
-      tell('member-added', name, null, member.url, { sinceMs });
+      emit('member-added', name, null, member.url, { sinceMs });
       continue;
     }
     predecessors.set(member, old);
     gone.delete(old);
-    if (old.server_name !== name) tell('member-renamed', name, old.server_name, name, { sinceMs });
+    if (old.server_name !== name) emit('member-renamed', name, old.server_name, name, { sinceMs });
   }
-  for (const old of gone) tell('member-removed', old.server_name, old.url, null, { sinceMs });
+  for (const old of gone) emit('member-removed', old.server_name, old.url, null, { sinceMs });
   return predecessors;
 }
 
-type Seen = [snapshot: ClusterSnapshot, member: Member];
+type MemberInSnapshot = [snapshot: ClusterSnapshot, member: Member];
 
-function diffMember([before, old]: Seen, [after, member]: Seen, tell: Tell): void {
+function diffMember(
+  [before, old]: MemberInSnapshot,
+  [after, member]: MemberInSnapshot,
+  emit: EmitChange,
+): void {
   const name = member.server_name;
   const sinceMs = listSinceMs(before, after);
-  for (const [kind, of] of isListedAlike(old, member) ? [] : FACTS) {
-    const [was, is] = [of(old), of(member)];
-    if (same(was, is)) continue;
-    tell(kind, name, inWords(was), inWords(is), { note: kind === 'status' ? member.message : null, sinceMs });
+  for (const [kind, of] of hasSameListing(old, member) ? [] : COMPARED_FIELDS) {
+    const [previous, current] = [of(old), of(member)];
+    if (jsonEqual(previous, current)) continue;
+    emit(kind, name, formatField(previous), formatField(current), {
+      note: kind === 'status' ? member.message : null,
+      sinceMs,
+    });
   }
   const { maintenance } = member;
   if (
@@ -156,19 +167,19 @@ function diffMember([before, old]: Seen, [after, member]: Seen, tell: Tell): voi
   ) {
     const { kind, state, by, error } = maintenance;
     const note = state === 'running' && by !== null ? `by ${by}` : error;
-    tell('maintenance', name, null, MAINTENANCE_PHASES[kind][state], { note, sinceMs });
+    emit('maintenance', name, null, MAINTENANCE_PHASES[kind][state], { note, sinceMs });
   }
   // A status change already includes the new message.
   if (
     old.status === member.status &&
     old.message !== member.message &&
-    steadyWords(old.message) !== steadyWords(member.message)
+    stripNumbers(old.message) !== stripNumbers(member.message)
   ) {
-    tell('message', name, old.message, member.message, { sinceMs });
+    emit('message', name, old.message, member.message, { sinceMs });
   }
   const { probe } = old;
-  const probeSinceMs = unlessSeen(
-    ofThisRun(probe, after) && isProbeFresh(probe, before, after.observedAtMs),
+  const probeSinceMs = gapStart(
+    observedSinceStart(probe, after) && isProbeFresh(probe, before, after.observedAtMs),
     probe.observedAtMs,
   );
   if (
@@ -177,10 +188,11 @@ function diffMember([before, old]: Seen, [after, member]: Seen, tell: Tell): voi
     member.probe.state !== 'pending'
   ) {
     const note = member.probe.failure?.message ?? null;
-    tell('answering', name, old.probe.state, member.probe.state, { note, sinceMs: probeSinceMs });
+    emit('answering', name, old.probe.state, member.probe.state, { note, sinceMs: probeSinceMs });
   }
-  const [was, is] = [old.probe.version, member.probe.version];
-  if (was !== null && is !== null && was !== is) tell('version', name, was, is, { sinceMs: probeSinceMs });
+  const [previous, current] = [old.probe.version, member.probe.version];
+  if (previous !== null && current !== null && previous !== current)
+    emit('version', name, previous, current, { sinceMs: probeSinceMs });
 }
 
 /** Renaming the leader is not a leader change. */
@@ -188,33 +200,35 @@ function diffLeader(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
   predecessors: ReadonlyMap<Member, Member>,
-  tell: Tell,
+  emit: EmitChange,
 ): void {
-  const [was, is] = [before.leadership?.member ?? null, after.leadership?.member ?? null];
-  if (was === null || is === null || was === is) return;
+  const [previous, current] = [before.leadership?.member ?? null, after.leadership?.member ?? null];
+  if (previous === null || current === null || previous === current) return;
   const renamed = [...predecessors].some(
-    ([member, old]) => old.server_name === was && member.server_name === is,
+    ([member, old]) => old.server_name === previous && member.server_name === current,
   );
-  if (!renamed) tell('leader', is, was, is, { sinceMs: listSinceMs(before, after) });
+  if (!renamed) emit('leader', current, previous, current, { sinceMs: listSinceMs(before, after) });
 }
 
-function diffCluster(before: ClusterSnapshot, after: ClusterSnapshot, tell: Tell): void {
+function diffCluster(before: ClusterSnapshot, after: ClusterSnapshot, emit: EmitChange): void {
   const { groups: listed } = before.parts;
   if (listed.observedAtMs !== null) {
-    const [was, is] = [before, after].map(({ groups }) => sorted(groups.map((group) => group.name)));
-    if (was !== undefined && is !== undefined && !same(was, is)) {
-      const sinceMs = unlessSeen(
-        ofThisRun(listed, after) && areGroupsFresh(listed, before, after.observedAtMs),
+    const [previous, current] = [before, after].map(({ groups }) =>
+      sorted(groups.map((group) => group.name)),
+    );
+    if (previous !== undefined && current !== undefined && !jsonEqual(previous, current)) {
+      const sinceMs = gapStart(
+        observedSinceStart(listed, after) && areGroupsFresh(listed, before, after.observedAtMs),
         listed.observedAtMs,
       );
-      tell('cluster-groups', null, inWords(was), inWords(is), { sinceMs });
+      emit('cluster-groups', null, formatField(previous), formatField(current), { sinceMs });
     }
   }
-  const asking = isFresh(before, before, after.observedAtMs);
-  const sinceMs = unlessSeen(asking, before.observedAtMs);
-  diffTrust(before, after, sinceMs, tell);
+  const wasPolling = isFresh(before, before, after.observedAtMs);
+  const sinceMs = gapStart(wasPolling, before.observedAtMs);
+  diffTrust(before, after, sinceMs, emit);
   for (const part of ['server', 'cluster', 'members', 'groups'] as const) {
-    diffPart(part, before.parts[part], after.parts[part], sinceMs, tell);
+    diffPart(part, before.parts[part], after.parts[part], sinceMs, emit);
   }
 }
 
@@ -232,19 +246,25 @@ function diffTrust(
   before: ClusterSnapshot,
   after: ClusterSnapshot,
   sinceMs: number | null,
-  tell: Tell,
+  emit: EmitChange,
 ): void {
-  const step = (kind: 'certificate' | 'pin', was: string | null, is: string | null, note: string): void => {
-    if (was !== null && is !== null && was !== is) tell(kind, null, was, is, { note, sinceMs });
+  const step = (
+    kind: 'certificate' | 'pin',
+    previous: string | null,
+    current: string | null,
+    note: string,
+  ): void => {
+    if (previous !== null && current !== null && previous !== current)
+      emit(kind, null, previous, current, { note, sinceMs });
   };
-  const [was, is] = [before, after].map(
+  const [previous, current] = [before, after].map(
     (snapshot) => changedCertificate(snapshot)?.fingerprint ?? snapshot.trust.pin,
   );
-  const isPinned = is === after.trust.pin;
+  const isPinned = current === after.trust.pin;
   step(
     'certificate',
-    was ?? null,
-    is ?? null,
+    previous ?? null,
+    current ?? null,
     isPinned ? 'the pinned certificate' : 'not the pinned certificate, so Rollcall sends no requests',
   );
   step('pin', before.trust.pin, after.trust.pin, PIN_NOTES[after.trust.pinBy ?? 'settings']);
@@ -262,10 +282,10 @@ function diffPart(
   old: PartState,
   now: PartState,
   sinceMs: number | null,
-  tell: Tell,
+  emit: EmitChange,
 ): void {
   if (old.status === now.status || old.status === 'pending') return;
-  tell('part', null, PART_NAMES[part], now.status === 'ok' ? 'answered again' : now.status, {
+  emit('part', null, PART_NAMES[part], now.status === 'ok' ? 'answered again' : now.status, {
     note: now.failure?.message ?? null,
     sinceMs,
   });

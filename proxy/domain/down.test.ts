@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { isDown, lastUpMs } from './down.ts';
 import { cutOff, listFailing, one, three, two } from './testing/reasons.ts';
 import {
-  type SceneDiffers,
+  type SnapshotOverrides,
   DAY,
   MINUTE,
   NOW_MS,
@@ -14,7 +14,7 @@ import {
   offline,
   silent,
   snapshotOf,
-  threeWell,
+  threeHealthy,
   wrong,
 } from './testing/scenes.ts';
 
@@ -24,7 +24,7 @@ const outOfReach = {
   failure: { kind: 'timeout' as const, message: '' },
 };
 
-it.each<[string, SceneDiffers, string[]]>([
+it.each<[string, SnapshotOverrides, string[]]>([
   ['Offline', { members: [one, two, offline('node-3')] }, ['node-3']],
   [
     'Offline, and out of our reach',
@@ -48,7 +48,7 @@ it.each<[string, SceneDiffers, string[]]>([
   ['Offline, and answers us', { members: [one, two, offline('node-3', MINUTE, { probe: answering() })] }, []],
   [
     'Offline as every member is',
-    { members: threeWell().map((each) => ({ ...each, status: 'Offline' })) },
+    { members: threeHealthy().map((each) => ({ ...each, status: 'Offline' })) },
     [],
   ],
   ['silent as every member is', cutOff, []],

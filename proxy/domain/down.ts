@@ -4,33 +4,39 @@
  */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDownForMaintenance } from './maintenance.ts';
-import { everyoneOffline } from './quorum.ts';
-import { somebodyAnswers } from './reachability.ts';
+import { allReportedOffline } from './quorum.ts';
+import { anyServerResponds } from './reachability.ts';
 import { MINUTE_MS } from './time.ts';
-import { lxdWord, ourWord, shapeOf } from './witness.ts';
+import { reportedStatusOf, probeStatusOf, shapeOf } from './witness.ts';
 
 /** The probe decides if the reported status is stale or the member is in maintenance. */
 export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean {
-  const { shape } = lxdWord(member, snapshot, nowMs);
-  const ours = ourWord(member.probe, snapshot, nowMs).state;
-  if (ours === 'answering' || (shape === 'evacuated' && isDownForMaintenance(member))) return false;
-  if (shape === 'offline' && !everyoneOffline(snapshot.members)) return true;
-  return ours === 'silent' && shape !== 'online' && shape !== 'attention' && somebodyAnswers(snapshot, nowMs);
+  const { shape } = reportedStatusOf(member, snapshot, nowMs);
+  const probeState = probeStatusOf(member.probe, snapshot, nowMs).state;
+  if (probeState === 'answering' || (shape === 'evacuated' && isDownForMaintenance(member))) return false;
+  if (shape === 'offline' && !allReportedOffline(snapshot.members)) return true;
+  return (
+    probeState === 'silent' &&
+    shape !== 'online' &&
+    shape !== 'attention' &&
+    anyServerResponds(snapshot, nowMs)
+  );
 }
 
 /**
  * Upper bound on the delay before LXD marks a member Offline. It is usually seconds, but depends on
  * `cluster.offline_threshold`.
  */
-const NOTICED_WITHIN_MS = 10 * MINUTE_MS;
+const MAX_OFFLINE_DELAY_MS = 10 * MINUTE_MS;
 
 /**
  * Returns when a down member was last up, or null if the failure was not observed. Uses the time its probe
  * began to fail, unless that was too long before it went Offline to have the same cause.
  */
 export function lastUpMs({ status, statusSince, probe }: Member): number | null {
-  const noticedMs = shapeOf(status) === 'offline' ? statusSince.atMs - probe.since.atMs : 0;
-  const isBySilence = probe.state === 'silent' && noticedMs >= 0 && noticedMs < NOTICED_WITHIN_MS;
-  const { atMs, witnessed } = isBySilence ? probe.since : statusSince;
+  const offlineDelayMs = shapeOf(status) === 'offline' ? statusSince.atMs - probe.since.atMs : 0;
+  const useProbeTime =
+    probe.state === 'silent' && offlineDelayMs >= 0 && offlineDelayMs < MAX_OFFLINE_DELAY_MS;
+  const { atMs, witnessed } = useProbeTime ? probe.since : statusSince;
   return witnessed ? atMs - 1 : null;
 }

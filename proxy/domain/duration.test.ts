@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatDuration, formatMeasured } from './duration.ts';
+import { formatDuration, formatPreciseDuration } from './duration.ts';
 
 const [S, MIN, H, D] = [1000, 60_000, 3_600_000, 86_400_000];
 
@@ -55,5 +55,5 @@ it.each([
   [H + 59 * S, '1 h'],
   [2 * D, '2 d'],
 ])('what was measured as %i ms took %s', (ms, words) => {
-  expect(formatMeasured(ms)).toBe(words);
+  expect(formatPreciseDuration(ms)).toBe(words);
 });

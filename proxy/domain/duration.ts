@@ -13,7 +13,7 @@ export function formatDuration(ms: number): string {
 }
 
 /** Like `formatDuration`, but includes seconds for durations under an hour: `7 min 12 s`. */
-export function formatMeasured(ms: number): string {
+export function formatPreciseDuration(ms: number): string {
   if (ms > 0 && ms < SECOND_MS) return 'less than 1 s';
   return ms >= MINUTE_MS && ms < HOUR_MS ? pair(ms, MINUTE_MS, 'min', SECOND_MS, 's') : formatDuration(ms);
 }

@@ -1,7 +1,7 @@
 import type { LifecycleEvent } from '../wire/event.ts';
 
 /** Whether the member is the source or the target of the event. */
-export const concerns = (event: LifecycleEvent, member: string): boolean =>
+export const involvesMember = (event: LifecycleEvent, member: string): boolean =>
   event.location === member ||
   event.movedTo === member ||
   event.maintenanceOf === member ||

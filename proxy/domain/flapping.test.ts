@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { Flapping } from '../wire/flapping.ts';
-import { FLAP_WINDOW_MS, flapCount, watchFlaps } from './flapping.ts';
+import { FLAP_WINDOW_MS, flapCount, createFlapDetector } from './flapping.ts';
 import { NOW_MS, SECOND } from './testing/scenes.ts';
 
 let lastId = 0;
@@ -31,7 +31,7 @@ const absences = (count: number, everyMs = 60 * SECOND): RecordedChange[] =>
 /** Expects changes newest first, and returns the result by member name. */
 const flappingMembers = (changes: readonly RecordedChange[], nowMs: number): ReadonlyMap<string, Flapping> =>
   new Map(
-    watchFlaps(changes)
+    createFlapDetector(changes)
       .flapping(nowMs)
       .flatMap((each) => (each.member === null ? [] : [[each.member, each] as const])),
   );
@@ -115,8 +115,8 @@ describe('leadership flaps', () => {
     Array.from({ length: count }, (_, index) => change((index + 1) * 60 * SECOND, 'leader', 'a', 'b', 'a'));
 
   it('when it has moved three times in ten minutes', () => {
-    expect(watchFlaps(moves(2)).flapping(NOW_MS)).toEqual([]);
-    expect(watchFlaps(moves(4)).flapping(NOW_MS)).toEqual([
+    expect(createFlapDetector(moves(2)).flapping(NOW_MS)).toEqual([]);
+    expect(createFlapDetector(moves(4)).flapping(NOW_MS)).toEqual([
       { member: null, times: 4, atLeast: false, lastAtMs: NOW_MS - 60 * SECOND },
     ]);
   });
@@ -131,7 +131,7 @@ describe('what is counted as it happens', () => {
 
   it('is right however many do it at once', () => {
     expect(storm.length).toBeGreaterThan(10 * MAX_CHANGES);
-    const watch = watchFlaps();
+    const watch = createFlapDetector();
     for (const each of storm) watch.take([each]);
     const flapping = watch.flapping(NOW_MS);
     expect(flapping.map(({ member }) => member)).toEqual(names);
@@ -143,13 +143,13 @@ describe('what is counted as it happens', () => {
 
   it('is what a list of the same gives', () => {
     const few = absences(5);
-    const watch = watchFlaps(few.slice(8));
+    const watch = createFlapDetector(few.slice(8));
     watch.take(few.slice(0, 8).toReversed());
-    expect(watch.flapping(NOW_MS)).toEqual(watchFlaps(few).flapping(NOW_MS));
+    expect(watch.flapping(NOW_MS)).toEqual(createFlapDetector(few).flapping(NOW_MS));
   });
 
   it('is forgotten once it is over, and goes by a clock that was set back only for what that one has seen', () => {
-    const watch = watchFlaps();
+    const watch = createFlapDetector();
     watch.take(storm);
     expect(watch.flapping(NOW_MS - 60 * 60 * SECOND)).toEqual([]);
     watch.take(storm);

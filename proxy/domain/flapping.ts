@@ -7,15 +7,15 @@ import type { Flapping } from '../wire/flapping.ts';
 
 export const FLAP_WINDOW_MS = 10 * 60_000;
 /** Outages within the window that count as flapping. Two could be a single failure followed by a restart. */
-const FLAPS = 3;
+const FLAP_THRESHOLD = 3;
 
 /** Maintenance is intentional, so it does not count as an outage. */
-const PRESENT: ReadonlySet<string | null> = new Set(['Online', 'Evacuated', 'Evacuating', 'Restoring']);
+const UP_STATUSES: ReadonlySet<string | null> = new Set(['Online', 'Evacuated', 'Evacuating', 'Restoring']);
 
 /** `atMs` lists the outages or leader changes within the window, oldest first. */
-type Restless = { byLxd: boolean; byUs: boolean; atMs: number[]; lastAtMs: number };
+type FlapState = { byLxd: boolean; byUs: boolean; atMs: number[]; lastAtMs: number };
 
-export type FlapWatch = {
+export type FlapDetector = {
   /** Expects changes oldest first. */
   take(changes: readonly RecordedChange[]): void;
   /** Returns the flapping members, and drops the state of members that were stable for the whole window. */
@@ -27,21 +27,26 @@ export type FlapWatch = {
  * reported status or the probe fails, and ends when both recover. `remembered` seeds the state with up to
  * `MAX_CHANGES` earlier changes, newest first.
  */
-export function watchFlaps(remembered: readonly RecordedChange[] = []): FlapWatch {
-  const known = new Map<string | null, Restless>();
-  const knownFromMs = remembered.length < MAX_CHANGES ? -Infinity : (remembered.at(-1)?.atMs ?? -Infinity);
+export function createFlapDetector(remembered: readonly RecordedChange[] = []): FlapDetector {
+  const states = new Map<string | null, FlapState>();
+  const historyStartMs = remembered.length < MAX_CHANGES ? -Infinity : (remembered.at(-1)?.atMs ?? -Infinity);
 
   const take = (changes: readonly RecordedChange[]): void => {
     for (const { kind, member, before, after, atMs } of changes) {
       const moved = kind === 'leader' && before !== null;
-      const told = member !== null && (kind === 'status' || kind === 'answering');
-      if (!moved && !told) continue;
+      const isMemberChange = member !== null && (kind === 'status' || kind === 'answering');
+      if (!moved && !isMemberChange) continue;
       const name = moved ? null : member;
-      const was = known.get(name) ?? { byLxd: false, byUs: false, atMs: [], lastAtMs: atMs };
-      const byLxd = kind === 'status' ? !PRESENT.has(after) : was.byLxd;
-      const byUs = kind === 'answering' ? after !== 'answering' : was.byUs;
-      const left = moved || ((byLxd || byUs) && !(was.byLxd || was.byUs));
-      known.set(name, { byLxd, byUs, atMs: left ? [...was.atMs, atMs] : was.atMs, lastAtMs: atMs });
+      const previous = states.get(name) ?? { byLxd: false, byUs: false, atMs: [], lastAtMs: atMs };
+      const byLxd = kind === 'status' ? !UP_STATUSES.has(after) : previous.byLxd;
+      const byUs = kind === 'answering' ? after !== 'answering' : previous.byUs;
+      const left = moved || ((byLxd || byUs) && !(previous.byLxd || previous.byUs));
+      states.set(name, {
+        byLxd,
+        byUs,
+        atMs: left ? [...previous.atMs, atMs] : previous.atMs,
+        lastAtMs: atMs,
+      });
     }
   };
   take(remembered.toReversed());
@@ -51,13 +56,14 @@ export function watchFlaps(remembered: readonly RecordedChange[] = []): FlapWatc
     flapping(nowMs) {
       // Ignore future timestamps, which occur after the clock is set back.
       const isRecent = (atMs: number): boolean => atMs <= nowMs && nowMs - atMs <= FLAP_WINDOW_MS;
-      const atLeast = isRecent(knownFromMs);
+      const atLeast = isRecent(historyStartMs);
       const found: Flapping[] = [];
-      for (const [member, was] of known) {
-        const atMs = was.atMs.filter(isRecent);
-        if (atMs.length === 0 && !isRecent(was.lastAtMs)) known.delete(member);
-        else known.set(member, { ...was, atMs });
-        if (atMs.length >= FLAPS) found.push({ member, times: atMs.length, atLeast, lastAtMs: was.lastAtMs });
+      for (const [member, previous] of states) {
+        const atMs = previous.atMs.filter(isRecent);
+        if (atMs.length === 0 && !isRecent(previous.lastAtMs)) states.delete(member);
+        else states.set(member, { ...previous, atMs });
+        if (atMs.length >= FLAP_THRESHOLD)
+          found.push({ member, times: atMs.length, atLeast, lastAtMs: previous.lastAtMs });
       }
       return found;
     },
@@ -67,8 +73,8 @@ export function watchFlaps(remembered: readonly RecordedChange[] = []): FlapWatc
 /** Returns `6x in 10 min`, or `3 to 6x in 10 min` for several members. */
 export function flapCount(...flapping: readonly Flapping[]): string {
   const times = flapping.map((each) => each.times);
-  const [least, most] = [Math.min(...times), Math.max(...times)];
+  const [min, max] = [Math.min(...times), Math.max(...times)];
   const atLeast = flapping.some((each) => each.atLeast);
-  const count = atLeast ? `at least ${least}` : least === most ? String(least) : `${least} to ${most}`;
+  const count = atLeast ? `at least ${min}` : min === max ? String(min) : `${min} to ${max}`;
   return `${count}x in ${FLAP_WINDOW_MS / 60_000} min`;
 }

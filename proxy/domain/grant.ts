@@ -12,7 +12,7 @@ export const RESTRICTED_TOKEN = {
 } as const;
 
 /** Returns a phrase that follows the word "certificate". */
-export function grantWords(grant: Grant | null): string {
+export function describeGrant(grant: Grant | null): string {
   if (grant === null) return 'trusted, with unknown permissions';
   const { kind, projects, groups } = grant;
   switch (kind) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Occurrence } from '../wire/occurrence.ts';
 import { chronicle } from './chronicle.ts';
 import { foldMoves } from './instance-events.ts';
-import { summarise } from './summary.ts';
+import { summarize } from './summary.ts';
 import { MOVE_COPY, instanceEvents } from './testing/instance-events.ts';
 import { MINUTE, NOW_MS } from './testing/scenes.ts';
 
@@ -62,6 +62,6 @@ it('exports and summarizes a move as a move, with the project', () => {
   };
   const happenings = { trails, changes: [], occurrences, notes: [] };
   expect(chronicle(happenings, fromMs, toMs).map(({ text }) => text)).toEqual(['shop/db moved to node-3']);
-  const lines = summarise(happenings, fromMs, toMs).filter(({ kind }) => kind === 'events');
+  const lines = summarize(happenings, fromMs, toMs).filter(({ kind }) => kind === 'events');
   expect(lines.map(({ text }) => text)).toEqual(['1 instance move: shop/db']);
 });

@@ -7,7 +7,7 @@ import {
   MINUTE,
   NOW_MS,
   SECOND,
-  type SceneDiffers,
+  type SnapshotOverrides,
   blocked,
   evacuated,
   failed,
@@ -25,7 +25,7 @@ const one = online('node-1', ['database-leader', 'database']);
 const two = online('node-2');
 
 /** Assesses the third member of a cluster whose other two members are healthy. */
-function judge(third: Member, differs: SceneDiffers = {}): MemberVerdict {
+function judge(third: Member, differs: SnapshotOverrides = {}): MemberVerdict {
   const snapshot = snapshotOf({ members: [one, two, third], ...differs });
   return assessMember(third, snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS);
 }

@@ -35,5 +35,5 @@ export const isMetric = (name: string): name is Metric =>
 const SCALES: Readonly<Partial<Record<Metric, { scale: number }>>> = METRICS;
 const scaleOf = (metric: Metric): number => SCALES[metric]?.scale ?? POOL_SCALE;
 
-export const toKept = (metric: Metric, value: number): number => Math.round(value * scaleOf(metric));
-export const fromKept = (metric: Metric, kept: number): number => kept / scaleOf(metric);
+export const toStoredValue = (metric: Metric, value: number): number => Math.round(value * scaleOf(metric));
+export const fromStoredValue = (metric: Metric, stored: number): number => stored / scaleOf(metric);

@@ -1,16 +1,16 @@
 /** Validates the redirect target after login. */
 
 /** Placeholder origin for parsing relative URLs. */
-const HERE = 'http://here.invalid';
+const BASE_URL = 'http://here.invalid';
 /** A longer URL would not fit in a cookie. */
-const LONGEST = 1000;
+const MAX_LENGTH = 1000;
 
 /** Returns the path, query and fragment of `next`, or `/` if it is not a Rollcall page. */
-export function nextIn(next: unknown): string {
+export function safeRedirectPath(next: unknown): string {
   // Browsers treat `//host` and `/\host` as another host, and ignore tabs and line breaks.
-  const isPath = typeof next === 'string' && next.length <= LONGEST && /^\/(?![/\\])[^\s\\]*$/.test(next);
-  const url = isPath ? URL.parse(next, HERE) : null;
-  if (url === null || url.origin !== HERE || /^\/(?:login|api(?:\/.*)?)$/.test(url.pathname)) return '/';
+  const isPath = typeof next === 'string' && next.length <= MAX_LENGTH && /^\/(?![/\\])[^\s\\]*$/.test(next);
+  const url = isPath ? URL.parse(next, BASE_URL) : null;
+  if (url === null || url.origin !== BASE_URL || /^\/(?:login|api(?:\/.*)?)$/.test(url.pathname)) return '/';
   // Resolving dot segments can leave two leading slashes.
   return url.pathname.startsWith('//') ? '/' : url.pathname + url.search + url.hash;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../wire/operation.ts';
-import { maintenanceOf, movesNow, movesTo } from './operation.ts';
+import { maintenanceOf, currentMove, moveTarget } from './operation.ts';
 import { NOW_MS, SECOND, operation } from './testing/scenes.ts';
 
 const at = (seconds: number, id: string, location: string, differs: Partial<Operation> = {}): Operation =>
@@ -17,14 +17,14 @@ const making = at(1.1, 'Creating instance', 'node-3');
 const all = [evacuation, sending, making];
 
 it('an instance moves to the member that makes it while another sends it', () => {
-  expect(all.map((each) => movesTo(each, all))).toEqual(['node-3', 'node-3', null]);
+  expect(all.map((each) => moveTarget(each, all))).toEqual(['node-3', 'node-3', null]);
 });
 
 it('an instance that moves on later did not move by what had ended before', () => {
   const made = { ...making, status_code: 200, updatedAtMs: NOW_MS + 2 * SECOND };
   const further = at(18, 'Migrating instance', 'node-3', { class: 'websocket' });
   const again = at(18.1, 'Creating instance', 'node-2');
-  expect(movesTo(made, [evacuation, sending, made, further, again])).toBeNull();
+  expect(moveTarget(made, [evacuation, sending, made, further, again])).toBeNull();
 });
 
 it.each([
@@ -33,7 +33,7 @@ it.each([
   ['another one is made', [evacuation, sending, { ...making, subjects: ['/1.0/instances/c5'] }]],
   ['it is made later', [evacuation, { ...sending, status_code: 200, updatedAtMs: NOW_MS + SECOND }, making]],
 ])('nothing is known of a move while %s', (_what, known) => {
-  expect(movesTo(evacuation, known)).toBeNull();
+  expect(moveTarget(evacuation, known)).toBeNull();
 });
 
 it.each([
@@ -55,7 +55,7 @@ it.each([
     null,
   ],
 ])('what moves now is told by %s', (_who, differs, told) => {
-  expect(movesNow({ ...evacuation, ...differs }, all)).toEqual(told);
+  expect(currentMove({ ...evacuation, ...differs }, all)).toEqual(told);
 });
 
 it.each([

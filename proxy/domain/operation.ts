@@ -3,15 +3,15 @@ import type { Operation } from '../wire/operation.ts';
 export const isFinal = ({ status_code }: Operation): boolean => status_code >= 200;
 
 /** A token operation only waits to be used, so it does not count as running. */
-const isUnderWay = (operation: Operation): boolean => !isFinal(operation) && operation.class !== 'token';
+const isRunning = (operation: Operation): boolean => !isFinal(operation) && operation.class !== 'token';
 
-export const countUnderWay = (operations: readonly Operation[]): number =>
-  operations.filter(isUnderWay).length;
+export const countRunningOperations = (operations: readonly Operation[]): number =>
+  operations.filter(isRunning).length;
 
 /** Sorts running operations first, then tokens, then finished operations. Each group is newest first. */
 export const compareOperations = (a: Operation, b: Operation): number =>
   Number(isFinal(a)) - Number(isFinal(b)) ||
-  Number(isUnderWay(b)) - Number(isUnderWay(a)) ||
+  Number(isRunning(b)) - Number(isRunning(a)) ||
   (b.createdAtMs ?? 0) - (a.createdAtMs ?? 0) ||
   a.id.localeCompare(b.id);
 
@@ -32,8 +32,8 @@ export function maintenanceOf({
   return kind === undefined || location === '' ? null : { kind, member: location };
 }
 
-const begins = ({ createdAtMs }: Operation): number => createdAtMs ?? 0;
-const ends = (operation: Operation): number =>
+const startMsOf = ({ createdAtMs }: Operation): number => createdAtMs ?? 0;
+const endMsOf = (operation: Operation): number =>
   isFinal(operation) ? (operation.updatedAtMs ?? Infinity) : Infinity;
 
 /** The progress text of an evacuation or restore in Incus and in LXD before 6. */
@@ -43,7 +43,7 @@ const MOVE = /^Migrating "([^"]+)" in project "([^"]+)" (?:to "([^"]+)"|from "[^
  * Returns the instance that an evacuation or restore is moving, and its target. Null if there is none or it
  * is not reported.
  */
-export function movesNow(
+export function currentMove(
   operation: Operation,
   all: readonly Operation[],
 ): { instance: string; project: string; to: string } | null {
@@ -51,7 +51,7 @@ export function movesNow(
     MOVE.exec(operation.progress ?? '') ?? [];
   if (instance !== undefined) return { instance, project, to };
   const [subject = ''] = operation.subjects;
-  const target = movesTo(operation, all);
+  const target = moveTarget(operation, all);
   if (target === null) return null;
   const name = subject.slice(subject.lastIndexOf('/') + 1);
   return { instance: name, project: operation.project ?? 'default', to: target };
@@ -62,24 +62,26 @@ export function movesNow(
  * unknown. LXD runs a websocket operation on the source and a concurrent task on the target, so the task's
  * location is the target.
  */
-export function movesTo(operation: Operation, all: readonly Operation[]): string | null {
+export function moveTarget(operation: Operation, all: readonly Operation[]): string | null {
   const [instance, ...others] = operation.subjects;
   if (instance === undefined || others.length > 0 || !instance.startsWith('/1.0/instances/')) return null;
   const ofInstance = all.filter(
-    (each) => each.subjects.includes(instance) && begins(each) >= begins(operation),
+    (each) => each.subjects.includes(instance) && startMsOf(each) >= startMsOf(operation),
   );
   // The instance may have moved again since.
   const sending = ofInstance.findLast(
     (each) =>
-      each.class === 'websocket' && each.location === operation.location && begins(each) <= ends(operation),
+      each.class === 'websocket' &&
+      each.location === operation.location &&
+      startMsOf(each) <= endMsOf(operation),
   );
   if (sending === undefined) return null;
-  const making = ofInstance.find(
+  const receiving = ofInstance.find(
     (each) =>
       each.class === 'task' &&
       each.location !== operation.location &&
-      begins(each) >= begins(sending) &&
-      begins(each) <= ends(sending),
+      startMsOf(each) >= startMsOf(sending) &&
+      startMsOf(each) <= endMsOf(sending),
   );
-  return making?.location ?? null;
+  return receiving?.location ?? null;
 }

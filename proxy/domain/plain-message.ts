@@ -6,9 +6,9 @@ const NO_HEARTBEAT =
  * UTC`. Other messages are returned unchanged.
  */
 export function plainMessage(message: string): string {
-  const found = NO_HEARTBEAT.exec(message);
-  if (found === null) return message;
-  const [, hours = '0', day, time, offset] = found;
+  const match = NO_HEARTBEAT.exec(message);
+  if (match === null) return message;
+  const [, hours = '0', day, time, offset] = match;
   if (time === undefined) return 'No heartbeat';
   const date = Number(hours) < 24 ? '' : `${day} `;
   return `Last heartbeat ${date}${time} ${offset === '+0000' ? 'UTC' : offset}`;

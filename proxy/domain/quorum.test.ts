@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isFresh } from './freshness.ts';
-import { assessQuorum, everyoneOffline } from './quorum.ts';
+import { assessQuorum, allReportedOffline } from './quorum.ts';
 import type { ClusterSnapshot, FailureKind, Member } from '../wire/snapshot.ts';
 import { VOTER_ROLES, snapshots } from './testing/arbitraries.ts';
 import {
@@ -22,7 +22,7 @@ import {
   pendingPart,
   silent,
   snapshotOf,
-  threeWell,
+  threeHealthy,
   wrong,
 } from './testing/scenes.ts';
 
@@ -54,7 +54,7 @@ describe('an answered list', () => {
   });
 
   it('counts a voter that only we do not hear as doubtful, and an evacuated one as present', () => {
-    const [one, two] = threeWell();
+    const [one, two] = threeHealthy();
     const away = evacuated('node-3');
     const members = [one, two, away].flatMap((each) => each ?? []);
     expect(quorumOf({ members }).present).toBe(3);
@@ -66,7 +66,7 @@ describe('an answered list', () => {
 
   it('takes no vote of stand-bys, spares and what may come', () => {
     const others = [['database-standby'], [], ['event-hub'], ['database-client'], ['control-plane']];
-    const members = [...threeWell(), ...others.map((roles, index) => online(`other-${index}`, roles))];
+    const members = [...threeHealthy(), ...others.map((roles, index) => online(`other-${index}`, roles))];
     expect(quorumOf({ members })).toMatchObject({ voters: 3, present: 3 });
   });
 
@@ -158,7 +158,7 @@ describe('a list that fails while servers answer', () => {
 
 describe('with nobody to be heard', () => {
   it('nothing is known, though the last list and the last answer are seconds old', () => {
-    const members = threeWell().map((each) => ({ ...each, probe: silent({ forMs: SECOND }) }));
+    const members = threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: SECOND }) }));
     const parts = { members: failed('timeout', 2 * SECOND), server: failed('timeout', 2 * SECOND) };
     expect(quorumOf({ members, parts })).toMatchObject({ state: 'unknown', present: 0, headroom: 0 });
   });
@@ -171,7 +171,7 @@ describe('with nobody to be heard', () => {
 
   it('a list counts for three beats and no longer', () => {
     const stale = { probe: answering({ ageMs: TOO_OLD_MS }) };
-    const members = threeWell().map((each) => ({ ...each, ...stale }));
+    const members = threeHealthy().map((each) => ({ ...each, ...stale }));
     const at = (ageMs: number) => quorumOf({ members, parts: { members: ok(ageMs), server: ok(ageMs) } });
     expect(at(STILL_FRESH_MS)).toMatchObject({ state: 'holds', present: 3 });
     expect(at(TOO_OLD_MS)).toMatchObject({ state: 'unknown', present: 0 });
@@ -180,9 +180,9 @@ describe('with nobody to be heard', () => {
 
 describe('everyoneOffline', () => {
   it('is not said of nobody, nor of all but one', () => {
-    expect(everyoneOffline([])).toBe(false);
-    expect(everyoneOffline(row(0, 3))).toBe(true);
-    expect(everyoneOffline(row(1, 3))).toBe(false);
+    expect(allReportedOffline([])).toBe(false);
+    expect(allReportedOffline(row(0, 3))).toBe(true);
+    expect(allReportedOffline(row(1, 3))).toBe(false);
   });
 });
 

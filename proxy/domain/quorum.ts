@@ -2,7 +2,7 @@
 import { isProbeFresh } from './freshness.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
-import { databaseFails, listStands } from './reachability.ts';
+import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
 import { upgradeOf } from './upgrade.ts';
 import type { Quorum } from '../wire/verdict.ts';
 
@@ -21,10 +21,10 @@ export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number 
  */
 export function electingMs(snapshot: ClusterSnapshot, nowMs: number): number {
   const voters = snapshot.members.filter(({ roles }) => isVoter(roles));
-  const answeringSince = voters
+  const respondingSince = voters
     .flatMap(({ probe }) => (probe.state === 'answering' ? [probe.since.atMs] : []))
     .toSorted((a, b) => a - b);
-  const majoritySinceMs = answeringSince[quorumOf(voters.length) - 1] ?? 0;
+  const majoritySinceMs = respondingSince[quorumOf(voters.length) - 1] ?? 0;
   return Math.min(listFailingMs(snapshot, nowMs), nowMs - majoritySinceMs);
 }
 
@@ -35,17 +35,22 @@ type Presence = 'present' | 'doubtful' | 'gone';
  * doubtful, because the route from Rollcall may be broken. Evacuated voters still vote, as do voters that
  * wait for an upgrade without responding. If the reported status is unreliable, the probe decides.
  */
-function presenceOf(member: Member, snapshot: ClusterSnapshot, nowMs: number, lxdCounts: boolean): Presence {
+function presenceOf(
+  member: Member,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  statusIsReliable: boolean,
+): Presence {
   const upgrade = upgradeOf(snapshot);
   if (upgrade?.waiting.includes(member) === true) {
-    if (lxdCounts) return 'present';
+    if (statusIsReliable) return 'present';
     // The member list fails briefly at the end of an upgrade. A voter that has not responded yet does not
     // indicate lost quorum.
     if (upgrade.left.length === 0 && member.probe.state === 'silent') return 'doubtful';
   }
   const probeFresh = isProbeFresh(member.probe, snapshot, nowMs);
   const missing = probeFresh && (member.probe.state === 'silent' || member.probe.state === 'wrong');
-  if (lxdCounts) {
+  if (statusIsReliable) {
     if (member.status === 'Offline') return 'gone';
     return missing ? 'doubtful' : 'present';
   }
@@ -57,15 +62,17 @@ function presenceOf(member: Member, snapshot: ClusterSnapshot, nowMs: number, lx
  * A list in which even the responding member is Offline has no heartbeat data, so its statuses are
  * meaningless. This occurs for seconds after an election, and persists if the leader sends no heartbeats.
  */
-export const everyoneOffline = (members: readonly Pick<Member, 'status'>[]): boolean =>
+export const allReportedOffline = (members: readonly Pick<Member, 'status'>[]): boolean =>
   members.length > 0 && members.every((member) => member.status === 'Offline');
 
 function presencesOf(snapshot: ClusterSnapshot, nowMs: number): { member: Member; presence: Presence }[] {
-  const lxdCounts =
-    listStands(snapshot, nowMs) && !databaseFails(snapshot, nowMs) && !everyoneOffline(snapshot.members);
+  const statusIsReliable =
+    isMemberListCurrent(snapshot, nowMs) &&
+    !isDatabaseFailing(snapshot, nowMs) &&
+    !allReportedOffline(snapshot.members);
   return snapshot.members
     .filter((member) => isVoter(member.roles))
-    .map((member) => ({ member, presence: presenceOf(member, snapshot, nowMs, lxdCounts) }));
+    .map((member) => ({ member, presence: presenceOf(member, snapshot, nowMs, statusIsReliable) }));
 }
 
 /** The voters that are certainly up. */
@@ -90,11 +97,11 @@ export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
  */
 function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFew: boolean): Quorum['state'] {
   if (voters === 0) return 'unknown';
-  if (databaseFails(snapshot, nowMs)) {
+  if (isDatabaseFailing(snapshot, nowMs)) {
     if (tooFew && snapshot.parts.members.failure?.kind !== 'stale-view') return 'lost';
     return electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS ? 'unknown' : 'electing';
   }
-  return listStands(snapshot, nowMs) ? 'holds' : 'unknown';
+  return isMemberListCurrent(snapshot, nowMs) ? 'holds' : 'unknown';
 }
 
 type Counts = Pick<Quorum, 'voters' | 'present' | 'needed' | 'headroom'>;
@@ -109,7 +116,7 @@ function quorumSentence(state: Quorum['state'], counts: Counts): string {
     case 'unknown':
       return voters === 0
         ? 'Quorum unknown: no voter is known.'
-        : `Quorum unknown; ${needed} of ${votersInWords(voters)} needed.`;
+        : `Quorum unknown; ${needed} of ${formatVoters(voters)} needed.`;
     case 'holds':
       return holdsSentence(counts);
   }
@@ -117,12 +124,12 @@ function quorumSentence(state: Quorum['state'], counts: Counts): string {
 
 /** Returns "2 of 3 voters reachable". Used when probes are the only source. */
 export const votersReachable = ({ voters, present }: Pick<Quorum, 'voters' | 'present'>): string =>
-  `${present} of ${votersInWords(voters)} reachable`;
+  `${present} of ${formatVoters(voters)} reachable`;
 
-const votersInWords = (voters: number): string => `${voters} ${voters === 1 ? 'voter' : 'voters'}`;
+const formatVoters = (voters: number): string => `${voters} ${voters === 1 ? 'voter' : 'voters'}`;
 
 function holdsSentence({ voters, present, needed, headroom }: Counts): string {
-  const ofVoters = `${present} of ${votersInWords(voters)}`;
+  const ofVoters = `${present} of ${formatVoters(voters)}`;
   if (present < needed) {
     return `Quorum holds, since the member list is available, but only ${ofVoters} ${present === 1 ? 'is' : 'are'} certain to be up.`;
   }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rankOf, toTarget } from './rank.ts';
+import { rankOf, toRankTarget } from './rank.ts';
 
 /** Returns the matching names, best first. */
 const found = (typed: string, ...names: string[]): string[] =>
   names
-    .map((name) => ({ name, rank: rankOf(typed, toTarget(name, 'prod cluster')) }))
+    .map((name) => ({ name, rank: rankOf(typed, toRankTarget(name, 'prod cluster')) }))
     .filter((each) => each.rank !== null)
     .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
     .map(({ name }) => name);
@@ -32,7 +32,7 @@ describe('rankOf', () => {
   });
 
   it('finds names that have spaces', () => {
-    expect(rankOf('dark col', toTarget('Dark colours', ''))).toBe(1);
+    expect(rankOf('dark col', toRankTarget('Dark colours', ''))).toBe(1);
   });
 
   it('puts what is only around the name last, if it begins a word there', () => {
@@ -45,8 +45,8 @@ describe('rankOf', () => {
   it('fits everything when nothing is typed, and every name when that is typed', () => {
     fc.assert(
       fc.property(text, text, (name, around) => {
-        expect(rankOf(' ', toTarget(name, around))).toBe(0);
-        expect(rankOf(name, toTarget(name.trim(), around))).toBe(0);
+        expect(rankOf(' ', toRankTarget(name, around))).toBe(0);
+        expect(rankOf(name, toRankTarget(name.trim(), around))).toBe(0);
       }),
     );
   });
@@ -59,8 +59,8 @@ describe('rankOf', () => {
         fc.stringMatching(/^[0-9]{1,3}$/),
         (name, cut, other) => {
           const beginning = name.slice(0, 1 + (cut % name.length));
-          expect(rankOf(beginning, toTarget(name, ''))).toBeLessThanOrEqual(1);
-          expect(rankOf(beginning + other, toTarget(name, ''))).toBeNull();
+          expect(rankOf(beginning, toRankTarget(name, ''))).toBeLessThanOrEqual(1);
+          expect(rankOf(beginning + other, toRankTarget(name, ''))).toBeNull();
         },
       ),
     );

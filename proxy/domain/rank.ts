@@ -1,9 +1,9 @@
 /** Ranks search results by how well a query matches their names. */
 
 /** A searchable item, in lowercase. `around` is secondary text, which ranks below the name. */
-export type Target = { name: string; around: string };
+export type RankTarget = { name: string; around: string };
 
-export const toTarget = (name: string, around: string): Target => ({
+export const toRankTarget = (name: string, around: string): RankTarget => ({
   name: name.toLowerCase(),
   around: around.toLowerCase(),
 });
@@ -12,24 +12,24 @@ const EXACT = 0;
 const PREFIX = 1;
 const WORD_START = 2;
 const INSIDE = 3;
-const SCATTERED = 4;
+const SUBSEQUENCE = 4;
 /** A match in the secondary text ranks below every match in the name. */
-const AROUND = 5;
+const SECONDARY_TEXT = 5;
 
 /**
  * Returns the rank of a target (lower is better), or null if it does not match. Either the whole query
  * matches the name, or every word matches the name or the secondary text and the word ranks are summed. An
  * empty query matches all targets equally.
  */
-export const rankOf = (typed: string, target: Target): number | null => rankingBy(typed)(target);
+export const rankOf = (input: string, target: RankTarget): number | null => createRanker(input)(target);
 
 /** Like `rankOf`, but parses the query once for many targets. */
-export function rankingBy(typed: string): (target: Target) => number | null {
-  const query = typed.trim().toLowerCase();
+export function createRanker(input: string): (target: RankTarget) => number | null {
+  const query = input.trim().toLowerCase();
   if (query === '') return () => EXACT;
   const words = query.split(/\s+/);
   return (target) => {
-    const whole = placeRank(query, target.name);
+    const whole = substringRank(query, target.name);
     const summed = sumOfRanks(words, target);
     if (whole === null || summed === null) return whole ?? summed;
     return Math.min(whole, summed);
@@ -37,7 +37,7 @@ export function rankingBy(typed: string): (target: Target) => number | null {
 }
 
 /** Returns null if any word does not match. */
-function sumOfRanks(words: readonly string[], target: Target): number | null {
+function sumOfRanks(words: readonly string[], target: RankTarget): number | null {
   let sum = 0;
   for (const word of words) {
     const rank = wordRank(word, target);
@@ -47,33 +47,33 @@ function sumOfRanks(words: readonly string[], target: Target): number | null {
   return sum;
 }
 
-function wordRank(word: string, { name, around }: Target): number | null {
-  const inName = placeRank(word, name);
+function wordRank(word: string, { name, around }: RankTarget): number | null {
+  const inName = substringRank(word, name);
   if (inName !== null) return inName;
-  if (isScattered(word, name)) return SCATTERED;
+  if (isSubsequence(word, name)) return SUBSEQUENCE;
   // Ignore mid-word matches here, because a short query would match almost every target.
-  const nearby = placeRank(word, around);
-  return nearby === null || nearby === INSIDE ? null : AROUND + nearby;
+  const nearby = substringRank(word, around);
+  return nearby === null || nearby === INSIDE ? null : SECONDARY_TEXT + nearby;
 }
 
 /** Ranks a substring match by its position. Returns null if there is no match. */
-function placeRank(query: string, text: string): number | null {
+function substringRank(query: string, text: string): number | null {
   if (text === query) return EXACT;
   let at = text.indexOf(query);
   if (at < 0) return null;
   if (at === 0) return PREFIX;
-  for (; at >= 0; at = text.indexOf(query, at + 1)) if (beginsWord(text, at)) return WORD_START;
+  for (; at >= 0; at = text.indexOf(query, at + 1)) if (isWordStart(text, at)) return WORD_START;
   return INSIDE;
 }
 
 /** A word starts after a non-alphanumeric character, or at a boundary between letters and digits. */
-function beginsWord(text: string, at: number): boolean {
+function isWordStart(text: string, at: number): boolean {
   const before = text.charAt(at - 1);
   if (!/[\p{L}\p{N}]/u.test(before)) return true;
   return /\p{N}/u.test(before) !== /\p{N}/u.test(text.charAt(at));
 }
 
-function isScattered(query: string, text: string): boolean {
+function isSubsequence(query: string, text: string): boolean {
   let at = -1;
   for (const letter of query) {
     at = text.indexOf(letter, at + 1);

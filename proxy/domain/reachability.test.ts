@@ -1,35 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import type { FailureKind } from '../wire/snapshot.ts';
-import { databaseFails, listStands, somebodyAnswers } from './reachability.ts';
+import { isDatabaseFailing, isMemberListCurrent, anyServerResponds } from './reachability.ts';
 import { cutOff, listFailing } from './testing/reasons.ts';
 import {
   NOW_MS,
   SECOND,
   STILL_FRESH_MS,
-  type SceneDiffers,
+  type SnapshotOverrides,
   TOO_OLD_MS,
   answering,
   failed,
   ok,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from './testing/scenes.ts';
 
-const standing = (scene: SceneDiffers) => {
+const standing = (scene: SnapshotOverrides) => {
   const snapshot = snapshotOf(scene);
   return {
-    answers: somebodyAnswers(snapshot, NOW_MS),
-    lists: listStands(snapshot, NOW_MS),
-    databaseFails: databaseFails(snapshot, NOW_MS),
+    answers: anyServerResponds(snapshot, NOW_MS),
+    lists: isMemberListCurrent(snapshot, NOW_MS),
+    databaseFails: isDatabaseFailing(snapshot, NOW_MS),
   };
 };
-const ofAge = (ageMs: number): SceneDiffers => ({
-  members: threeWell().map((each) => ({ ...each, probe: answering({ ageMs }) })),
+const ofAge = (ageMs: number): SnapshotOverrides => ({
+  members: threeHealthy().map((each) => ({ ...each, probe: answering({ ageMs }) })),
   parts: { server: ok(ageMs), members: ok(ageMs) },
 });
 
 describe('who answers', () => {
-  it.each<[string, SceneDiffers, { answers: boolean; lists: boolean }]>([
+  it.each<[string, SnapshotOverrides, { answers: boolean; lists: boolean }]>([
     ['a cluster that is well', {}, { answers: true, lists: true }],
     ['one of three beats ago', ofAge(STILL_FRESH_MS), { answers: true, lists: true }],
     ['one of longer ago', ofAge(TOO_OLD_MS), { answers: false, lists: false }],

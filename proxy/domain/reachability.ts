@@ -8,7 +8,7 @@ import type { ClusterSnapshot, FailureKind } from '../wire/snapshot.ts';
  * Whether any recent request to the cluster succeeded, including `GET /1.0`, which does not need the
  * database.
  */
-export const somebodyAnswers = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+export const anyServerResponds = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
   [snapshot.parts.server, snapshot.parts.members].some(
     (part) => part.status === 'ok' && isFresh(part, snapshot, nowMs),
   ) ||
@@ -18,8 +18,8 @@ export const somebodyAnswers = (snapshot: ClusterSnapshot, nowMs: number): boole
  * The member list is current if it was read within three poll intervals and at least one server still
  * responds.
  */
-export const listStands = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
-  isFresh(snapshot.parts.members, snapshot, nowMs) && somebodyAnswers(snapshot, nowMs);
+export const isMemberListCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  isFresh(snapshot.parts.members, snapshot, nowMs) && anyServerResponds(snapshot, nowMs);
 
 /** Member list failures that point to the database when `GET /1.0` still succeeds. */
 const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
@@ -30,8 +30,8 @@ const DATABASE_FAILURES: ReadonlySet<FailureKind> = new Set([
 ]);
 
 /** Whether the member list fails while `/1.0`, which does not need the database, still responds. */
-export function databaseFails(snapshot: ClusterSnapshot, nowMs: number): boolean {
+export function isDatabaseFailing(snapshot: ClusterSnapshot, nowMs: number): boolean {
   const { status, failure } = snapshot.parts.members;
   if (status !== 'failed' || failure === null || !DATABASE_FAILURES.has(failure.kind)) return false;
-  return somebodyAnswers(snapshot, nowMs);
+  return anyServerResponds(snapshot, nowMs);
 }

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { BlindCause, Moment } from '../wire/moment.ts';
-import { NOW_MS, failed, snapshotOf, threeWell } from './testing/scenes.ts';
-import { assessMoment } from './recording-gap.ts';
+import type { DataGapCause, HistoryPoint } from '../wire/moment.ts';
+import { NOW_MS, failed, snapshotOf, threeHealthy } from './testing/scenes.ts';
+import { assessAtTime } from './recording-gap.ts';
 
 const LATER_MS = NOW_MS + 60_000;
-const momentIn = (cause: BlindCause | null, atMs = LATER_MS): Moment => ({
+const momentIn = (cause: DataGapCause | null, atMs = LATER_MS): HistoryPoint => ({
   atMs,
   state: cause === null ? 'recorded' : 'blind',
   blind: cause === null ? null : { fromMs: NOW_MS + 1, toMs: null, cause },
@@ -14,8 +14,8 @@ const momentIn = (cause: BlindCause | null, atMs = LATER_MS): Moment => ({
 
 it('blames nobody for a silence in which nobody asked', () => {
   // The snapshot has the requested time, but contains earlier data.
-  const known = { ...snapshotOf({ members: threeWell() }), observedAtMs: LATER_MS };
-  const { level, sentence, reasons } = assessMoment(known, momentIn('not-running'));
+  const known = { ...snapshotOf({ members: threeHealthy() }), observedAtMs: LATER_MS };
+  const { level, sentence, reasons } = assessAtTime(known, momentIn('not-running'));
   expect({ level, sentence, reasons }).toEqual({
     level: 'unknown',
     sentence: 'No data for 1 min.',
@@ -24,9 +24,9 @@ it('blames nobody for a silence in which nobody asked', () => {
 });
 
 it('says what was so where somebody had asked, or where it was still fresh', () => {
-  const unanswered = snapshotOf({ members: threeWell(), parts: { members: failed('timeout', 30_000) } });
-  expect(assessMoment(unanswered, momentIn('unanswered')).reasons).not.toEqual([]);
-  const known = snapshotOf({ members: threeWell() });
-  expect(assessMoment(known, momentIn('not-running', NOW_MS + 1000)).level).toBe('ok');
-  expect(assessMoment(known, momentIn(null, NOW_MS)).level).toBe('ok');
+  const unanswered = snapshotOf({ members: threeHealthy(), parts: { members: failed('timeout', 30_000) } });
+  expect(assessAtTime(unanswered, momentIn('unanswered')).reasons).not.toEqual([]);
+  const known = snapshotOf({ members: threeHealthy() });
+  expect(assessAtTime(known, momentIn('not-running', NOW_MS + 1000)).level).toBe('ok');
+  expect(assessAtTime(known, momentIn(null, NOW_MS)).level).toBe('ok');
 });

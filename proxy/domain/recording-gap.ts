@@ -1,26 +1,26 @@
 /** Handles verdicts for times that fall in a data gap. */
 import { assess } from './assess.ts';
 import { formatDuration } from './duration.ts';
-import type { BlindSpot, Moment } from '../wire/moment.ts';
+import type { DataGap, HistoryPoint } from '../wire/moment.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Verdict } from '../wire/verdict.ts';
 
 /** Whether the gap has no data at all. During an `unanswered` gap, Rollcall still recorded its probes. */
-export const sawNothing = ({ cause }: Pick<BlindSpot, 'cause'>): boolean => cause !== 'unanswered';
+export const isUnrecordedGap = ({ cause }: Pick<DataGap, 'cause'>): boolean => cause !== 'unanswered';
 
-export const isUnwitnessed = (moment: Moment | null): boolean =>
-  moment !== null && moment.blind !== null && sawNothing(moment.blind);
+export const isInDataGap = (moment: HistoryPoint | null): boolean =>
+  moment !== null && moment.blind !== null && isUnrecordedGap(moment.blind);
 
 /** The duration counts from the last successful read of the member list. */
-export const unwitnessedSentence = ({ parts, observedAtMs }: ClusterSnapshot, nowMs: number): string =>
+export const dataGapSentence = ({ parts, observedAtMs }: ClusterSnapshot, nowMs: number): string =>
   `No data for ${formatDuration(nowMs - (parts.members.observedAtMs ?? observedAtMs))}.`;
 
 /**
  * Assesses a past snapshot. During a data gap, reports "No data" instead of claiming that the cluster was
  * unreachable.
  */
-export function assessMoment(snapshot: ClusterSnapshot, moment: Moment): Verdict {
+export function assessAtTime(snapshot: ClusterSnapshot, moment: HistoryPoint): Verdict {
   const verdict = assess(snapshot, moment.atMs);
-  if (verdict.level !== 'unknown' || !isUnwitnessed(moment)) return verdict;
-  return { ...verdict, sentence: unwitnessedSentence(snapshot, moment.atMs), reasons: [] };
+  if (verdict.level !== 'unknown' || !isInDataGap(moment)) return verdict;
+  return { ...verdict, sentence: dataGapSentence(snapshot, moment.atMs), reasons: [] };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { databaseRole, isLeader, isStandby, isVoter, quorumOf, rolesWithoutLeading } from './roles.ts';
+import { databaseRole, isLeader, isStandby, isVoter, quorumOf, rolesWithoutLeader } from './roles.ts';
 
 describe('what a member is to the cluster database', () => {
   it.each([
@@ -33,7 +33,7 @@ it.each([
   [['database-voter'], ['database-voter']],
   [[], []],
 ])('%j are, whoever leads, %j', (roles, others) => {
-  expect(rolesWithoutLeading(roles)).toEqual(others);
+  expect(rolesWithoutLeader(roles)).toEqual(others);
 });
 
 it.each([

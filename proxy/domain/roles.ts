@@ -16,14 +16,14 @@ export const isVoter = (roles: Roles): boolean => roles.some((role) => VOTER_ROL
 export const isLeader = (roles: Roles): boolean => roles.includes('database-leader');
 
 /** Whether the cluster uses the role names of LXD 6.7 and later. */
-export const areVotersListedApart = (members: readonly { roles: Roles }[]): boolean =>
+export const usesVoterRole = (members: readonly { roles: Roles }[]): boolean =>
   members.some(({ roles }) => roles.includes('database-voter'));
 
 /**
  * Removes the leader role. Adds the voter role if it was only implied, so that a leader change does not look
  * like a role change.
  */
-export function rolesWithoutLeading(roles: Roles): Roles {
+export function rolesWithoutLeader(roles: Roles): Roles {
   if (!isLeader(roles)) return roles;
   const others = roles.filter((role) => role !== 'database-leader');
   return isVoter(others) ? others : ['database-voter', ...others];

@@ -8,7 +8,7 @@ import type { Member } from '../wire/snapshot.ts';
  * Every member field except the probe and the metrics, which change far more often. Accessor functions are
  * ten times faster than a loop over key names.
  */
-const LISTED: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ Object.values({
+const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ Object.values({
   server_name: (member) => member.server_name,
   url: (member) => member.url,
   database: (member) => member.database,
@@ -25,11 +25,14 @@ const LISTED: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ Object.
   maintenance: (member) => member.maintenance,
   leftRunning: (member) => member.leftRunning,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
-const withoutOurs = (member: Member) => ({ ...member, probe: null, vitals: null });
+const withoutProbeAndMetrics = (member: Member) => ({ ...member, probe: null, vitals: null });
 
 /** Deep equality for plain JSON values whose keys are in the same order. */
-export const same = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
+export const jsonEqual = (a: unknown, b: unknown): boolean =>
+  a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** Compares by reference first, because unchanged values are usually the same objects. */
-export const isListedAlike = (was: Member, is: Member): boolean =>
-  was === is || LISTED.every((part) => part(was) === part(is)) || same(withoutOurs(was), withoutOurs(is));
+export const hasSameListing = (previous: Member, current: Member): boolean =>
+  previous === current ||
+  LISTED_FIELDS.every((part) => part(previous) === part(current)) ||
+  jsonEqual(withoutProbeAndMetrics(previous), withoutProbeAndMetrics(current));

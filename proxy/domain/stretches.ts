@@ -1,32 +1,32 @@
 /** Converts status history to intervals clipped to a range. Data gaps override the recorded values. */
-import type { Trails } from '../wire/series.ts';
-import { sawNothing } from './recording-gap.ts';
+import type { StatusHistory } from '../wire/series.ts';
+import { isUnrecordedGap } from './recording-gap.ts';
 
 /** A half-open interval that excludes `toMs`. `value` is null if unknown. */
-export type Stretch<T> = { fromMs: number; toMs: number; value: T | null };
+export type TimeInterval<T> = { fromMs: number; toMs: number; value: T | null };
 
-type Bounds = Pick<Trails, 'nowMs' | 'toMs' | 'firstMs' | 'blind'>;
+type Bounds = Pick<StatusHistory, 'nowMs' | 'toMs' | 'firstMs' | 'blind'>;
 
 /**
  * Returns contiguous intervals for the range, with null values for unrecorded time. The result never extends
  * past `history.nowMs`.
  */
-export function stretchesOf<T extends { fromMs: number }>(
+export function intervalsOf<T extends { fromMs: number }>(
   spans: readonly T[],
-  trails: Bounds,
+  history: Bounds,
   fromMs: number,
   toMs: number,
-): Stretch<T>[] {
-  const endMs = Math.min(toMs, trails.nowMs);
-  const told = spans.map((span, index): Stretch<T> => {
+): TimeInterval<T>[] {
+  const endMs = Math.min(toMs, history.nowMs);
+  const recorded = spans.map((span, index): TimeInterval<T> => {
     const next = spans[index + 1];
     return {
       fromMs: Math.max(fromMs, span.fromMs),
-      toMs: Math.min(endMs, next === undefined ? trails.toMs : next.fromMs),
+      toMs: Math.min(endMs, next === undefined ? history.toMs : next.fromMs),
       value: span,
     };
   });
-  return filled(without(told, unrecordedIn(trails, fromMs, toMs)), fromMs, endMs);
+  return fillGaps(subtract(recorded, unrecordedIn(history, fromMs, toMs)), fromMs, endMs);
 }
 
 /**
@@ -34,18 +34,20 @@ export function stretchesOf<T extends { fromMs: number }>(
  * started.
  */
 export function unrecordedIn(
-  trails: Bounds,
+  history: Bounds,
   fromMs: number,
   toMs: number,
 ): { fromMs: number; toMs: number }[] {
-  const endMs = Math.min(toMs, trails.nowMs);
+  const endMs = Math.min(toMs, history.nowMs);
   const all = [
-    { fromMs: -Infinity, toMs: trails.firstMs ?? Infinity },
-    ...trails.blind.filter(sawNothing).map((spot) => ({ fromMs: spot.fromMs, toMs: spot.toMs ?? Infinity })),
+    { fromMs: -Infinity, toMs: history.firstMs ?? Infinity },
+    ...history.blind
+      .filter(isUnrecordedGap)
+      .map((gap) => ({ fromMs: gap.fromMs, toMs: gap.toMs ?? Infinity })),
   ];
   const merged: { fromMs: number; toMs: number }[] = [];
-  for (const spot of all.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    const cut = { fromMs: Math.max(fromMs, spot.fromMs), toMs: Math.min(endMs, spot.toMs) };
+  for (const gap of all.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const cut = { fromMs: Math.max(fromMs, gap.fromMs), toMs: Math.min(endMs, gap.toMs) };
     if (cut.fromMs >= cut.toMs) continue;
     const last = merged.at(-1);
     if (last === undefined || cut.fromMs > last.toMs) merged.push(cut);
@@ -55,13 +57,13 @@ export function unrecordedIn(
 }
 
 /** Subtracts the holes from the intervals in one pass. Both lists must be sorted by time. */
-function without<T>(
-  stretches: readonly Stretch<T>[],
+function subtract<T>(
+  intervals: readonly TimeInterval<T>[],
   holes: readonly { fromMs: number; toMs: number }[],
-): Stretch<T>[] {
-  const left: Stretch<T>[] = [];
+): TimeInterval<T>[] {
+  const left: TimeInterval<T>[] = [];
   let first = 0;
-  for (const { fromMs, toMs, value } of stretches) {
+  for (const { fromMs, toMs, value } of intervals) {
     let startMs = fromMs;
     while ((holes[first]?.toMs ?? Infinity) <= startMs) first += 1;
     for (let index = first; index < holes.length; index += 1) {
@@ -75,13 +77,13 @@ function without<T>(
   return left;
 }
 
-function filled<T>(stretches: readonly Stretch<T>[], fromMs: number, toMs: number): Stretch<T>[] {
-  const all: Stretch<T>[] = [];
+function fillGaps<T>(intervals: readonly TimeInterval<T>[], fromMs: number, toMs: number): TimeInterval<T>[] {
+  const all: TimeInterval<T>[] = [];
   let atMs = fromMs;
-  for (const stretch of stretches) {
-    if (stretch.fromMs > atMs) all.push({ fromMs: atMs, toMs: stretch.fromMs, value: null });
-    all.push(stretch);
-    atMs = stretch.toMs;
+  for (const interval of intervals) {
+    if (interval.fromMs > atMs) all.push({ fromMs: atMs, toMs: interval.fromMs, value: null });
+    all.push(interval);
+    atMs = interval.toMs;
   }
   if (atMs < toMs) all.push({ fromMs: atMs, toMs, value: null });
   return all;

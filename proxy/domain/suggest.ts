@@ -1,4 +1,4 @@
-const FURTHEST = 3;
+const MAX_DISTANCE = 3;
 
 /**
  * Returns the closest candidate for a misspelled word, or undefined if none is close. Ignores case, `_` and
@@ -7,15 +7,15 @@ const FURTHEST = 3;
 export function suggest(word: string, candidates: readonly string[]): string | undefined {
   let best: { candidate: string; distance: number } | undefined;
   for (const candidate of candidates) {
-    const distance = editDistance(plain(word), plain(candidate));
-    const allowed = Math.min(FURTHEST, Math.ceil(candidate.length / 3));
+    const distance = editDistance(normalize(word), normalize(candidate));
+    const allowed = Math.min(MAX_DISTANCE, Math.ceil(candidate.length / 3));
     if (distance <= allowed && (best === undefined || distance < best.distance))
       best = { candidate, distance };
   }
   return best?.candidate;
 }
 
-function plain(word: string): string {
+function normalize(word: string): string {
   return word.toLowerCase().replace(/[_-]/g, '');
 }
 

@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { availability } from './availability.ts';
 import type { RecordedChange } from '../wire/change.ts';
-import type { Trails } from '../wire/series.ts';
-import { type Happenings, summarise } from './summary.ts';
+import type { StatusHistory } from '../wire/series.ts';
+import { type RangeHistory, summarize } from './summary.ts';
 import { change, happened, note, operationEnded, turned, warned } from './testing/happenings.ts';
-import { someTrails, span, trailsOf } from './testing/trails.ts';
+import { statusHistories, span, statusHistoryOf } from './testing/trails.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -13,13 +13,13 @@ const HOUR = 60 * MINUTE;
 
 /** Summarizes the first hour of 1970. */
 const summary = (
-  trails: Partial<Trails> = {},
-  differs: Partial<Omit<Happenings, 'trails'>> = {},
+  trails: Partial<StatusHistory> = {},
+  differs: Partial<Omit<RangeHistory, 'trails'>> = {},
   [fromMs, toMs]: readonly [number, number] = [0, HOUR],
 ) =>
-  summarise(
+  summarize(
     {
-      trails: trailsOf({ nowMs: HOUR, toMs: HOUR, ...trails }),
+      trails: statusHistoryOf({ nowMs: HOUR, toMs: HOUR, ...trails }),
       changes: [],
       occurrences: [],
       notes: [],
@@ -32,7 +32,7 @@ const texts = (...of: Parameters<typeof summary>): string[] => summary(...of).ma
 const changed = (...changes: RecordedChange[]): string[] => texts({}, { changes });
 
 it('is empty of an hour in which all was well', () => {
-  const well: Partial<Trails> = {
+  const well: Partial<StatusHistory> = {
     members: { a: [span(0)], b: [span(-5), span(20, null, 'absent')] },
     levels: [{ fromMs: 0, level: 'ok' }],
     leaders: [{ fromMs: 0, member: 'a' }],
@@ -86,7 +86,7 @@ describe('members', () => {
 
   it('are not told to have come back while nobody looked', () => {
     const members = { a: [span(0, 'Offline', 'silent')] };
-    const blind: Trails['blind'] = [{ fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'not-running' }];
+    const blind: StatusHistory['blind'] = [{ fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'not-running' }];
     expect(texts({ members, blind }, {}, [0, 5 * MINUTE])).toEqual([
       'a offline once, 3 min, ongoing at the end',
       'a unreachable once, 3 min, ongoing at the end',
@@ -117,7 +117,7 @@ describe('members', () => {
 });
 
 it('says for how long the cluster was not well', () => {
-  const levels: Trails['levels'] = [
+  const levels: StatusHistory['levels'] = [
     { fromMs: 0, level: 'ok' },
     { fromMs: MINUTE, level: 'degraded' },
     { fromMs: 2 * MINUTE, level: 'critical' },
@@ -167,19 +167,19 @@ it('never loses an outage: that no member gave a list was seen, and so was who d
 
 it('says why the cluster was critical where that began before the range, or before a gap', () => {
   const sentence = 'Quorum is lost: 1 of 3 voters answers us, 2 needed.';
-  const levels: Trails['levels'] = [
+  const levels: StatusHistory['levels'] = [
     { fromMs: 0, level: 'critical', sentence },
     { fromMs: 2 * MINUTE, level: 'unknown' },
     { fromMs: 3 * MINUTE, level: 'critical' },
     { fromMs: 4 * MINUTE, level: 'ok' },
   ];
-  const blind: Trails['blind'] = [{ fromMs: 2 * MINUTE, toMs: 3 * MINUTE, cause: 'not-running' }];
+  const blind: StatusHistory['blind'] = [{ fromMs: 2 * MINUTE, toMs: 3 * MINUTE, cause: 'not-running' }];
   expect(texts({ levels, blind })[0]).toBe('Quorum was lost for 3 min');
 });
 
 describe('blind spots', () => {
   it('are told with their causes, overlapping ones once', () => {
-    const blind: Trails['blind'] = [
+    const blind: StatusHistory['blind'] = [
       { fromMs: 0, toMs: 2 * MINUTE, cause: 'not-recorded' },
       { fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'asleep' },
       { fromMs: 59 * MINUTE, toMs: null, cause: 'not-recorded' },
@@ -202,7 +202,7 @@ describe('blind spots', () => {
 });
 
 describe('the leader', () => {
-  const leaders = (...members: (string | null)[]): Trails['leaders'] =>
+  const leaders = (...members: (string | null)[]): StatusHistory['leaders'] =>
     members.map((member, index) => ({ fromMs: index * MINUTE, member }));
 
   it.each([
@@ -319,12 +319,12 @@ it('tells of operations, warnings, events and notes', () => {
 it('agrees with availability on every time, and never counts without time', () => {
   fc.assert(
     fc.property(
-      someTrails,
+      statusHistories,
       fc.integer({ min: -10, max: 90 }),
       fc.integer({ min: 1, max: 60 }),
       (trails, fromMs, ms) => {
         const toMs = fromMs + ms;
-        const lines = summarise({ trails, changes: [], occurrences: [], notes: [] }, fromMs, toMs);
+        const lines = summarize({ trails, changes: [], occurrences: [], notes: [] }, fromMs, toMs);
         const measured = availability(trails, fromMs, toMs);
         const total = (kind: string, about: string): number =>
           lines

@@ -2,28 +2,28 @@
 import type { ChangeKind, RecordedChange } from '../wire/change.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
-import { formatMeasured } from './duration.ts';
+import { formatPreciseDuration } from './duration.ts';
 import { instanceLabel } from './instance.ts';
 import { MIGRATED, foldMoveOccurrences, instancesIn } from './instance-events.ts';
 import { MAINTENANCE_PHASES } from './maintenance.ts';
 import type { Note } from '../wire/history.ts';
-import { BLIND_CAUSE_WORDS } from '../wire/moment.ts';
+import { DATA_GAP_LABELS } from '../wire/moment.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
-import type { Trails } from '../wire/series.ts';
-import { criticalWords, sentencesOf } from './level-sentences.ts';
-import { type Stretch, stretchesOf, unrecordedIn } from './stretches.ts';
+import type { StatusHistory } from '../wire/series.ts';
+import { criticalHeadline, createSentenceLookup } from './level-sentences.ts';
+import { type TimeInterval, intervalsOf, unrecordedIn } from './stretches.ts';
 import { shapeOf } from './witness.ts';
-import { sawNothing } from './recording-gap.ts';
+import { isUnrecordedGap } from './recording-gap.ts';
 
 /** The history to summarize. Items outside the range are ignored. */
-export type Happenings = {
-  trails: Trails;
+export type RangeHistory = {
+  trails: StatusHistory;
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   notes: readonly Note[];
 };
 
-export type LineKind =
+export type SummaryLineKind =
   | 'critical'
   | 'degraded'
   | 'unknown'
@@ -49,8 +49,8 @@ export type LineKind =
   | 'notes';
 
 /** `ms` is the duration within the range, or null for instantaneous events. */
-export type Line = {
-  kind: LineKind;
+export type SummaryEntry = {
+  kind: SummaryLineKind;
   text: string;
   members: string[];
   count: number;
@@ -61,11 +61,11 @@ export type Line = {
  * Returns the most important lines first. An empty list means that the range was fully recorded and had no
  * events.
  */
-export function summarise(
-  { trails, changes, occurrences, notes }: Happenings,
+export function summarize(
+  { trails, changes, occurrences, notes }: RangeHistory,
   fromMs: number,
   toMs: number,
-): Line[] {
+): SummaryEntry[] {
   const within = <T extends { atMs: number }>(items: readonly T[]): T[] =>
     items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
   const changed = within(changes).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
@@ -78,7 +78,7 @@ export function summarise(
     ...members.wrong,
     ...members.silent,
     ...members.other,
-    ...blindLines(trails, fromMs, toMs),
+    ...dataGapLines(trails, fromMs, toMs),
     ...levels.unknown,
     ...levels.degraded,
     ...leaderLines(trails, changed, fromMs, toMs),
@@ -105,64 +105,70 @@ const uniqueOf = (names: readonly (string | null)[]): string[] => [
 ];
 
 /** Formats a list such as `node-1, node-2 and 7 more`. */
-export function listed(names: readonly string[]): string {
+export function formatNameList(names: readonly string[]): string {
   if (names.length <= MAX_NAMES) return names.join(', ');
   return `${names.slice(0, MAX_NAMES - 1).join(', ')} and ${names.length - MAX_NAMES + 1} more`;
 }
 
 /** How often a state occurred, its total duration, and whether it lasted until the end of the range. */
-type Run = { count: number; ms: number; lasts: boolean };
+type StateTotal = { count: number; ms: number; lasts: boolean };
 
 /**
  * Totals the intervals by key. A state that is the same before and after a data gap counts as one occurrence.
  */
-function runsOf<T>(stretches: readonly Stretch<T>[], wordOf: (value: T) => string | null): Map<string, Run> {
-  const runs = new Map<string, Run>();
-  let lastWord: string | null = null;
-  for (const { fromMs, toMs, value } of stretches) {
-    const word = value === null ? null : wordOf(value);
+function totalsByKey<T>(
+  intervals: readonly TimeInterval<T>[],
+  keyOf: (value: T) => string | null,
+): Map<string, StateTotal> {
+  const runs = new Map<string, StateTotal>();
+  let lastKey: string | null = null;
+  for (const { fromMs, toMs, value } of intervals) {
+    const key = value === null ? null : keyOf(value);
     for (const run of runs.values()) run.lasts = false;
-    if (word === null) continue;
-    const run = runs.get(word) ?? { count: 0, ms: 0, lasts: false };
-    runs.set(word, {
-      count: run.count + (word === lastWord ? 0 : 1),
+    if (key === null) continue;
+    const run = runs.get(key) ?? { count: 0, ms: 0, lasts: false };
+    runs.set(key, {
+      count: run.count + (key === lastKey ? 0 : 1),
       ms: run.ms + (toMs - fromMs),
       lasts: true,
     });
-    lastWord = word;
+    lastKey = key;
   }
   return runs;
 }
 
-const STILL = ', ongoing at the end';
-const lasting = ({ count, ms, lasts }: Run): string =>
-  `${times(count)}, ${formatMeasured(ms)}${lasts ? STILL : ''}`;
+const ONGOING_SUFFIX = ', ongoing at the end';
+const formatTotal = ({ count, ms, lasts }: StateTotal): string =>
+  `${times(count)}, ${formatPreciseDuration(ms)}${lasts ? ONGOING_SUFFIX : ''}`;
 
-const longestFirst = (lines: readonly Line[]): Line[] => lines.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
+const longestFirst = (lines: readonly SummaryEntry[]): SummaryEntry[] =>
+  lines.toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
 
-type MemberLines = Record<'offline' | 'evacuated' | 'other' | 'silent' | 'wrong', Line[]>;
+type MemberLines = Record<'offline' | 'evacuated' | 'other' | 'silent' | 'wrong', SummaryEntry[]>;
 
-function memberLines(trails: Trails, fromMs: number, toMs: number): MemberLines {
+function memberLines(trails: StatusHistory, fromMs: number, toMs: number): MemberLines {
   const lines: MemberLines = { offline: [], evacuated: [], other: [], silent: [], wrong: [] };
   for (const [member, spans] of Object.entries(trails.members)) {
-    const stretches = stretchesOf(spans, trails, fromMs, toMs);
-    const line = (kind: LineKind, words: string, run: Run): Line => ({
+    const intervals = intervalsOf(spans, trails, fromMs, toMs);
+    const line = (kind: SummaryLineKind, label: string, run: StateTotal): SummaryEntry => ({
       kind,
-      text: `${words} ${lasting(run)}`,
+      text: `${label} ${formatTotal(run)}`,
       members: [member],
       count: run.count,
       ms: run.ms,
     });
-    for (const [status, run] of runsOf(stretches, (span) => span.status)) {
+    for (const [status, run] of totalsByKey(intervals, (span) => span.status)) {
       const shape = shapeOf(status);
       if (shape === 'online') continue;
       const into = shape === 'offline' || shape === 'evacuated' ? lines[shape] : lines.other;
       const kind = shape === 'offline' || shape === 'evacuated' ? shape : 'status';
       into.push(line(kind, `${member} ${status.toLowerCase()}`, run));
     }
-    const seen = runsOf(stretches, ({ ours }) => (ours === 'pending' || ours === 'unknown' ? null : ours));
-    const silent = seen.get('silent');
-    const wrong = seen.get('wrong');
+    const probeTotals = totalsByKey(intervals, ({ ours }) =>
+      ours === 'pending' || ours === 'unknown' ? null : ours,
+    );
+    const silent = probeTotals.get('silent');
+    const wrong = probeTotals.get('wrong');
     if (silent !== undefined) lines.silent.push(line('silent', `${member} unreachable`, silent));
     if (wrong !== undefined) lines.wrong.push(line('wrong', `unexpected response from ${member}`, wrong));
   }
@@ -176,79 +182,79 @@ function memberLines(trails: Trails, fromMs: number, toMs: number): MemberLines 
 }
 
 /** Shorter periods are omitted, because the state is always briefly unknown after the proxy starts. */
-const WORTH_TELLING_MS = 1000;
+const MIN_REPORTED_MS = 1000;
 
 function levelLines(
-  trails: Trails,
+  trails: StatusHistory,
   changes: readonly RecordedChange[],
   fromMs: number,
   toMs: number,
-): Record<'critical' | 'degraded' | 'unknown', Line[]> {
-  const stretches = stretchesOf(trails.levels, trails, fromMs, toMs);
-  const runs = runsOf(stretches, ({ level }) => level);
-  const of = (level: 'degraded' | 'unknown'): Line[] => {
+): Record<'critical' | 'degraded' | 'unknown', SummaryEntry[]> {
+  const intervals = intervalsOf(trails.levels, trails, fromMs, toMs);
+  const runs = totalsByKey(intervals, ({ level }) => level);
+  const of = (level: 'degraded' | 'unknown'): SummaryEntry[] => {
     const run = runs.get(level);
-    if (run === undefined || (level === 'unknown' && run.ms < WORTH_TELLING_MS)) return [];
-    const text = `cluster ${level} ${lasting(run)}`;
+    if (run === undefined || (level === 'unknown' && run.ms < MIN_REPORTED_MS)) return [];
+    const text = `cluster ${level} ${formatTotal(run)}`;
     return [{ kind: level, text, members: [], count: run.count, ms: run.ms }];
   };
   return {
-    critical: criticalLines(stretches, trails, changes, fromMs, toMs),
+    critical: criticalLines(intervals, trails, changes, fromMs, toMs),
     degraded: of('degraded'),
     unknown: of('unknown'),
   };
 }
 
-type LevelStretch = Stretch<Trails['levels'][number]>;
+type LevelInterval = TimeInterval<StatusHistory['levels'][number]>;
 
 /** Returns one line per cause, with the members that were unreachable at the time. */
 function criticalLines(
-  stretches: readonly LevelStretch[],
-  trails: Trails,
+  intervals: readonly LevelInterval[],
+  trails: StatusHistory,
   changes: readonly RecordedChange[],
   fromMs: number,
   toMs: number,
-): Line[] {
-  const sentenceAt = sentencesOf(trails, changes);
-  const reasonAt = (atMs: number): string => criticalWords(sentenceAt(atMs, 'critical'));
-  const runs = runsOf(stretches, (span) => (span.level === 'critical' ? reasonAt(span.fromMs) : null));
+): SummaryEntry[] {
+  const sentenceAt = createSentenceLookup(trails, changes);
+  const reasonAt = (atMs: number): string => criticalHeadline(sentenceAt(atMs, 'critical'));
+  const runs = totalsByKey(intervals, (span) => (span.level === 'critical' ? reasonAt(span.fromMs) : null));
   return [...runs].map(([reason, run]) => {
-    const during = stretches.filter(
+    const during = intervals.filter(
       ({ value }) => value?.level === 'critical' && reasonAt(value.fromMs) === reason,
     );
     const silent = Object.entries(trails.members).flatMap(([member, spans]) => {
-      const isSilent = stretchesOf(spans, trails, fromMs, toMs).some(
+      const isSilent = intervalsOf(spans, trails, fromMs, toMs).some(
         (own) =>
           own.value?.ours === 'silent' &&
           during.some((each) => own.fromMs < each.toMs && own.toMs > each.fromMs),
       );
       return isSilent ? [member] : [];
     });
-    const who = silent.length === 0 ? '' : `; ${listed(silent)} unreachable`;
+    const who = silent.length === 0 ? '' : `; ${formatNameList(silent)} unreachable`;
     const often = run.count === 1 ? '' : `${times(run.count)}, `;
-    const text = `${reason} ${often}for ${formatMeasured(run.ms)}${run.lasts ? STILL : ''}${who}`;
+    const text = `${reason} ${often}for ${formatPreciseDuration(run.ms)}${run.lasts ? ONGOING_SUFFIX : ''}${who}`;
     return { kind: 'critical', text, members: silent, count: run.count, ms: run.ms };
   });
 }
 
-function blindLines(trails: Trails, fromMs: number, toMs: number): Line[] {
+function dataGapLines(trails: StatusHistory, fromMs: number, toMs: number): SummaryEntry[] {
   const { firstMs, blind } = trails;
-  const spots = unrecordedIn(trails, fromMs, toMs);
-  const ms = spots.reduce((sum, spot) => sum + spot.toMs - spot.fromMs, 0);
+  const gaps = unrecordedIn(trails, fromMs, toMs);
+  const ms = gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
   const endMs = Math.min(toMs, trails.nowMs);
   const beforeMs = Math.max(0, Math.min(firstMs ?? Infinity, endMs) - fromMs);
-  const lines: Line[] = [];
+  const lines: SummaryEntry[] = [];
   const startMs = Math.max(fromMs, firstMs ?? Infinity);
   const touched = blind
-    .filter(sawNothing)
-    .filter((spot) => spot.fromMs < endMs && (spot.toMs ?? Infinity) > startMs);
+    .filter(isUnrecordedGap)
+    .filter((gap) => gap.fromMs < endMs && (gap.toMs ?? Infinity) > startMs);
   if (ms > beforeMs && touched.length > 0) {
-    const causes = uniqueOf(touched.map(({ cause }) => BLIND_CAUSE_WORDS[cause])).join('; ');
-    const text = `no data for ${formatMeasured(ms - beforeMs)}: ${causes}`;
+    const causes = uniqueOf(touched.map(({ cause }) => DATA_GAP_LABELS[cause])).join('; ');
+    const text = `no data for ${formatPreciseDuration(ms - beforeMs)}: ${causes}`;
     lines.push({ kind: 'blind', text, members: [], count: touched.length, ms: ms - beforeMs });
   }
-  if (beforeMs >= WORTH_TELLING_MS) {
-    const text = `no data for ${formatMeasured(beforeMs)}: recording had not started`;
+  if (beforeMs >= MIN_REPORTED_MS) {
+    const text = `no data for ${formatPreciseDuration(beforeMs)}: recording had not started`;
     lines.push({ kind: 'unrecorded', text, members: [], count: 1, ms: beforeMs });
   }
   return lines;
@@ -256,17 +262,17 @@ function blindLines(trails: Trails, fromMs: number, toMs: number): Line[] {
 
 /** Renaming the leader is not a leader change. */
 function leaderLines(
-  trails: Trails,
+  trails: StatusHistory,
   changes: readonly RecordedChange[],
   fromMs: number,
   toMs: number,
-): Line[] {
+): SummaryEntry[] {
   const renamed = new Set(
     changes.flatMap(({ kind, before, after }) =>
       kind === 'member-renamed' ? [JSON.stringify([before, after])] : [],
     ),
   );
-  const leaders = stretchesOf(trails.leaders, trails, fromMs, toMs)
+  const leaders = intervalsOf(trails.leaders, trails, fromMs, toMs)
     .flatMap(({ value }) => value?.member ?? [])
     .filter((name, index, all) => name !== all[index - 1]);
   const moves = leaders.slice(1).flatMap((to, index) => {
@@ -284,14 +290,14 @@ function leaderLines(
 }
 
 /** Returns one line for a list of instantaneous events, or no line if the list is empty. */
-function momentLine(
-  kind: LineKind,
+function countLine(
+  kind: SummaryLineKind,
   of: readonly { member: string | null }[],
-  words: (count: number, names: string) => string,
-): Line[] {
+  label: (count: number, names: string) => string,
+): SummaryEntry[] {
   if (of.length === 0) return [];
   const members = uniqueOf(of.map(({ member }) => member));
-  return [{ kind, text: words(of.length, listed(members)), members, count: of.length, ms: null }];
+  return [{ kind, text: label(of.length, formatNameList(members)), members, count: of.length, ms: null }];
 }
 
 const colon = (names: string): string => (names === '' ? '' : `: ${names}`);
@@ -299,9 +305,9 @@ const colon = (names: string): string => (names === '' ? '' : `: ${names}`);
 /** Actions are listed individually up to this limit. The rest are only counted. */
 const MAX_ACTIONS = 20;
 
-function actionLines(occurrences: readonly Occurrence[]): Line[] {
+function actionLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
   const actions = occurrences.filter((each) => each.kind === 'action').toSorted((a, b) => a.atMs - b.atMs);
-  const line = (text: string, of: typeof actions): Line => ({
+  const line = (text: string, of: typeof actions): SummaryEntry => ({
     kind: 'actions',
     text,
     members: uniqueOf(of.map(({ member }) => member)),
@@ -315,38 +321,42 @@ function actionLines(occurrences: readonly Occurrence[]): Line[] {
   ];
 }
 
-function evacuationLines(changes: readonly RecordedChange[]): Line[] {
+function evacuationLines(changes: readonly RecordedChange[]): SummaryEntry[] {
   const phases = new Map<string | null, string | null>();
-  const turned = changes.flatMap(({ kind, member, before, after }) => {
+  const transitions = changes.flatMap(({ kind, member, before, after }) => {
     if (kind === 'maintenance') phases.set(member, after);
     if (kind !== 'status' || before === null || after === null) return [];
     // A failing evacuation sets the member Online again, which is not a restore.
     if (after === 'Online' && phases.get(member) === MAINTENANCE_PHASES.evacuate.running) return [];
     return [{ member, was: shapeOf(before), is: shapeOf(after) }];
   });
-  const evacuations = turned.filter(({ was, is }) => was !== 'evacuated' && is === 'evacuated');
-  const restores = turned.filter(({ was, is }) => was === 'evacuated' && is === 'online');
+  const evacuations = transitions.filter(({ was, is }) => was !== 'evacuated' && is === 'evacuated');
+  const restores = transitions.filter(({ was, is }) => was === 'evacuated' && is === 'online');
   return [
-    ...momentLine('evacuations', evacuations, (count, names) => counted(count, 'evacuation') + colon(names)),
-    ...momentLine('restores', restores, (count, names) => counted(count, 'restore') + colon(names)),
+    ...countLine('evacuations', evacuations, (count, names) => counted(count, 'evacuation') + colon(names)),
+    ...countLine('restores', restores, (count, names) => counted(count, 'restore') + colon(names)),
   ];
 }
 
-function moveLines(occurrences: readonly Occurrence[]): Line[] {
+function moveLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
   const events = occurrences.filter((each) => each.kind === 'lifecycle');
   const moves = events.filter(({ event }) => event.action === MIGRATED);
   const all = instancesIn(events.map(({ event }) => event));
   const labels = instancesIn(moves.map(({ event }) => event)).map((each) => instanceLabel(each, all));
-  return momentLine('events', moves, (count) => counted(count, 'instance move') + colon(listed(labels)));
+  return countLine(
+    'events',
+    moves,
+    (count) => counted(count, 'instance move') + colon(formatNameList(labels)),
+  );
 }
 
-function membershipLines(changes: readonly RecordedChange[]): Line[] {
+function membershipLines(changes: readonly RecordedChange[]): SummaryEntry[] {
   const of = (wanted: ChangeKind): RecordedChange[] => changes.filter(({ kind }) => kind === wanted);
   return [
-    ...momentLine('joined', of('member-added'), (_count, names) => `${names} joined the cluster`),
-    ...momentLine('left', of('member-removed'), (_count, names) => `${names} left the cluster`),
+    ...countLine('joined', of('member-added'), (_count, names) => `${names} joined the cluster`),
+    ...countLine('left', of('member-removed'), (_count, names) => `${names} left the cluster`),
     ...of('member-renamed').flatMap((change) =>
-      momentLine('renamed', [change], (_count, name) => `${change.before ?? '?'} renamed to ${name}`),
+      countLine('renamed', [change], (_count, name) => `${change.before ?? '?'} renamed to ${name}`),
     ),
   ];
 }
@@ -368,12 +378,12 @@ const OTHER_KINDS: readonly (readonly [kind: ChangeKind, words: string])[] = [
   ['message', 'message'],
 ];
 
-const changeLines = (changes: readonly RecordedChange[]): Line[] =>
-  OTHER_KINDS.flatMap(([kind, words]) => {
-    const those = changes.filter((change) => change.kind === kind);
-    const [only, ...more] = those;
-    return momentLine('changed', those, (count, names) => {
-      if (only === undefined || more.length > 0) return `${words} changed ${times(count)}${colon(names)}`;
+const changeLines = (changes: readonly RecordedChange[]): SummaryEntry[] =>
+  OTHER_KINDS.flatMap(([kind, label]) => {
+    const matching = changes.filter((change) => change.kind === kind);
+    const [only, ...more] = matching;
+    return countLine('changed', matching, (count, names) => {
+      if (only === undefined || more.length > 0) return `${label} changed ${times(count)}${colon(names)}`;
       return only.member === null ? describeChange(only) : `${only.member}: ${describeChange(only)}`;
     });
   });
@@ -381,24 +391,24 @@ const changeLines = (changes: readonly RecordedChange[]): Line[] =>
 const FAILURE = 400;
 const CANCELLED = 401;
 
-function operationLines(occurrences: readonly Occurrence[]): Line[] {
+function operationLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
   const ended = occurrences.filter((each) => each.kind === 'operation');
   const of = (wanted: (code: number) => boolean) =>
     ended.filter(({ operation }) => wanted(operation.status_code));
   const failed = of((code) => code >= FAILURE && code !== CANCELLED);
-  const what = listed(uniqueOf(failed.map(({ operation }) => operation.description)));
+  const details = formatNameList(uniqueOf(failed.map(({ operation }) => operation.description)));
   return [
-    ...momentLine(
+    ...countLine(
       'failed-operations',
       failed,
-      (count) => `${counted(count, 'operation')} failed${colon(what)}`,
+      (count) => `${counted(count, 'operation')} failed${colon(details)}`,
     ),
-    ...momentLine(
+    ...countLine(
       'operations',
       of((code) => code === CANCELLED),
       (count) => `${counted(count, 'operation')} ${count === 1 ? 'was' : 'were'} canceled`,
     ),
-    ...momentLine(
+    ...countLine(
       'operations',
       of((code) => code < FAILURE),
       (count) => `${counted(count, 'operation')} ended`,
@@ -406,33 +416,37 @@ function operationLines(occurrences: readonly Occurrence[]): Line[] {
   ];
 }
 
-function warningLines(occurrences: readonly Occurrence[]): Line[] {
+function warningLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
   const warnings = occurrences.filter((each) => each.kind === 'warning');
   return (['began', 'ended'] as const).flatMap((phase) => {
-    const those = warnings.filter((each) => each.phase === phase);
-    const what = listed(uniqueOf(those.map(({ warning }) => warning.type)));
-    return momentLine('warnings', those, (count) => `${counted(count, 'warning')} ${phase}${colon(what)}`);
+    const matching = warnings.filter((each) => each.phase === phase);
+    const details = formatNameList(uniqueOf(matching.map(({ warning }) => warning.type)));
+    return countLine(
+      'warnings',
+      matching,
+      (count) => `${counted(count, 'warning')} ${phase}${colon(details)}`,
+    );
   });
 }
 
-const eventLines = (occurrences: readonly Occurrence[]): Line[] =>
-  momentLine(
+const eventLines = (occurrences: readonly Occurrence[]): SummaryEntry[] =>
+  countLine(
     'events',
     occurrences.filter((each) => each.kind === 'lifecycle' && each.event.action !== MIGRATED),
     (count) => counted(count, 'lifecycle event'),
   );
 
 /** Counts the notes whose time or time range overlaps the range. */
-function noteLines(notes: readonly Note[], fromMs: number, toMs: number): Line[] {
-  const there = notes.filter(
+function noteLines(notes: readonly Note[], fromMs: number, toMs: number): SummaryEntry[] {
+  const overlapping = notes.filter(
     (note) =>
       !note.deleted &&
       note.fromMs < toMs &&
       (note.fromMs >= fromMs || (note.toMs !== null && note.toMs > fromMs)),
   );
-  return momentLine(
+  return countLine(
     'notes',
-    there.map(() => ({ member: null })),
+    overlapping.map(() => ({ member: null })),
     (count) => counted(count, 'note'),
   );
 }

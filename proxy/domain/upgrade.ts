@@ -12,7 +12,7 @@ const NEWER = /\bis newer than\b/;
 const OLDER = /\bis older than\b/;
 
 /** A waiting member accepts connections but never responds. A restarting member refuses connections. */
-const UNANSWERED: ReadonlySet<FailureKind> = new Set(['timeout', 'tls-timeout']);
+const TIMEOUT_KINDS: ReadonlySet<FailureKind> = new Set(['timeout', 'tls-timeout']);
 
 /**
  * Returns the members on the newer version. LXD reports this immediately, except for evacuated and offline
@@ -26,15 +26,15 @@ function waitingAmong(members: readonly Member[]): Member[] {
 
 const isWaiting = ({ message, probe }: Member): boolean =>
   NEWER.test(message) ||
-  (probe.state === 'silent' && probe.failure !== null && UNANSWERED.has(probe.failure.kind));
+  (probe.state === 'silent' && probe.failure !== null && TIMEOUT_KINDS.has(probe.failure.kind));
 
 /**
  * The statuses that LXD reports while member versions differ. Evacuated and Offline take precedence over
  * Blocked.
  */
-const MIXED_WORDS: ReadonlySet<string> = new Set(['Blocked', 'Evacuated', 'Offline']);
+const MIXED_VERSION_STATUSES: ReadonlySet<string> = new Set(['Blocked', 'Evacuated', 'Offline']);
 
-const hasAnswered = ({ probe }: Member, sinceMs: number): boolean =>
+const hasRespondedSince = ({ probe }: Member, sinceMs: number): boolean =>
   probe.state === 'answering' && (probe.observedAtMs ?? 0) > sinceMs;
 
 /**
@@ -44,7 +44,7 @@ const hasAnswered = ({ probe }: Member, sinceMs: number): boolean =>
 function waitingInIncus(members: readonly Member[], blocked: readonly Member[]): Member[] {
   const sinceMs = Math.min(...blocked.map(({ statusSince }) => statusSince.atMs));
   const newer = members.filter(({ status }) => status === 'Online');
-  if (newer.some((member) => hasAnswered(member, sinceMs))) return [];
+  if (newer.some((member) => hasRespondedSince(member, sinceMs))) return [];
   return members.filter(
     (member) => newer.includes(member) || (!blocked.includes(member) && isWaiting(member)),
   );
@@ -61,7 +61,7 @@ export function upgradeOf({ cluster, members, parts }: ClusterSnapshot): Upgrade
   const newer = isIncus ? waitingInIncus(members, blocked) : [];
   const isMixed = isIncus
     ? newer.length > 0
-    : members.length > 1 && members.every(({ status }) => MIXED_WORDS.has(status));
+    : members.length > 1 && members.every(({ status }) => MIXED_VERSION_STATUSES.has(status));
   if (!isMixed) return null;
   // If a Blocked member started responding after the list was read, the upgrade has finished for all members.
   const listedMs = parts.members.observedAtMs ?? Number.POSITIVE_INFINITY;

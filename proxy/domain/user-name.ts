@@ -1,5 +1,5 @@
 /** Maximum length of user and group names, both in the configuration and at login. */
-export const MAX_NAME = 64;
+export const MAX_USER_NAME_LENGTH = 64;
 
 /**
  * Normalizes a name to NFC. Returns null if it is empty, too long, has surrounding whitespace or contains
@@ -7,6 +7,7 @@ export const MAX_NAME = 64;
  */
 export function readName(text: string): string | null {
   const name = text.normalize('NFC');
-  const isFit = name !== '' && name.trim() === name && name.length <= MAX_NAME && name.isWellFormed();
-  return isFit && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name) ? name : null;
+  const isValid =
+    name !== '' && name.trim() === name && name.length <= MAX_USER_NAME_LENGTH && name.isWellFormed();
+  return isValid && !/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u.test(name) ? name : null;
 }

@@ -7,14 +7,14 @@ import { snapshots } from './testing/arbitraries.ts';
 import {
   MINUTE,
   NOW_MS,
-  type SceneDiffers,
+  type SnapshotOverrides,
   failed,
   memberRow,
   offline,
   online,
   snapshotOf,
 } from './testing/scenes.ts';
-import { type Loss, voterSpread } from './voter-spread.ts';
+import { type DomainLossEffect, voterSpread } from './voter-spread.ts';
 
 const spreadOf = (snapshot: ClusterSnapshot) =>
   voterSpread(snapshot, assess(snapshot, NOW_MS).quorum, NOW_MS);
@@ -30,11 +30,11 @@ const placed = (plan: string): Member[] => {
     return online(name, roles, { failure_domain });
   });
 };
-const spread = (plan: string, differs: SceneDiffers = {}) =>
+const spread = (plan: string, differs: SnapshotOverrides = {}) =>
   spreadOf(snapshotOf({ members: placed(plan), ...differs }));
 
 describe('where the voters are', () => {
-  it.each<[string, string, Loss[], boolean]>([
+  it.each<[string, string, DomainLossEffect[], boolean]>([
     ['a1 b1 c1', 'No failure domain alone can stop the cluster database.', ['holds', 'holds', 'holds'], true],
     [
       'a1 a1 b1',

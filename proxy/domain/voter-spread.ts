@@ -10,23 +10,23 @@ export type FailureDomain = { name: string; members: Member[]; voters: Member[] 
 
 /** Returns the domains in order of first appearance. */
 export const failureDomains = (members: readonly Member[]): FailureDomain[] =>
-  [...Map.groupBy(members, (member) => member.failure_domain)].map(([name, those]) => ({
+  [...Map.groupBy(members, (member) => member.failure_domain)].map(([name, group]) => ({
     name,
-    members: those,
-    voters: those.filter((member) => isVoter(member.roles)),
+    members: group,
+    voters: group.filter((member) => isVoter(member.roles)),
   }));
 
 /** Whether losing this domain breaks quorum even if all other voters are up. */
-export const holdsTooMany = ({ voters }: FailureDomain, all: number): boolean =>
+export const isSinglePointOfFailure = ({ voters }: FailureDomain, all: number): boolean =>
   all - voters.length < quorumOf(all);
 
 /**
  * The effect of losing a failure domain. `stops` always breaks quorum, whereas `stops-now` does so only
  * because other voters are currently down. `unknown` means that quorum is unknown or already lost.
  */
-export type Loss = 'stops' | 'stops-now' | 'holds' | 'unknown';
+export type DomainLossEffect = 'stops' | 'stops-now' | 'holds' | 'unknown';
 
-export type DomainSpread = FailureDomain & { loss: Loss };
+export type DomainSpread = FailureDomain & { loss: DomainLossEffect };
 
 /** `sound` is true if the database is known to survive the loss of any single domain. */
 export type VoterSpread = { domains: DomainSpread[]; sentence: string; sound: boolean };
@@ -42,9 +42,9 @@ export function voterSpread(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: nu
   return { domains, sentence: sentenceOf(domains, quorum), sound };
 }
 
-function lossOf(domain: FailureDomain, present: readonly Member[], quorum: Quorum): Loss {
+function lossOf(domain: FailureDomain, present: readonly Member[], quorum: Quorum): DomainLossEffect {
   if (quorum.voters === 0) return 'unknown';
-  if (domain.voters.length > 0 && holdsTooMany(domain, quorum.voters)) return 'stops';
+  if (domain.voters.length > 0 && isSinglePointOfFailure(domain, quorum.voters)) return 'stops';
   if (quorum.state !== 'holds') return 'unknown';
   const elsewhere = present.filter((member) => !domain.members.includes(member)).length;
   const lost = present.length - elsewhere;

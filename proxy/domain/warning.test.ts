@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { online, warning } from './testing/scenes.ts';
-import { memberWarnedOf } from './warning.ts';
+import { memberOfWarning } from './warning.ts';
 
 const members = [
   online('node-1', undefined, { url: 'https://10.0.0.1:8443' }),
@@ -17,7 +17,7 @@ it.each([
   ['the address of somebody else', { last_message: heartbeat('10.0.0.9') }, 'node-1'],
   ['nobody', { location: '' }, null],
 ])('a warning that names %s', (_by, differs, member) => {
-  expect(memberWarnedOf(warning('w', { location: 'node-1', last_message: '', ...differs }), members)).toBe(
+  expect(memberOfWarning(warning('w', { location: 'node-1', last_message: '', ...differs }), members)).toBe(
     member,
   );
 });

@@ -3,13 +3,13 @@ import type { Warning } from '../wire/warning.ts';
 
 const MEMBER_PATH = /^\/1\.0\/cluster\/members\/([^/?]+)/;
 
-type Known = Pick<Member, 'server_name' | 'url'>;
+type MemberAddress = Pick<Member, 'server_name' | 'url'>;
 
 /**
  * Returns the member that a warning refers to, or null. `location` is only the reporting member: the leader
  * raises offline warnings without an entity, and identifies the member only by its address in the message.
  */
-export function memberWarnedOf(warning: Warning, members: readonly Known[]): string | null {
+export function memberOfWarning(warning: Warning, members: readonly MemberAddress[]): string | null {
   const [, entity] = MEMBER_PATH.exec(warning.entity_url) ?? [];
   const byPath = members.find(({ server_name }) => encodeURIComponent(server_name) === entity);
   const byAddress = members.find(

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { FailureKind, type Member, type Probe } from '../wire/snapshot.ts';
 import {
-  BEAT_MS,
+  POLL_INTERVAL_MS,
   MINUTE,
   NOW_MS,
   SECOND,
   STILL_FRESH_MS,
-  type SceneDiffers,
+  type SnapshotOverrides,
   TOO_OLD_MS,
   answering,
   evacuated,
@@ -20,14 +20,14 @@ import {
   wrong,
 } from './testing/scenes.ts';
 import {
-  contradiction,
-  failureWord,
+  describeStatusConflict,
+  failureLabel,
   formatLatency,
-  lxdWord,
-  ourWord,
+  reportedStatusOf,
+  probeStatusOf,
   productName,
   shapeOf,
-  trouble,
+  memberSeverity,
 } from './witness.ts';
 
 const live = snapshotOf();
@@ -51,7 +51,7 @@ describe('the shape of a status', () => {
 
 describe("LXD's word", () => {
   it('is its own, whatever it may be', () => {
-    expect(lxdWord(member('a', { status: 'Hibernating' }), live, NOW_MS)).toEqual({
+    expect(reportedStatusOf(member('a', { status: 'Hibernating' }), live, NOW_MS)).toEqual({
       word: 'Hibernating',
       shape: 'attention',
       stale: false,
@@ -60,7 +60,7 @@ describe("LXD's word", () => {
 
   it('is Unknown once the list is older than three beats, be it Online or Offline', () => {
     for (const each of [online('a'), offline('a')]) {
-      expect(lxdWord(each, old, NOW_MS)).toEqual({ word: 'Unknown', shape: 'unknown', stale: true });
+      expect(reportedStatusOf(each, old, NOW_MS)).toEqual({ word: 'Unknown', shape: 'unknown', stale: true });
     }
   });
 });
@@ -77,11 +77,11 @@ describe('our word', () => {
     ['a failure of which nothing is known', { ...silent(), failure: null }, 'silent', 'no response'],
     ['a stranger', wrong('other-member'), 'wrong', 'a different member responded'],
   ])('%s', (_what, probe, state, word) => {
-    expect(ourWord(probe, live, NOW_MS)).toEqual({ state, word });
+    expect(probeStatusOf(probe, live, NOW_MS)).toEqual({ state, word });
   });
 
   it('has one for each kind of failure, and never the same', () => {
-    const words = FailureKind.options.map(failureWord);
+    const words = FailureKind.options.map(failureLabel);
     expect(new Set(words).size).toBe(words.length);
     for (const word of words) expect(word).toMatch(/^(?:[a-z]|Rollcall)[^.]+$/);
   });
@@ -154,21 +154,23 @@ describe('what the two witnesses mean together', () => {
     ['online and not probed', online('a', [], { probe: notProbed() }), null],
     ['online and not probed lately', online('a', [], { probe: silent({ ageMs: MINUTE }) }), null],
   ])('%s', (_what, each, words) => {
-    expect(contradiction(each, live, NOW_MS)).toBe(words);
+    expect(describeStatusConflict(each, live, NOW_MS)).toBe(words);
   });
 
   it('is nothing while the list is old', () => {
-    expect(contradiction(online('a', [], { probe: quiet }), old, NOW_MS)).toBeNull();
+    expect(describeStatusConflict(online('a', [], { probe: quiet }), old, NOW_MS)).toBeNull();
   });
 
   it('names the product', () => {
     const incus = snapshotOf({ cluster: { ...live.cluster, product: 'incus' } });
-    expect(contradiction(online('a', [], { probe: quiet }), incus, NOW_MS)).toMatch(/^Incus reports Online;/);
+    expect(describeStatusConflict(online('a', [], { probe: quiet }), incus, NOW_MS)).toMatch(
+      /^Incus reports Online;/,
+    );
   });
 });
 
 describe('trouble', () => {
-  const of = (each: Member, scene: SceneDiffers = {}) => trouble(each, snapshotOf(scene), NOW_MS);
+  const of = (each: Member, scene: SnapshotOverrides = {}) => memberSeverity(each, snapshotOf(scene), NOW_MS);
 
   it('sorts members worst first', () => {
     const worstFirst = [
@@ -202,6 +204,6 @@ describe('trouble', () => {
   });
 
   it('does not grow by waiting for a first probe', () => {
-    expect(of(online('a', [], { probe: notProbed(BEAT_MS) }))).toBe(of(online('a')));
+    expect(of(online('a', [], { probe: notProbed(POLL_INTERVAL_MS) }))).toBe(of(online('a')));
   });
 });

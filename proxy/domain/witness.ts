@@ -10,12 +10,12 @@ export const productName = ({ product }: Pick<ClusterIdentity, 'product'>): stri
   product === 'incus' ? 'Incus' : 'LXD';
 
 /** The icon for a status. */
-export type Shape = 'online' | 'offline' | 'evacuated' | 'attention' | 'unknown';
+export type StatusShapeKind = 'online' | 'offline' | 'evacuated' | 'attention' | 'unknown';
 
 /** The status that the cluster reports. If it is stale, the label is Unknown. */
-export type LxdWord = { word: string; shape: Shape; stale: boolean };
+export type ReportedStatus = { word: string; shape: StatusShapeKind; stale: boolean };
 
-const SHAPES: ReadonlyMap<string, Shape> = new Map([
+const SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
   ['Online', 'online'],
   ['Offline', 'offline'],
   ['Evacuated', 'evacuated'],
@@ -24,14 +24,14 @@ const SHAPES: ReadonlyMap<string, Shape> = new Map([
 ]);
 
 /** Unrecognized statuses map to `attention`. */
-export const shapeOf = (status: string): Shape => SHAPES.get(status) ?? 'attention';
+export const shapeOf = (status: string): StatusShapeKind => SHAPES.get(status) ?? 'attention';
 
-export function lxdWord(member: Member, frame: SnapshotFrame, nowMs: number): LxdWord {
+export function reportedStatusOf(member: Member, frame: SnapshotFrame, nowMs: number): ReportedStatus {
   if (!isFresh(frame.parts.members, frame, nowMs)) return { word: 'Unknown', shape: 'unknown', stale: true };
   return { word: member.status, shape: shapeOf(member.status), stale: false };
 }
 
-export type OurWord = {
+export type ProbeStatus = {
   state: Probe['state'] | 'unknown';
   word: string;
   /** The member responds much more slowly than usual. */
@@ -39,7 +39,7 @@ export type OurWord = {
 };
 
 /** Each label must work both in a table cell and after a colon in a sentence. */
-const FAILURE_WORDS: Readonly<Record<FailureKind, string>> = {
+const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
   refused: 'connection refused',
   unreachable: 'network unreachable',
   dns: 'name not found',
@@ -59,21 +59,21 @@ const FAILURE_WORDS: Readonly<Record<FailureKind, string>> = {
   'stale-view': 'outdated view',
 };
 
-export const failureWord = (kind: FailureKind): string => FAILURE_WORDS[kind];
+export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
 
 /**
  * The member responds to forwarded requests, but this machine has no direct route to it. Its failed probe is
  * therefore not an outage.
  */
-export const isOutOfReach = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
+export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
-export function ourWord(probe: Probe, frame: SnapshotFrame, nowMs: number): OurWord {
-  const outOfReach = isOutOfReach(probe);
+export function probeStatusOf(probe: Probe, frame: SnapshotFrame, nowMs: number): ProbeStatus {
+  const noRoute = hasNoRoute(probe);
   const pending = probe.state === 'pending';
   // A probe that has been pending for too long is treated as stale.
-  const dated = pending && !outOfReach ? { observedAtMs: probe.since.atMs } : probe;
+  const dated = pending && !noRoute ? { observedAtMs: probe.since.atMs } : probe;
   if (!isProbeFresh(dated, frame, nowMs)) return { state: 'unknown', word: 'unknown' };
-  if (outOfReach) return { state: 'pending', word: 'no route from here' };
+  if (noRoute) return { state: 'pending', word: 'no route from here' };
   if (pending) return { state: 'pending', word: 'not probed yet' };
   if (probe.state === 'answering')
     return {
@@ -83,7 +83,7 @@ export function ourWord(probe: Probe, frame: SnapshotFrame, nowMs: number): OurW
     };
   return {
     state: probe.state,
-    word: probe.failure === null ? 'no response' : failureWord(probe.failure.kind),
+    word: probe.failure === null ? 'no response' : failureLabel(probe.failure.kind),
   };
 }
 
@@ -108,39 +108,43 @@ export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean
  * Describes a conflict between the reported status and the probe, or returns null if they agree. Evacuated
  * takes precedence over Offline, so only the probe shows whether an evacuated member is down.
  */
-export function contradiction(member: Member, frame: SnapshotFrame, nowMs: number): string | null {
-  const lxd = lxdWord(member, frame, nowMs);
-  const ours = ourWord(member.probe, frame, nowMs);
-  if (lxd.stale || ours.state === 'unknown' || ours.state === 'pending') return null;
-  const says = `${productName(frame.cluster)} reports ${lxd.word}`;
-  if (ours.state === 'wrong') return `${says}; unexpected response: ${ours.word}.`;
-  if (ours.state === 'answering') {
+export function describeStatusConflict(member: Member, frame: SnapshotFrame, nowMs: number): string | null {
+  const lxd = reportedStatusOf(member, frame, nowMs);
+  const probeStatus = probeStatusOf(member.probe, frame, nowMs);
+  if (lxd.stale || probeStatus.state === 'unknown' || probeStatus.state === 'pending') return null;
+  const reported = `${productName(frame.cluster)} reports ${lxd.word}`;
+  if (probeStatus.state === 'wrong') return `${reported}; unexpected response: ${probeStatus.word}.`;
+  if (probeStatus.state === 'answering') {
     if (lxd.shape !== 'offline') return null;
-    if (awaitsHeartbeat(member.probe, nowMs)) return `${says}; it is back, waiting for its next heartbeat.`;
-    return `${says}, but it is reachable: its heartbeats do not arrive, or a clock is wrong.`;
+    if (awaitsHeartbeat(member.probe, nowMs))
+      return `${reported}; it is back, waiting for its next heartbeat.`;
+    return `${reported}, but it is reachable: its heartbeats do not arrive, or a clock is wrong.`;
   }
   if (lxd.shape === 'offline') return null;
   const { atMs, witnessed } = member.probe.since;
-  const lasting = `${witnessed ? '' : 'at least '}${formatDuration(nowMs - atMs)}`;
-  return `${says}; unreachable for ${lasting} (${ours.word}).`;
+  const duration = `${witnessed ? '' : 'at least '}${formatDuration(nowMs - atMs)}`;
+  return `${reported}; unreachable for ${duration} (${probeStatus.word}).`;
 }
 
 /** A score for sorting members worst first. Higher is worse. */
-export function trouble(member: Member, frame: SnapshotFrame, nowMs: number): number {
-  const { state, slow } = ourWord(member.probe, frame, nowMs);
-  return Math.max(troubleOf(lxdWord(member, frame, nowMs).shape, state), slow === true ? SLOW_TROUBLE : 0);
+export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: number): number {
+  const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
+  return Math.max(
+    severityOf(reportedStatusOf(member, frame, nowMs).shape, state),
+    slow === true ? SLOW_SEVERITY : 0,
+  );
 }
 
-const SLOW_TROUBLE = 15;
+const SLOW_SEVERITY = 15;
 
-const TROUBLE_BY_LXD: Readonly<Record<Shape, number>> = {
+const STATUS_SEVERITY: Readonly<Record<StatusShapeKind, number>> = {
   offline: 50,
   attention: 30,
   unknown: 20,
   evacuated: 10,
   online: 0,
 };
-const TROUBLE_BY_US: Readonly<Record<OurWord['state'], number>> = {
+const PROBE_SEVERITY: Readonly<Record<ProbeStatus['state'], number>> = {
   wrong: 45,
   silent: 40,
   unknown: 5,
@@ -149,5 +153,5 @@ const TROUBLE_BY_US: Readonly<Record<OurWord['state'], number>> = {
 };
 
 /** Like `memberSeverity`, but for given states, such as those from the history. */
-export const troubleOf = (lxd: Shape, ours: OurWord['state']): number =>
-  TROUBLE_BY_LXD[lxd] + TROUBLE_BY_US[ours];
+export const severityOf = (lxd: StatusShapeKind, probeStatus: ProbeStatus['state']): number =>
+  STATUS_SEVERITY[lxd] + PROBE_SEVERITY[probeStatus];

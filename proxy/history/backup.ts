@@ -1,17 +1,17 @@
-import { nameOfPlace, type Place } from './place.ts';
+import { formatLocation, type StoreLocation } from './place.ts';
 import { connectToRead } from './sql/connect.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
-import type { Stored } from './store.ts';
+import type { StoreResult } from './store.ts';
 
 /** Copies a consistent snapshot of the history to a new file. Safe to run while a proxy is recording. */
-export const backUp = (place: Place, to: string): Stored<void> =>
+export const backUp = (location: StoreLocation, to: string): StoreResult<void> =>
   attempt(async () => {
-    if (typeof place !== 'string')
+    if (typeof location !== 'string')
       throw new StoreError(
         'failed',
-        `to back up PostgreSQL, run: pg_dump --schema=rollcall --format=custom --file=FILE '${nameOfPlace(place)}'`,
+        `to back up PostgreSQL, run: pg_dump --schema=rollcall --format=custom --file=FILE '${formatLocation(location)}'`,
       );
-    const { database } = connectToRead(place);
+    const { database } = connectToRead(location);
     try {
       database.exec('BEGIN; SELECT 1 FROM recorded');
       await database.backup(to);

@@ -5,7 +5,7 @@ import { checkHistory } from './check.ts';
 import { openSqlite } from './sqlite.ts';
 import { DAY, DAY_0, HOUR, batch, change, fact, sample } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
-import { keepUp, valueOf } from './testing/store-suite.ts';
+import { runUpkeep, valueOf } from './testing/store-suite.ts';
 
 let scratch: Scratch;
 let file: string;
@@ -23,9 +23,9 @@ beforeEach(async () => {
     const changes = [change(hour, atMs, { sinceMs: atMs - 1 })];
     valueOf(await store.write(batch(hour, atMs, { facts, changes, samples: [sample(atMs)] })));
   }
-  const said = { fromMs: DAY_0, toMs: null, text: 'x', author: null, createdAtMs: DAY_0, editedAtMs: DAY_0 };
-  valueOf(await store.addNote('prod', said));
-  await keepUp(store, DAY_0 + DAY + 12 * HOUR);
+  const note = { fromMs: DAY_0, toMs: null, text: 'x', author: null, createdAtMs: DAY_0, editedAtMs: DAY_0 };
+  valueOf(await store.addNote('prod', note));
+  await runUpkeep(store, DAY_0 + DAY + 12 * HOUR);
   await store.close();
 });
 afterEach(() => scratch.dispose());

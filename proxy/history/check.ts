@@ -1,27 +1,27 @@
 /** Checks the history with SQLite's integrity check and with consistency rules between the tables. */
 import { sql } from 'kysely';
 import { readHistory } from './open.ts';
-import type { Place } from './place.ts';
+import type { StoreLocation } from './place.ts';
 import { checkLists } from './sql/check-lists.ts';
 import { checkSamples } from './sql/check-samples.ts';
 import { attempt } from './sql/store-error.ts';
-import type { Stored } from './store.ts';
+import type { StoreResult } from './store.ts';
 
-const MOST = 100;
+const MAX_PROBLEMS = 100;
 
 /** Returns one message per problem, or an empty array if the history is consistent. */
-export const checkHistory = (place: Place): Stored<string[]> =>
+export const checkHistory = (location: StoreLocation): StoreResult<string[]> =>
   attempt(() =>
-    readHistory(place, async (db) => {
+    readHistory(location, async (db) => {
       const file =
-        typeof place === 'string'
+        typeof location === 'string'
           ? (await sql<{ integrity_check: string }>`PRAGMA integrity_check`.execute(db)).rows
           : [];
-      const problems = file.flatMap(({ integrity_check: said }) =>
-        said === 'ok' ? [] : [`integrity check: ${said}`],
+      const problems = file.flatMap(({ integrity_check: message }) =>
+        message === 'ok' ? [] : [`integrity check: ${message}`],
       );
       // The other checks are meaningless on a corrupt file.
-      if (problems.length > 0) return problems.slice(0, MOST);
-      return [...(await checkLists(db)), ...(await checkSamples(db))].slice(0, MOST);
+      if (problems.length > 0) return problems.slice(0, MAX_PROBLEMS);
+      return [...(await checkLists(db)), ...(await checkSamples(db))].slice(0, MAX_PROBLEMS);
     }),
   );

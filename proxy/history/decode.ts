@@ -3,17 +3,17 @@ import type { Instance } from '../wire/instance.ts';
 import type { Warning } from '../wire/warning.ts';
 import { memberOfInstanceKind } from './facts.ts';
 import type { Fact } from './store.ts';
-import { FrameFact, RingsFact } from './stored/cluster.ts';
+import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { InstanceFact } from './stored/instance.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
-import { type Unreadable, readRow } from './stored/read.ts';
+import { type UnreadableRow, readRow } from './stored/read.ts';
 import { WarningFact } from './stored/warning.ts';
 
 /** The facts valid at one time, parsed and grouped by kind. Maps are keyed by member name. */
-export type Held = {
+export type DecodedFacts = {
   frame: FrameFact | undefined;
-  rings: RingsFact | undefined;
+  rings: SlowPollsFact | undefined;
   members: Map<string, MemberFact>;
   hosts: Map<string, HostFact>;
   pools: Map<string, PoolsFact>;
@@ -23,11 +23,11 @@ export type Held = {
   instances: Instance[];
   warnings: Warning[];
   /** Facts that failed to parse. They are missing from the other fields. */
-  unreadable: Unreadable[];
+  unreadable: UnreadableRow[];
 };
 
-export function heldIn(facts: readonly Fact[]): Held {
-  const unreadable: Unreadable[] = [];
+export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
+  const unreadable: UnreadableRow[] = [];
   const byKind = Map.groupBy(facts, ({ kind }) => (memberOfInstanceKind(kind) === null ? kind : 'instance'));
   const read = <T>(kind: string, schema: z.ZodMiniType<T>): [name: string, value: T][] =>
     (byKind.get(kind) ?? []).flatMap((fact) => {
@@ -36,7 +36,7 @@ export function heldIn(facts: readonly Fact[]): Held {
     });
   return {
     frame: new Map(read('frame', FrameFact)).get(''),
-    rings: new Map(read('rings', RingsFact)).get(''),
+    rings: new Map(read('rings', SlowPollsFact)).get(''),
     members: new Map(read('member', MemberFact)),
     hosts: new Map(read('host', HostFact)),
     pools: new Map(read('pools', PoolsFact)),

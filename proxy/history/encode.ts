@@ -2,42 +2,42 @@
  * Pure functions that convert snapshots and member details to facts. Each receives the previous fact and
  * reuses its values where the change is insignificant, so that fewer facts are written.
  */
-import type { HardwareAnswer, MemberDetail } from '../wire/detail.ts';
+import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../domain/freshness.ts';
 import type { Hardware } from '../wire/hardware.ts';
 import type {
   ClusterSnapshot,
   Member,
   PartState,
-  RingState,
-  Rings,
+  SlowPollState,
+  SlowPolls,
   SnapshotFrame,
 } from '../wire/snapshot.ts';
 import type { Warning } from '../wire/warning.ts';
-import { lxdWord, ourWord } from '../domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '../domain/witness.ts';
 import { dated, steadyFailure, steadyNumber, steadyPart, steadyText } from './steady.ts';
-import type { FrameFact, RingsFact } from './stored/cluster.ts';
+import type { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import type { MemberLane } from './stored/lanes.ts';
 import type { HardwareFact } from './stored/hardware.ts';
 import type { HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
-import type { SteadyRing } from './stored/part.ts';
+import type { SteadySlowPoll } from './stored/part.ts';
 
 /** A slowly changing amount is rewritten once it has changed by this fraction of its total. */
-const SLOW_SHARE = 0.02;
+const AMOUNT_TOLERANCE = 0.02;
 /** The computed boot time varies this much because of clock skew and response latency. */
 const BOOT_TOLERANCE_MS = 10_000;
 /**
  * Slow poll intervals depend on response times, so they vary constantly. Changes up to this fraction are
  * ignored.
  */
-const PAUSE_SHARE = 0.5;
+const INTERVAL_TOLERANCE = 0.5;
 
-export function frameFact(snapshot: ClusterSnapshot, was: FrameFact | undefined): FrameFact {
+export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undefined): FrameFact {
   const { parts, observedAtMs: nowMs, certificates } = snapshot;
-  const listed = (part: 'server' | 'members') =>
-    steadyPart(was?.parts[part], parts[part], isFresh(parts[part], snapshot, nowMs));
-  const seldom = (part: 'cluster' | 'groups') =>
-    steadyPart(was?.parts[part], parts[part], areGroupsFresh(parts[part], snapshot, nowMs));
+  const polled = (part: 'server' | 'members') =>
+    steadyPart(previous?.parts[part], parts[part], isFresh(parts[part], snapshot, nowMs));
+  const slowPolledPart = (part: 'cluster' | 'groups') =>
+    steadyPart(previous?.parts[part], parts[part], areGroupsFresh(parts[part], snapshot, nowMs));
   return {
     cluster: snapshot.cluster,
     watchedSinceMs: snapshot.watchedSinceMs,
@@ -52,10 +52,10 @@ export function frameFact(snapshot: ClusterSnapshot, was: FrameFact | undefined)
     trust: snapshot.trust,
     began: snapshot.began,
     parts: {
-      server: listed('server'),
-      cluster: seldom('cluster'),
-      members: listed('members'),
-      groups: seldom('groups'),
+      server: polled('server'),
+      cluster: slowPolledPart('cluster'),
+      members: polled('members'),
+      groups: slowPolledPart('groups'),
     },
     order: snapshot.members.map(({ server_name }) => server_name),
   };
@@ -64,8 +64,12 @@ export function frameFact(snapshot: ClusterSnapshot, was: FrameFact | undefined)
 /** The demo certificate expires at Infinity, which JSON cannot represent. */
 const finite = (atMs: number | null): number | null => (Number.isFinite(atMs) ? atMs : null);
 
-export function ringsFact({ rings, observedAtMs }: ClusterSnapshot, was: RingsFact | undefined): RingsFact {
-  const ring = (name: keyof Rings): SteadyRing => steadyRing(was?.[name], rings[name], observedAtMs);
+export function ringsFact(
+  { rings, observedAtMs }: ClusterSnapshot,
+  previous: SlowPollsFact | undefined,
+): SlowPollsFact {
+  const ring = (name: keyof SlowPolls): SteadySlowPoll =>
+    steadySlowPoll(previous?.[name], rings[name], observedAtMs);
   return {
     state: ring('state'),
     resources: ring('resources'),
@@ -74,30 +78,35 @@ export function ringsFact({ rings, observedAtMs }: ClusterSnapshot, was: RingsFa
     operations: ring('operations'),
     warnings: ring('warnings'),
     // Events are pushed, not polled, so they are fresh as long as the socket is open.
-    events: { ...steadyPart(was?.events, rings.events, true), everyMs: rings.events.everyMs },
+    events: { ...steadyPart(previous?.events, rings.events, true), everyMs: rings.events.everyMs },
   };
 }
 
-const steadyRing = (was: SteadyRing | undefined, ring: RingState, nowMs: number): SteadyRing => ({
-  ...steadyPart(was, ring, isReadingFresh(ring.observedAtMs, ring, nowMs)),
-  everyMs: steadyNumber(was?.everyMs, ring.everyMs, PAUSE_SHARE * (was?.everyMs ?? 0)),
+const steadySlowPoll = (
+  previous: SteadySlowPoll | undefined,
+  ring: SlowPollState,
+  nowMs: number,
+): SteadySlowPoll => ({
+  ...steadyPart(previous, ring, isReadingFresh(ring.observedAtMs, ring, nowMs)),
+  everyMs: steadyNumber(previous?.everyMs, ring.everyMs, INTERVAL_TOLERANCE * (previous?.everyMs ?? 0)),
 });
 
 export function memberFact(
   member: Member,
-  was: MemberFact | undefined,
+  previous: MemberFact | undefined,
   frame: SnapshotFrame,
   nowMs: number,
 ): MemberFact {
-  const { vitals: _vitals, probe, ...listed } = member;
+  const { vitals: _vitals, probe, ...polled } = member;
   const { state, version, failure, since, observedAtMs, url, slow } = probe;
   return {
-    ...listed,
-    message: was?.status === member.status ? steadyText(was.message, member.message) : member.message,
+    ...polled,
+    message:
+      previous?.status === member.status ? steadyText(previous.message, member.message) : member.message,
     probe: {
       state,
       version,
-      failure: steadyFailure(was?.probe.failure, failure),
+      failure: steadyFailure(previous?.probe.failure, failure),
       since,
       observed: dated(observedAtMs, isProbeFresh(probe, frame, nowMs)),
       ...(url === undefined ? {} : { url }),
@@ -108,50 +117,54 @@ export function memberFact(
 
 /** The member's timeline entry. `status` is null if the reported status is stale. */
 export function memberLaneOf(member: Member, frame: SnapshotFrame, nowMs: number): MemberLane {
-  const lxd = lxdWord(member, frame, nowMs);
-  const { state, slow } = ourWord(member.probe, frame, nowMs);
+  const lxd = reportedStatusOf(member, frame, nowMs);
+  const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
   return { status: lxd.stale ? null : lxd.word, ours: state, ...(slow === true ? { slow } : {}) };
 }
 
 /** Keeps the previous count and last-seen time, so that a recurring warning produces no new fact. */
-export const warningFact = (warning: Warning, was: Warning | undefined): Warning =>
-  was === undefined
+export const warningFact = (warning: Warning, previous: Warning | undefined): Warning =>
+  previous === undefined
     ? warning
     : {
         ...warning,
-        count: was.count,
-        lastSeenAtMs: was.lastSeenAtMs,
-        last_message: steadyText(was.last_message, warning.last_message),
+        count: previous.count,
+        lastSeenAtMs: previous.lastSeenAtMs,
+        last_message: steadyText(previous.last_message, warning.last_message),
       };
 
-const read = (part: PartState, ring: RingState, nowMs: number): boolean =>
+const isPartFresh = (part: PartState, ring: SlowPollState, nowMs: number): boolean =>
   isReadingFresh(part.observedAtMs, ring, nowMs);
 
 export function serverFact(
   { part, value }: MemberDetail['server'],
-  was: ServerFact | undefined,
+  previous: ServerFact | undefined,
   frame: SnapshotFrame,
   nowMs: number,
 ): ServerFact {
-  return { part: steadyPart(was?.part, part, isProbeFresh(part, frame, nowMs)), value };
+  return { part: steadyPart(previous?.part, part, isProbeFresh(part, frame, nowMs)), value };
 }
 
 export function hostFact(
   { state }: MemberDetail,
-  hardware: HardwareAnswer,
-  was: HostFact | undefined,
+  hardware: HardwareResponse,
+  previous: HostFact | undefined,
   { rings }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
 ): HostFact {
   const { cpu, memory } = hardware.value ?? {};
   const sysinfo = state.value?.sysinfo;
   return {
-    state: steadyPart(was?.state, state.part, read(state.part, rings.state, nowMs)),
+    state: steadyPart(previous?.state, state.part, isPartFresh(state.part, rings.state, nowMs)),
     sysinfo:
       sysinfo === undefined
         ? null
-        : steadySysinfo(sysinfo, was?.sysinfo ?? null, state.part.observedAtMs ?? nowMs),
-    resources: steadyPart(was?.resources, hardware.part, read(hardware.part, rings.resources, nowMs)),
+        : steadySysinfo(sysinfo, previous?.sysinfo ?? null, state.part.observedAtMs ?? nowMs),
+    resources: steadyPart(
+      previous?.resources,
+      hardware.part,
+      isPartFresh(hardware.part, rings.resources, nowMs),
+    ),
     cpuThreads: cpu?.total ?? sysinfo?.logical_cpus ?? null,
     memoryBytes: memory?.total ?? sysinfo?.total_ram ?? null,
   };
@@ -159,7 +172,11 @@ export function hostFact(
 
 type Sysinfo = NonNullable<MemberDetail['state']['value']>['sysinfo'];
 
-function steadySysinfo(sysinfo: Sysinfo, was: HostFact['sysinfo'], readAtMs: number): HostFact['sysinfo'] {
+function steadySysinfo(
+  sysinfo: Sysinfo,
+  previous: HostFact['sysinfo'],
+  readAtMs: number,
+): HostFact['sysinfo'] {
   const { uptime, total_ram, shared_ram, buffered_ram, total_swap, free_swap, logical_cpus } = sysinfo;
   // The stored schema does not allow null for these fields.
   if (
@@ -171,32 +188,32 @@ function steadySysinfo(sysinfo: Sysinfo, was: HostFact['sysinfo'], readAtMs: num
     free_swap === null
   )
     return null;
-  const ofRam = SLOW_SHARE * total_ram;
+  const ramTolerance = AMOUNT_TOLERANCE * total_ram;
   return {
     total_ram,
     total_swap,
     logical_cpus,
-    shared_ram: steadyNumber(was?.shared_ram, shared_ram, ofRam),
-    buffered_ram: steadyNumber(was?.buffered_ram, buffered_ram, ofRam),
-    free_swap: steadyNumber(was?.free_swap, free_swap, SLOW_SHARE * total_swap),
-    bootAtMs: steadyNumber(was?.bootAtMs, Math.round(readAtMs - uptime * 1000), BOOT_TOLERANCE_MS),
+    shared_ram: steadyNumber(previous?.shared_ram, shared_ram, ramTolerance),
+    buffered_ram: steadyNumber(previous?.buffered_ram, buffered_ram, ramTolerance),
+    free_swap: steadyNumber(previous?.free_swap, free_swap, AMOUNT_TOLERANCE * total_swap),
+    bootAtMs: steadyNumber(previous?.bootAtMs, Math.round(readAtMs - uptime * 1000), BOOT_TOLERANCE_MS),
   };
 }
 
 export function poolsFact(
   { pools: { part, value } }: MemberDetail,
-  was: PoolsFact | undefined,
+  previous: PoolsFact | undefined,
   { rings }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
 ): PoolsFact {
-  const known = new Map(was?.value?.map((pool) => [pool.name, pool]));
+  const known = new Map(previous?.value?.map((pool) => [pool.name, pool]));
   return {
-    part: steadyPart(was?.part, part, read(part, rings.pools, nowMs)),
+    part: steadyPart(previous?.part, part, isPartFresh(part, rings.pools, nowMs)),
     value:
       value?.map(({ space, inodes, ...pool }) => {
         const before = known.get(pool.name);
-        const slow = (old: number | undefined, now: number, whole: number): number =>
-          steadyNumber(old, now, SLOW_SHARE * whole);
+        const slow = (old: number | undefined, now: number, total: number): number =>
+          steadyNumber(old, now, AMOUNT_TOLERANCE * total);
         return {
           ...pool,
           inodes:
@@ -214,27 +231,27 @@ export function poolsFact(
 }
 
 export function hardwareFact(
-  { part, value }: HardwareAnswer,
-  was: HardwareFact | undefined,
+  { part, value }: HardwareResponse,
+  previous: HardwareFact | undefined,
   { rings }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
 ): HardwareFact {
   return {
-    part: steadyPart(was?.part, part, read(part, rings.resources, nowMs)),
-    value: value === null ? null : restingOf(value),
+    part: steadyPart(previous?.part, part, isPartFresh(part, rings.resources, nowMs)),
+    value: value === null ? null : cachedStaticHardware(value),
   };
 }
 
 /** Cached because hardware has hundreds of parts and is encoded far more often than it is fetched. */
-const resting = new WeakMap<Hardware, Hardware>();
+const staticHardwareCache = new WeakMap<Hardware, Hardware>();
 
-function restingOf(hardware: Hardware): Hardware {
-  const known = resting.get(hardware) ?? atRest(hardware);
-  resting.set(hardware, known);
+function cachedStaticHardware(hardware: Hardware): Hardware {
+  const known = staticHardwareCache.get(hardware) ?? staticHardware(hardware);
+  staticHardwareCache.set(hardware, known);
   return known;
 }
 
-const atRest = (hardware: Hardware): Hardware => ({
+const staticHardware = (hardware: Hardware): Hardware => ({
   ...hardware,
   cpu:
     hardware.cpu === null

@@ -18,7 +18,7 @@ import {
   warningBegan,
 } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
-import { keepUp, valueOf } from './testing/store-suite.ts';
+import { runUpkeep, valueOf } from './testing/store-suite.ts';
 
 let scratch: Scratch;
 let file: string;
@@ -47,14 +47,14 @@ async function fill(): Promise<void> {
     });
     valueOf(await store.write(written));
   }
-  const said = { fromMs: DAY_0, toMs: null, text: '**Why?**', author: null, editedAtMs: DAY_0 };
-  const { id } = valueOf(await store.addNote('prod', { ...said, createdAtMs: DAY_0 }));
-  valueOf(await store.reviseNote('prod', id, 1, { ...said, text: '', deleted: true }));
+  const content = { fromMs: DAY_0, toMs: null, text: '**Why?**', author: null, editedAtMs: DAY_0 };
+  const { id } = valueOf(await store.addNote('prod', { ...content, createdAtMs: DAY_0 }));
+  valueOf(await store.reviseNote('prod', id, 1, { ...content, text: '', deleted: true }));
   const audited = { kind: 'note-written', name: 'ana', by: 'account', address: '192.0.2.1' } as const;
   valueOf(await store.addAudit({ ...audited, atMs: DAY_0, detail: 'note 1 of prod' }));
   valueOf(await store.addEnding({ kind: 'session', subject: 'secret', atMs: DAY_0, untilMs: DAY_0 + DAY }));
   valueOf(await store.putToken({ ...DISPLAY, id: 'secret' }, 0));
-  await keepUp(store, DAY_0 + 2 * DAY);
+  await runUpkeep(store, DAY_0 + 2 * DAY);
   await store.close();
 }
 

@@ -1,15 +1,15 @@
 /** Exports the history as JSON Lines: a header, one line per row, and a footer with the row count. */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import { readHistory } from './open.ts';
-import type { Place } from './place.ts';
+import type { StoreLocation } from './place.ts';
 import { EXPORTED, type ExportedTable, isExportedTable } from './sql/exported.ts';
 import { attempt } from './sql/store-error.ts';
-import { KEYS, type Sql } from './sql/tables.ts';
-import type { Stored } from './store.ts';
+import { PRIMARY_KEYS, type Sql } from './sql/tables.ts';
+import type { StoreResult } from './store.ts';
 
-const ROWS = 1000;
+const PAGE_SIZE = 1000;
 
-const OF: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
+const CLUSTER_FILTERS: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
   recorded: (cluster) => sql`cluster = ${cluster}`,
   writers: (cluster) => sql`cluster = ${cluster}`,
   kept: () => sql`1 = 1`,
@@ -31,12 +31,12 @@ const OF: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
  * Returns the number of rows.
  */
 export const exportHistory = (
-  place: Place,
+  location: StoreLocation,
   write: (lines: string) => Promise<void>,
   cluster?: string,
-): Stored<number> =>
+): StoreResult<number> =>
   attempt(() =>
-    readHistory(place, async (db) => {
+    readHistory(location, async (db) => {
       await write(`${JSON.stringify({ rollcall: 'history', format: 1 })}\n`);
       let rows = 0;
       for (const table of Object.keys(EXPORTED).filter(isExportedTable))
@@ -53,25 +53,25 @@ async function exportTable(
   cluster: string | undefined,
 ): Promise<number> {
   const columns = Object.keys(EXPORTED[table].shape);
-  const by = KEYS[table];
+  const keyColumns = PRIMARY_KEYS[table];
   const names = sql.join(columns.map((name) => sql.ref(name)));
-  const keys = sql.join(by.map((name) => sql.ref(name)));
-  const wanted = cluster === undefined ? sql`1 = 1` : OF[table](cluster);
+  const keys = sql.join(keyColumns.map((name) => sql.ref(name)));
+  const filter = cluster === undefined ? sql`1 = 1` : CLUSTER_FILTERS[table](cluster);
   let count = 0;
   let after: RawBuilder<SqlBool> = sql`1 = 1`;
   for (;;) {
     const { rows } = await sql<Record<string, unknown>>`
-      select ${names} from ${sql.table(table)} where ${wanted} and ${after} order by ${keys} limit ${ROWS}
+      select ${names} from ${sql.table(table)} where ${filter} and ${after} order by ${keys} limit ${PAGE_SIZE}
     `.execute(db);
     const last = rows.at(-1);
     if (last === undefined) return count;
-    await write(rows.map((row) => `${JSON.stringify({ table, row: toText(row) })}\n`).join(''));
+    await write(rows.map((row) => `${JSON.stringify({ table, row: encodeRow(row) })}\n`).join(''));
     count += rows.length;
-    after = sql`(${keys}) > (${sql.join(by.map((name) => last[name]))})`;
+    after = sql`(${keys}) > (${sql.join(keyColumns.map((name) => last[name]))})`;
   }
 }
 
-const toText = (row: Record<string, unknown>): Record<string, unknown> =>
+const encodeRow = (row: Record<string, unknown>): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => [
       name,

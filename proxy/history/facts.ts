@@ -5,17 +5,17 @@
  */
 import type { Instance } from '../wire/instance.ts';
 
-const INSTANCE_AT = 'instance@';
-export const instanceKind = (member: string): string => INSTANCE_AT + member;
+const INSTANCE_KIND_PREFIX = 'instance@';
+export const instanceKind = (member: string): string => INSTANCE_KIND_PREFIX + member;
 export const memberOfInstanceKind = (kind: string): string | null =>
-  kind.startsWith(INSTANCE_AT) ? kind.slice(INSTANCE_AT.length) : null;
+  kind.startsWith(INSTANCE_KIND_PREFIX) ? kind.slice(INSTANCE_KIND_PREFIX.length) : null;
 export const instanceName = ({ project, name }: Pick<Instance, 'project' | 'name'>): string =>
   `${project}/${name}`;
 
-const MEMBER_LANE = 'member:';
-export const memberLane = (member: string): string => MEMBER_LANE + member;
+const MEMBER_LANE_PREFIX = 'member:';
+export const memberLane = (member: string): string => MEMBER_LANE_PREFIX + member;
 export const memberOfLane = (name: string): string | null =>
-  name.startsWith(MEMBER_LANE) ? name.slice(MEMBER_LANE.length) : null;
+  name.startsWith(MEMBER_LANE_PREFIX) ? name.slice(MEMBER_LANE_PREFIX.length) : null;
 export const LEADER_LANE = 'leader';
 export const VERDICT_LANE = 'verdict';
 

@@ -15,7 +15,7 @@ const FIXED_METRICS = 9;
 const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110 };
 
 /** Rows per member per day, assumed until a full day has been recorded. */
-const USUAL = { facts: 4, changes: 1.2, occurrences: 16 };
+const TYPICAL_ROWS = { facts: 4, changes: 1.2, occurrences: 16 };
 
 /**
  * Extrapolates from each cluster's current number of series and the row rates so far, then adds the `planned`
@@ -26,11 +26,11 @@ export function forecast(
   retention: Retention,
   planned: readonly PlannedCluster[] = [],
 ): Forecast {
-  const series = sumOf(size.clusters.map(seriesIn)) + sumOf(planned.map(seriesOf));
+  const series = sumOf(size.clusters.map(recordedSeriesCount)) + sumOf(planned.map(plannedSeriesCount));
   const newMembers = sumOf(planned.map(({ members }) => members));
-  const kept = retention.changesMs / DAY_MS;
-  const rows = (table: keyof typeof USUAL): number =>
-    kept * (perDay(size, table) + USUAL[table] * newMembers);
+  const retentionDays = retention.changesMs / DAY_MS;
+  const rows = (table: keyof typeof TYPICAL_ROWS): number =>
+    retentionDays * (rowsPerDay(size, table) + TYPICAL_ROWS[table] * newMembers);
   const tables = {
     facts: rows('facts') * BYTES.fact,
     changes: rows('changes') * BYTES.change,
@@ -46,21 +46,21 @@ export function forecast(
  * A chunk is deleted only when its chunk in the next coarser tier has expired entirely, which adds up to one
  * day.
  */
-const bytesOfSeries = ({ stepMs, chunkMs }: Tier, keptMs: number): number =>
-  ((keptMs + DAY_MS / 2) / stepMs) * BYTES.point + ((keptMs + DAY_MS / 2) / chunkMs) * BYTES.chunk;
+const bytesOfSeries = ({ stepMs, chunkMs }: Tier, retentionMs: number): number =>
+  ((retentionMs + DAY_MS / 2) / stepMs) * BYTES.point + ((retentionMs + DAY_MS / 2) / chunkMs) * BYTES.chunk;
 
 /** In its first minute, a cluster has members but no series yet. */
-const seriesIn = ({ series, members }: StoreSize['clusters'][number]): number =>
+const recordedSeriesCount = ({ series, members }: StoreSize['clusters'][number]): number =>
   Math.max(series, members * FIXED_METRICS);
 
-const seriesOf = ({ members, poolsPerMember }: PlannedCluster): number =>
+const plannedSeriesCount = ({ members, poolsPerMember }: PlannedCluster): number =>
   members * (FIXED_METRICS + poolsPerMember);
 
 /** The rate for all clusters combined, because row counts are per table. */
-function perDay({ rows, clusters }: StoreSize, table: keyof typeof USUAL): number {
+function rowsPerDay({ rows, clusters }: StoreSize, table: keyof typeof TYPICAL_ROWS): number {
   const members = sumOf(clusters.map((cluster) => cluster.members));
   const days = Math.max(0, ...clusters.map(({ firstMs, lastMs }) => (lastMs - firstMs) / DAY_MS));
-  return days < 1 ? members * USUAL[table] : (rows[table] ?? 0) / days;
+  return days < 1 ? members * TYPICAL_ROWS[table] : (rows[table] ?? 0) / days;
 }
 
 const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);

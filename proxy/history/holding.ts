@@ -1,14 +1,14 @@
 import { type Result, ok } from '../result.ts';
 import { MAX_OPERATIONS } from '../wire/operation.ts';
 import { memberOfLane, VIEW_KINDS, instanceKind } from './facts.ts';
-import type { Fact, HistoryStore, Last, StoreFailure } from './store.ts';
+import type { Fact, HistoryStore, RecordedRange, StoreFailure } from './store.ts';
 
 /**
  * Null if the cluster has no history. `ended` lists the IDs of operations and actions whose end was recorded
  * recently and that may still be listed. `latestMs` is the latest timestamp ever written, which is after
  * `last.atMs` if the clock was ahead.
  */
-export type Holding = { last: Last; latestMs: number; facts: Fact[]; ended: string[] } | null;
+export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]; ended: string[] } | null;
 
 /**
  * LXD 6 lists bulk operations for a day after they end. The extra hour allows for clock skew and delayed
@@ -18,10 +18,10 @@ const LISTED_WITHIN_MS = 25 * 3_600_000;
 
 const KINDS = [...VIEW_KINDS, 'server', 'hardware', 'lane'];
 
-export async function readHolding(
+export async function readResumeState(
   store: Pick<HistoryStore, 'last' | 'at' | 'over' | 'occurrences'>,
   cluster: string,
-): Promise<Result<Holding, StoreFailure>> {
+): Promise<Result<ResumeState, StoreFailure>> {
   const last = await store.last(cluster);
   if (!last.ok) return last;
   if (last.value === null) return ok(null);
@@ -36,10 +36,10 @@ export async function readHolding(
   const ahead = await store.over(cluster, ['watch'], atMs, Number.MAX_SAFE_INTEGER);
   if (!ahead.ok) return ahead;
   const latestMs = Math.max(atMs, ...ahead.value.map(({ fromMs }) => fromMs));
-  const late = { fromMs: atMs - LISTED_WITHIN_MS, toMs: Number.MAX_SAFE_INTEGER };
-  const ends = await store.occurrences({ cluster, ...late, kinds: ['operation'], limit: MAX_OPERATIONS });
+  const recent = { fromMs: atMs - LISTED_WITHIN_MS, toMs: Number.MAX_SAFE_INTEGER };
+  const ends = await store.occurrences({ cluster, ...recent, kinds: ['operation'], limit: MAX_OPERATIONS });
   if (!ends.ok) return ends;
-  const actions = await store.occurrences({ cluster, ...late, kinds: ['action'], limit: MAX_OPERATIONS });
+  const actions = await store.occurrences({ cluster, ...recent, kinds: ['action'], limit: MAX_OPERATIONS });
   if (!actions.ok) return actions;
   const ended = [...ends.value.items, ...actions.value.items].flatMap((each) =>
     each.kind === 'operation' ? each.operation.id : each.kind === 'action' ? each.action.id : [],

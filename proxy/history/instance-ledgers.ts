@@ -12,7 +12,7 @@ import { InstanceFact } from './stored/instance.ts';
 export type ListedInstances = Iterable<Instance>;
 
 export type InstanceLedgers = {
-  hear(snapshot: ClusterSnapshot, all: () => ListedInstances | null): void;
+  update(snapshot: ClusterSnapshot, listInstances: () => ListedInstances | null): void;
   dropMember(member: string, fromMs: number): void;
   restore(facts: readonly Fact[]): void;
 };
@@ -20,26 +20,27 @@ export type InstanceLedgers = {
 export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedgers {
   const ledgers = new Map<string, Ledger<Instance>>();
   let readAtMs: number | null = null;
-  const of = (member: string): Ledger<Instance> => {
+  const ledgerFor = (member: string): Ledger<Instance> => {
     const ledger = ledgers.get(member) ?? createLedger(instanceKind(member), InstanceFact, emit);
     ledgers.set(member, ledger);
     return ledger;
   };
   return {
-    hear({ rings: { instances: ring }, observedAtMs: nowMs }, all) {
+    update({ rings: { instances: ring }, observedAtMs: nowMs }, listInstances) {
       if (ring.observedAtMs === null || ring.observedAtMs === readAtMs) return;
-      const list = all();
+      const list = listInstances();
       if (list === null) return;
       readAtMs = ring.observedAtMs;
-      const here = new Map<string, Set<string>>();
+      const namesByMember = new Map<string, Set<string>>();
       for (const instance of list) {
         const name = instanceName(instance);
-        of(instance.location).put(name, nowMs, instance);
-        const names = here.get(instance.location) ?? new Set();
-        here.set(instance.location, names.add(name));
+        ledgerFor(instance.location).put(name, nowMs, instance);
+        const names = namesByMember.get(instance.location) ?? new Set();
+        namesByMember.set(instance.location, names.add(name));
       }
       for (const [member, ledger] of ledgers) {
-        for (const name of ledger.names()) if (here.get(member)?.has(name) !== true) ledger.drop(name, nowMs);
+        for (const name of ledger.names())
+          if (namesByMember.get(member)?.has(name) !== true) ledger.drop(name, nowMs);
       }
     },
     dropMember(member, fromMs) {
@@ -52,7 +53,7 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
       readAtMs = null;
       for (const fact of facts) {
         const member = memberOfInstanceKind(fact.kind);
-        if (member !== null) of(member).restore(fact);
+        if (member !== null) ledgerFor(member).restore(fact);
       }
     },
   };

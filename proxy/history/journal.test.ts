@@ -7,17 +7,17 @@ const FULL: StoreFailure = { kind: 'disk-full', message: 'the disk is full' };
 
 let journal: Journal;
 let sent: Batch[] = [];
-let answer: () => Promise<Result<void, StoreFailure>>;
+let respond: () => Promise<Result<void, StoreFailure>>;
 const heard: string[] = [];
 beforeEach(() => {
   vi.useFakeTimers();
   [sent, heard.length] = [[], 0];
-  answer = async () => ok(undefined);
+  respond = async () => ok(undefined);
   journal = createJournal({
     store: {
       write(batch) {
         sent.push(batch);
-        return answer();
+        return respond();
       },
     },
     cluster: 'prod',
@@ -56,14 +56,14 @@ it('says now and then that nothing happened, while somebody looks', async () => 
 });
 
 it('sends the same batch again until it is written, and then what came meanwhile', async () => {
-  answer = async () => err(FULL);
+  respond = async () => err(FULL);
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(3000);
   journal.add(2, { facts: [fact('b')] });
   await vi.advanceTimersByTimeAsync(3000);
   expect(sent.length).toBeGreaterThan(1);
   expect(new Set(sent.map(({ seq }) => seq))).toEqual(new Set([1]));
-  answer = async () => ok(undefined);
+  respond = async () => ok(undefined);
   await vi.advanceTimersByTimeAsync(5000);
   expect(sent.at(-1)).toMatchObject({ seq: 2, atMs: 2 });
   expect(sent.flatMap((batch) => (batch.seq === 2 ? factsOf(batch) : []))).toEqual(['b']);
@@ -71,7 +71,7 @@ it('sends the same batch again until it is written, and then what came meanwhile
 });
 
 it('holds no more than it can, and says that it is gone', async () => {
-  answer = async () => err(FULL);
+  respond = async () => err(FULL);
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(1000);
   journal.add(2, { facts: Array.from({ length: 60_000 }, (_, index) => fact(`${index}`)) });
@@ -81,11 +81,11 @@ it('holds no more than it can, and says that it is gone', async () => {
 it('begins anew, and says that what it held is gone, where the store has forgotten it', async () => {
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(1000);
-  answer = async () => err({ kind: 'forgotten', message: 'the file is another one' });
+  respond = async () => err({ kind: 'forgotten', message: 'the file is another one' });
   journal.add(2, { facts: [fact('b')] });
   await vi.advanceTimersByTimeAsync(1000);
   expect(heard).toEqual(['written 1', 'forgotten', 'overflow']);
-  answer = async () => ok(undefined);
+  respond = async () => ok(undefined);
   journal.add(3, { facts: [fact('all that holds')] });
   await vi.advanceTimersByTimeAsync(5000);
   expect(sent.at(-1)).toMatchObject({ seq: 1, atMs: 3 });
@@ -94,14 +94,14 @@ it('begins anew, and says that what it held is gone, where the store has forgott
 
 it('calls a write that takes too long a failure, and goes on when it ends', async () => {
   let end = (): void => {};
-  answer = () =>
+  respond = () =>
     new Promise((resolve) => {
       end = () => resolve(ok(undefined));
     });
   journal.add(1, { facts: [fact('a')] });
   await vi.advanceTimersByTimeAsync(20_000);
   expect(heard).toEqual(['busy']);
-  expect(journal.busy()).toBe(true);
+  expect(journal.isWriting()).toBe(true);
   end();
   await vi.advanceTimersByTimeAsync(0);
   expect(heard).toEqual(['busy', 'written 1']);

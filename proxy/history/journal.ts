@@ -5,19 +5,19 @@
 import type { RecordedChange } from '../wire/change.ts';
 import type { Batch, Fact, HistoryStore, NewOccurrence, Sample, StoreFailure } from './store.ts';
 
-const GATHER_MS = 200;
+const BATCH_DELAY_MS = 200;
 /** An empty batch is written at this interval, to record that the cluster was still being observed. */
 const HEARTBEAT_MS = 10_000;
 const RETRY_MS = 2000;
 /** A write that takes longer is reported as failed, because it may never complete. */
-const HANGS_AFTER_MS = 10_000;
+const WRITE_TIMEOUT_MS = 10_000;
 /**
  * Queue limits while writes fail. Samples are dropped first, because a gap in a chart is easy to recognize.
  */
-const MAX_HELD = 50_000;
-const MAX_HELD_SAMPLES = 50_000;
+const MAX_QUEUED = 50_000;
+const MAX_QUEUED_SAMPLES = 50_000;
 
-export type Entries = {
+export type JournalEntries = {
   facts: Fact[];
   changes: RecordedChange[];
   occurrences: NewOccurrence[];
@@ -40,27 +40,30 @@ export type JournalDeps = {
 
 export type Journal = {
   /** Queues the entries that result from all observations up to `atMs`. */
-  add(atMs: number, entries: Partial<Entries>): void;
+  add(atMs: number, entries: Partial<JournalEntries>): void;
   /** Sets the start of the history, even if records with earlier times exist. */
-  begin(atMs: number): void;
+  setStart(atMs: number): void;
   /** Sets the end of the previous run's history, or undefined if there is none. */
-  follow(atMs: number | undefined): void;
+  resumeAfter(atMs: number | undefined): void;
   /** Resolves when the queue has been written or the write has failed. */
   flush(): Promise<void>;
-  busy(): boolean;
+  isWriting(): boolean;
   stop(): void;
 };
 
-const nothing = (): Entries => ({ facts: [], changes: [], occurrences: [], samples: [] });
+const emptyEntries = (): JournalEntries => ({ facts: [], changes: [], occurrences: [], samples: [] });
 
-const joined = <T>(list: T[], more: readonly T[] | undefined): T[] =>
+const concat = <T>(list: T[], more: readonly T[] | undefined): T[] =>
   more === undefined || more.length === 0 ? list : [...list, ...more];
 
-export const HANGING: StoreFailure = { kind: 'busy', message: 'the disk or database is not responding' };
+export const STORE_TIMEOUT: StoreFailure = {
+  kind: 'busy',
+  message: 'the disk or database is not responding',
+};
 
 export function createJournal(deps: JournalDeps): Journal {
   const { store, cluster, run, onWritten, onFailure, onOverflow } = deps;
-  let held = nothing();
+  let queued = emptyEntries();
   let beginsMs: number | undefined;
   let afterMs: number | undefined;
   let seenMs: number | null = null;
@@ -76,26 +79,26 @@ export function createJournal(deps: JournalDeps): Journal {
     clearTimeout(timer);
     if (!stopped) timer = setTimeout(() => void pump(), ms);
   };
-  const isEmpty = (): boolean => Object.values(held).every((list) => list.length === 0);
+  const isEmpty = (): boolean => Object.values(queued).every((list) => list.length === 0);
 
   const nextBatch = (): Batch | null => {
     if (batch !== null) return batch;
     if (seenMs === null || (seenMs === writtenMs && isEmpty())) return null;
     seq += 1;
-    batch = { cluster, run, seq, atMs: seenMs, beginsMs, ...(seq === 1 && { afterMs }), ...held };
-    [held, beginsMs] = [nothing(), undefined];
+    batch = { cluster, run, seq, atMs: seenMs, beginsMs, ...(seq === 1 && { afterMs }), ...queued };
+    [queued, beginsMs] = [emptyEntries(), undefined];
     return batch;
   };
   const write = async (): Promise<void> => {
     const next = nextBatch();
     if (next === null) return;
-    const hanging = setTimeout(() => onFailure(HANGING), HANGS_AFTER_MS);
+    const timeout = setTimeout(() => onFailure(STORE_TIMEOUT), WRITE_TIMEOUT_MS);
     const written = await store.write(next);
-    clearTimeout(hanging);
+    clearTimeout(timeout);
     failing = !written.ok;
     if (!written.ok) {
       onFailure(written.error);
-      if (written.error.kind === 'forgotten') startAnew();
+      if (written.error.kind === 'forgotten') restart();
       return;
     }
     // After an overflow, `batch` is null or a newer batch.
@@ -107,19 +110,19 @@ export function createJournal(deps: JournalDeps): Journal {
     clearTimeout(timer);
     writing ??= write().finally(() => {
       writing = null;
-      schedule(failing ? RETRY_MS : isEmpty() ? HEARTBEAT_MS : GATHER_MS);
+      schedule(failing ? RETRY_MS : isEmpty() ? HEARTBEAT_MS : BATCH_DELAY_MS);
     });
     return writing;
   };
   const drop = (): void => {
-    held = nothing();
+    queued = emptyEntries();
     batch = null;
     // Do not mark the period of the dropped entries as recorded.
     seenMs = null;
     onOverflow();
   };
 
-  const startAnew = (): void => {
+  const restart = (): void => {
     drop();
     seq = 0;
     failing = false;
@@ -128,31 +131,31 @@ export function createJournal(deps: JournalDeps): Journal {
   return {
     add(atMs, entries) {
       seenMs = atMs;
-      const was = isEmpty();
-      held = {
-        facts: joined(held.facts, entries.facts),
-        changes: joined(held.changes, entries.changes),
-        occurrences: joined(held.occurrences, entries.occurrences),
-        samples: joined(held.samples, entries.samples),
+      const wasEmpty = isEmpty();
+      queued = {
+        facts: concat(queued.facts, entries.facts),
+        changes: concat(queued.changes, entries.changes),
+        occurrences: concat(queued.occurrences, entries.occurrences),
+        samples: concat(queued.samples, entries.samples),
       };
-      if ((failing || writing !== null) && held.samples.length > MAX_HELD_SAMPLES)
-        held.samples = held.samples.slice(-MAX_HELD_SAMPLES / 2);
-      const { facts, changes, occurrences } = held;
+      if ((failing || writing !== null) && queued.samples.length > MAX_QUEUED_SAMPLES)
+        queued.samples = queued.samples.slice(-MAX_QUEUED_SAMPLES / 2);
+      const { facts, changes, occurrences } = queued;
       const stuck = failing || writing !== null;
-      if (stuck && facts.length + changes.length + occurrences.length > MAX_HELD) drop();
-      if (!stuck && ((was && !isEmpty()) || timer === undefined)) schedule(GATHER_MS);
+      if (stuck && facts.length + changes.length + occurrences.length > MAX_QUEUED) drop();
+      if (!stuck && ((wasEmpty && !isEmpty()) || timer === undefined)) schedule(BATCH_DELAY_MS);
     },
-    begin(atMs) {
+    setStart(atMs) {
       beginsMs = atMs;
     },
-    follow(atMs) {
+    resumeAfter(atMs) {
       afterMs = atMs;
     },
     async flush() {
       await writing;
       await pump();
     },
-    busy: () => writing !== null,
+    isWriting: () => writing !== null,
     stop() {
       stopped = true;
       clearTimeout(timer);

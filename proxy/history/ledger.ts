@@ -22,26 +22,26 @@ export function createLedger<T extends Json>(
   emit: (fact: Fact) => void,
 ): Ledger<T> {
   /** An undefined value means that the fact exists but failed to parse. */
-  const held = new Map<string, T | undefined>();
+  const values = new Map<string, T | undefined>();
   return {
     kind,
-    get: (name) => held.get(name),
-    names: () => [...held.keys()],
+    get: (name) => values.get(name),
+    names: () => [...values.keys()],
     put(name, fromMs, value) {
-      const known = held.get(name);
+      const previous = values.get(name);
       // Store the new object even if it is equal: other code references it too, so the old one can be freed.
-      held.set(name, value);
-      if (isDeepStrictEqual(known, value)) return false;
+      values.set(name, value);
+      if (isDeepStrictEqual(previous, value)) return false;
       emit({ kind, name, fromMs, value });
       return true;
     },
     drop(name, fromMs) {
-      if (held.delete(name)) emit({ kind, name, fromMs, value: null });
+      if (values.delete(name)) emit({ kind, name, fromMs, value: null });
     },
     restore(fact) {
       // Parse errors were already reported when the state was loaded.
-      held.set(fact.name, readRow(schema, fact, []));
+      values.set(fact.name, readRow(schema, fact, []));
     },
-    clear: () => held.clear(),
+    clear: () => values.clear(),
   };
 }

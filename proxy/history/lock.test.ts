@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { takeLock } from './lock.ts';
+import { acquireLock } from './lock.ts';
 
 const HOLDER = fileURLToPath(new URL('testing/hold-lock.ts', import.meta.url));
 
@@ -34,25 +34,25 @@ async function another(): Promise<{ holder: ChildProcess; said: string }> {
 }
 
 test('while one holds it, another is told by which process', () => {
-  expect(takeLock(dir, 11).ok).toBe(true);
-  expect(takeLock(dir, 12)).toEqual({ ok: false, error: { kind: 'held', pid: 11 } });
+  expect(acquireLock(dir, 11).ok).toBe(true);
+  expect(acquireLock(dir, 12)).toEqual({ ok: false, error: { kind: 'held', pid: 11 } });
 });
 
 test('what is released can be taken, and released twice without harm to who took it', () => {
-  const first = takeLock(dir, 11);
+  const first = acquireLock(dir, 11);
   if (!first.ok) throw new Error('nobody else is here');
   first.value.release();
-  expect(takeLock(dir, 12).ok).toBe(true);
+  expect(acquireLock(dir, 12).ok).toBe(true);
   first.value.release();
-  expect(takeLock(dir, 13)).toEqual({ ok: false, error: { kind: 'held', pid: 12 } });
+  expect(acquireLock(dir, 13)).toEqual({ ok: false, error: { kind: 'held', pid: 12 } });
 });
 
 test('it is free when the process that held it was killed, though its number is taken again', async () => {
   const { holder, said } = await another();
   expect(said).toBe('taken\n');
-  expect(takeLock(dir, process.pid)).toEqual({ ok: false, error: { kind: 'held', pid: holder.pid } });
+  expect(acquireLock(dir, process.pid)).toEqual({ ok: false, error: { kind: 'held', pid: holder.pid } });
   await end(holder);
-  expect(takeLock(dir, holder.pid ?? 0).ok).toBe(true);
+  expect(acquireLock(dir, holder.pid ?? 0).ok).toBe(true);
 });
 
 test('of many processes that come at once, one gets it', async () => {
@@ -61,16 +61,16 @@ test('of many processes that come at once, one gets it', async () => {
 });
 
 test('a directory that is missing is made', () => {
-  expect(takeLock(join(dir, 'not/yet'), 11).ok).toBe(true);
+  expect(acquireLock(join(dir, 'not/yet'), 11).ok).toBe(true);
 });
 
 test('where no lock can be had, it is said why', async () => {
   await writeFile(join(dir, 'file'), '');
-  const refused = takeLock(join(dir, 'file'), 11);
+  const refused = acquireLock(join(dir, 'file'), 11);
   expect(refused).toEqual({
     ok: false,
     error: { kind: 'unavailable', message: expect.stringContaining('EEXIST') },
   });
   await writeFile(join(dir, 'rollcall.lock'), 'x'.repeat(5000));
-  expect(takeLock(dir, 11)).toMatchObject({ ok: false, error: { kind: 'unavailable' } });
+  expect(acquireLock(dir, 11)).toMatchObject({ ok: false, error: { kind: 'unavailable' } });
 });

@@ -12,25 +12,25 @@ import { err, ok, type Result } from '../result.ts';
 export type Lock = { release(): void };
 
 /** `unavailable` means that locking is impossible, for example in a read-only directory or on a full disk. */
-export type LockRefusal = { kind: 'held'; pid: number } | { kind: 'unavailable'; message: string };
+export type LockError = { kind: 'held'; pid: number } | { kind: 'unavailable'; message: string };
 
 export const lockFile = (dataDir: string): string => join(dataDir, 'rollcall.lock');
 
 /** Keeps a reference to each database. Garbage collection would otherwise close it and release the lock. */
-const HELD = new Set<Database.Database>();
+const OPEN_LOCKS = new Set<Database.Database>();
 
-export function takeLock(dataDir: string, pid: number): Result<Lock, LockRefusal> {
+export function acquireLock(dataDir: string, pid: number): Result<Lock, LockError> {
   let file: Database.Database | undefined;
   try {
     mkdirSync(dataDir, { recursive: true });
     file = new Database(lockFile(dataDir), { timeout: 0 });
     hold(file, pid);
-    HELD.add(file);
-    return ok({ release: closing(file) });
+    OPEN_LOCKS.add(file);
+    return ok({ release: createRelease(file) });
   } catch (error) {
-    const refusal = toRefusal(error, file);
+    const lockError = toLockError(error, file);
     file?.close();
-    return err(refusal);
+    return err(lockError);
   }
 }
 
@@ -41,31 +41,31 @@ export function takeLock(dataDir: string, pid: number): Result<Lock, LockRefusal
 function hold(file: Database.Database, pid: number): void {
   for (;;) {
     file.exec('BEGIN IMMEDIATE');
-    if (holderOf(file) === pid) return;
+    if (holderPid(file) === pid) return;
     file.exec(`PRAGMA user_version = ${pid}; COMMIT`);
   }
 }
 
-function closing(file: Database.Database): () => void {
+function createRelease(file: Database.Database): () => void {
   return () => {
-    if (!HELD.delete(file)) return;
+    if (!OPEN_LOCKS.delete(file)) return;
     file.exec('ROLLBACK');
     file.close();
   };
 }
 
-function holderOf(file: Database.Database): number {
+function holderPid(file: Database.Database): number {
   return Number(file.pragma('user_version', { simple: true }));
 }
 
 /** The holder may be writing its PID, which briefly blocks readers too. */
-function patientlyHolderOf(file: Database.Database): number {
+function waitForHolderPid(file: Database.Database): number {
   file.pragma('busy_timeout = 2000');
-  return holderOf(file);
+  return holderPid(file);
 }
 
-function toRefusal(error: unknown, file: Database.Database | undefined): LockRefusal {
+function toLockError(error: unknown, file: Database.Database | undefined): LockError {
   const busy = error instanceof Database.SqliteError && error.code === 'SQLITE_BUSY';
-  if (busy && file !== undefined) return { kind: 'held', pid: patientlyHolderOf(file) };
+  if (busy && file !== undefined) return { kind: 'held', pid: waitForHolderPid(file) };
   return { kind: 'unavailable', message: error instanceof Error ? error.message : String(error) };
 }

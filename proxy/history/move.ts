@@ -4,42 +4,42 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
-import { type Row, insertRows, requireEmpty } from './import.ts';
+import { type TableRow, insertRows, requireEmpty } from './import.ts';
 import { readHistory, writeHistory } from './open.ts';
-import type { PostgresPlace } from './place.ts';
+import type { PostgresLocation } from './place.ts';
 import { withoutNul } from './sql/postgres.ts';
-import { continueNumbers } from './sql/postgres-format.ts';
+import { resetSequences } from './sql/postgres-format.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
-import { KEYS, type Sql } from './sql/tables.ts';
-import type { Stored } from './store.ts';
+import { PRIMARY_KEYS, type Sql } from './sql/tables.ts';
+import type { StoreResult } from './store.ts';
 
-const ROWS = 1000;
+const PAGE_SIZE = 1000;
 /**
  * If the first pass takes longer than this, a faster second pass copies the rows recorded in the meantime.
  */
-const QUICK_MS = 5000;
+const SECOND_PASS_AFTER_MS = 5000;
 
 /** The number of rows, which were identical in both databases as of `atMs`. */
-export type Moved = { rows: number; atMs: number };
+export type MoveResult = { rows: number; atMs: number };
 
 /** Fails with `conflict` unless the target is empty or contains only an unused copy from an earlier move. */
-export const moveHistory = (from: string, to: PostgresPlace, now: () => number): Stored<Moved> =>
+export const moveHistory = (from: string, to: PostgresLocation, now: () => number): StoreResult<MoveResult> =>
   attempt(() =>
     writeHistory(to, async (copy) => {
-      await begin(copy);
+      await markCopyStarted(copy);
       let atMs = now();
       let rows = await readHistory(from, (original) => copyAll(original, copy));
-      if (now() - atMs > QUICK_MS) {
+      if (now() - atMs > SECOND_PASS_AFTER_MS) {
         atMs = now();
         rows = await readHistory(from, (original) => copyAll(original, copy));
       }
-      await continueNumbers(copy);
+      await resetSequences(copy);
       await sql`update format set copy = 'whole'`.execute(copy);
       return { rows, atMs };
     }),
   );
 
-async function begin(copy: Sql): Promise<void> {
+async function markCopyStarted(copy: Sql): Promise<void> {
   const { rows } = await sql<{ copy: string | null }>`select copy from format`.execute(copy);
   if (rows[0]?.copy === null) await requireEmpty(copy);
   await sql`update format set copy = 'begun'`.execute(copy);
@@ -47,26 +47,27 @@ async function begin(copy: Sql): Promise<void> {
 
 async function copyAll(original: Sql, copy: Sql): Promise<number> {
   let count = 0;
-  for (const [table, keys] of Object.entries(KEYS)) count += await copyTable(original, copy, table, keys);
+  for (const [table, keys] of Object.entries(PRIMARY_KEYS))
+    count += await copyTable(original, copy, table, keys);
   return count;
 }
 
 async function copyTable(original: Sql, copy: Sql, table: string, keys: readonly string[]): Promise<number> {
   const columns = sql.join(keys.map((name) => sql.ref(name)));
-  const valuesOf = (row: Row) => sql.join(keys.map((name) => row[name]));
-  const read = async (db: Sql, where: RawBuilder<SqlBool>, limit: number): Promise<Row[]> => {
-    const { rows } = await sql<Row>`
+  const valuesOf = (row: TableRow) => sql.join(keys.map((name) => row[name]));
+  const read = async (db: Sql, where: RawBuilder<SqlBool>, limit: number): Promise<TableRow[]> => {
+    const { rows } = await sql<TableRow>`
       select * from ${sql.table(table)} where ${where} order by ${columns} limit ${limit}`.execute(db);
     return rows;
   };
   let count = 0;
   let after: RawBuilder<SqlBool> = sql`1 = 1`;
   for (;;) {
-    const rows = (await read(original, after, ROWS)).map(asKept);
-    const last = rows.length < ROWS ? undefined : rows.at(-1);
+    const rows = (await read(original, after, PAGE_SIZE)).map(toPostgresRow);
+    const last = rows.length < PAGE_SIZE ? undefined : rows.at(-1);
     const page = last === undefined ? after : sql<SqlBool>`${after} and (${columns}) <= (${valuesOf(last)})`;
     // Read one extra row to detect surplus rows in the copy.
-    const isCopied = async () => isDeepStrictEqual(await read(copy, page, ROWS + 1), rows);
+    const isCopied = async () => isDeepStrictEqual(await read(copy, page, PAGE_SIZE + 1), rows);
     if (!(await isCopied())) {
       await copy.transaction().execute(async (trx) => {
         await sql`delete from ${sql.table(table)} where ${page}`.execute(trx);
@@ -81,5 +82,5 @@ async function copyTable(original: Sql, copy: Sql, table: string, keys: readonly
   }
 }
 
-const asKept = (row: Row): Row =>
+const toPostgresRow = (row: TableRow): TableRow =>
   Object.fromEntries(Object.entries(row).map(([name, value]) => [name, withoutNul(value)]));

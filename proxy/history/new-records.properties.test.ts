@@ -6,15 +6,15 @@ import type { ClusterView } from '../wire/delta.ts';
 import { deltaOf } from '../domain/delta.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import { steadyWords } from '../domain/steady-words.ts';
+import { stripNumbers } from '../domain/steady-words.ts';
 import { NOW_MS, PIN, answering, failed, online, snapshotOf } from '../domain/testing/scenes.ts';
 import { histories } from '../testing/histories.ts';
 import { record } from '../testing/record.ts';
-import { lxdWord, ourWord } from '../domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '../domain/witness.ts';
 import { createRecordWriter } from './new-records.ts';
 import { VERDICT_LANE } from './facts.ts';
-import { createPast } from './past.ts';
-import { knownSnapshot, readLast } from './recall.ts';
+import { createHistoryReader } from './past.ts';
+import { restoreSnapshot, readSavedState } from './recall.ts';
 import { VerdictLane } from './stored/lanes.ts';
 import { readRow } from './stored/read.ts';
 import { openMemory } from './testing/memory-store.ts';
@@ -37,8 +37,8 @@ const steadyOf = (snapshot: ClusterSnapshot) => {
       const { statusSince, probe, vitals: _vitals, message, ...listed } = member;
       return {
         ...listed,
-        words: [lxdWord(member, snapshot, nowMs).word, ourWord(probe, snapshot, nowMs).state],
-        message: steadyWords(message),
+        words: [reportedStatusOf(member, snapshot, nowMs).word, probeStatusOf(probe, snapshot, nowMs).state],
+        message: stripNumbers(message),
         statusSince,
         probe: [probe.state, probe.version, probe.failure?.kind, probe.since],
         probed: isProbeFresh(probe, snapshot, nowMs) || probe.observedAtMs,
@@ -53,7 +53,7 @@ async function recorded(history: readonly ClusterSnapshot[], restartAt: number) 
   const store = openMemory();
   const make = () =>
     createRecordWriter({ detail: () => undefined, hardware: () => undefined, allInstances: () => null });
-  let chronicle = make();
+  let writer = make();
   let before: ClusterView = {
     seq: 0,
     snapshot: snapshotOf({ members: [] }),
@@ -63,25 +63,25 @@ async function recorded(history: readonly ClusterSnapshot[], restartAt: number) 
   };
   for (const [index, snapshot] of history.entries()) {
     if (index === restartAt) {
-      chronicle = make();
+      writer = make();
       const facts = await store.at(
         'prod',
         ['frame', 'rings', 'member', 'warning', 'lane', 'counts'],
         snapshot.observedAtMs,
       );
-      if (facts.ok) chronicle.restore(facts.value);
+      if (facts.ok) writer.restore(facts.value);
     }
     const view = { ...before, seq: index + 1, snapshot };
-    const told = chronicle.hear(view, deltaOf(before, view));
+    const records = writer.recordView(view, deltaOf(before, view));
     before = view;
     const batch = { cluster: 'prod', run: 'run', seq: index + 1, atMs: snapshot.observedAtMs };
-    await store.write({ ...batch, ...told, changes: [], samples: [] });
+    await store.write({ ...batch, ...records, changes: [], samples: [] });
   }
-  const past = createPast({
+  const past = createHistoryReader({
     store,
     cluster: 'prod',
     empty: () => snapshotOf({ members: [] }),
-    underWay: () => [],
+    runningOperations: () => [],
     onUnreadable: () => {},
     now: () => history.at(-1)?.observedAtMs ?? NOW_MS,
   });
@@ -169,8 +169,8 @@ it('keeps since when something has been wrong, for its moment and for the next r
   const { past, store } = await recorded([snapshotOf({ began })], -1);
   const then = await past.view(NOW_MS);
   expect(then.ok && then.value.view.snapshot.began).toEqual(began);
-  const recalled = await readLast(store, 'prod');
-  expect(knownSnapshot(snapshotOf({ members: [] }), recalled?.holding ?? null).began).toEqual(began);
+  const recalled = await readSavedState(store, 'prod');
+  expect(restoreSnapshot(snapshotOf({ members: [] }), recalled?.resumeState ?? null).began).toEqual(began);
 });
 
 it('has the next run know how fast a member usually answers', async () => {
@@ -194,8 +194,12 @@ it('has the next run know how fast a member usually answers', async () => {
     occurrences: [],
   };
   await store.write({ ...batch, samples: [latency] });
-  const recalled = await readLast(store, 'prod');
-  const known = knownSnapshot(snapshotOf({ members: [] }), recalled?.holding ?? null, recalled?.samples);
+  const recalled = await readSavedState(store, 'prod');
+  const known = restoreSnapshot(
+    snapshotOf({ members: [] }),
+    recalled?.resumeState ?? null,
+    recalled?.samples,
+  );
   const details = createMemberDetails();
   details.mergeInto(known);
   const found = [1, 2, 3].map((second) => {

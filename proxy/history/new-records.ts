@@ -5,7 +5,7 @@
 import * as z from 'zod/mini';
 import { verdictOf } from '../domain/diff.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
-import type { HardwareAnswer, MemberDetail } from '../wire/detail.ts';
+import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { isFresh, isProbeFresh } from '../domain/freshness.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../wire/warning.ts';
@@ -23,18 +23,18 @@ import {
 import { LEADER_LANE, VERDICT_LANE, memberLane } from './facts.ts';
 import { type ListedInstances, createInstanceLedgers } from './instance-ledgers.ts';
 import { createLedger } from './ledger.ts';
-import { createActionWatch, createOperationWatch, heardIn } from './occurrences.ts';
+import { createActionTracker, createOperationTracker, lifecycleOccurrences } from './occurrences.ts';
 import type { Fact, NewOccurrence } from './store.ts';
-import { FrameFact, RingsFact } from './stored/cluster.ts';
+import { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import { LeaderLane, MemberLane, VerdictLane } from './stored/lanes.ts';
 import { HardwareFact } from './stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import { WarningFact } from './stored/warning.ts';
-import { memberWarnedOf } from '../domain/warning.ts';
+import { memberOfWarning } from '../domain/warning.ts';
 
-export type Depth = {
+export type MemberDataSource = {
   detail(member: string): MemberDetail | undefined;
-  hardware(member: string): HardwareAnswer | undefined;
+  hardware(member: string): HardwareResponse | undefined;
   /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
 };
@@ -44,7 +44,7 @@ export type Depth = {
  * used as the start.
  */
 const WARNING_DELAY_MS = 120_000;
-const beganAtMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
+const warningStartMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
   firstSeenAtMs !== null && firstSeenAtMs <= nowMs && nowMs - firstSeenAtMs < WARNING_DELAY_MS
     ? firstSeenAtMs
     : nowMs;
@@ -53,32 +53,32 @@ const beganAtMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
  * Minimum interval between `rings` facts. A slow poll that fails for only some members would otherwise change
  * status with every response.
  */
-const RINGS_EVERY_MS = 30_000;
+const SLOW_POLL_FACT_INTERVAL_MS = 30_000;
 
 export type NewRecords = { facts: Fact[]; occurrences: NewOccurrence[] };
 
-export type Chronicle = {
+export type RecordWriter = {
   /**
    * Loads the current facts from the store so that they are not written again. The next view is compared in
    * full. `ended` lists the operations and actions whose end is already stored.
    */
   restore(facts: readonly Fact[], ended?: readonly string[]): void;
-  hear(view: ClusterView, delta: Delta): NewRecords;
-  look(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
+  recordView(view: ClusterView, delta: Delta): NewRecords;
+  recordDetails(names: readonly string[], snapshot: ClusterSnapshot): Fact[];
 };
 
-export function createRecordWriter(depth: Depth): Chronicle {
+export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   let facts: Fact[] = [];
   const emit = (fact: Fact): void => {
     facts.push(fact);
   };
-  const emitted = (): Fact[] => {
+  const drainFacts = (): Fact[] => {
     const all = facts;
     facts = [];
     return all;
   };
   const frames = createLedger('frame', FrameFact, emit);
-  const rings = createLedger('rings', RingsFact, emit);
+  const rings = createLedger('rings', SlowPollsFact, emit);
   const members = createLedger('member', MemberFact, emit);
   const hosts = createLedger('host', HostFact, emit);
   const pools = createLedger('pools', PoolsFact, emit);
@@ -88,14 +88,14 @@ export function createRecordWriter(depth: Depth): Chronicle {
   const warnings = createLedger('warning', WarningFact, emit);
   const lanes = createLedger('lane', z.union([MemberLane, LeaderLane, VerdictLane]), emit);
   const instances = createInstanceLedgers(emit);
-  const ofMembers = [members, hosts, pools, counts, servers, hardware];
-  const all = [...ofMembers, frames, rings, warnings, lanes];
-  const operations = createOperationWatch();
+  const memberLedgers = [members, hosts, pools, counts, servers, hardware];
+  const all = [...memberLedgers, frames, rings, warnings, lanes];
+  const operations = createOperationTracker();
   const recordedActions = new Set<string>();
-  const endedActions = createActionWatch(recordedActions);
+  const endedActions = createActionTracker(recordedActions);
 
   let isFirst = true;
-  let knowsWarnings = false;
+  let hasWarningList = false;
   let ringsAtMs = Number.NEGATIVE_INFINITY;
   /**
    * The last recorded state of each member that can change through time alone, and so must be checked on
@@ -103,36 +103,36 @@ export function createRecordWriter(depth: Depth): Chronicle {
    */
   const lastSeen = new Map<string, MemberLane & { isFresh: boolean }>();
 
-  const hearMembers = (snapshot: ClusterSnapshot, delta: Delta): void => {
+  const recordMembers = (snapshot: ClusterSnapshot, delta: Delta): void => {
     const { observedAtMs: nowMs } = snapshot;
-    const told = new Set([
+    const changedNames = new Set([
       ...delta.members.map(({ server_name }) => server_name),
       ...Object.keys(delta.probes),
     ]);
     for (const member of snapshot.members) {
       const { server_name: name, probe, vitals } = member;
-      const was = isFirst ? undefined : lastSeen.get(name);
+      const previous = isFirst ? undefined : lastSeen.get(name);
       const lane = memberLaneOf(member, snapshot, nowMs);
       const fresh = isProbeFresh(probe, snapshot, nowMs);
-      const turned =
-        was?.isFresh !== fresh ||
-        was.status !== lane.status ||
-        was.ours !== lane.ours ||
-        was.slow !== lane.slow;
-      if (turned || told.has(name))
+      const hasChanged =
+        previous?.isFresh !== fresh ||
+        previous.status !== lane.status ||
+        previous.ours !== lane.ours ||
+        previous.slow !== lane.slow;
+      if (hasChanged || changedNames.has(name))
         members.put(name, nowMs, memberFact(member, members.get(name), snapshot, nowMs));
       if (vitals.instances !== null) counts.put(name, nowMs, vitals.instances);
-      if (!turned) continue;
+      if (!hasChanged) continue;
       lanes.put(memberLane(name), nowMs, lane);
       lastSeen.set(name, { ...lane, isFresh: fresh });
     }
   };
-  const dropGone = (snapshot: ClusterSnapshot): void => {
+  const dropRemovedMembers = (snapshot: ClusterSnapshot): void => {
     const { observedAtMs: nowMs } = snapshot;
     const present = new Set(snapshot.members.map(({ server_name }) => server_name));
     for (const name of members.names()) {
       if (present.has(name)) continue;
-      for (const ledger of ofMembers) ledger.drop(name, nowMs);
+      for (const ledger of memberLedgers) ledger.drop(name, nowMs);
       lastSeen.delete(name);
       lanes.drop(memberLane(name), nowMs);
       instances.dropMember(name, nowMs);
@@ -142,42 +142,43 @@ export function createRecordWriter(depth: Depth): Chronicle {
    * No member list has been fetched in this run. Members from the previous run may still exist, so mark their
    * status as unknown.
    */
-  const loseSight = ({ observedAtMs: nowMs }: ClusterSnapshot): void => {
+  const markMembersUnknown = ({ observedAtMs: nowMs }: ClusterSnapshot): void => {
     for (const name of members.names()) lanes.put(memberLane(name), nowMs, { status: null, ours: 'unknown' });
   };
-  const hearWarnings = ({
+  const recordWarnings = ({
     warnings: list,
     members: listed,
     rings: { warnings: ring },
     observedAtMs: nowMs,
   }: ClusterSnapshot) => {
-    const found: NewOccurrence[] = [];
-    if (ring.status === 'pending' || ring.observedAtMs === null) return found;
-    const tell = (phase: 'began' | 'ended', warning: Warning, atMs: number): void => {
-      found.push({ kind: 'warning', phase, atMs, member: memberWarnedOf(warning, listed), warning });
+    const events: NewOccurrence[] = [];
+    if (ring.status === 'pending' || ring.observedAtMs === null) return events;
+    const addEvent = (phase: 'began' | 'ended', warning: Warning, atMs: number): void => {
+      events.push({ kind: 'warning', phase, atMs, member: memberOfWarning(warning, listed), warning });
     };
     for (const warning of list) {
-      const was = warnings.get(warning.uuid);
-      warnings.put(warning.uuid, nowMs, warningFact(warning, was));
+      const previous = warnings.get(warning.uuid);
+      warnings.put(warning.uuid, nowMs, warningFact(warning, previous));
       // Warnings in the first list started before recording did.
-      if (was === undefined && knowsWarnings) tell('began', warning, beganAtMs(warning, nowMs));
+      if (previous === undefined && hasWarningList)
+        addEvent('began', warning, warningStartMs(warning, nowMs));
     }
-    knowsWarnings = true;
+    hasWarningList = true;
     // The list may be truncated, so a missing warning may still be active.
-    if (list.length >= MAX_WARNINGS) return found;
-    const here = new Set(list.map(({ uuid }) => uuid));
+    if (list.length >= MAX_WARNINGS) return events;
+    const currentIds = new Set(list.map(({ uuid }) => uuid));
     for (const uuid of warnings.names()) {
       const warning = warnings.get(uuid);
-      if (here.has(uuid)) continue;
+      if (currentIds.has(uuid)) continue;
       warnings.drop(uuid, nowMs);
-      if (warning !== undefined) tell('ended', warning, nowMs);
+      if (warning !== undefined) addEvent('ended', warning, nowMs);
     }
-    return found;
+    return events;
   };
-  const hearCluster = (snapshot: ClusterSnapshot): void => {
+  const recordCluster = (snapshot: ClusterSnapshot): void => {
     const { observedAtMs: nowMs, parts, leadership } = snapshot;
     frames.put('', nowMs, frameFact(snapshot, frames.get('')));
-    if (isFirst || nowMs - ringsAtMs >= RINGS_EVERY_MS) {
+    if (isFirst || nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS) {
       if (rings.put('', nowMs, ringsFact(snapshot, rings.get('')))) ringsAtMs = nowMs;
     }
     const leader = isFresh(parts.members, snapshot, nowMs) ? (leadership?.member ?? null) : null;
@@ -186,49 +187,51 @@ export function createRecordWriter(depth: Depth): Chronicle {
   };
 
   return {
-    restore(holding, ended = []) {
+    restore(storedFacts, ended = []) {
       operations.recorded(ended);
       for (const id of ended) recordedActions.add(id);
       for (const ledger of all) ledger.clear();
       const byKind = new Map(all.map((ledger) => [ledger.kind, ledger]));
-      for (const fact of holding) byKind.get(fact.kind)?.restore(fact);
-      instances.restore(holding);
-      knowsWarnings = (rings.get('')?.warnings.observed ?? null) !== null;
+      for (const fact of storedFacts) byKind.get(fact.kind)?.restore(fact);
+      instances.restore(storedFacts);
+      hasWarningList = (rings.get('')?.warnings.observed ?? null) !== null;
       lastSeen.clear();
       isFirst = true;
     },
-    hear({ snapshot }, delta) {
-      const occurrences = [...heardIn(delta), ...endedActions(snapshot.actions ?? [])];
+    recordView({ snapshot }, delta) {
+      const occurrences = [...lifecycleOccurrences(delta), ...endedActions(snapshot.actions ?? [])];
       if (delta.operations !== null || isFirst) {
         occurrences.push(...operations.ended(snapshot.operations, snapshot.observedAtMs));
       }
       // The first poll has not completed, so the view still shows data from the previous run.
       if (snapshot.parts.members.status === 'pending') {
         isFirst = true;
-        return { facts: emitted(), occurrences };
+        return { facts: drainFacts(), occurrences };
       }
-      hearMembers(snapshot, delta);
+      recordMembers(snapshot, delta);
       if (isFirst || delta.order !== null) {
-        if (snapshot.parts.members.observedAtMs === null) loseSight(snapshot);
-        else dropGone(snapshot);
+        if (snapshot.parts.members.observedAtMs === null) markMembersUnknown(snapshot);
+        else dropRemovedMembers(snapshot);
       }
-      hearCluster(snapshot);
-      if (delta.warnings !== null || !knowsWarnings || isFirst) occurrences.push(...hearWarnings(snapshot));
-      instances.hear(snapshot, depth.allInstances);
+      recordCluster(snapshot);
+      if (delta.warnings !== null || !hasWarningList || isFirst)
+        occurrences.push(...recordWarnings(snapshot));
+      instances.update(snapshot, memberData.allInstances);
       isFirst = false;
-      return { facts: emitted(), occurrences };
+      return { facts: drainFacts(), occurrences };
     },
-    look(names, snapshot) {
+    recordDetails(names, snapshot) {
       const { observedAtMs: nowMs } = snapshot;
       for (const name of names) {
-        const [detail, answer] = [depth.detail(name), depth.hardware(name)];
-        if (detail === undefined || answer === undefined || members.get(name) === undefined) continue;
+        const [detail, hardwareResponse] = [memberData.detail(name), memberData.hardware(name)];
+        if (detail === undefined || hardwareResponse === undefined || members.get(name) === undefined)
+          continue;
         servers.put(name, nowMs, serverFact(detail.server, servers.get(name), snapshot, nowMs));
-        hosts.put(name, nowMs, hostFact(detail, answer, hosts.get(name), snapshot, nowMs));
+        hosts.put(name, nowMs, hostFact(detail, hardwareResponse, hosts.get(name), snapshot, nowMs));
         pools.put(name, nowMs, poolsFact(detail, pools.get(name), snapshot, nowMs));
-        hardware.put(name, nowMs, hardwareFact(answer, hardware.get(name), snapshot, nowMs));
+        hardware.put(name, nowMs, hardwareFact(hardwareResponse, hardware.get(name), snapshot, nowMs));
       }
-      return emitted();
+      return drainFacts();
     },
   };
 }

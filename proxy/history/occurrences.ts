@@ -16,7 +16,7 @@ function memberOf({ source, subject, location }: LifecycleEvent): string | null 
   return source.startsWith(MEMBER_PATH) && subject !== '' ? subject : location;
 }
 
-export const heardIn = ({ events }: Pick<Delta, 'events'>): NewOccurrence[] =>
+export const lifecycleOccurrences = ({ events }: Pick<Delta, 'events'>): NewOccurrence[] =>
   events.toReversed().map(({ id: _id, ...event }) => ({
     kind: 'lifecycle',
     atMs: event.atMs,
@@ -24,7 +24,7 @@ export const heardIn = ({ events }: Pick<Delta, 'events'>): NewOccurrence[] =>
     event,
   }));
 
-export type OperationWatch = {
+export type OperationTracker = {
   /** Marks operations whose end an earlier run recorded. LXD may still list them. */
   recorded(ids: readonly string[]): void;
   /**
@@ -34,8 +34,8 @@ export type OperationWatch = {
   ended(list: readonly Operation[], nowMs: number): NewOccurrence[];
 };
 
-export function createOperationWatch(): OperationWatch {
-  let underWay = new Map<string, Operation>();
+export function createOperationTracker(): OperationTracker {
+  let running = new Map<string, Operation>();
   let final = new Set<string>();
   const earlier = new Set<string>();
   return {
@@ -43,14 +43,14 @@ export function createOperationWatch(): OperationWatch {
       for (const id of ids) earlier.add(id);
     },
     ended(list, nowMs) {
-      const here = new Set(list.map(({ id }) => id));
+      const currentIds = new Set(list.map(({ id }) => id));
       const ended = list.filter(
         (operation) => isFinal(operation) && !final.has(operation.id) && !earlier.has(operation.id),
       );
       // The list may be truncated, so a missing operation may still be running.
       const gone =
-        list.length >= MAX_OPERATIONS ? [] : [...underWay.values()].filter(({ id }) => !here.has(id));
-      underWay = new Map(
+        list.length >= MAX_OPERATIONS ? [] : [...running.values()].filter(({ id }) => !currentIds.has(id));
+      running = new Map(
         list.filter((operation) => !isFinal(operation)).map((operation) => [operation.id, operation]),
       );
       final = new Set(list.filter(isFinal).map(({ id }) => id));
@@ -63,12 +63,12 @@ export function createOperationWatch(): OperationWatch {
 }
 
 /** Returns each action once, when it has ended. Adds its id to `recorded`: a finished run may be listed for an hour. */
-export function createActionWatch(recorded: Set<string>): (runs: readonly ActionRun[]) => NewOccurrence[] {
+export function createActionTracker(recorded: Set<string>): (runs: readonly ActionRun[]) => NewOccurrence[] {
   return (runs) => {
-    const over = runs.flatMap(({ state, endedAtMs, ...run }) =>
+    const finished = runs.flatMap(({ state, endedAtMs, ...run }) =>
       state === 'running' || endedAtMs === null ? [] : [{ ...run, state, endedAtMs }],
     );
-    const ended = over.filter(({ id }) => !recorded.has(id));
+    const ended = finished.filter(({ id }) => !recorded.has(id));
     for (const { id } of ended) recorded.add(id);
     return ended.map(({ id, action, by, startedAtMs, endedAtMs, state, message, instances, stopped }) => ({
       kind: 'action',

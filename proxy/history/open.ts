@@ -1,22 +1,22 @@
 /** Opens a SQLite or PostgreSQL history from outside the proxy that records it. */
 import { ok } from '../result.ts';
-import type { Place, PostgresPlace } from './place.ts';
+import type { StoreLocation, PostgresLocation } from './place.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
 import { connectPostgres } from './sql/postgres.ts';
-import { type Use, prepare } from './sql/postgres-format.ts';
+import { type ConnectionPurpose, prepare } from './sql/postgres-format.ts';
 import type { Sql } from './sql/tables.ts';
 import { openSqlite } from './sqlite.ts';
-import type { HistoryStore, Stored } from './store.ts';
+import type { HistoryStore, StoreResult } from './store.ts';
 
-export const openStore = async (place: Place): Stored<HistoryStore> =>
-  typeof place === 'string' ? openSqlite(place) : ok(openPostgres(place));
+export const openStore = async (location: StoreLocation): StoreResult<HistoryStore> =>
+  typeof location === 'string' ? openSqlite(location) : ok(openPostgres(location));
 
 /** Runs `work` on a consistent snapshot. Throws if the history is missing or not in the current format. */
-export async function readHistory<T>(place: Place, work: (db: Sql) => Promise<T>): Promise<T> {
-  if (typeof place !== 'string')
-    return usePostgres(place, 'read', (db) => db.transaction().setAccessMode('read only').execute(work));
-  const { database, sql } = connectToRead(place);
+export async function readHistory<T>(location: StoreLocation, work: (db: Sql) => Promise<T>): Promise<T> {
+  if (typeof location !== 'string')
+    return usePostgres(location, 'read', (db) => db.transaction().setAccessMode('read only').execute(work));
+  const { database, sql } = connectToRead(location);
   try {
     database.exec('BEGIN');
     return await work(sql);
@@ -25,9 +25,9 @@ export async function readHistory<T>(place: Place, work: (db: Sql) => Promise<T>
   }
 }
 
-export async function writeHistory<T>(place: Place, work: (db: Sql) => Promise<T>): Promise<T> {
-  if (typeof place !== 'string') return usePostgres(place, 'replace', work);
-  const { database, sql } = connect(place);
+export async function writeHistory<T>(location: StoreLocation, work: (db: Sql) => Promise<T>): Promise<T> {
+  if (typeof location !== 'string') return usePostgres(location, 'replace', work);
+  const { database, sql } = connect(location);
   try {
     return await work(sql);
   } finally {
@@ -36,11 +36,15 @@ export async function writeHistory<T>(place: Place, work: (db: Sql) => Promise<T
 }
 
 /** Uses no query timeout, because the user who runs the command can interrupt it. */
-async function usePostgres<T>(place: PostgresPlace, use: Use, work: (db: Sql) => Promise<T>): Promise<T> {
-  const db = connectPostgres(place, {
-    most: 1,
-    withinMs: 0,
-    keepsIdle: true,
+async function usePostgres<T>(
+  location: PostgresLocation,
+  use: ConnectionPurpose,
+  work: (db: Sql) => Promise<T>,
+): Promise<T> {
+  const db = connectPostgres(location, {
+    maxConnections: 1,
+    queryTimeoutMs: 0,
+    keepIdleConnections: true,
     prepare: (client) => prepare(client, use),
   });
   try {

@@ -2,49 +2,49 @@ import { type Result, ok } from '../result.ts';
 import { assess } from '../domain/assess.ts';
 import { MAX_CHANGES } from '../wire/change.ts';
 import type { ClusterView } from '../wire/delta.ts';
-import { watchFlaps } from '../domain/flapping.ts';
+import { createFlapDetector } from '../domain/flapping.ts';
 import { MAX_EVENTS, type RecordedEvent } from '../wire/event.ts';
-import type { BlindSpot, Moment } from '../wire/moment.ts';
+import type { DataGap, HistoryPoint } from '../wire/moment.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { Operation } from '../wire/operation.ts';
-import type { Trails } from '../wire/series.ts';
+import type { StatusHistory } from '../wire/series.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import { type Held, heldIn } from './decode.ts';
+import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { VIEW_KINDS, instanceKind } from './facts.ts';
-import type { Past } from './history.ts';
-import { operationsThen } from './operations-then.ts';
+import type { HistoryReader } from './history.ts';
+import { reconstructOperations } from './operations-then.ts';
 import { readingsOf } from './readings.ts';
-import { type Then, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
+import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
 import { seriesOf, stepsOf } from './series.ts';
-import type { Fact, HistoryStore, Rows, StoreFailure } from './store.ts';
-import type { Unreadable } from './stored/read.ts';
-import { type Renaming, blindSpotsOf, trailsOf } from './trails.ts';
-import { sawNothing } from '../domain/recording-gap.ts';
+import type { Fact, HistoryStore, ParsedRows, StoreFailure } from './store.ts';
+import type { UnreadableRow } from './stored/read.ts';
+import { type MemberRename, dataGapsOf, buildStatusHistory } from './trails.ts';
+import { isUnrecordedGap } from '../domain/recording-gap.ts';
 
 /** Maximum age of a sample shown for a given time. The coarsest tier has 15 min steps. */
-const READING_WITHIN_MS = 20 * 60_000;
+const MAX_SAMPLE_AGE_MS = 20 * 60_000;
 /**
  * The recorder writes at least every 10 s. After this long without a write, the time since then counts as a
  * data gap.
  */
-const UNWRITTEN_AFTER_MS = 30_000;
+const GAP_AFTER_MS = 30_000;
 /** Failed operations stay listed for 5 min. */
 const ENDED_WITHIN_MS = 5 * 60_000;
-const MAX_RENAMINGS = 100;
+const MAX_RENAMES = 100;
 
-export type PastDeps = {
+export type HistoryReaderDeps = {
   store: HistoryStore;
   cluster: string;
   empty(atMs: number): ClusterSnapshot;
   /** Operations that are running now. They are not stored until they end. */
-  underWay(): readonly Operation[];
+  runningOperations(): readonly Operation[];
   /** Called on every read with the rows that this version cannot parse, usually none. */
-  onUnreadable(rows: readonly Unreadable[]): void;
+  onUnreadable(rows: readonly UnreadableRow[]): void;
   now(): number;
 };
 
 /** Aborts a read at the first store failure, so that each step does not have to check its result. */
-class Failed extends Error {
+class StoreReadError extends Error {
   readonly failure: StoreFailure;
   constructor(failure: StoreFailure) {
     super(failure.message);
@@ -52,51 +52,58 @@ class Failed extends Error {
   }
 }
 
-const value = async <T>(stored: Promise<Result<T, StoreFailure>>): Promise<T> => {
+const unwrap = async <T>(stored: Promise<Result<T, StoreFailure>>): Promise<T> => {
   const result = await stored;
-  if (!result.ok) throw new Failed(result.error);
+  if (!result.ok) throw new StoreReadError(result.error);
   return result.value;
 };
 
-async function found<T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> {
+async function catchStoreErrors<T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> {
   try {
     return ok(await work());
   } catch (error) {
-    if (error instanceof Failed) return { ok: false, error: error.failure };
+    if (error instanceof StoreReadError) return { ok: false, error: error.failure };
     throw error;
   }
 }
 
-export function createPast({ store, cluster, empty, underWay, onUnreadable, now }: PastDeps): Past {
-  const answer = <T>(make: (unreadable: Unreadable[]) => Promise<T>): Promise<Result<T, StoreFailure>> =>
-    found(async () => {
-      const unreadable: Unreadable[] = [];
-      const made = await make(unreadable);
+export function createHistoryReader({
+  store,
+  cluster,
+  empty,
+  runningOperations,
+  onUnreadable,
+  now,
+}: HistoryReaderDeps): HistoryReader {
+  const read = <T>(make: (unreadable: UnreadableRow[]) => Promise<T>): Promise<Result<T, StoreFailure>> =>
+    catchStoreErrors(async () => {
+      const unreadable: UnreadableRow[] = [];
+      const result = await make(unreadable);
       onUnreadable(unreadable);
-      return made;
+      return result;
     });
   const itemsOf = async <T>(
-    stored: Promise<Result<Rows<T>, StoreFailure>>,
-    unreadable: Unreadable[],
+    stored: Promise<Result<ParsedRows<T>, StoreFailure>>,
+    unreadable: UnreadableRow[],
   ): Promise<T[]> => {
-    const rows = await value(stored);
+    const rows = await unwrap(stored);
     unreadable.push(...rows.unreadable);
     return rows.items;
   };
 
   /** Returns an open data gap at the end of the history if writes have stopped. */
-  const unwritten = (lastMs: number): BlindSpot[] =>
-    now() - lastMs > UNWRITTEN_AFTER_MS ? [{ fromMs: lastMs + 1, toMs: null, cause: 'not-recorded' }] : [];
+  const trailingGap = (lastMs: number): DataGap[] =>
+    now() - lastMs > GAP_AFTER_MS ? [{ fromMs: lastMs + 1, toMs: null, cause: 'not-recorded' }] : [];
 
-  const atMoment = async (
+  const factsAtTime = async (
     atMs: number,
     kinds: readonly string[],
-    unreadable: Unreadable[],
-  ): Promise<{ moment: Omit<Moment, 'unreadable'>; when: Then; facts: Fact[] }> => {
+    unreadable: UnreadableRow[],
+  ): Promise<{ moment: Omit<HistoryPoint, 'unreadable'>; when: PastTime; facts: Fact[] }> => {
     const [last, facts, since] = await Promise.all([
-      value(store.last(cluster)),
-      value(store.at(cluster, [...kinds, 'watch'], atMs)),
-      value(store.over(cluster, ['watch'], atMs, now() + 1)),
+      unwrap(store.last(cluster)),
+      unwrap(store.at(cluster, [...kinds, 'watch'], atMs)),
+      unwrap(store.over(cluster, ['watch'], atMs, now() + 1)),
     ]);
     const firstMs = last?.firstMs ?? null;
     if (last === null || atMs < last.firstMs) {
@@ -106,66 +113,65 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
         facts: [],
       };
     }
-    const spots = [...blindSpotsOf(since, unreadable), ...unwritten(last.atMs)];
-    const blind =
-      spots.find((spot) => spot.fromMs <= atMs && (spot.toMs === null || atMs < spot.toMs)) ?? null;
-    const seenMs = blind !== null && sawNothing(blind) ? blind.fromMs - 1 : atMs;
+    const gaps = [...dataGapsOf(since, unreadable), ...trailingGap(last.atMs)];
+    const blind = gaps.find((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs)) ?? null;
+    const seenMs = blind !== null && isUnrecordedGap(blind) ? blind.fromMs - 1 : atMs;
     const state = blind === null ? 'recorded' : 'blind';
     return { moment: { atMs, state, blind, firstMs }, when: { atMs, seenMs }, facts };
   };
   const readingsAt = async (atMs: number, member?: string) =>
-    readingsOf(await value(store.samplesAt(cluster, atMs, READING_WITHIN_MS, member)));
+    readingsOf(await unwrap(store.samplesAt(cluster, atMs, MAX_SAMPLE_AGE_MS, member)));
 
   const listsAt = async (
     atMs: number,
-    unreadable: Unreadable[],
+    unreadable: UnreadableRow[],
   ): Promise<Pick<ClusterView, 'changes' | 'events' | 'flapping'>> => {
     const query = { cluster, fromMs: 0, toMs: atMs + 1 };
     const [changes, events] = await Promise.all([
       itemsOf(store.changes({ ...query, limit: MAX_CHANGES }), unreadable),
       itemsOf(store.occurrences({ ...query, kinds: ['lifecycle'], limit: MAX_EVENTS }), unreadable),
     ]);
-    return { changes, events: events.flatMap(eventOf), flapping: watchFlaps(changes).flapping(atMs) };
+    return { changes, events: events.flatMap(eventOf), flapping: createFlapDetector(changes).flapping(atMs) };
   };
-  const operationsAt = async (atMs: number, unreadable: Unreadable[]): Promise<Operation[]> => {
+  const operationsAt = async (atMs: number, unreadable: UnreadableRow[]): Promise<Operation[]> => {
     const ended = { cluster, kinds: ['operation'] as const, fromMs: atMs - ENDED_WITHIN_MS, toMs: atMs + 1 };
     const [before, after] = await Promise.all([
       itemsOf(store.occurrences({ ...ended, limit: MAX_EVENTS }), unreadable),
       itemsOf(store.operationsUnderWay(cluster, atMs), unreadable),
     ]);
-    return operationsThen({ before, after, now: underWay() }, atMs);
+    return reconstructOperations({ before, after, now: runningOperations() }, atMs);
   };
 
   /**
    * Calls `make` with the member's facts and the cluster-wide facts. Returns undefined if the member did not
    * exist at `atMs`.
    */
-  const ofMember = <T>(
+  const readMember = <T>(
     member: string,
     atMs: number,
     kinds: readonly string[],
-    make: (held: Held, then: Then) => Promise<T> | T,
+    make: (decoded: DecodedFacts, past: PastTime) => Promise<T> | T,
   ): Promise<Result<T | undefined, StoreFailure>> =>
-    answer(async (unreadable) => {
-      const { facts, when } = await atMoment(atMs, ['member', ...kinds], unreadable);
+    read(async (unreadable) => {
+      const { facts, when } = await factsAtTime(atMs, ['member', ...kinds], unreadable);
       if (!facts.some(({ kind, name }) => kind === 'member' && name === member)) return undefined;
-      const held = heldIn(
+      const decoded = decodeFacts(
         facts.filter(({ kind, name }) => name === member || name === '' || kind === instanceKind(member)),
       );
-      unreadable.push(...held.unreadable);
-      return make(held, when);
+      unreadable.push(...decoded.unreadable);
+      return make(decoded, when);
     });
 
-  const view: Past['view'] = (atMs) =>
-    answer(async (unreadable) => {
+  const view: HistoryReader['view'] = (atMs) =>
+    read(async (unreadable) => {
       const [{ moment, when, facts }, readings, lists, operations] = await Promise.all([
-        atMoment(atMs, VIEW_KINDS, unreadable),
+        factsAtTime(atMs, VIEW_KINDS, unreadable),
         readingsAt(atMs),
         listsAt(atMs, unreadable),
         operationsAt(atMs, unreadable),
       ]);
-      const held = heldIn(facts);
-      unreadable.push(...held.unreadable);
+      const decoded = decodeFacts(facts);
+      unreadable.push(...decoded.unreadable);
       const recording = {
         state: 'recording',
         sinceMs: null,
@@ -173,9 +179,9 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
         firstMs: moment.firstMs,
       } as const;
       const snapshot =
-        held.frame === undefined
+        decoded.frame === undefined
           ? { ...empty(atMs), recording }
-          : snapshotAt(held.frame, held, readings, operations, recording, when);
+          : snapshotAt(decoded.frame, decoded, readings, operations, recording, when);
       return {
         view: { seq: 0, snapshot, ...lists },
         moment: { ...moment, unreadable: unreadable.length },
@@ -185,77 +191,77 @@ export function createPast({ store, cluster, empty, underWay, onUnreadable, now 
    * Adds the verdict sentence to the first known level, because no change within the range explains that
    * level.
    */
-  const withSentence = async (levels: Trails['levels']): Promise<Trails['levels']> => {
+  const withSentence = async (levels: StatusHistory['levels']): Promise<StatusHistory['levels']> => {
     const index = levels.findIndex(({ level }) => level !== 'unknown');
     const first = levels[index];
     if (first === undefined || first.level === 'ok') return levels;
-    const then = await value(view(first.fromMs));
-    const { sentence } = assess(then.view.snapshot, first.fromMs);
+    const past = await unwrap(view(first.fromMs));
+    const { sentence } = assess(past.view.snapshot, first.fromMs);
     return levels.with(index, { ...first, sentence });
   };
 
-  const reported = async <T>(
-    stored: Promise<Result<T & Rows<unknown>, StoreFailure>>,
-  ): Promise<Result<T & Rows<unknown>, StoreFailure>> => {
+  const reportUnreadable = async <T>(
+    stored: Promise<Result<T & ParsedRows<unknown>, StoreFailure>>,
+  ): Promise<Result<T & ParsedRows<unknown>, StoreFailure>> => {
     const rows = await stored;
     if (rows.ok) onUnreadable(rows.value.unreadable);
     return rows;
   };
 
   return {
-    changes: (query) => reported(store.changes({ cluster, ...query })),
-    occurrences: (query) => reported(store.occurrences({ cluster, ...query })),
+    changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
+    occurrences: (query) => reportUnreadable(store.occurrences({ cluster, ...query })),
     samples: (query) => store.samples({ cluster, ...query }),
     view,
     detail: (member, atMs) =>
-      ofMember(member, atMs, ['server', 'host', 'pools'], async (held, then) =>
-        detailAt(member, held, await readingsAt(then.atMs, member), then),
+      readMember(member, atMs, ['server', 'host', 'pools'], async (decoded, past) =>
+        detailAt(member, decoded, await readingsAt(past.atMs, member), past),
       ),
     hardware: (member, atMs) =>
-      ofMember(member, atMs, ['hardware'], async (held, then) =>
-        hardwareAt(member, held, await readingsAt(then.atMs, member), then),
+      readMember(member, atMs, ['hardware'], async (decoded, past) =>
+        hardwareAt(member, decoded, await readingsAt(past.atMs, member), past),
       ),
     instances: (member, atMs) =>
-      ofMember(member, atMs, ['rings', 'counts', instanceKind(member)], (held, then) =>
-        instancesAt(held, then),
+      readMember(member, atMs, ['rings', 'counts', instanceKind(member)], (decoded, past) =>
+        instancesAt(decoded, past),
       ),
     allInstances: (atMs) =>
-      answer(async (unreadable) => {
-        const { facts, when } = await atMoment(atMs, ['member', 'rings', 'counts'], unreadable);
+      read(async (unreadable) => {
+        const { facts, when } = await factsAtTime(atMs, ['member', 'rings', 'counts'], unreadable);
         const members = facts.flatMap(({ kind, name }) => (kind === 'member' ? [name] : []));
-        const instances = await value(store.at(cluster, members.map(instanceKind), atMs));
-        const held = heldIn([...facts, ...instances]);
-        unreadable.push(...held.unreadable);
-        return instancesAt(held, when);
+        const instances = await unwrap(store.at(cluster, members.map(instanceKind), atMs));
+        const decoded = decodeFacts([...facts, ...instances]);
+        unreadable.push(...decoded.unreadable);
+        return instancesAt(decoded, when);
       }),
     series: (member, range, atMs) =>
-      ofMember(member, atMs, ['pools'], async ({ pools }) => {
+      readMember(member, atMs, ['pools'], async ({ pools }) => {
         const totals = new Map(
           (pools.get(member)?.value ?? []).flatMap(({ name, totalBytes }) =>
             totalBytes === null ? [] : [[name, totalBytes]],
           ),
         );
-        const rows = await value(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
+        const rows = await unwrap(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
         return seriesOf(range, atMs, rows, totals);
       }),
     trails: (fromMs, toMs, nowMs, member) =>
-      answer(async (unreadable) => {
-        const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMINGS };
+      read(async (unreadable) => {
+        const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMES };
         const [last, facts, changes] = await Promise.all([
-          value(store.last(cluster)),
-          value(store.over(cluster, ['lane', 'watch'], fromMs, toMs)),
+          unwrap(store.last(cluster)),
+          unwrap(store.over(cluster, ['lane', 'watch'], fromMs, toMs)),
           itemsOf(store.changes(renamed), unreadable),
         ]);
         const renamings = changes
           .toReversed()
-          .flatMap(({ atMs, before, after }): Renaming[] =>
+          .flatMap(({ atMs, before, after }): MemberRename[] =>
             before === null || after === null ? [] : [{ atMs, before, after }],
           );
-        const tail = last === null ? [] : unwritten(last.atMs);
-        const blind = [...blindSpotsOf(facts, unreadable), ...tail].filter((spot) => spot.fromMs < toMs);
+        const tail = last === null ? [] : trailingGap(last.atMs);
+        const blind = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
         const firstMs = last?.firstMs ?? null;
         const range = { fromMs, toMs };
-        const trails = trailsOf({ facts, renamings, blind, firstMs, range, nowMs, unreadable });
+        const trails = buildStatusHistory({ facts, renamings, blind, firstMs, range, nowMs, unreadable });
         if (member === undefined) return { ...trails, levels: await withSentence(trails.levels) };
         const spans = new Map(Object.entries(trails.members)).get(member);
         return spans === undefined ? undefined : { ...trails, members: { [member]: spans } };

@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
-export type Place = string | PostgresPlace;
+export type StoreLocation = string | PostgresLocation;
 
 /** Contains a password and possibly a private key. Never log the whole object. */
-export type PostgresPlace = {
+export type PostgresLocation = {
   /** A host name, an IP address or a Unix socket directory. */
   host: string;
   port: number;
@@ -23,13 +23,18 @@ export type PostgresTls = {
   keyPem: string | null;
 };
 
-export const placeOf = ({ store, dataDir }: { store: PostgresPlace | null; dataDir: string }): Place =>
-  store ?? historyFile(dataDir);
+export const configuredLocation = ({
+  store,
+  dataDir,
+}: {
+  store: PostgresLocation | null;
+  dataDir: string;
+}): StoreLocation => store ?? historyFile(dataDir);
 
 /** Formats the location for display, without the password. */
-export function nameOfPlace(place: Place): string {
-  if (typeof place === 'string') return place;
-  const { host, port, database, user } = place;
+export function formatLocation(location: StoreLocation): string {
+  if (typeof location === 'string') return location;
+  const { host, port, database, user } = location;
   const isSocket = host.startsWith('/');
   const server = isSocket ? 'localhost' : host.includes(':') ? `[${host}]` : host;
   return `postgres://${user}@${server}:${port}/${database}${isSocket ? `?host=${host}` : ''}`;

@@ -3,7 +3,7 @@
  * and returns an error. If several proxies share the database, only the lease holder records. See
  * `proxy/peers`.
  */
-import type { PostgresPlace } from './place.ts';
+import type { PostgresLocation } from './place.ts';
 import { connectPostgres } from './sql/postgres.ts';
 import { prepare } from './sql/postgres-format.ts';
 import { requireLease } from './sql/postgres-peers.ts';
@@ -13,18 +13,18 @@ import { StoreError } from './sql/store-error.ts';
 import type { HistoryStore } from './store.ts';
 
 /** Pool size for reads and small writes such as notes. */
-const CONNECTIONS = 6;
-const WITHIN_MS = 15_000;
+const POOL_SIZE = 6;
+const QUERY_TIMEOUT_MS = 15_000;
 
-export function openPostgres(place: PostgresPlace): HistoryStore {
-  const connect = (most: number) =>
-    connectPostgres(place, {
-      most,
-      withinMs: WITHIN_MS,
-      keepsIdle: false,
+export function openPostgres(location: PostgresLocation): HistoryStore {
+  const connect = (maxConnections: number) =>
+    connectPostgres(location, {
+      maxConnections,
+      queryTimeoutMs: QUERY_TIMEOUT_MS,
+      keepIdleConnections: false,
       prepare: (client) => prepare(client, 'keep'),
     });
-  const db = connect(CONNECTIONS);
+  const db = connect(POOL_SIZE);
   /** A separate connection, so that recording never waits for reads. */
   const recorder = connect(1);
   /** Batches are queued here, because waiting for a pool connection would time out. */

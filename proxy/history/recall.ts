@@ -1,75 +1,77 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
-import type { Judged } from '../domain/diff.ts';
+import type { TimedVerdict } from '../domain/diff.ts';
 import { MAX_EVENTS, type RecordedEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import { NO_VITALS } from '../wire/vitals.ts';
+import { NO_METRICS } from '../wire/vitals.ts';
 import { MINUTE_MS } from '../domain/time.ts';
-import { heldIn } from './decode.ts';
+import { decodeFacts } from './decode.ts';
 import { VERDICT_LANE } from './facts.ts';
-import { type Holding, readHolding } from './holding.ts';
+import { type ResumeState, readResumeState } from './holding.ts';
 import { readingsOf } from './readings.ts';
 import { snapshotAt } from './rehydrate.ts';
 import type { HistoryStore, Sample } from './store.ts';
 import { VerdictLane } from './stored/lanes.ts';
-import { type Unreadable, readRow } from './stored/read.ts';
+import { type UnreadableRow, readRow } from './stored/read.ts';
 
 /** A slow disk must not delay the live dashboard. */
-const READ_WITHIN_MS = 3000;
+const READ_TIMEOUT_MS = 3000;
 
-export type Recalled = {
-  holding: Holding;
+export type SavedClusterState = {
+  resumeState: ResumeState;
   /** Newest first. */
   changes: RecordedChange[];
   events: RecordedEvent[];
   samples: Sample[];
-  unreadable: Unreadable[];
+  unreadable: UnreadableRow[];
 };
 
-const SAMPLED_WITHIN_MS = 20 * MINUTE_MS;
+const MAX_SAMPLE_AGE_MS = 20 * MINUTE_MS;
 
 /** Resolves to undefined on timeout. */
-export async function inTime<T>(reading: Promise<T | undefined>): Promise<T | undefined> {
-  const giveUp = new AbortController();
-  const late = pause(READ_WITHIN_MS, undefined, { signal: giveUp.signal }).catch(() => undefined);
+export async function withReadTimeout<T>(reading: Promise<T | undefined>): Promise<T | undefined> {
+  const controller = new AbortController();
+  const timeout = pause(READ_TIMEOUT_MS, undefined, { signal: controller.signal }).catch(() => undefined);
   try {
-    return await Promise.race([reading, late]);
+    return await Promise.race([reading, timeout]);
   } finally {
-    giveUp.abort();
+    controller.abort();
   }
 }
 
-export const recall = (store: HistoryStore, cluster: string): Promise<Recalled | undefined> =>
-  inTime(readLast(store, cluster));
-
-/** Like `loadSavedState`, but without a timeout. `fallback` supplies the lists that cannot be read. */
-export async function readLast(
+export const loadSavedState = (
   store: HistoryStore,
   cluster: string,
-  known: Pick<Recalled, 'changes' | 'events'> = { changes: [], events: [] },
-): Promise<Recalled | undefined> {
-  const ever = { cluster, fromMs: 0, toMs: Number.MAX_SAFE_INTEGER };
-  const [holding, changes, events] = await Promise.all([
-    readHolding(store, cluster),
-    store.changes({ ...ever, limit: MAX_CHANGES }),
-    store.occurrences({ ...ever, kinds: ['lifecycle'], limit: MAX_EVENTS }),
+): Promise<SavedClusterState | undefined> => withReadTimeout(readSavedState(store, cluster));
+
+/** Like `loadSavedState`, but without a timeout. `fallback` supplies the lists that cannot be read. */
+export async function readSavedState(
+  store: HistoryStore,
+  cluster: string,
+  fallback: Pick<SavedClusterState, 'changes' | 'events'> = { changes: [], events: [] },
+): Promise<SavedClusterState | undefined> {
+  const allTime = { cluster, fromMs: 0, toMs: Number.MAX_SAFE_INTEGER };
+  const [resumeState, changes, events] = await Promise.all([
+    readResumeState(store, cluster),
+    store.changes({ ...allTime, limit: MAX_CHANGES }),
+    store.occurrences({ ...allTime, kinds: ['lifecycle'], limit: MAX_EVENTS }),
   ]);
-  if (!holding.ok) return undefined;
-  const lastMs = holding.value?.last.atMs ?? 0;
-  const samples = await store.samplesAt(cluster, lastMs, SAMPLED_WITHIN_MS);
+  if (!resumeState.ok) return undefined;
+  const lastMs = resumeState.value?.last.atMs ?? 0;
+  const samples = await store.samplesAt(cluster, lastMs, MAX_SAMPLE_AGE_MS);
   return {
     samples: samples.ok ? samples.value : [],
-    holding: holding.value,
-    changes: changes.ok ? byNumber(changes.value.items) : known.changes,
+    resumeState: resumeState.value,
+    changes: changes.ok ? sortByIdDescending(changes.value.items) : fallback.changes,
     events: events.ok
-      ? byNumber(
+      ? sortByIdDescending(
           events.value.items.flatMap((each) =>
             each.kind === 'lifecycle' ? [{ ...each.event, id: each.id }] : [],
           ),
         )
-      : known.events,
+      : fallback.events,
     unreadable: [
-      ...heldIn(holding.value?.facts ?? []).unreadable,
+      ...decodeFacts(resumeState.value?.facts ?? []).unreadable,
       ...(changes.ok ? changes.value.unreadable : []),
       ...(events.ok ? events.value.unreadable : []),
     ],
@@ -80,7 +82,7 @@ export async function readLast(
  * The store sorts by time, but the view detects new entries by ID. The orders differ after the clock was set
  * back, and old entries would then be published and written again.
  */
-const byNumber = <T extends { id: number }>(items: readonly T[]): T[] =>
+const sortByIdDescending = <T extends { id: number }>(items: readonly T[]): T[] =>
   items.toSorted((a, b) => b.id - a.id);
 
 /**
@@ -88,7 +90,7 @@ const byNumber = <T extends { id: number }>(items: readonly T[]): T[] =>
  * which is higher than any earlier ID.
  */
 export async function lastChangeId(store: HistoryStore, nowMs: number): Promise<number> {
-  const last = await inTime(store.lastChangeId());
+  const last = await withReadTimeout(store.lastChangeId());
   return last?.ok === true ? last.value : nowMs;
 }
 
@@ -97,17 +99,20 @@ export async function lastChangeId(store: HistoryStore, nowMs: number): Promise<
  * pending and keeps its last observation time, so it cannot be mistaken for live data. `samples` supplies the
  * earlier latencies, as a baseline for detecting slow members.
  */
-export function knownSnapshot(
+export function restoreSnapshot(
   first: ClusterSnapshot,
-  holding: Holding,
+  resumeState: ResumeState,
   samples: readonly Sample[] = [],
 ): ClusterSnapshot {
-  if (holding === null) return first;
-  const held = heldIn(holding.facts);
-  if (held.frame === undefined) return first;
-  const { atMs, firstMs } = holding.last;
+  if (resumeState === null) return first;
+  const decoded = decodeFacts(resumeState.facts);
+  if (decoded.frame === undefined) return first;
+  const { atMs, firstMs } = resumeState.last;
   const recording = { ...first.recording, firstMs };
-  const known = snapshotAt(held.frame, held, readingsOf(samples), [], recording, { atMs, seenMs: atMs });
+  const fallback = snapshotAt(decoded.frame, decoded, readingsOf(samples), [], recording, {
+    atMs,
+    seenMs: atMs,
+  });
   const { key, name, demo } = first.cluster;
   const pending = <T extends ClusterSnapshot['parts']['server']>(part: T): T => ({
     ...part,
@@ -117,26 +122,26 @@ export function knownSnapshot(
   });
   return {
     ...first,
-    cluster: { ...known.cluster, key, name, demo },
+    cluster: { ...fallback.cluster, key, name, demo },
     observedAtMs: atMs,
-    groups: known.groups,
-    leadership: known.leadership,
-    began: known.began,
+    groups: fallback.groups,
+    leadership: fallback.leadership,
+    began: fallback.began,
     parts: {
-      server: pending(known.parts.server),
-      cluster: pending(known.parts.cluster),
-      members: pending(known.parts.members),
-      groups: pending(known.parts.groups),
+      server: pending(fallback.parts.server),
+      cluster: pending(fallback.parts.cluster),
+      members: pending(fallback.parts.members),
+      groups: pending(fallback.parts.groups),
     },
     recording,
-    members: known.members.map((member) => ({ ...member, vitals: NO_VITALS })),
-    warnings: known.warnings,
+    members: fallback.members.map((member) => ({ ...member, vitals: NO_METRICS })),
+    warnings: fallback.warnings,
   };
 }
 
-export function lastJudgement(holding: Holding): Judged | null {
-  const fact = holding?.facts.find(({ kind, name }) => kind === 'lane' && name === VERDICT_LANE);
+export function lastVerdict(resumeState: ResumeState): TimedVerdict | null {
+  const fact = resumeState?.facts.find(({ kind, name }) => kind === 'lane' && name === VERDICT_LANE);
   const verdict = fact === undefined ? undefined : readRow(VerdictLane, fact, []);
-  if (holding === null || verdict === undefined) return null;
-  return { atMs: holding.last.atMs, level: verdict.level, sentence: '' };
+  if (resumeState === null || verdict === undefined) return null;
+  return { atMs: resumeState.last.atMs, level: verdict.level, sentence: '' };
 }

@@ -15,12 +15,12 @@ import {
   operation,
   ring,
   snapshotOf,
-  threeWell,
+  threeHealthy,
   warning,
 } from '../domain/testing/scenes.ts';
-import type { Past } from './history.ts';
-import { readHolding } from './holding.ts';
-import { createPast } from './past.ts';
+import type { HistoryReader } from './history.ts';
+import { readResumeState } from './holding.ts';
+import { createHistoryReader } from './past.ts';
 import { type Recorder, type RecorderDeps, createRecorder } from './recorder.ts';
 import { batch, change } from './testing/batches.ts';
 import { type MemoryStore, openMemory } from './testing/memory-store.ts';
@@ -32,7 +32,7 @@ let store: MemoryStore;
 let clusters: TestClusters;
 let register: MemberDetails;
 let recorder: Recorder;
-let past: Past;
+let past: HistoryReader;
 const turns: string[] = [];
 let numberedFrom = 0;
 
@@ -44,28 +44,28 @@ function begin(differs: Partial<RecorderDeps> = {}): void {
     store,
     cluster: 'prod',
     run: `run ${Date.now()}`,
-    depth: { detail, hardware, allInstances: register.instances.all },
-    holding: null,
+    memberData: { detail, hardware, allInstances: register.instances.all },
+    resumeState: null,
     startedAtMs: Date.now(),
     now: Date.now,
-    numberFrom: (last) => (numberedFrom = last),
+    onLastChangeId: (last) => (numberedFrom = last),
     // A recorder that has already written resumes without calling this.
     onReadable: () => turns.push('begin anew'),
-    onTurn: ({ state }) => turns.push(state),
+    onStatusChange: ({ state }) => turns.push(state),
     ...differs,
   });
-  clusters.listen((_key, view, delta) => recorder.hear(view, delta));
+  clusters.listen((_key, view, delta) => recorder.record(view, delta));
 }
 beforeEach(() => {
   vi.useFakeTimers({ now: NOW_MS });
   turns.length = 0;
   store = openMemory();
   begin();
-  past = createPast({
+  past = createHistoryReader({
     store,
     cluster: 'prod',
     empty: () => snapshotOf({ members: [] }),
-    underWay: () => clusters.view('prod')?.snapshot.operations ?? [],
+    runningOperations: () => clusters.view('prod')?.snapshot.operations ?? [],
     onUnreadable: () => {},
     now: Date.now,
   });
@@ -82,13 +82,16 @@ function see(
 ): number {
   const nowMs = Date.now();
   const part = { status: 'ok', failure: null, observedAtMs: nowMs, failingSinceMs: null } as const;
-  const scene = snapshotOf({ members: threeWell(), ...differs });
+  const baseSnapshot = snapshotOf({ members: threeHealthy(), ...differs });
   const snapshot = register.mergeInto({
-    ...scene,
+    ...baseSnapshot,
     observedAtMs: nowMs,
     parts: { server: part, cluster: part, members: part, groups: part },
-    rings: { ...scene.rings, ...differs.rings },
-    members: scene.members.map((member) => ({ ...member, probe: { ...member.probe, observedAtMs: nowMs } })),
+    rings: { ...baseSnapshot.rings, ...differs.rings },
+    members: baseSnapshot.members.map((member) => ({
+      ...member,
+      probe: { ...member.probe, observedAtMs: nowMs },
+    })),
   });
   clusters.publish(snapshot, events);
   register.record(snapshot);
@@ -152,23 +155,27 @@ describe('what is found before the first list of a run', () => {
       (await of(store.changes({ cluster: 'prod', fromMs: 0, toMs: Date.now() + 1, limit: 10 }))).items;
     expect(await written()).toEqual([]);
 
-    const [first, ...others] = threeWell();
+    const [first, ...others] = threeHealthy();
     if (first === undefined) throw new Error('there are three');
-    const { parts, ...known } = snapshotOf({ members: threeWell() });
+    const { parts, ...known } = snapshotOf({ members: threeHealthy() });
     const pending = { ...parts.members, status: 'pending' } as const;
     clusters = createTestClusters([{ ...known, parts: { ...parts, members: pending } }]);
     recorder = createRecorder({
       store,
       cluster: 'prod',
       run: 'another',
-      depth: { detail: register.detail, hardware: register.hardware, allInstances: register.instances.all },
-      holding: await of(readHolding(store, 'prod')),
+      memberData: {
+        detail: register.detail,
+        hardware: register.hardware,
+        allInstances: register.instances.all,
+      },
+      resumeState: await of(readResumeState(store, 'prod')),
       startedAtMs: Date.now(),
       now: Date.now,
-      numberFrom: () => {},
-      onTurn: () => undefined,
+      onLastChangeId: () => {},
+      onStatusChange: () => undefined,
     });
-    clusters.listen((_key, view, delta) => recorder.hear(view, delta));
+    clusters.listen((_key, view, delta) => recorder.record(view, delta));
     const silent = {
       ...first,
       probe: { ...first.probe, state: 'silent' as const, observedAtMs: Date.now() },
@@ -180,13 +187,13 @@ describe('what is found before the first list of a run', () => {
       parts: { ...parts, members: pending },
     });
     await pass(1000);
-    const told = clusters.view('prod')?.changes ?? [];
-    expect(told.map(({ kind }) => kind)).toContain('answering');
+    const published = clusters.view('prod')?.changes ?? [];
+    expect(published.map(({ kind }) => kind)).toContain('answering');
     expect(await written()).toEqual([]);
 
     see({ members: [silent, ...others] });
     await pass(1000);
-    expect(await written()).toEqual(told);
+    expect(await written()).toEqual(published);
     const facts = await of(store.at('prod', ['member'], Date.now()));
     expect(facts.map(({ value }) => value)).toContainEqual(
       expect.objectContaining({ probe: expect.objectContaining({ state: 'silent' }) }),
@@ -351,7 +358,7 @@ describe('what the cluster told of', () => {
     const done = operation('a', { status: 'Success', status_code: 200, updatedAtMs: NOW_MS });
     await watchFor(4000, { operations: [done] });
     await recorder.stop();
-    begin({ run: 'the next', holding: await of(readHolding(store, 'prod')) });
+    begin({ run: 'the next', resumeState: await of(readResumeState(store, 'prod')) });
     await watchFor(4000, { operations: [done, operation('b', { ...done, id: 'b' })] });
     const { items } = await of(
       store.occurrences({ cluster: 'prod', fromMs: 0, toMs: Date.now(), limit: 10 }),
@@ -448,7 +455,7 @@ describe('a recorder', () => {
   });
 
   it('is not misled by what it wrote while its clock was a day ahead, nor is the next run', async () => {
-    const [first, ...others] = threeWell();
+    const [first, ...others] = threeHealthy();
     if (first === undefined) throw new Error('there are three');
     const offline = { members: [{ ...first, status: 'Offline' }, ...others] };
     const statusAt = async (atMs: number) => (await of(past.view(atMs))).view.snapshot.members[0]?.status;
@@ -463,7 +470,7 @@ describe('a recorder', () => {
     expect(series?.latencyMs.filter((ms) => ms !== null)).toContain(2.4);
 
     await recorder.stop();
-    begin({ run: 'the next', holding: await of(readHolding(store, 'prod')) });
+    begin({ run: 'the next', resumeState: await of(readResumeState(store, 'prod')) });
     await watchFor(4000, offline);
     vi.setSystemTime(NOW_MS + 24 * HOUR + 20_000);
     await watchFor(4000, offline);
@@ -476,19 +483,19 @@ describe('a recorder', () => {
     const behindMs = Date.now() - 10_000;
     expect((await momentAt(behindMs)).state).toBe('recorded');
     vi.setSystemTime(NOW_MS);
-    recorder.clockSet(30 * 24 * HOUR - 30_000);
+    recorder.onClockJump(30 * 24 * HOUR - 30_000);
     await watchFor(30_000);
     expect(recorder.recording().firstMs).toBe(NOW_MS);
     expect(await momentAt(behindMs)).toMatchObject({ state: 'before', firstMs: NOW_MS });
     expect((await momentAt(NOW_MS + 10_000)).state).toBe('recorded');
 
     await recorder.stop();
-    const holding = await of(readHolding(store, 'prod'));
-    begin({ run: 'the next', holding, startedAtMs: NOW_MS - 24 * HOUR });
+    const resumeState = await of(readResumeState(store, 'prod'));
+    begin({ run: 'the next', resumeState, startedAtMs: NOW_MS - 24 * HOUR });
     vi.setSystemTime(NOW_MS - 24 * HOUR);
     await watchFor(30_000);
     vi.setSystemTime(NOW_MS + 60_000);
-    recorder.clockSet(24 * HOUR);
+    recorder.onClockJump(24 * HOUR);
     await watchFor(30_000);
     expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
   });
@@ -496,13 +503,13 @@ describe('a recorder', () => {
   it('keeps its past when its clock was wrong for a while, or is corrected a little', async () => {
     await watchFor(30_000);
     vi.setSystemTime(Date.now() + 3 * 24 * HOUR);
-    recorder.clockSet(3 * 24 * HOUR);
+    recorder.onClockJump(3 * 24 * HOUR);
     await watchFor(10_000);
     vi.setSystemTime(Date.now() - 3 * 24 * HOUR);
-    recorder.clockSet(-3 * 24 * HOUR + 5);
+    recorder.onClockJump(-3 * 24 * HOUR + 5);
     await watchFor(30_000);
     vi.setSystemTime(Date.now() + 8000);
-    recorder.clockSet(8000);
+    recorder.onClockJump(8000);
     await watchFor(10_000);
     expect(recorder.recording().firstMs).toBe(NOW_MS);
     expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
@@ -534,7 +541,7 @@ it('records the end of a run once, although it is still listed after a restart',
   };
   await watchFor(4000, { actions: [run] });
   await recorder.stop();
-  begin({ holding: await of(readHolding(store, 'prod')) });
+  begin({ resumeState: await of(readResumeState(store, 'prod')) });
   await watchFor(2000);
   await watchFor(4000, { actions: [run] });
   const { items } = await of(past.occurrences({ fromMs: 0, toMs: Date.now(), kinds: ['action'], limit: 10 }));

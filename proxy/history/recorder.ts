@@ -4,63 +4,73 @@ import type { RecordedChange } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { Recording } from '../wire/moment.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import { createWatch } from './blind.ts';
-import { type Depth, createRecordWriter } from './new-records.ts';
-import { type Holding, readHolding } from './holding.ts';
-import { HANGING, createJournal } from './journal.ts';
+import { createGapTracker } from './blind.ts';
+import { type MemberDataSource, createRecordWriter } from './new-records.ts';
+import { type ResumeState, readResumeState } from './holding.ts';
+import { STORE_TIMEOUT, createJournal } from './journal.ts';
 import { createSampler } from './sampler.ts';
 import type { HistoryStore, StoreFailure } from './store.ts';
 
 const TICK_MS = 1000;
-const SETTLES_WITHIN_MS = 500;
-const SAMPLES_EVERY_MS = 60_000;
+const FLUSH_TIMEOUT_MS = 500;
+const SAMPLE_FLUSH_INTERVAL_MS = 60_000;
 /**
  * Member details are checked in rotation: all members within this period, subject to the rate limit below.
  */
-const LOOK_WITHIN_S = 10;
-const MOST_LOOKS_PER_S = 20;
-const READ_AGAIN_MS = 5000;
+const DETAIL_CYCLE_S = 10;
+const MAX_DETAIL_CHECKS_PER_S = 20;
+const READ_RETRY_MS = 5000;
 
 /** Short, because the read at startup has already failed. */
-const HANGS_AFTER_MS = 2000;
+const READ_TIMEOUT_MS = 2000;
 
 export type RecorderDeps = {
   store: Pick<HistoryStore, 'write' | 'last' | 'lastChangeId' | 'at' | 'over' | 'occurrences'>;
   cluster: string;
   run: string;
-  depth: Depth;
+  memberData: MemberDataSource;
   /** The state read at startup, or undefined if the read failed. */
-  holding: Holding | undefined;
+  resumeState: ResumeState | undefined;
   startedAtMs: number;
   /** True if observations since `startedAtMs` could not be recorded. */
-  hasLost?: boolean;
+  hasLostData?: boolean;
   now(): number;
   /** Receives the highest stored change ID whenever another proxy may have recorded changes. */
-  numberFrom(lastChangeId: number): void;
+  onLastChangeId(lastChangeId: number): void;
   /**
    * Called when the store becomes readable after failing at startup. The caller should start a new recorder,
    * which detects the changes made in the meantime. If omitted, this recorder continues and those changes are
    * not reported.
    */
   onReadable?(): void;
-  onTurn(recording: Recording): void;
+  onStatusChange(recording: Recording): void;
 };
 
 export type Recorder = {
-  hear(view: ClusterView, delta: Delta): void;
+  record(view: ClusterView, delta: Delta): void;
   recording(): Recording;
   /** Handles a clock jump. `byMs` is negative if the clock was set back. */
-  clockSet(byMs: number): void;
+  onClockJump(byMs: number): void;
   /** Resolves when all views so far have been written, or after a short timeout. */
   settled(): Promise<void>;
   stop(): Promise<void>;
 };
 
 export function createRecorder(deps: RecorderDeps): Recorder {
-  const { store, cluster, run, depth, startedAtMs, hasLost = false, now, numberFrom, onTurn } = deps;
+  const {
+    store,
+    cluster,
+    run,
+    memberData,
+    startedAtMs,
+    hasLostData = false,
+    now,
+    onLastChangeId,
+    onStatusChange,
+  } = deps;
   let sampler = createSampler();
-  const chronicle = createRecordWriter(depth);
-  const watch = createWatch();
+  const writer = createRecordWriter(memberData);
+  const gaps = createGapTracker();
   let firstMs: number | null = null;
   /** The start of the history that existed before this run. */
   let earlierMs: number | null = null;
@@ -74,18 +84,18 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   let failingSinceMs: number | null = null;
   let snapshot: ClusterSnapshot | null = null;
   /** False while the state of the store is unknown. Observations cannot be written during that time. */
-  let knows = false;
+  let isSynced = false;
   /**
    * Once true, the store may contain batches of this run, and a new recorder would reuse their sequence
    * numbers.
    */
-  let hasKnown = false;
+  let hasSynced = false;
   let stopped = false;
   /**
    * Changes that probes detected before this run's first member list. Their facts wait for that list, so the
    * changes must wait too. Otherwise the next run could detect and report them again.
    */
-  let early: RecordedChange[] = [];
+  let deferredChanges: RecordedChange[] = [];
 
   let lastMs = Number.NEGATIVE_INFINITY;
   let latestMs = Number.NEGATIVE_INFINITY;
@@ -94,12 +104,12 @@ export function createRecorder(deps: RecorderDeps): Recorder {
    * History is looked up by time, so facts written while the clock was ahead would hide newer ones. All facts
    * are therefore rewritten when the clock is set back, and again when it catches up.
    */
-  const followClock = (nowMs: number): void => {
+  const handleClockChange = (nowMs: number): void => {
     const isBack = nowMs < lastMs;
     const hasCaughtUp = lastMs < latestMs && nowMs >= latestMs;
     lastMs = nowMs;
     latestMs = Math.max(latestMs, nowMs);
-    if (isBack || hasCaughtUp) chronicle.restore([]);
+    if (isBack || hasCaughtUp) writer.restore([]);
     if (!isBack) return;
     // The old sampler would ignore samples until the clock had caught up.
     sampler = createSampler();
@@ -116,7 +126,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     if (failure === null) return;
     failure = null;
     failingSinceMs = null;
-    onTurn(recording());
+    onStatusChange(recording());
   };
   const fail = (next: StoreFailure): void => {
     // Another proxy is recording, so this is not a failure.
@@ -124,10 +134,10 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       recover();
       return;
     }
-    const was = failure;
+    const previous = failure;
     failure = next;
     failingSinceMs ??= snapshot?.observedAtMs ?? now();
-    if (was === null) onTurn(recording());
+    if (previous === null) onStatusChange(recording());
   };
   const journal = createJournal({
     store,
@@ -139,45 +149,45 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     },
     onFailure: fail,
     onOverflow() {
-      knows = false;
+      isSynced = false;
     },
   });
 
-  const takeUp = (holding: Holding): void => {
-    [knows, hasKnown] = [true, true];
-    chronicle.restore(holding?.facts ?? [], holding?.ended);
-    firstMs = holding?.last.firstMs ?? null;
-    journal.follow(holding?.last.atMs);
-    if (holding === null) return;
-    const { last } = holding;
+  const resume = (resumeState: ResumeState): void => {
+    [isSynced, hasSynced] = [true, true];
+    writer.restore(resumeState?.facts ?? [], resumeState?.ended);
+    firstMs = resumeState?.last.firstMs ?? null;
+    journal.resumeAfter(resumeState?.last.atMs);
+    if (resumeState === null) return;
+    const { last } = resumeState;
     // Only if the clock was ahead. Otherwise no facts need rewriting.
-    if (holding.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, holding.latestMs];
+    if (resumeState.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, resumeState.latestMs];
     const before = last.atMs < startedAtMs;
-    const blind = before ? watch.wasBlind(last.atMs, 'not-running') : [];
-    const lostMs = snapshot !== null || hasLost ? Math.max(last.atMs, startedAtMs) : null;
-    const lost = lostMs === null ? [] : watch.wasBlind(lostMs, 'not-recorded');
+    const gapFacts = before ? gaps.startGap(last.atMs, 'not-running') : [];
+    const lostMs = snapshot !== null || hasLostData ? Math.max(last.atMs, startedAtMs) : null;
+    const lost = lostMs === null ? [] : gaps.startGap(lostMs, 'not-recorded');
     if (lostMs !== null || before)
-      journal.add(snapshot?.observedAtMs ?? lostMs ?? last.atMs, { facts: [...blind, ...lost] });
+      journal.add(snapshot?.observedAtMs ?? lostMs ?? last.atMs, { facts: [...gapFacts, ...lost] });
   };
 
   let reading = false;
-  let hanging: NodeJS.Timeout | undefined;
+  let readTimer: NodeJS.Timeout | undefined;
   let readAtMs = Number.NEGATIVE_INFINITY;
-  const readAgain = async (): Promise<void> => {
-    if (reading || journal.busy() || now() - readAtMs < READ_AGAIN_MS) return;
+  const retryRead = async (): Promise<void> => {
+    if (reading || journal.isWriting() || now() - readAtMs < READ_RETRY_MS) return;
     reading = true;
     readAtMs = now();
-    hanging = setTimeout(() => fail(HANGING), HANGS_AFTER_MS);
-    const holding = await readHolding(store, cluster);
+    readTimer = setTimeout(() => fail(STORE_TIMEOUT), READ_TIMEOUT_MS);
+    const resumeState = await readResumeState(store, cluster);
     const lastId = await store.lastChangeId();
-    clearTimeout(hanging);
+    clearTimeout(readTimer);
     reading = false;
     if (stopped) return;
-    if (!holding.ok) fail(holding.error);
+    if (!resumeState.ok) fail(resumeState.error);
     else if (!lastId.ok) fail(lastId.error);
     else {
-      numberFrom(lastId.value);
-      if (hasKnown || deps.onReadable === undefined) takeUp(holding.value);
+      onLastChangeId(lastId.value);
+      if (hasSynced || deps.onReadable === undefined) resume(resumeState.value);
       else {
         recover();
         deps.onReadable();
@@ -186,87 +196,88 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   };
 
   let next = 0;
-  const lookOn = (): void => {
+  const checkNextMembers = (): void => {
     if (snapshot === null || snapshot.parts.members.status === 'pending') return;
     const { members } = snapshot;
-    const count = Math.min(Math.ceil(members.length / LOOK_WITHIN_S), MOST_LOOKS_PER_S);
+    const count = Math.min(Math.ceil(members.length / DETAIL_CYCLE_S), MAX_DETAIL_CHECKS_PER_S);
     const due = Array.from({ length: count }, (_, index) => members[(next + index) % members.length]);
     next = members.length === 0 ? 0 : (next + count) % members.length;
     const names = due.flatMap((member) => member?.server_name ?? []);
-    const facts = chronicle.look(names, snapshot);
+    const facts = writer.recordDetails(names, snapshot);
     if (facts.length > 0) journal.add(snapshot.observedAtMs, { facts });
   };
 
   /** The history starts with the first member list, because there is no data to show before it. */
-  const hasBegun = (): boolean => firstMs !== null || (snapshot?.parts.members.observedAtMs ?? null) !== null;
+  const hasStarted = (): boolean =>
+    firstMs !== null || (snapshot?.parts.members.observedAtMs ?? null) !== null;
 
   const tick = (): void => {
-    if (!knows) {
-      void readAgain();
+    if (!isSynced) {
+      void retryRead();
       return;
     }
-    lookOn();
-    if (now() - sampledAtMs < SAMPLES_EVERY_MS || snapshot === null || !hasBegun()) return;
+    checkNextMembers();
+    if (now() - sampledAtMs < SAMPLE_FLUSH_INTERVAL_MS || snapshot === null || !hasStarted()) return;
     sampledAtMs = now();
     journal.add(snapshot.observedAtMs, { samples: sampler.ended(now()) });
   };
   const ticking = setInterval(tick, TICK_MS);
 
-  const beginAt = (atMs: number): void => {
+  const setStart = (atMs: number): void => {
     firstMs = atMs;
-    journal.begin(atMs);
+    journal.setStart(atMs);
   };
 
-  if (deps.holding !== undefined) takeUp(deps.holding);
+  if (deps.resumeState !== undefined) resume(deps.resumeState);
   earlierMs = firstMs;
 
   return {
-    hear(view, delta) {
+    record(view, delta) {
       ({ snapshot } = view);
-      if (stopped || !knows || !hasBegun()) return;
+      if (stopped || !isSynced || !hasStarted()) return;
       const { observedAtMs: nowMs } = snapshot;
-      followClock(nowMs);
-      const blind = watch.see(snapshot);
-      const { facts, occurrences } = chronicle.hear(view, delta);
-      const found = [...early, ...delta.changes.toReversed()];
-      early = snapshot.parts.members.status === 'pending' ? found : [];
-      for (const member of measured(snapshot, delta)) {
-        sampler.take(member, nowMs, () => depth.detail(member.server_name));
+      handleClockChange(nowMs);
+      const gapFacts = gaps.observe(snapshot);
+      const { facts, occurrences } = writer.recordView(view, delta);
+      const detected = [...deferredChanges, ...delta.changes.toReversed()];
+      deferredChanges = snapshot.parts.members.status === 'pending' ? detected : [];
+      for (const member of membersWithNewSamples(snapshot, delta)) {
+        sampler.add(member, nowMs, () => memberData.detail(member.server_name));
       }
-      const changes = early.length > 0 ? [] : found;
-      journal.add(nowMs, { facts: [...blind, ...facts], changes, occurrences });
+      const changes = deferredChanges.length > 0 ? [] : detected;
+      journal.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
     },
     recording,
-    clockSet(byMs) {
+    onClockJump(byMs) {
       if (firstMs === null) return;
       if (earlierMs !== null) {
-        if (byMs > 0 && firstMs < earlierMs) beginAt(earlierMs);
+        if (byMs > 0 && firstMs < earlierMs) setStart(earlierMs);
       } else if (behind !== null) {
         // If this reverts the forward jump, the clock was correct originally.
         if (-byMs <= behind.byMs / 2) return;
-        beginAt(behind.firstMs);
+        setStart(behind.firstMs);
         behind = null;
       } else if (byMs > now() - byMs - firstMs) {
         behind = { byMs, firstMs };
-        beginAt(now());
+        setStart(now());
       }
     },
     async settled() {
-      if (knows) await Promise.race([journal.flush(), sleep(SETTLES_WITHIN_MS, undefined, { ref: false })]);
+      if (isSynced) await Promise.race([journal.flush(), sleep(FLUSH_TIMEOUT_MS, undefined, { ref: false })]);
     },
     async stop() {
       stopped = true;
       clearInterval(ticking);
-      clearTimeout(hanging);
-      if (knows && snapshot !== null && hasBegun())
-        journal.add(snapshot.observedAtMs, { samples: sampler.rest() });
+      clearTimeout(readTimer);
+      if (isSynced && snapshot !== null && hasStarted())
+        journal.add(snapshot.observedAtMs, { samples: sampler.drainAll() });
       await journal.flush();
       journal.stop();
     },
   };
 }
 
-function measured({ members }: ClusterSnapshot, delta: Delta): ClusterSnapshot['members'] {
+function membersWithNewSamples({ members }: ClusterSnapshot, delta: Delta): ClusterSnapshot['members'] {
   const named = new Set([
     ...Object.keys(delta.pulses),
     ...Object.keys(delta.probes),

@@ -1,39 +1,46 @@
 /** Pure functions that rebuild snapshots and member details from stored facts and samples. */
-import type { HardwareAnswer, InstancesAnswer, MemberDetail, MemberPool } from '../wire/detail.ts';
+import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../wire/detail.ts';
 import type { Recording } from '../wire/moment.ts';
 import type { Operation } from '../wire/operation.ts';
 import { compareInstances } from '../domain/instance.ts';
 import { fullestOf, poolTotals } from '../domain/pools.ts';
-import type { ClusterSnapshot, Member, PartState, Probe, RingState, Rings } from '../wire/snapshot.ts';
-import type { Vitals } from '../wire/vitals.ts';
-import { isPossibleUse } from '../domain/vitals.ts';
-import type { Held } from './decode.ts';
-import { type Readings, kept, whole } from './readings.ts';
+import type {
+  ClusterSnapshot,
+  Member,
+  PartState,
+  Probe,
+  SlowPollState,
+  SlowPolls,
+} from '../wire/snapshot.ts';
+import type { MemberMetrics } from '../wire/vitals.ts';
+import { isValidUsage } from '../domain/vitals.ts';
+import type { DecodedFacts } from './decode.ts';
+import { type Readings, roundToStored, roundOrNull } from './readings.ts';
 import type { FrameFact } from './stored/cluster.ts';
 import type { HostFact, MemberFact, PoolsFact } from './stored/member.ts';
-import type { Dated, SteadyPart, SteadyRing } from './stored/part.ts';
+import type { ObservedTime, SteadyPart, SteadySlowPoll } from './stored/part.ts';
 
 /**
  * `seenMs` is the time of the last observation: `atMs` itself, or the start of the data gap that contains it.
  */
-export type Then = { atMs: number; seenMs: number };
+export type PastTime = { atMs: number; seenMs: number };
 
-const observedAt = (observed: Dated, { seenMs }: Then): number | null =>
+const observedAt = (observed: ObservedTime, { seenMs }: PastTime): number | null =>
   observed === 'fresh' ? seenMs : observed;
 
-const partAt = ({ status, failure, failingSinceMs, observed }: SteadyPart, then: Then): PartState => ({
+const partAt = ({ status, failure, failingSinceMs, observed }: SteadyPart, time: PastTime): PartState => ({
   status,
   failure,
-  observedAtMs: observedAt(observed, then),
+  observedAtMs: observedAt(observed, time),
   failingSinceMs,
 });
 
-const ringAt = (ring: SteadyRing, then: Then): RingState => ({
-  ...partAt(ring, then),
+const slowPollAt = (ring: SteadySlowPoll, time: PastTime): SlowPollState => ({
+  ...partAt(ring, time),
   everyMs: ring.everyMs,
 });
 
-const NEVER: SteadyPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
+const NEVER_OBSERVED: SteadyPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
 
 const UNREADABLE: SteadyPart = {
   status: 'failed',
@@ -42,12 +49,12 @@ const UNREADABLE: SteadyPart = {
   observed: null,
 };
 
-const partWithout = (kind: string, { unreadable }: Pick<Held, 'unreadable'>): SteadyPart =>
-  unreadable.some((row) => row.kind === kind) ? UNREADABLE : NEVER;
+const missingPart = (kind: string, { unreadable }: Pick<DecodedFacts, 'unreadable'>): SteadyPart =>
+  unreadable.some((row) => row.kind === kind) ? UNREADABLE : NEVER_OBSERVED;
 
-const ringsAt = (held: Pick<Held, 'rings' | 'unreadable'>, then: Then): Rings => {
-  const without: SteadyRing = { ...partWithout('rings', held), everyMs: 0 };
-  const ring = (name: keyof Rings): RingState => ringAt(held.rings?.[name] ?? without, then);
+const slowPollsAt = (facts: Pick<DecodedFacts, 'rings' | 'unreadable'>, time: PastTime): SlowPolls => {
+  const missing: SteadySlowPoll = { ...missingPart('rings', facts), everyMs: 0 };
+  const ring = (name: keyof SlowPolls): SlowPollState => slowPollAt(facts.rings?.[name] ?? missing, time);
   return {
     state: ring('state'),
     resources: ring('resources'),
@@ -59,18 +66,23 @@ const ringsAt = (held: Pick<Held, 'rings' | 'unreadable'>, then: Then): Rings =>
   };
 };
 
-function probeAt({ observed, ...probe }: MemberFact['probe'], latencyMs: number | null, then: Then): Probe {
+function probeAt(
+  { observed, ...probe }: MemberFact['probe'],
+  latencyMs: number | null,
+  time: PastTime,
+): Probe {
   return {
     ...probe,
-    latencyMs: probe.state === 'answering' && observed === 'fresh' ? kept('latency', latencyMs) : null,
-    observedAtMs: observedAt(observed, then),
+    latencyMs:
+      probe.state === 'answering' && observed === 'fresh' ? roundToStored('latency', latencyMs) : null,
+    observedAtMs: observedAt(observed, time),
   };
 }
 
 function memberPools(member: string, fact: PoolsFact | undefined, readings: Readings): MemberPool[] | null {
   return (
     fact?.value?.map(({ totalBytes, ...pool }) => {
-      const used = possibleThen(whole(readings.pool(member, pool.name)), totalBytes);
+      const used = plausibleUsage(roundOrNull(readings.pool(member, pool.name)), totalBytes);
       const space = used === null || totalBytes === null ? null : { used, total: totalBytes };
       return { ...pool, space };
     }) ?? null
@@ -81,88 +93,88 @@ function memberPools(member: string, fact: PoolsFact | undefined, readings: Read
 const TOTAL_TOLERANCE = 1.001;
 
 /** Returns null for an impossible usage value, which older history may contain. */
-const possibleThen = (used: number | null, total: number | null): number | null =>
-  used !== null && total !== null && isPossibleUse({ used, total: total * TOTAL_TOLERANCE }) ? used : null;
+const plausibleUsage = (used: number | null, total: number | null): number | null =>
+  used !== null && total !== null && isValidUsage({ used, total: total * TOTAL_TOLERANCE }) ? used : null;
 
-const loadAt = (member: string, readings: Readings): Vitals['load'] => {
-  const over = (metric: 'load1' | 'load5' | 'load15') => kept(metric, readings.of(member, metric));
+const loadAt = (member: string, readings: Readings): MemberMetrics['load'] => {
+  const over = (metric: 'load1' | 'load5' | 'load15') => roundToStored(metric, readings.of(member, metric));
   const [one, five, fifteen] = [over('load1'), over('load5'), over('load15')];
   return one === null || five === null || fifteen === null ? null : [one, five, fifteen];
 };
 
-type Of = { name: string; held: Held; readings: Readings; moment: Then };
+type MemberInputs = { name: string; facts: DecodedFacts; readings: Readings; time: PastTime };
 
-function vitalsAt({ name, held, readings, moment: then }: Of, pools: MemberPool[] | null): Vitals {
-  const host = held.hosts.get(name);
-  const poolPart = held.pools.get(name)?.part;
+function vitalsAt({ name, facts, readings, time }: MemberInputs, pools: MemberPool[] | null): MemberMetrics {
+  const host = facts.hosts.get(name);
+  const poolPart = facts.pools.get(name)?.part;
   const sysinfo = host?.sysinfo ?? null;
-  const known = {
-    stateAtMs: host === undefined ? null : observedAt(host.state.observed, then),
-    resourcesAtMs: host === undefined ? null : observedAt(host.resources.observed, then),
-    poolsAtMs: poolPart === undefined ? null : observedAt(poolPart.observed, then),
+  const observedTimes = {
+    stateAtMs: host === undefined ? null : observedAt(host.state.observed, time),
+    resourcesAtMs: host === undefined ? null : observedAt(host.resources.observed, time),
+    poolsAtMs: poolPart === undefined ? null : observedAt(poolPart.observed, time),
   };
   const totalBytes = host?.memoryBytes ?? null;
   return {
-    ...known,
+    ...observedTimes,
     load: loadAt(name, readings),
-    uptimeS: host === undefined || sysinfo === null ? null : uptimeAt(sysinfo, host.state, then),
+    uptimeS: host === undefined || sysinfo === null ? null : uptimeAt(sysinfo, host.state, time),
     cpuThreads: host?.cpuThreads ?? null,
     memory:
       totalBytes === null
         ? null
         : {
             totalBytes,
-            usedBytes: possibleThen(whole(readings.of(name, 'memoryUsed')), totalBytes),
-            freeBytes: whole(readings.of(name, 'memoryFree')),
+            usedBytes: plausibleUsage(roundOrNull(readings.of(name, 'memoryUsed')), totalBytes),
+            freeBytes: roundOrNull(readings.of(name, 'memoryFree')),
           },
     fullestPool: fullestOf(
       (pools ?? []).flatMap(({ name: pool, space }) =>
         space === null ? [] : [{ name: pool, usedBytes: space.used, totalBytes: space.total }],
       ),
     ),
-    instances: held.counts.get(name) ?? null,
+    instances: facts.counts.get(name) ?? null,
   };
 }
 
 /** The uptime when the member state was last fetched. */
-const uptimeAt = ({ bootAtMs }: { bootAtMs: number }, { observed }: SteadyPart, then: Then): number =>
-  Math.max(0, Math.round(((observedAt(observed, then) ?? then.seenMs) - bootAtMs) / 1000));
+const uptimeAt = ({ bootAtMs }: { bootAtMs: number }, { observed }: SteadyPart, time: PastTime): number =>
+  Math.max(0, Math.round(((observedAt(observed, time) ?? time.seenMs) - bootAtMs) / 1000));
 
 export function snapshotAt(
   frame: FrameFact,
-  held: Held,
+  facts: DecodedFacts,
   readings: Readings,
   operations: Operation[],
   recording: Recording,
-  then: Then,
+  time: PastTime,
 ): ClusterSnapshot {
   const { order, parts, ...rest } = frame;
   const listed = order.flatMap((name) => {
-    const fact = held.members.get(name);
-    return fact === undefined ? [] : [{ fact, pools: memberPools(name, held.pools.get(name), readings) }];
+    const fact = facts.members.get(name);
+    return fact === undefined ? [] : [{ fact, pools: memberPools(name, facts.pools.get(name), readings) }];
   });
   // A missing member may have been unhealthy, so an incomplete list is marked as failed.
   const list = listed.length < order.length ? UNREADABLE : parts.members;
   const members = listed.map(({ fact, pools }): Member => {
     const name = fact.server_name;
-    const probe = probeAt(fact.probe, readings.of(name, 'latency'), then);
-    return { ...fact, probe, vitals: vitalsAt({ name, held, readings, moment: then }, pools) };
+    const probe = probeAt(fact.probe, readings.of(name, 'latency'), time);
+    return { ...fact, probe, vitals: vitalsAt({ name, facts, readings, time }, pools) };
   });
   return {
     ...rest,
-    observedAtMs: then.atMs,
+    observedAtMs: time.atMs,
     parts: {
-      server: partAt(parts.server, then),
-      cluster: partAt(parts.cluster, then),
-      members: partAt(list, then),
-      groups: partAt(parts.groups, then),
+      server: partAt(parts.server, time),
+      cluster: partAt(parts.cluster, time),
+      members: partAt(list, time),
+      groups: partAt(parts.groups, time),
     },
-    rings: ringsAt(held, then),
+    rings: slowPollsAt(facts, time),
     pools: poolTotals(listed.map(({ pools }) => pools)),
     recording,
     members,
     operations,
-    warnings: held.warnings.toSorted(worstFirst),
+    warnings: facts.warnings.toSorted(worstFirst),
   };
 }
 
@@ -173,17 +185,25 @@ const worstFirst = (a: ClusterSnapshot['warnings'][number], b: ClusterSnapshot['
   a.uuid.localeCompare(b.uuid);
 
 /** A value is null if any of its metrics has no recent sample. `facts` must contain only this member. */
-export function detailAt(member: string, held: Held, readings: Readings, then: Then): MemberDetail {
-  const [server, host, pools] = [held.servers.get(member), held.hosts.get(member), held.pools.get(member)];
+export function detailAt(
+  member: string,
+  facts: DecodedFacts,
+  readings: Readings,
+  time: PastTime,
+): MemberDetail {
+  const [server, host, pools] = [facts.servers.get(member), facts.hosts.get(member), facts.pools.get(member)];
   const value = memberPools(member, pools, readings);
   return {
     server_name: member,
-    server: { part: partAt(server?.part ?? partWithout('server', held), then), value: server?.value ?? null },
-    state: {
-      part: partAt(host?.state ?? partWithout('host', held), then),
-      value: stateAt(member, host, value, readings, then),
+    server: {
+      part: partAt(server?.part ?? missingPart('server', facts), time),
+      value: server?.value ?? null,
     },
-    pools: { part: partAt(pools?.part ?? partWithout('pools', held), then), value },
+    state: {
+      part: partAt(host?.state ?? missingPart('host', facts), time),
+      value: stateAt(member, host, value, readings, time),
+    },
+    pools: { part: partAt(pools?.part ?? missingPart('pools', facts), time), value },
   };
 }
 
@@ -192,18 +212,18 @@ function stateAt(
   host: HostFact | undefined,
   pools: MemberPool[] | null,
   readings: Readings,
-  then: Then,
+  time: PastTime,
 ): MemberDetail['state']['value'] {
   const load = loadAt(member, readings);
-  const free = whole(readings.of(member, 'memoryFree'));
-  const processes = whole(readings.of(member, 'processes'));
+  const free = roundOrNull(readings.of(member, 'memoryFree'));
+  const processes = roundOrNull(readings.of(member, 'processes'));
   if (host === undefined || host.sysinfo === null || load === null || free === null || processes === null)
     return null;
   const { bootAtMs, ...sysinfo } = host.sysinfo;
   return {
     sysinfo: {
       ...sysinfo,
-      uptime: uptimeAt({ bootAtMs }, host.state, then),
+      uptime: uptimeAt({ bootAtMs }, host.state, time),
       load_averages: load,
       free_ram: free,
       processes,
@@ -215,12 +235,17 @@ function stateAt(
 }
 
 /** `facts` must contain only this member. */
-export function hardwareAt(member: string, held: Held, readings: Readings, then: Then): HardwareAnswer {
-  const fact = held.hardware.get(member);
+export function hardwareAt(
+  member: string,
+  facts: DecodedFacts,
+  readings: Readings,
+  time: PastTime,
+): HardwareResponse {
+  const fact = facts.hardware.get(member);
   const value = fact?.value ?? null;
-  const used = possibleThen(whole(readings.of(member, 'memoryUsed')), value?.memory?.total ?? null);
+  const used = plausibleUsage(roundOrNull(readings.of(member, 'memoryUsed')), value?.memory?.total ?? null);
   return {
-    part: partAt(fact?.part ?? partWithout('hardware', held), then),
+    part: partAt(fact?.part ?? missingPart('hardware', facts), time),
     value: value === null || value.memory === null ? value : { ...value, memory: { ...value.memory, used } },
   };
 }
@@ -229,9 +254,9 @@ export function hardwareAt(member: string, held: Held, readings: Readings, then:
  * `facts` contains one member or all members. The presence of counts shows whether an instance list had been
  * fetched.
  */
-export function instancesAt(held: Held, then: Then): InstancesAnswer {
-  const value = held.counts.size > 0 ? held.instances.toSorted(compareInstances) : null;
-  const isWhole = held.unreadable.every(({ kind }) => kind === 'member');
-  const part = isWhole ? (held.rings?.instances ?? NEVER) : UNREADABLE;
-  return { part: partAt(part, then), value };
+export function instancesAt(facts: DecodedFacts, time: PastTime): InstancesResponse {
+  const value = facts.counts.size > 0 ? facts.instances.toSorted(compareInstances) : null;
+  const isComplete = facts.unreadable.every(({ kind }) => kind === 'member');
+  const part = isComplete ? (facts.rings?.instances ?? NEVER_OBSERVED) : UNREADABLE;
+  return { part: partAt(part, time), value };
 }

@@ -9,9 +9,9 @@ import { makeApp } from '../testing/app.ts';
 import { RELEASES, type Release, readReleased, readReleasedJson } from '../testing/released.ts';
 import { exportHistory } from './export.ts';
 import { importHistory } from './import.ts';
-import { createPast } from './past.ts';
+import { createHistoryReader } from './past.ts';
 import { openSqlite } from './sqlite.ts';
-import type { Unreadable } from './stored/read.ts';
+import type { UnreadableRow } from './stored/read.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { valueOf } from './testing/store-suite.ts';
 
@@ -105,11 +105,18 @@ async function responsesFrom(path: string, urls: readonly string[]): Promise<Rec
   const endMs = valueOf(await store.last(CLUSTER.key))?.atMs ?? 0;
   const now = () => endMs;
   const empty = (atMs: number) => firstSnapshot(CLUSTER, atMs);
-  const unreadable: Unreadable[] = [];
-  const onUnreadable = (skipped: readonly Unreadable[]) => void unreadable.push(...skipped);
-  const past = createPast({ store, cluster: CLUSTER.key, empty, underWay: () => [], onUnreadable, now });
-  const tokens = await openTokens({ store, onTrouble: () => {}, now });
-  const app = await makeApp({ snapshots: [empty(endMs)], partsOf: () => ({ past }), store, tokens, now });
+  const unreadable: UnreadableRow[] = [];
+  const onUnreadable = (skipped: readonly UnreadableRow[]) => void unreadable.push(...skipped);
+  const history = createHistoryReader({
+    store,
+    cluster: CLUSTER.key,
+    empty,
+    runningOperations: () => [],
+    onUnreadable,
+    now,
+  });
+  const tokens = await openTokens({ store, onError: () => {}, now });
+  const app = await makeApp({ snapshots: [empty(endMs)], partsOf: () => ({ history }), store, tokens, now });
   const responses: Record<string, unknown> = {};
   for (const url of urls) responses[url] = (await app.inject(url)).json();
   await app.close();
@@ -202,9 +209,9 @@ describe('7a671a7c', () => {
 
   it('accepts the stored tokens, except the revoked one', async () => {
     const store = valueOf(await openSqlite(await copyStore('7a671a7c')));
-    const tokens = await openTokens({ store, onTrouble: () => {}, now: () => Date.parse('2027-01-01') });
+    const tokens = await openTokens({ store, onError: () => {}, now: () => Date.parse('2027-01-01') });
     const accepted = Object.entries(expected.throwAway.tokens).flatMap(([name, secret]) =>
-      tokens.programOf(secret) === null ? [] : name,
+      tokens.identifyApiToken(secret) === null ? [] : name,
     );
     await store.close();
     expect(accepted).toEqual(['prometheus', 'scripts']);

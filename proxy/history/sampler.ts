@@ -1,55 +1,55 @@
 /** Aggregates member metrics into 10 s steps for storage. */
 import type { MemberDetail } from '../wire/detail.ts';
 import { totalInstances } from '../domain/instance.ts';
-import { type Metric, poolMetric, toKept } from '../domain/metrics.ts';
+import { type Metric, poolMetric, toStoredValue } from '../domain/metrics.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Sample } from './store.ts';
 
 const SAMPLE_STEP_MS = 10_000;
 /** Sampling interval for instance counts, which have no observation time of their own. */
-const COUNT_EVERY_MS = 60_000;
+const COUNT_INTERVAL_MS = 60_000;
 
 export type Sampler = {
   /**
    * Adds the member's measurements that are newer than those already added. `detail` is called only when
    * needed.
    */
-  take(member: Member, nowMs: number, detail: () => MemberDetail | undefined): void;
+  add(member: Member, nowMs: number, detail: () => MemberDetail | undefined): void;
   /** Removes and returns the completed steps. */
   ended(nowMs: number): Sample[];
   /** Removes and returns all steps, including incomplete ones. Used at shutdown. */
-  rest(): Sample[];
+  drainAll(): Sample[];
 };
 
-type Taken = { probe: number; state: number; resources: number; pools: number; counts: number };
+type LastSampled = { probe: number; state: number; resources: number; pools: number; counts: number };
 
-type Sampled = { member: string; taken: Taken; open: Map<Metric, Sample> };
+type MemberSamples = { member: string; lastSampled: LastSampled; open: Map<Metric, Sample> };
 
-const ONCE: Taken = { probe: 0, state: 0, resources: 0, pools: 0, counts: 0 };
+const NEVER_SAMPLED: LastSampled = { probe: 0, state: 0, resources: 0, pools: 0, counts: 0 };
 
 export function createSampler(): Sampler {
-  const members = new Map<string, Sampled>();
+  const members = new Map<string, MemberSamples>();
   let done: Sample[] = [];
 
   const put = (
-    { member, open }: Sampled,
+    { member, open }: MemberSamples,
     metric: Metric,
     atMs: number,
     value: number | null | undefined,
   ): void => {
     if (value === null || value === undefined || !Number.isFinite(value)) return;
-    const kept = toKept(metric, value);
+    const stored = toStoredValue(metric, value);
     const stepMs = atMs - (atMs % SAMPLE_STEP_MS);
     const step = open.get(metric);
     if (step?.atMs === stepMs) {
       step.count += 1;
-      step.sum += kept;
-      step.min = Math.min(step.min, kept);
-      step.max = Math.max(step.max, kept);
+      step.sum += stored;
+      step.min = Math.min(step.min, stored);
+      step.max = Math.max(step.max, stored);
       return;
     }
     if (step !== undefined) done.push(step);
-    open.set(metric, { member, metric, atMs: stepMs, count: 1, min: kept, sum: kept, max: kept });
+    open.set(metric, { member, metric, atMs: stepMs, count: 1, min: stored, sum: stored, max: stored });
   };
 
   const ended = (nowMs: number): Sample[] => {
@@ -65,40 +65,40 @@ export function createSampler(): Sampler {
   };
 
   return {
-    take({ server_name: name, probe, vitals }, nowMs, detail) {
-      const own = members.get(name) ?? { member: name, taken: { ...ONCE }, open: new Map() };
-      members.set(name, own);
-      const was = own.taken;
-      const isNew = (what: keyof Taken, atMs: number | null): atMs is number => {
-        if (atMs === null || atMs <= was[what]) return false;
-        was[what] = atMs;
+    add({ server_name: name, probe, vitals }, nowMs, detail) {
+      const state = members.get(name) ?? { member: name, lastSampled: { ...NEVER_SAMPLED }, open: new Map() };
+      members.set(name, state);
+      const { lastSampled } = state;
+      const isNew = (group: keyof LastSampled, atMs: number | null): atMs is number => {
+        if (atMs === null || atMs <= lastSampled[group]) return false;
+        lastSampled[group] = atMs;
         return true;
       };
       if (isNew('probe', probe.observedAtMs)) {
-        put(own, 'answered', probe.observedAtMs, probe.state === 'answering' ? 1 : 0);
-        put(own, 'latency', probe.observedAtMs, probe.latencyMs);
+        put(state, 'answered', probe.observedAtMs, probe.state === 'answering' ? 1 : 0);
+        put(state, 'latency', probe.observedAtMs, probe.latencyMs);
       }
       if (isNew('state', vitals.stateAtMs)) {
         const [one, five, fifteen] = vitals.load ?? [];
-        put(own, 'load1', vitals.stateAtMs, one);
-        put(own, 'load5', vitals.stateAtMs, five);
-        put(own, 'load15', vitals.stateAtMs, fifteen);
-        put(own, 'memoryFree', vitals.stateAtMs, vitals.memory?.freeBytes);
-        put(own, 'processes', vitals.stateAtMs, detail()?.state.value?.sysinfo.processes);
+        put(state, 'load1', vitals.stateAtMs, one);
+        put(state, 'load5', vitals.stateAtMs, five);
+        put(state, 'load15', vitals.stateAtMs, fifteen);
+        put(state, 'memoryFree', vitals.stateAtMs, vitals.memory?.freeBytes);
+        put(state, 'processes', vitals.stateAtMs, detail()?.state.value?.sysinfo.processes);
       }
       if (isNew('resources', vitals.resourcesAtMs)) {
-        put(own, 'memoryUsed', vitals.resourcesAtMs, vitals.memory?.usedBytes);
+        put(state, 'memoryUsed', vitals.resourcesAtMs, vitals.memory?.usedBytes);
       }
       if (isNew('pools', vitals.poolsAtMs)) {
         for (const { name: pool, space } of detail()?.pools.value ?? [])
-          put(own, poolMetric(pool), vitals.poolsAtMs, space?.used);
+          put(state, poolMetric(pool), vitals.poolsAtMs, space?.used);
       }
-      if (vitals.instances !== null && nowMs - was.counts >= COUNT_EVERY_MS) {
-        was.counts = nowMs;
-        put(own, 'instances', nowMs, totalInstances(vitals.instances));
+      if (vitals.instances !== null && nowMs - lastSampled.counts >= COUNT_INTERVAL_MS) {
+        lastSampled.counts = nowMs;
+        put(state, 'instances', nowMs, totalInstances(vitals.instances));
       }
     },
     ended,
-    rest: () => ended(Number.POSITIVE_INFINITY),
+    drainAll: () => ended(Number.POSITIVE_INFINITY),
   };
 }

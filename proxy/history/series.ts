@@ -1,4 +1,4 @@
-import { type FixedMetric, type Metric, fromKept, isMetric, poolOfMetric } from '../domain/metrics.ts';
+import { type FixedMetric, type Metric, fromStoredValue, isMetric, poolOfMetric } from '../domain/metrics.ts';
 import type { Series, SeriesRange } from '../wire/series.ts';
 import type { SampleRow } from './store.ts';
 
@@ -43,21 +43,23 @@ export function seriesOf(
     return values;
   };
   const mean = (metric: FixedMetric, digits: number): Column =>
-    column(metric, ({ sum, count }) => rounded(fromKept(metric, sum / count), digits));
+    column(metric, ({ sum, count }) => rounded(fromStoredValue(metric, sum / count), digits));
   const pools: Record<string, Column> = {};
   for (const metric of byMetric.keys()) {
     if (!isMetric(metric)) continue;
     const pool = poolOfMetric(metric);
     const total = pool === null ? undefined : totals.get(pool);
     if (pool === null || total === undefined || total === 0) continue;
-    pools[pool] = column(metric, ({ sum, count }) => rounded(fromKept(metric, sum / count) / total, 4));
+    pools[pool] = column(metric, ({ sum, count }) =>
+      rounded(fromStoredValue(metric, sum / count) / total, 4),
+    );
   }
   return {
     nowMs: atMs,
     stepMs,
     fromMs,
     latencyMs: mean('latency', 1),
-    latencyMaxMs: column('latency', ({ max }) => rounded(fromKept('latency', max), 1)),
+    latencyMaxMs: column('latency', ({ max }) => rounded(fromStoredValue('latency', max), 1)),
     answered: mean('answered', 2),
     load: mean('load1', 2),
     memoryUsedBytes: mean('memoryUsed', 0),
@@ -67,7 +69,7 @@ export function seriesOf(
 }
 
 /** Fills the gaps in `live` from `past`. Both must cover the same range. */
-export function filledIn(live: Series, past: Series): Series {
+export function fillGaps(live: Series, past: Series): Series {
   if (live.stepMs !== past.stepMs || live.fromMs !== past.fromMs) return live;
   const fill = (own: Column | undefined, other: Column | undefined): Column =>
     Array.from({ length: live.answered.length }, (_, index) => own?.[index] ?? other?.[index] ?? null);

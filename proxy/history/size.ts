@@ -1,13 +1,13 @@
 import { readHistory } from './open.ts';
-import { type Place, bytesOnDisk } from './place.ts';
+import { type StoreLocation, bytesOnDisk } from './place.ts';
 import { bytesOf } from './sql/postgres-size.ts';
 import { sizeOf } from './sql/size.ts';
 import { attempt } from './sql/store-error.ts';
-import type { Stored, StoreSize } from './store.ts';
+import type { StoreResult, StoreSize } from './store.ts';
 
-export const readSize = (place: Place): Stored<StoreSize> =>
+export const readSize = (location: StoreLocation): StoreResult<StoreSize> =>
   attempt(() =>
-    readHistory(place, async (db) =>
-      sizeOf(db, typeof place === 'string' ? bytesOnDisk(place) : await bytesOf(db)),
+    readHistory(location, async (db) =>
+      sizeOf(db, typeof location === 'string' ? bytesOnDisk(location) : await bytesOf(db)),
     ),
   );

@@ -1,11 +1,11 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { MAX_REFUSED } from './sql/audit-and-sessions.ts';
+import { MAX_FAILED_LOGINS } from './sql/audit-and-sessions.ts';
 import { openSqlite } from './sqlite.ts';
 import { DAY_0, DISPLAY, batch, change, fact } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
-import { historyStoreTests, keepUp, valueOf } from './testing/store-suite.ts';
+import { historyStoreTests, runUpkeep, valueOf } from './testing/store-suite.ts';
 
 historyStoreTests('in memory', async () => {
   const store = valueOf(await openSqlite(':memory:'));
@@ -121,11 +121,13 @@ test('of log-ins that were refused the last are kept, and all that went well', a
      SELECT $at, $kind, 'ana', 'account', '192.0.2.1', n FROM numbers`,
   );
   add.run({ count: 10, at: DAY_0, kind: 'log-in' });
-  add.run({ count: MAX_REFUSED + 1500, at: DAY_0, kind: 'log-in-refused' });
+  add.run({ count: MAX_FAILED_LOGINS + 1500, at: DAY_0, kind: 'log-in-refused' });
   database.close();
   const store = valueOf(await openSqlite(file));
-  await keepUp(store, DAY_0);
-  const { items } = valueOf(await store.audit({ fromMs: 0, toMs: DAY_0 + 1, limit: MAX_REFUSED + 100 }));
+  await runUpkeep(store, DAY_0);
+  const { items } = valueOf(
+    await store.audit({ fromMs: 0, toMs: DAY_0 + 1, limit: MAX_FAILED_LOGINS + 100 }),
+  );
   expect(Map.groupBy(items, ({ kind }) => kind).get('log-in')).toHaveLength(10);
   expect(items.filter(({ kind }) => kind === 'log-in-refused').at(-1)?.detail).toBe('1501');
   await store.close();

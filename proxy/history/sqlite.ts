@@ -5,29 +5,29 @@
 import Database from 'better-sqlite3';
 import { bytesOnDisk } from './place.ts';
 import { type Connection, MEMORY, connect } from './sql/connect.ts';
-import { createSqlStore, type Host } from './sql/store.ts';
+import { createSqlStore, type StoreBackend } from './sql/store.ts';
 import { attempt } from './sql/store-error.ts';
-import type { HistoryStore, Stored } from './store.ts';
+import type { HistoryStore, StoreResult } from './store.ts';
 
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
-export const openSqlite = (path: string): Stored<HistoryStore> =>
+export const openSqlite = (path: string): StoreResult<HistoryStore> =>
   attempt(() => {
     const connection = connect(path);
-    return createSqlStore(connection.sql, hostOf(connection, path));
+    return createSqlStore(connection.sql, createBackend(connection, path));
   });
 
 const SHRINK_PAGES = 500;
 /** Free pages are soon reused, so the file is shrunk only if more than this fraction is free. */
-const FREE_SHARE = 0.25;
+const MAX_FREE_FRACTION = 0.25;
 
-function hostOf({ database, sql }: Connection, path: string): Host {
-  const numberOf = (pragma: string): number => Number(database.pragma(pragma, { simple: true }));
-  const free = (): number => numberOf('freelist_count');
-  const pages = (): number => numberOf('page_count');
-  const worthShrinking = (): boolean => free() > Math.max(SHRINK_PAGES, FREE_SHARE * pages());
+function createBackend({ database, sql }: Connection, path: string): StoreBackend {
+  const readPragma = (pragma: string): number => Number(database.pragma(pragma, { simple: true }));
+  const free = (): number => readPragma('freelist_count');
+  const pages = (): number => readPragma('page_count');
+  const worthShrinking = (): boolean => free() > Math.max(SHRINK_PAGES, MAX_FREE_FRACTION * pages());
   return {
-    bytes: () => (path === MEMORY ? pages() * numberOf('page_size') : bytesOnDisk(path)),
-    exceeds: (maxBytes) => (pages() - free()) * numberOf('page_size') > maxBytes,
+    bytes: () => (path === MEMORY ? pages() * readPragma('page_size') : bytesOnDisk(path)),
+    exceeds: (maxBytes) => (pages() - free()) * readPragma('page_size') > maxBytes,
     shrink() {
       if (!worthShrinking()) return false;
       database.pragma(`incremental_vacuum(${SHRINK_PAGES})`);

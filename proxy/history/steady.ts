@@ -3,34 +3,39 @@
  * no new fact is written.
  */
 import type { Failure, PartState } from '../wire/snapshot.ts';
-import { steadyWords } from '../domain/steady-words.ts';
-import type { Dated, SteadyPart } from './stored/part.ts';
+import { stripNumbers } from '../domain/steady-words.ts';
+import type { ObservedTime, SteadyPart } from './stored/part.ts';
 
 /** Returns the previous text if only its numbers differ. */
-export const steadyText = (was: string | undefined, is: string): string =>
-  was !== undefined && steadyWords(was) === steadyWords(is) ? was : is;
+export const steadyText = (previous: string | undefined, current: string): string =>
+  previous !== undefined && stripNumbers(previous) === stripNumbers(current) ? previous : current;
 
-export const steadyNumber = (was: number | null | undefined, is: number, tolerance: number): number =>
-  typeof was === 'number' && Math.abs(is - was) <= tolerance ? was : is;
+export const steadyNumber = (
+  previous: number | null | undefined,
+  current: number,
+  tolerance: number,
+): number => (typeof previous === 'number' && Math.abs(current - previous) <= tolerance ? previous : current);
 
-export function steadyFailure(was: Failure | null | undefined, is: Failure | null): Failure | null {
-  if (is === null || was === null || was === undefined || was.kind !== is.kind) return is;
-  return { kind: is.kind, message: steadyText(was.message, is.message) };
+export function steadyFailure(previous: Failure | null | undefined, current: Failure | null): Failure | null {
+  if (current === null || previous === null || previous === undefined || previous.kind !== current.kind)
+    return current;
+  return { kind: current.kind, message: steadyText(previous.message, current.message) };
 }
 
-export const dated = (observedAtMs: number | null, fresh: boolean): Dated => (fresh ? 'fresh' : observedAtMs);
+export const dated = (observedAtMs: number | null, fresh: boolean): ObservedTime =>
+  fresh ? 'fresh' : observedAtMs;
 
 /**
  * Only a successful part is stored as `fresh`. A failing part keeps its timestamp even if its value is still
  * recent.
  */
 export const steadyPart = (
-  was: SteadyPart | undefined,
+  previous: SteadyPart | undefined,
   { status, failure, observedAtMs, failingSinceMs }: PartState,
   fresh: boolean,
 ): SteadyPart => ({
   status,
-  failure: steadyFailure(was?.failure, failure),
+  failure: steadyFailure(previous?.failure, failure),
   failingSinceMs,
   observed: dated(observedAtMs, status === 'ok' && fresh),
 });

@@ -6,7 +6,7 @@ import { rollUp } from './sql/points.ts';
 import { pack, unpack } from './sql/packing.ts';
 import type { Batch, Fact, HistoryStore, Json, Sample } from './store.ts';
 import { DAY, DAY_0, HOUR, MINUTE, SECOND, batch, change, fact, sample } from './testing/batches.ts';
-import { keepUp, valueOf } from './testing/store-suite.ts';
+import { runUpkeep, valueOf } from './testing/store-suite.ts';
 
 async function withStore(use: (store: HistoryStore) => Promise<void>): Promise<void> {
   const store = valueOf(await openSqlite(':memory:'));
@@ -142,7 +142,7 @@ test('roll-ups are the sums of what was measured, whenever it came and whenever 
         const all: Sample[] = [];
         let seq = 0;
         for (const event of events) {
-          if ('upkeepAtMs' in event) await keepUp(store, event.upkeepAtMs, retention);
+          if ('upkeepAtMs' in event) await runUpkeep(store, event.upkeepAtMs, retention);
           else {
             all.push(...event.samples);
             seq += 1;

@@ -12,7 +12,7 @@ import type { Metric } from '../domain/metrics.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { StoredChange } from './stored/change.ts';
 import type { StoredOccurrence } from './stored/occurrence.ts';
-import type { Unreadable } from './stored/read.ts';
+import type { UnreadableRow } from './stored/read.ts';
 
 /**
  * The less obvious failure kinds:
@@ -36,7 +36,7 @@ export type StoreFailureKind =
   | 'closed'
   | 'failed';
 export type StoreFailure = { kind: StoreFailureKind; message: string };
-export type Stored<T> = Promise<Result<T, StoreFailure>>;
+export type StoreResult<T> = Promise<Result<T, StoreFailure>>;
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -87,7 +87,7 @@ export type Batch = {
   samples: readonly Sample[];
 };
 
-export type Last = {
+export type RecordedRange = {
   firstMs: number;
   /** `atMs` of the last batch. */
   atMs: number;
@@ -110,7 +110,7 @@ export type ListQuery = {
 export type Page<T> = { items: T[]; next: string | null };
 
 /** Rows that this version cannot parse are listed in `unreadable` instead of `items`. */
-export type Rows<T> = { items: T[]; unreadable: Unreadable[] };
+export type ParsedRows<T> = { items: T[]; unreadable: UnreadableRow[] };
 
 export type AuditQuery = Pick<ListQuery, 'fromMs' | 'toMs' | 'limit' | 'cursor'>;
 
@@ -118,18 +118,23 @@ export type AuditQuery = Pick<ListQuery, 'fromMs' | 'toMs' | 'limit' | 'cursor'>
  * Revokes one session by ID, or all sessions that a user started up to `atMs`. `untilMs` is when they would
  * have expired anyway.
  */
-export type Ending = { kind: 'session' | 'everywhere'; subject: string; atMs: number; untilMs: number };
+export type SessionRevocation = {
+  kind: 'session' | 'everywhere';
+  subject: string;
+  atMs: number;
+  untilMs: number;
+};
 
 /**
  * A display link or an API token. `role` is null for a display link. Only the token's hex digest is stored.
  */
-export type KeptToken = Display & { role: Role | null; expiresAtMs: number | null; tokenSha256: string };
+export type StoredToken = Display & { role: Role | null; expiresAtMs: number | null; tokenSha256: string };
 
 /**
  * State that must survive a restart but is not history, such as an active alert. The record is deleted at
  * `untilMs`, unless that is null.
  */
-export type KeptRecord = { kind: string; id: string; atMs: number; untilMs: number | null; body: Json };
+export type StoredRecord = { kind: string; id: string; atMs: number; untilMs: number | null; body: Json };
 
 /** The rollup of one step, in the integer units of `METRICS`. */
 export type SampleRow = Sample;
@@ -162,66 +167,66 @@ export type StoreSize = {
 };
 
 export type HistoryStore = {
-  write(batch: Batch): Stored<void>;
+  write(batch: Batch): StoreResult<void>;
   /** Null if the cluster has no history. */
-  last(cluster: string): Stored<Last | null>;
+  last(cluster: string): StoreResult<RecordedRange | null>;
   /** Returns 0 if there are no changes. */
-  lastChangeId(): Stored<number>;
+  lastChangeId(): StoreResult<number>;
   /** Returns the facts that are valid at `atMs`, excluding null facts. */
-  at(cluster: string, kinds: readonly string[], atMs: number): Stored<Fact[]>;
+  at(cluster: string, kinds: readonly string[], atMs: number): StoreResult<Fact[]>;
   /**
    * Returns `at(fromMs)` plus all facts that start before `toMs`, including null facts. Sorted by kind, name
    * and time.
    */
-  over(cluster: string, kinds: readonly string[], fromMs: number, toMs: number): Stored<Fact[]>;
+  over(cluster: string, kinds: readonly string[], fromMs: number, toMs: number): StoreResult<Fact[]>;
   changes(
     query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
-  ): Stored<Page<RecordedChange> & Rows<RecordedChange>>;
+  ): StoreResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;
   occurrences(
     query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
-  ): Stored<Page<Occurrence> & Rows<Occurrence>>;
+  ): StoreResult<Page<Occurrence> & ParsedRows<Occurrence>>;
   /** Returns the operations that had started by `atMs` and ended within the following day. */
-  operationsUnderWay(cluster: string, atMs: number): Stored<Rows<Occurrence>>;
+  operationsUnderWay(cluster: string, atMs: number): StoreResult<ParsedRows<Occurrence>>;
   /**
    * Returns samples in steps of `stepMs`, sorted by member, metric and time. Prefers a tier that covers the
    * whole range.
    */
-  samples(query: SamplesQuery): Stored<SampleRow[]>;
+  samples(query: SamplesQuery): StoreResult<SampleRow[]>;
   /** Returns the last sample of each metric at `atMs`, if it is at most `withinMs` old. */
-  samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): Stored<SampleRow[]>;
+  samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): StoreResult<SampleRow[]>;
   /** Returns the notes that overlap the range, sorted by start time. */
-  notes(cluster: string, fromMs: number, toMs: number, deleted: boolean): Stored<Note[]>;
-  addNote(cluster: string, note: Omit<Note, 'id' | 'revision' | 'deleted'>): Stored<Note>;
+  notes(cluster: string, fromMs: number, toMs: number, deleted: boolean): StoreResult<Note[]>;
+  addNote(cluster: string, note: Omit<Note, 'id' | 'revision' | 'deleted'>): StoreResult<Note>;
   /** Fails with `conflict` unless `basedOn` is the latest revision. */
   reviseNote(
     cluster: string,
     id: number,
     basedOn: number,
     revision: Pick<Note, 'fromMs' | 'toMs' | 'text' | 'author' | 'editedAtMs' | 'deleted'>,
-  ): Stored<Note>;
+  ): StoreResult<Note>;
   /** Newest first. */
-  revisions(cluster: string, id: number): Stored<Note[]>;
+  revisions(cluster: string, id: number): StoreResult<Note[]>;
   /** Newest first. */
-  audit(query: AuditQuery): Stored<Page<AuditEntry>>;
-  addAudit(entry: Omit<AuditEntry, 'id'>): Stored<void>;
+  audit(query: AuditQuery): StoreResult<Page<AuditEntry>>;
+  addAudit(entry: Omit<AuditEntry, 'id'>): StoreResult<void>;
   /** Replaces an earlier revocation for the same subject. */
-  addEnding(ending: Ending): Stored<void>;
-  endings(): Stored<Ending[]>;
+  addEnding(ending: SessionRevocation): StoreResult<void>;
+  endings(): StoreResult<SessionRevocation[]>;
   /** In creation order. */
-  tokens(): Stored<KeptToken[]>;
+  tokens(): StoreResult<StoredToken[]>;
   /**
    * Inserts or updates a token. A revoked token stays revoked. Also deletes tokens that were revoked or
    * expired before `forgetBeforeMs`.
    */
-  putToken(token: KeptToken, forgetBeforeMs: number): Stored<void>;
+  putToken(token: StoredToken, forgetBeforeMs: number): StoreResult<void>;
   /** Sorted by `atMs`. */
-  records(): Stored<KeptRecord[]>;
+  records(): StoreResult<StoredRecord[]>;
   /** Atomically inserts or updates the records by kind and ID, and deletes expired records. */
-  putRecords(records: readonly KeptRecord[], nowMs: number): Stored<void>;
+  putRecords(records: readonly StoredRecord[], nowMs: number): StoreResult<void>;
   /** Does a bounded amount of rollup and deletion. Returns true if more work remains. */
-  upkeep(retention: Retention, nowMs: number): Stored<boolean>;
-  size(): Stored<StoreSize>;
+  upkeep(retention: Retention, nowMs: number): StoreResult<boolean>;
+  size(): StoreResult<StoreSize>;
   /** Copies a consistent snapshot to a new file while writes continue. */
-  backup(path: string): Stored<void>;
+  backup(path: string): StoreResult<void>;
   close(): Promise<void>;
 };

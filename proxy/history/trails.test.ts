@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { BlindSpot } from '../wire/moment.ts';
+import type { DataGap } from '../wire/moment.ts';
 import { LEADER_LANE, VERDICT_LANE, memberLane } from './facts.ts';
 import type { Fact, Json } from './store.ts';
-import { type TrailsOf, blindSpotsOf, overlaid, trailsOf } from './trails.ts';
+import { type StatusHistoryInput, dataGapsOf, overlayGaps, buildStatusHistory } from './trails.ts';
 
 const lane = (name: string, fromMs: number, value: Json): Fact => ({ kind: 'lane', name, fromMs, value });
 const member = (name: string, fromMs: number, status: string | null, ours = 'answering'): Fact =>
@@ -14,11 +14,11 @@ const watch = (fromMs: number, cause: string | null): Fact => ({
   fromMs,
   value: cause === null ? { state: 'watching' } : { state: 'blind', cause },
 });
-const asked = (facts: readonly Fact[], differs: Partial<TrailsOf> = {}) =>
-  trailsOf({
+const historyOf = (facts: readonly Fact[], differs: Partial<StatusHistoryInput> = {}) =>
+  buildStatusHistory({
     facts,
     renamings: [],
-    blind: blindSpotsOf(facts, []),
+    blind: dataGapsOf(facts, []),
     firstMs: 0,
     range: { fromMs: 0, toMs: 1000 },
     nowMs: 1000,
@@ -28,7 +28,7 @@ const asked = (facts: readonly Fact[], differs: Partial<TrailsOf> = {}) =>
 
 describe('trails', () => {
   it('say what held at the beginning, and every change', () => {
-    const { members, leaders, levels } = asked([
+    const { members, leaders, levels } = historyOf([
       member('a', 0, 'Online'),
       member('a', 400, 'Offline', 'silent'),
       lane(LEADER_LANE, 0, { member: 'a' }),
@@ -53,7 +53,7 @@ describe('trails', () => {
   });
 
   it('have members that come and go as absent before and after', () => {
-    const { members } = asked([member('a', 300, 'Online'), lane(memberLane('a'), 600, null)]);
+    const { members } = historyOf([member('a', 300, 'Online'), lane(memberLane('a'), 600, null)]);
     expect(members['a']?.map(({ fromMs, ours }) => [fromMs, ours])).toEqual([
       [0, 'absent'],
       [300, 'answering'],
@@ -69,7 +69,7 @@ describe('trails', () => {
       watch(300, 'not-running'),
       watch(500, null),
     ];
-    const { members, leaders, levels, blind } = asked(facts, { firstMs: 100 });
+    const { members, leaders, levels, blind } = historyOf(facts, { firstMs: 100 });
     expect(members['a']).toEqual([
       { fromMs: 0, status: null, ours: 'unknown' },
       { fromMs: 100, status: 'Online', ours: 'answering' },
@@ -82,7 +82,7 @@ describe('trails', () => {
   });
 
   it('keep what our own probes saw while no member gave a list', () => {
-    const { members, blind } = asked([
+    const { members, blind } = historyOf([
       member('a', 0, 'Online'),
       watch(200, 'unanswered'),
       member('a', 206, null, 'answering'),
@@ -98,13 +98,13 @@ describe('trails', () => {
       member('new', 500, 'Offline'),
     ];
     const renamings = [{ atMs: 500, before: 'old', after: 'new' }];
-    expect(asked(facts, { renamings }).members).toEqual({
+    expect(historyOf(facts, { renamings }).members).toEqual({
       new: [
         { fromMs: 0, status: 'Online', ours: 'answering' },
         { fromMs: 500, status: 'Offline', ours: 'answering' },
       ],
     });
-    const reused = asked([...facts, member('old', 700, 'Online')], { renamings });
+    const reused = historyOf([...facts, member('old', 700, 'Online')], { renamings });
     expect(reused.members).toEqual({
       old: [
         { fromMs: 0, status: null, ours: 'absent' },
@@ -128,7 +128,7 @@ describe('trails', () => {
       { atMs: 300, before: 'a', after: 'b' },
       { atMs: 300, before: 'b', after: 'a' },
     ];
-    expect(asked(facts, { renamings }).members).toEqual({
+    expect(historyOf(facts, { renamings }).members).toEqual({
       a: [{ fromMs: 0, status: 'Online', ours: 'answering' }],
       b: [{ fromMs: 0, status: 'Offline', ours: 'answering' }],
     });
@@ -136,7 +136,7 @@ describe('trails', () => {
 
   it('follow a member that was renamed and back, and two that changed their names', () => {
     const gone = (name: string, fromMs: number) => lane(memberLane(name), fromMs, null);
-    const back = asked(
+    const back = historyOf(
       [
         member('a', 0, 'Offline'),
         gone('a', 300),
@@ -157,7 +157,7 @@ describe('trails', () => {
         { fromMs: 300, status: 'Online', ours: 'answering' },
       ],
     });
-    const swapped = asked(
+    const swapped = historyOf(
       [
         member('a', 0, 'Offline'),
         member('b', 0, 'Online'),
@@ -191,10 +191,13 @@ it('stretches under blind spots are those of a model that looks at every moment'
         .toSorted((a, b) => a - b)
         .map((fromMs, index) => ({ fromMs, word: index % 2 === 0 ? 'a' : 'b' }));
       const sorted = edges.toSorted((a, b) => a - b);
-      const spots = sorted.flatMap((fromMs, index): BlindSpot[] =>
+      const spots = sorted.flatMap((fromMs, index): DataGap[] =>
         index % 2 === 0 ? [{ fromMs, toMs: sorted[index + 1] ?? null, cause: 'asleep' }] : [],
       );
-      const found = overlaid(stretches, spots, (fromMs) => ({ fromMs, word: '?' }), { fromMs: 0, toMs: 30 });
+      const found = overlayGaps(stretches, spots, (fromMs) => ({ fromMs, word: '?' }), {
+        fromMs: 0,
+        toMs: 30,
+      });
       for (let atMs = 0; atMs < 30; atMs += 1) {
         const blind = spots.some((spot) => spot.fromMs <= atMs && atMs < (spot.toMs ?? 100));
         const word = blind ? '?' : (stretches.findLast(({ fromMs }) => fromMs <= atMs)?.word ?? '?');

@@ -1,8 +1,8 @@
 /** Schedules rollups and the deletion of expired data in small steps. */
-import { LEAP_MS, steadyMs } from '../steady-clock.ts';
+import { CLOCK_JUMP_MS, steadyMs } from '../steady-clock.ts';
 import type { HistoryStore, Retention } from './store.ts';
 
-const EVERY_MS = 60_000;
+const INTERVAL_MS = 60_000;
 /** A pause between steps lets reads and writes through. */
 const PAUSE_MS = 50;
 /**
@@ -23,18 +23,18 @@ export function startUpkeep(
   retention: Retention,
   clock: UpkeepClock,
 ): () => void {
-  const isTrusted = trustIn(clock);
+  const isTrusted = createClockCheck(clock);
   let timer: NodeJS.Timeout | undefined;
   let stopped = false;
-  const piece = async (): Promise<void> => {
+  const step = async (): Promise<void> => {
     const nowMs = clock.now();
-    const more = await store.upkeep(isTrusted() ? retention : keepingAll(retention, nowMs), nowMs);
-    schedule(more.ok && more.value ? PAUSE_MS : EVERY_MS);
+    const more = await store.upkeep(isTrusted() ? retention : withoutExpiry(retention, nowMs), nowMs);
+    schedule(more.ok && more.value ? PAUSE_MS : INTERVAL_MS);
   };
   const schedule = (ms: number): void => {
-    if (!stopped) timer = setTimeout(() => void piece(), ms);
+    if (!stopped) timer = setTimeout(() => void step(), ms);
   };
-  schedule(EVERY_MS);
+  schedule(INTERVAL_MS);
   return () => {
     stopped = true;
     clearTimeout(timer);
@@ -42,19 +42,19 @@ export function startUpkeep(
 }
 
 /** Returns a function that checks whether the clock has run long enough without a jump. */
-function trustIn({ now, steadyMs: steady = steadyMs }: UpkeepClock): () => boolean {
+function createClockCheck({ now, steadyMs: steady = steadyMs }: UpkeepClock): () => boolean {
   let startedAtMs = now() - steady();
-  let evenSinceMs = steady();
+  let stableSinceMs = steady();
   return () => {
-    const [wasMs, isMs] = [startedAtMs, now() - steady()];
-    startedAtMs = isMs;
-    if (Math.abs(isMs - wasMs) >= LEAP_MS) evenSinceMs = steady();
-    return steady() - evenSinceMs >= TRUSTED_AFTER_MS;
+    const [previousMs, currentMs] = [startedAtMs, now() - steady()];
+    startedAtMs = currentMs;
+    if (Math.abs(currentMs - previousMs) >= CLOCK_JUMP_MS) stableSinceMs = steady();
+    return steady() - stableSinceMs >= TRUSTED_AFTER_MS;
   };
 }
 
 /** Disables expiry by age. The size limit still applies. */
-const keepingAll = ({ maxBytes }: Retention, nowMs: number): Retention => ({
+const withoutExpiry = ({ maxBytes }: Retention, nowMs: number): Retention => ({
   changesMs: nowMs,
   rawMs: nowMs,
   minuteMs: nowMs,

@@ -18,7 +18,7 @@ import {
   sample,
 } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
-import { keepUp, valueOf } from './testing/store-suite.ts';
+import { runUpkeep, valueOf } from './testing/store-suite.ts';
 import { openInThread } from './worker.ts';
 
 const DURING = { cluster: 'prod', fromMs: 0, toMs: DAY_0 + DAY, limit: 1 };
@@ -26,55 +26,54 @@ const NOTE = { fromMs: DAY_0, toMs: null, text: 'a cable', author: 'ana', edited
 const ENTRY = { kind: 'log-in', name: 'ana', by: 'account', address: '192.0.2.1', detail: null } as const;
 
 /** One call for each store method, run in this order. */
-const QUESTIONS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore) => Promise<unknown> } =
-  {
-    write: (store) =>
-      store.write(
-        batch(1, DAY_0, {
-          facts: [fact('node-1', DAY_0, { list: [1, null] })],
-          changes: [change(7, DAY_0), change(8, DAY_0)],
-          occurrences: [operationEnded(DAY_0 + 2, DAY_0), lifecycle(DAY_0, 'web-1')],
-          samples: [sample(DAY_0), sample(DAY_0, { member: 'node-2' })],
-        }),
-      ),
-    last: (store) => store.last('prod'),
-    lastChangeId: (store) => store.lastChangeId(),
-    at: (store) => store.at('prod', ['member'], DAY_0),
-    over: (store) => store.over('prod', ['member'], DAY_0, DAY_0 + 1),
-    changes: (store) => store.changes(DURING),
-    occurrences: (store) => store.occurrences(DURING),
-    operationsUnderWay: (store) => store.operationsUnderWay('prod', DAY_0 + 1),
-    samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
-    samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),
-    addNote: (store) => store.addNote('prod', { ...NOTE, createdAtMs: DAY_0 }),
-    reviseNote: (store) => store.reviseNote('prod', 1, 1, { ...NOTE, deleted: true }),
-    revisions: (store) => store.revisions('prod', 1),
-    notes: (store) => store.notes('prod', DAY_0, DAY_0 + 1, true),
-    addAudit: (store) => store.addAudit({ ...ENTRY, atMs: DAY_0 }),
-    audit: (store) => store.audit(DURING),
-    addEnding: (store) =>
-      store.addEnding({ kind: 'session', subject: 'one', atMs: DAY_0, untilMs: DAY_0 + DAY }),
-    endings: (store) => store.endings(),
-    putToken: (store) => store.putToken(DISPLAY, 0),
-    tokens: (store) => store.tokens(),
-    putRecords: (store) =>
-      store.putRecords([{ kind: 'alert', id: 'a', atMs: DAY_0, untilMs: null, body: { keys: [] } }], DAY_0),
-    records: (store) => store.records(),
-    upkeep: (store) => store.upkeep(DEFAULT_RETENTION, DAY_0 + HOUR),
-    size: (store) => store.size(),
-    // Failures are returned across the thread boundary too.
-    backup: (store) => store.backup('/nowhere/backup.db'),
-  };
+const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore) => Promise<unknown> } = {
+  write: (store) =>
+    store.write(
+      batch(1, DAY_0, {
+        facts: [fact('node-1', DAY_0, { list: [1, null] })],
+        changes: [change(7, DAY_0), change(8, DAY_0)],
+        occurrences: [operationEnded(DAY_0 + 2, DAY_0), lifecycle(DAY_0, 'web-1')],
+        samples: [sample(DAY_0), sample(DAY_0, { member: 'node-2' })],
+      }),
+    ),
+  last: (store) => store.last('prod'),
+  lastChangeId: (store) => store.lastChangeId(),
+  at: (store) => store.at('prod', ['member'], DAY_0),
+  over: (store) => store.over('prod', ['member'], DAY_0, DAY_0 + 1),
+  changes: (store) => store.changes(DURING),
+  occurrences: (store) => store.occurrences(DURING),
+  operationsUnderWay: (store) => store.operationsUnderWay('prod', DAY_0 + 1),
+  samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
+  samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),
+  addNote: (store) => store.addNote('prod', { ...NOTE, createdAtMs: DAY_0 }),
+  reviseNote: (store) => store.reviseNote('prod', 1, 1, { ...NOTE, deleted: true }),
+  revisions: (store) => store.revisions('prod', 1),
+  notes: (store) => store.notes('prod', DAY_0, DAY_0 + 1, true),
+  addAudit: (store) => store.addAudit({ ...ENTRY, atMs: DAY_0 }),
+  audit: (store) => store.audit(DURING),
+  addEnding: (store) =>
+    store.addEnding({ kind: 'session', subject: 'one', atMs: DAY_0, untilMs: DAY_0 + DAY }),
+  endings: (store) => store.endings(),
+  putToken: (store) => store.putToken(DISPLAY, 0),
+  tokens: (store) => store.tokens(),
+  putRecords: (store) =>
+    store.putRecords([{ kind: 'alert', id: 'a', atMs: DAY_0, untilMs: null, body: { keys: [] } }], DAY_0),
+  records: (store) => store.records(),
+  upkeep: (store) => store.upkeep(DEFAULT_RETENTION, DAY_0 + HOUR),
+  size: (store) => store.size(),
+  // Failures are returned across the thread boundary too.
+  backup: (store) => store.backup('/nowhere/backup.db'),
+};
 
 test('a store in a thread of its own answers as one without', async () => {
   const scratch = await makeScratch();
   onTestFinished(() => scratch.dispose());
   const plain = valueOf(await openSqlite(scratch.path('plain.db')));
   const threaded = openInThread(scratch.path('threaded.db'));
-  for (const [method, ask] of Object.entries(QUESTIONS)) {
-    const answer = await ask(plain);
-    expect([method, answer]).toMatchObject([method, { ok: method !== 'backup' }]);
-    expect([method, await ask(threaded)]).toEqual([method, answer]);
+  for (const [method, ask] of Object.entries(CALLS)) {
+    const expected = await ask(plain);
+    expect([method, expected]).toMatchObject([method, { ok: method !== 'backup' }]);
+    expect([method, await ask(threaded)]).toEqual([method, expected]);
   }
   for (const store of [plain, threaded]) await store.close();
   expect(await threaded.last('prod')).toEqual(await plain.last('prod'));
@@ -102,9 +101,9 @@ describe('the thread and its file', () => {
     });
     valueOf(await store.write(changeIn(1)));
     const ending = threads[0]?.terminate();
-    const asked = store.lastChangeId();
+    const pending = store.lastChangeId();
     await ending;
-    expect(await asked).toMatchObject({ ok: false, error: { kind: 'failed' } });
+    expect(await pending).toMatchObject({ ok: false, error: { kind: 'failed' } });
     valueOf(await store.write(changeIn(2)));
     expect(valueOf(await store.lastChangeId())).toBe(2);
     expect(threads).toHaveLength(2);
@@ -131,7 +130,7 @@ describe('the thread and its file', () => {
     store = openInThread(scratch.path('rollcall.db'));
     valueOf(await store.write(changeIn(1)));
     await rename(scratch.path('rollcall.db'), scratch.path('elsewhere.db'));
-    await keepUp(store, DAY_0);
+    await runUpkeep(store, DAY_0);
     expect(valueOf(await store.lastChangeId())).toBe(0);
     // The next write fails with `forgotten`, so the writer must restart its run.
     expect(await store.write(changeIn(2))).toMatchObject({ ok: false, error: { kind: 'forgotten' } });

@@ -4,37 +4,37 @@
  */
 import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { Place } from './place.ts';
-import type { HistoryStore, StoreFailure, Stored } from './store.ts';
+import type { StoreLocation } from './place.ts';
+import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
 import type { Args, Method } from './worker/calls.ts';
 
 /** A hung disk must not prevent the process from exiting. */
-const CLOSE_WITHIN_MS = 3000;
+const CLOSE_TIMEOUT_MS = 3000;
 
-const startThread = (place: Place): Worker =>
-  new Worker(new URL('./worker/thread.ts', import.meta.url), { workerData: place, name: 'history' });
+const startThread = (location: StoreLocation): Worker =>
+  new Worker(new URL('./worker/thread.ts', import.meta.url), { workerData: location, name: 'history' });
 
 /** `:memory:` opens an in-memory database. Tests pass `start` to get access to the worker. */
-export function openInThread(place: Place, start = startThread): HistoryStore {
+export function openInThread(location: StoreLocation, start = startThread): HistoryStore {
   /** Replies need no validation, because both threads run the same build. */
   const replies = new EventEmitter();
-  const waiting = new Set<number>();
+  const pending = new Set<number>();
   let worker: Worker | undefined;
   let lastId = 0;
   let closed = false;
 
   const failAll = (failure: StoreFailure): void => {
-    for (const id of [...waiting]) settle(id, { ok: false, error: failure });
+    for (const id of [...pending]) settle(id, { ok: false, error: failure });
   };
   const settle = (id: number, result: unknown): void => {
-    waiting.delete(id);
+    pending.delete(id);
     replies.emit(String(id), result);
   };
   const thread = (): Worker => {
     if (worker !== undefined) return worker;
-    const started = start(place);
+    const started = start(location);
     worker = started;
-    const ended = (reason: string): void => {
+    const onExit = (reason: string): void => {
       if (worker !== started) return;
       worker = undefined;
       failAll({ kind: 'failed', message: `the history worker thread exited: ${reason}` });
@@ -43,63 +43,63 @@ export function openInThread(place: Place, start = startThread): HistoryStore {
       settle(id, result);
     });
     started.on('error', (error) => {
-      ended(error instanceof Error ? error.message : String(error));
+      onExit(error instanceof Error ? error.message : String(error));
     });
     started.on('exit', (code) => {
-      ended(`code ${code}`);
+      onExit(`code ${code}`);
     });
     return started;
   };
 
-  const post = <T>(method: Method | 'close', args: readonly unknown[]): Stored<T> =>
+  const post = <T>(method: Method | 'close', args: readonly unknown[]): StoreResult<T> =>
     new Promise((resolve) => {
       lastId += 1;
-      waiting.add(lastId);
+      pending.add(lastId);
       replies.once(String(lastId), resolve);
       thread().postMessage({ id: lastId, method, args });
     });
-  const ask = <M extends Method, T>(method: M, ...args: Args[M]): Stored<T> =>
+  const call = <M extends Method, T>(method: M, ...args: Args[M]): StoreResult<T> =>
     closed
       ? Promise.resolve({ ok: false, error: { kind: 'closed', message: 'the history is closed' } })
       : post(method, args);
 
   return {
-    write: (batch) => ask('write', batch),
-    last: (cluster) => ask('last', cluster),
-    lastChangeId: () => ask('lastChangeId'),
-    at: (cluster, kinds, atMs) => ask('at', cluster, kinds, atMs),
-    over: (cluster, kinds, fromMs, toMs) => ask('over', cluster, kinds, fromMs, toMs),
-    changes: (query) => ask('changes', query),
-    occurrences: (query) => ask('occurrences', query),
-    operationsUnderWay: (cluster, atMs) => ask('operationsUnderWay', cluster, atMs),
-    samples: (query) => ask('samples', query),
-    samplesAt: (cluster, atMs, withinMs, member) => ask('samplesAt', cluster, atMs, withinMs, member),
-    notes: (cluster, fromMs, toMs, deleted) => ask('notes', cluster, fromMs, toMs, deleted),
-    addNote: (cluster, note) => ask('addNote', cluster, note),
-    reviseNote: (cluster, id, basedOn, revision) => ask('reviseNote', cluster, id, basedOn, revision),
-    revisions: (cluster, id) => ask('revisions', cluster, id),
-    audit: (query) => ask('audit', query),
-    addAudit: (entry) => ask('addAudit', entry),
-    addEnding: (ending) => ask('addEnding', ending),
-    endings: () => ask('endings'),
-    tokens: () => ask('tokens'),
-    putToken: (token, forgetBeforeMs) => ask('putToken', token, forgetBeforeMs),
-    records: () => ask('records'),
-    putRecords: (records, nowMs) => ask('putRecords', records, nowMs),
-    upkeep: (retention, nowMs) => ask('upkeep', retention, nowMs),
-    size: () => ask('size'),
-    backup: (to) => ask('backup', to),
+    write: (batch) => call('write', batch),
+    last: (cluster) => call('last', cluster),
+    lastChangeId: () => call('lastChangeId'),
+    at: (cluster, kinds, atMs) => call('at', cluster, kinds, atMs),
+    over: (cluster, kinds, fromMs, toMs) => call('over', cluster, kinds, fromMs, toMs),
+    changes: (query) => call('changes', query),
+    occurrences: (query) => call('occurrences', query),
+    operationsUnderWay: (cluster, atMs) => call('operationsUnderWay', cluster, atMs),
+    samples: (query) => call('samples', query),
+    samplesAt: (cluster, atMs, withinMs, member) => call('samplesAt', cluster, atMs, withinMs, member),
+    notes: (cluster, fromMs, toMs, deleted) => call('notes', cluster, fromMs, toMs, deleted),
+    addNote: (cluster, note) => call('addNote', cluster, note),
+    reviseNote: (cluster, id, basedOn, revision) => call('reviseNote', cluster, id, basedOn, revision),
+    revisions: (cluster, id) => call('revisions', cluster, id),
+    audit: (query) => call('audit', query),
+    addAudit: (entry) => call('addAudit', entry),
+    addEnding: (closing) => call('addEnding', closing),
+    endings: () => call('endings'),
+    tokens: () => call('tokens'),
+    putToken: (token, forgetBeforeMs) => call('putToken', token, forgetBeforeMs),
+    records: () => call('records'),
+    putRecords: (records, nowMs) => call('putRecords', records, nowMs),
+    upkeep: (retention, nowMs) => call('upkeep', retention, nowMs),
+    size: () => call('size'),
+    backup: (to) => call('backup', to),
     async close() {
       if (closed) return;
       closed = true;
       if (worker === undefined) return;
-      const ending = worker;
-      const late = AbortSignal.timeout(CLOSE_WITHIN_MS);
-      const given = new Promise((resolve) => {
-        late.addEventListener('abort', resolve, { once: true });
+      const closing = worker;
+      const timeout = AbortSignal.timeout(CLOSE_TIMEOUT_MS);
+      const timedOut = new Promise((resolve) => {
+        timeout.addEventListener('abort', resolve, { once: true });
       });
-      await Promise.race([post('close', []), given]);
-      await Promise.race([ending.terminate(), given]);
+      await Promise.race([post('close', []), timedOut]);
+      await Promise.race([closing.terminate(), timedOut]);
     },
   };
 }

@@ -9,7 +9,7 @@ export type Audit = {
   /** `from` is the request or the client's address. */
   add(
     kind: AuditKind,
-    who: Pick<Viewer, 'name' | 'by'>,
+    actor: Pick<Viewer, 'name' | 'by'>,
     from: IncomingMessage | string,
     detail?: string | null,
   ): void;
@@ -18,31 +18,31 @@ export type Audit = {
 export type AuditDeps = {
   store: Pick<HistoryStore, 'addAudit'>;
   clientOf: ClientOf;
-  onTrouble(failure: StoreFailure): void;
+  onError(failure: StoreFailure): void;
   now(): number;
 };
 
 const MAX_NAME = 64;
 const MAX_DETAIL = 200;
 
-export function createAudit({ store, clientOf, onTrouble, now }: AuditDeps): Audit {
+export function createAudit({ store, clientOf, onError, now }: AuditDeps): Audit {
   return {
     add(kind, { name, by }, from, detail = null) {
       const entry = {
         atMs: now(),
         kind,
-        name: name === null ? null : cut(name, MAX_NAME),
+        name: name === null ? null : truncate(name, MAX_NAME),
         by,
         address: typeof from === 'string' ? from : clientOf(from).address,
-        detail: detail === null ? null : cut(detail, MAX_DETAIL),
+        detail: detail === null ? null : truncate(detail, MAX_DETAIL),
       };
       void store.addAudit(entry).then((written) => {
-        if (!written.ok) onTrouble(written.error);
+        if (!written.ok) onError(written.error);
       });
     },
   };
 }
 
 /** Truncates untrusted text and replaces lone surrogates, which cannot be stored. */
-const cut = (text: string, length: number): string =>
+const truncate = (text: string, length: number): string =>
   (text.length > length ? `${text.slice(0, length - 1)}…` : text).toWellFormed();

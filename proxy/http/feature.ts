@@ -1,17 +1,17 @@
 import type { IncomingMessage } from 'node:http';
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
-import type { Access } from '../auth/authenticator.ts';
+import type { Authenticator } from '../auth/authenticator.ts';
 import type { Oidc } from '../auth/oidc/login.ts';
 import type { Passwords } from '../auth/password-login.ts';
 import type { Tokens } from '../auth/tokens.ts';
 import type { Clusters } from '../cluster/clusters.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
-import type { Place } from '../history/place.ts';
+import type { StoreLocation } from '../history/place.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { Peers } from '../peers/peers.ts';
 import type { Audit } from './audit.ts';
-import type { Enrolling } from './enroller.ts';
-import type { TlsFront } from './tls/server.ts';
+import type { Enroller } from './enroller.ts';
+import type { TlsServer } from './tls/server.ts';
 
 /** Registers the routes of one feature. `app/features.ts` lists all features. */
 export type Feature = (
@@ -33,19 +33,19 @@ export type FeatureDeps = {
   clusterConfigs(): readonly ClusterConfig[];
   store: HistoryStore;
   /** Null for an in-memory store. */
-  storeLocation: Place | null;
+  storeLocation: StoreLocation | null;
   /** Other Rollcall processes on the same database. Null unless the store is PostgreSQL. */
   peers: Peers | null;
-  access: Access;
+  access: Authenticator;
   /** Each of these three login methods is null unless it is configured. */
   passwords: Passwords | null;
   oidc: Oidc | null;
   tokens: Tokens | null;
   audit: Audit;
   /** Null disables enrollment from the browser. */
-  enrolling: Enrolling | null;
+  enroller: Enroller | null;
   /** Null when serving plain HTTP. */
-  tls: TlsFront | null;
+  tls: TlsServer | null;
   /** The directory of the built web app. Null serves only the API. */
   staticDir: string | null;
   /** Routes matching requests to the server's `upgrade` event. Other upgrade requests are handled as plain HTTP. */

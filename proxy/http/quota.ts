@@ -1,12 +1,12 @@
 /** Limits open connections or streams per client, so that one client cannot exhaust them. */
 import { BlockList, isIPv6 } from 'node:net';
-import { netOf } from '../auth/client-address.ts';
+import { clientNetworkOf } from '../auth/client-address.ts';
 
 export type Quota = {
-  readonly most: number;
+  readonly limit: number;
   isFull(address: string): boolean;
   /** Takes one slot and returns an idempotent function that releases it. */
-  take(address: string): () => void;
+  acquire(address: string): () => void;
 };
 
 const loopback = new BlockList();
@@ -18,18 +18,18 @@ const isLoopback = (address: string): boolean => loopback.check(address, isIPv6(
  * The limit applies per IPv4 address or IPv6 /64 prefix. Loopback is exempt, because it is either the
  * operator or a reverse proxy missing from `trustedProxies`, in which case all users share that address.
  */
-export function createQuota(most: number): Quota {
+export function createQuota(limit: number): Quota {
   const taken = new Map<string, number>();
   return {
-    most,
-    isFull: (address) => !isLoopback(address) && (taken.get(netOf(address)) ?? 0) >= most,
-    take(address) {
-      const net = netOf(address);
+    limit,
+    isFull: (address) => !isLoopback(address) && (taken.get(clientNetworkOf(address)) ?? 0) >= limit,
+    acquire(address) {
+      const net = clientNetworkOf(address);
       taken.set(net, (taken.get(net) ?? 0) + 1);
-      let given = false;
+      let released = false;
       return () => {
-        if (given) return;
-        given = true;
+        if (released) return;
+        released = true;
         const left = (taken.get(net) ?? 0) - 1;
         if (left > 0) taken.set(net, left);
         else taken.delete(net);

@@ -29,8 +29,8 @@ describe('a cluster with IPv6 addresses', () => {
       ok: true,
       value: { status: 200 },
     });
-    await client.look(origin);
-    expect([...client.strangers()]).toEqual([]);
+    await client.fetchFingerprint(origin);
+    expect([...client.pinMismatches()]).toEqual([]);
 
     const { socket, end } = client.openEvents(origin, '/1.0/events?type=lifecycle');
     onTestFinished(end);
@@ -51,6 +51,6 @@ describe('a cluster with IPv6 addresses', () => {
     expect(await client.get(origin, '/1.0', { deadlineMs: 5000 })).toMatchObject({
       error: { kind: 'pin-mismatch' },
     });
-    expect([...client.strangers().keys()]).toEqual([origin]);
+    expect([...client.pinMismatches().keys()]).toEqual([origin]);
   });
 });

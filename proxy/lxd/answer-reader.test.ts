@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createAnswerReader, readBytes } from './answer-reader.ts';
+import { createResponseParser, readBytes } from './answer-reader.ts';
 
 /** Parses a response that arrives in chunks of these sizes, repeated cyclically. */
 function read(text: string, sizes: readonly number[] = [Infinity]) {
   const bytes = Buffer.from(text, 'latin1');
-  const reader = createAnswerReader();
+  const reader = createResponseParser();
   let [body, fault]: [string, string | null] = ['', null];
   const onBody = (piece: Buffer): void => void (body += piece.toString('latin1'));
   for (let at = 0, turn = 0; at < bytes.length && fault === null; turn += 1) {

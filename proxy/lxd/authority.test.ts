@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { vouchedFor } from './authority.ts';
+import { verifyWithCa } from './authority.ts';
 import { type Issued, makeAuthority } from './testing/issued.ts';
-import { CLOSED_ORIGIN, startDeafServer, startTlsServer } from './testing/servers.ts';
+import { CLOSED_ORIGIN, startSilentServer, startTlsServer } from './testing/servers.ts';
 
 const NAME = 'lxd.example.org';
 const [ours, other] = await Promise.all([makeAuthority('Ours'), makeAuthority('Ours')]);
@@ -11,7 +11,7 @@ const presenting = (certificate: Issued) => startTlsServer(certificate, () => {}
 it('vouches for what the authority issued for the name, and sends nothing there', async () => {
   const issued = await ours.issue(NAME);
   const server = await presenting(issued);
-  expect(await vouchedFor(server.origin, trusted)).toBe(issued.fingerprint);
+  expect(await verifyWithCa(server.origin, trusted)).toBe(issued.fingerprint);
   expect(server.received).toEqual([]);
 });
 
@@ -21,10 +21,10 @@ it.each([
   ['of another authority of the same name', () => other.issue(NAME)],
 ])('vouches for no certificate %s', async (_which, issue) => {
   const { origin } = await presenting(await issue());
-  expect(await vouchedFor(origin, trusted)).toBeNull();
+  expect(await verifyWithCa(origin, trusted)).toBeNull();
 });
 
 it('vouches for nobody who does not answer', async () => {
-  expect(await vouchedFor(CLOSED_ORIGIN, trusted)).toBeNull();
-  expect(await vouchedFor(await startDeafServer(), trusted, 1)).toBeNull();
+  expect(await verifyWithCa(CLOSED_ORIGIN, trusted)).toBeNull();
+  expect(await verifyWithCa(await startSilentServer(), trusted, 1)).toBeNull();
 });

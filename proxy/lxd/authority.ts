@@ -8,16 +8,16 @@ import { addressOf } from './address.ts';
  */
 export type Authority = { caPem: string; name: string };
 
-const WITHIN_MS = 3000;
+const TIMEOUT_MS = 3000;
 
 /**
  * Returns the SHA-256 fingerprint (lowercase hex) of the certificate at `origin` if it is currently valid and
  * issued by the CA, otherwise null. Sends no client certificate and no request.
  */
-export function vouchedFor(
+export function verifyWithCa(
   origin: string,
   { caPem, name }: Authority,
-  withinMs = WITHIN_MS,
+  timeoutMs = TIMEOUT_MS,
 ): Promise<string | null> {
   const { promise, resolve } = Promise.withResolvers<string | null>();
   const { host, port } = addressOf(new URL(origin));
@@ -37,7 +37,7 @@ export function vouchedFor(
     resolve(fingerprint);
     socket.destroy();
   };
-  const timer = setTimeout(() => end(null), withinMs);
+  const timer = setTimeout(() => end(null), timeoutMs);
   socket.on('error', () => end(null));
   socket.once('secureConnect', () =>
     end(socket.getPeerCertificate().fingerprint256.replaceAll(':', '').toLowerCase()),

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { addPiece, bytesOf, createBody } from './body.ts';
+import { addPiece, bytesOf, createBodyBuffer } from './body.ts';
 
 /** A small alphabet makes common prefixes likely. */
 const text = fc.string({ unit: fc.constantFrom('a', 'b'), maxLength: 4 });
@@ -11,7 +11,7 @@ it('is what arrived, whatever was likely, and the very same buffer where that ar
       const whole = pieces.join('');
       const likely = Buffer.from(whole.slice(0, kept) + (kept % 2 === 0 ? other : ''));
       const before = likely.toString();
-      const body = createBody(likely);
+      const body = createBodyBuffer(likely);
       for (const piece of pieces) {
         const arrived = Buffer.from(piece);
         addPiece(body, arrived);

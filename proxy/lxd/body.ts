@@ -1,7 +1,7 @@
 /** Assembles a response body from chunks. */
 
 /** A plain object without closures, because hundreds are created per second. */
-export type Body = {
+export type BodyBuffer = {
   /** The expected body, usually that of the previous response. */
   likely: Buffer;
   /**
@@ -15,10 +15,14 @@ export type Body = {
 
 const EMPTY = Buffer.alloc(0);
 
-export const createBody = (likely: Buffer = EMPTY): Body => ({ likely, sameBytes: 0, pieces: [] });
+export const createBodyBuffer = (likely: Buffer = EMPTY): BodyBuffer => ({
+  likely,
+  sameBytes: 0,
+  pieces: [],
+});
 
 /** The caller may overwrite `piece` afterwards. */
-export function addPiece(body: Body, piece: Buffer): void {
+export function addPiece(body: BodyBuffer, piece: Buffer): void {
   const { likely, sameBytes, pieces } = body;
   const end = sameBytes + piece.length;
   const isSame = pieces.length === 0 && end <= likely.length && piece.compare(likely, sameBytes, end) === 0;
@@ -27,7 +31,7 @@ export function addPiece(body: Body, piece: Buffer): void {
 }
 
 /** Returns the `likely` buffer itself if the body equals it. */
-export function bytesOf({ likely, sameBytes, pieces }: Body): Buffer {
+export function bytesOf({ likely, sameBytes, pieces }: BodyBuffer): Buffer {
   const [first] = pieces;
   if (first === undefined && sameBytes === likely.length) return likely;
   if (first !== undefined && sameBytes === 0 && pieces.length === 1) return first;

@@ -4,7 +4,7 @@ import { type CertifiedKey, selfSigned } from '../self-signed.ts';
 import { USER_AGENT } from '../version.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';
-import { type RecordingServer, httpAnswer, startTlsServer } from './testing/servers.ts';
+import { type RecordingServer, httpResponse, startTlsServer } from './testing/servers.ts';
 
 const DEADLINE = { deadlineMs: 5000 };
 
@@ -35,7 +35,7 @@ const startSaying = (bytes: string, then: 'ends' | 'stays' = 'stays'): Promise<R
 
 describe('the User-Agent header', () => {
   it('identifies Rollcall and its version in a GET request', async () => {
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     await connect().get(recording.origin, '/1.0', DEADLINE);
     expect(recording.received.join('')).toMatch(/^user-agent: Rollcall\/\d+\.\d+\.\d+\S*$/m);
   });
@@ -53,7 +53,7 @@ describe('the User-Agent header', () => {
 
 describe('connections', () => {
   it('are kept for the next request, also where that follows at once', async () => {
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     const client = connect();
     for (let round = 0; round < 5; round++) await client.get(recording.origin, '/1.0', DEADLINE);
     expect(recording.received).toHaveLength(5);
@@ -62,7 +62,7 @@ describe('connections', () => {
 
   it('are several where one is kept waiting', async () => {
     const recording = await startTlsServer(server, (socket, request) => {
-      if (request > 1) socket.write(httpAnswer('{}'));
+      if (request > 1) socket.write(httpResponse('{}'));
     });
     const client = connect();
     const waiting = client.get(recording.origin, '/blocked', { deadlineMs: 1000 });
@@ -74,7 +74,7 @@ describe('connections', () => {
   it('that break under a request are replaced, and it is asked once more', async () => {
     const recording = await startTlsServer(server, (socket, request) => {
       if (request === 1) socket.destroy();
-      else socket.write(httpAnswer('{"second":true}'));
+      else socket.write(httpResponse('{"second":true}'));
     });
     const answer = await connect().get(recording.origin, '/1.0', DEADLINE);
     expect(answer.ok && answer.value.body.toString()).toBe('{"second":true}');
@@ -94,7 +94,7 @@ describe('connections', () => {
     const held: TLSSocket[] = [];
     const recording = await startTlsServer(server, (socket, request) => {
       if (request <= 9) held.push(socket);
-      else socket.write(httpAnswer('{}'));
+      else socket.write(httpResponse('{}'));
     });
     const client = connect();
     const givingUp = new AbortController();
@@ -105,7 +105,7 @@ describe('connections', () => {
     await vi.waitUntil(() => held.length === 9, 60_000);
     givingUp.abort();
     expect((await givenUp).ok).toBe(false);
-    held.pop()?.write(httpAnswer('{}'));
+    held.pop()?.write(httpResponse('{}'));
     expect(await Promise.all(later)).toMatchObject([{ ok: true }, { ok: true }]);
     expect(recording.received.slice(9).map((request) => request.split(' ')[1])).toEqual(['/later', '/last']);
     expect(recording.connections()).toBe(9);
@@ -114,8 +114,8 @@ describe('connections', () => {
   });
 
   it.each([
-    ['says that it closes', httpAnswer('1', 'Connection: close\r\n')],
-    ['answers twice', httpAnswer('1') + httpAnswer('"for nobody"')],
+    ['says that it closes', httpResponse('1', 'Connection: close\r\n')],
+    ['answers twice', httpResponse('1') + httpResponse('"for nobody"')],
   ])('are not used again where the server %s', async (_what, bytes) => {
     const recording = await startSaying(bytes);
     const client = connect();
@@ -129,12 +129,12 @@ describe('connections', () => {
   it('are closed when the server sends unsolicited data', async () => {
     const { promise: connected, resolve } = Promise.withResolvers<TLSSocket>();
     const { origin } = await startTlsServer(server, (socket) => {
-      socket.write(httpAnswer('{}'));
+      socket.write(httpResponse('{}'));
       resolve(socket);
     });
     await connect().get(origin, '/1.0', DEADLINE);
     const socket = await connected;
-    socket.write(httpAnswer('"unsolicited"'));
+    socket.write(httpResponse('"unsolicited"'));
     await expect.poll(() => socket.destroyed, { timeout: 10_000 }).toBe(true);
   });
 
@@ -144,7 +144,7 @@ describe('connections', () => {
   ])('are $outcome after $idleMs ms without a request', async ({ idleMs, connections }) => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     onTestFinished(() => void vi.useRealTimers());
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     const client = connect();
     await client.get(recording.origin, '/1.0', DEADLINE);
 
@@ -166,7 +166,7 @@ describe('connections', () => {
   });
 
   it('are gone when the client is closed, and it answers nothing any more', async () => {
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     const client = connect();
     await client.get(recording.origin, '/1.0', DEADLINE);
     await client.close();
@@ -177,13 +177,13 @@ describe('connections', () => {
 
 describe('what is asked', () => {
   it('is the path as it is, with GET', async () => {
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     await connect().get(recording.origin, '/1.0/cluster/members?recursion=1', DEADLINE);
     expect(recording.received[0]).toMatch(/^GET \/1\.0\/cluster\/members\?recursion=1 HTTP\/1\.1\r\n/);
   });
 
   it('has its body in UTF-8, with the number of its bytes and the etag', async () => {
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     await connect().send(recording.origin, 'PUT', '/1.0/a', { name: 'ž€' }, '"e"');
     expect(Buffer.from(recording.received.join(''), 'latin1').toString()).toBe(
       `PUT /1.0/a HTTP/1.1\r\nhost: ${new URL(recording.origin).host}\r\nuser-agent: ${USER_AGENT}\r\n` +
@@ -200,7 +200,7 @@ describe('what is asked', () => {
     ['https://elsewhere/1.0', null],
     ['/1.0', 'a\r\nx: y'],
   ])('is not sent with the path %j and the etag %j', async (path, etag) => {
-    const recording = await startSaying(httpAnswer('{}'));
+    const recording = await startSaying(httpResponse('{}'));
     expect((await connect().send(recording.origin, 'PUT', path, null, etag)).ok).toBe(false);
     expect(recording.connections()).toBe(0);
   });
@@ -235,7 +235,7 @@ describe('answers', () => {
 
   it('that arrive side by side stay whole', async () => {
     const bodies = ['a', 'b', 'c'].map((letter) => letter.repeat(300_000));
-    const servers = await Promise.all(bodies.map((body) => startSaying(httpAnswer(body))));
+    const servers = await Promise.all(bodies.map((body) => startSaying(httpResponse(body))));
     const client = connect();
     const answers = await Promise.all(servers.map(({ origin }) => client.get(origin, '/1.0', DEADLINE)));
     expect(answers.map((answer) => answer.ok && answer.value.body.toString())).toEqual(bodies);

@@ -6,18 +6,18 @@ import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { Result } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
-import { type Authority, vouchedFor } from './authority.ts';
-import { createConnections } from './connections.ts';
+import { type Authority, verifyWithCa } from './authority.ts';
+import { createConnectionPool } from './connections.ts';
 import { type EventSocket, openEventSocket } from './event-socket.ts';
 import {
-  type Answer,
-  type ChangingMethod,
+  type LxdResponse,
+  type WriteMethod,
   type ExchangeOptions,
-  type Question,
+  type LxdRequest,
   exchange,
 } from './exchange.ts';
 import { toFailure } from './failure.ts';
-import type { PinnedConnectorOptions, PinnedIdentity, Presented } from './pinned-connector.ts';
+import type { PinnedConnectorOptions, PinnedIdentity, PresentedCertificate } from './pinned-connector.ts';
 
 /** Shorter than every request deadline, to distinguish a hanging handshake from a missing response. */
 const CONNECT_TIMEOUT_MS = 1500;
@@ -25,7 +25,7 @@ const SEND_DEADLINE_MS = 30_000;
 
 export type GetOptions = ExchangeOptions & {
   /** Omits the client certificate. The server's pin is still checked. */
-  asStranger?: boolean;
+  anonymous?: boolean;
 };
 
 export type LxdClient = {
@@ -34,7 +34,7 @@ export type LxdClient = {
    * Always settles by the deadline. Retries once after a connection reset, because LXD closes idle
    * connections.
    */
-  get(origin: string, path: string, options: GetOptions): Promise<Result<Answer, Failure>>;
+  get(origin: string, path: string, options: GetOptions): Promise<Result<LxdResponse, Failure>>;
   /**
    * Sends a write request. It is never retried, because it may have been applied even if no response arrives.
    * `etag` is sent as `If-Match`. `timeoutMs` defaults to 30 s; a request with a longer timeout does not keep
@@ -42,12 +42,12 @@ export type LxdClient = {
    */
   send(
     origin: string,
-    method: ChangingMethod,
+    method: WriteMethod,
     path: string,
     json?: object | null,
     etag?: string | null,
     timeoutMs?: number,
-  ): Promise<Result<Answer, Failure>>;
+  ): Promise<Result<LxdResponse, Failure>>;
   /** Opens a WebSocket. The caller must close it. */
   openEvents(origin: string, path: string): EventSocket;
   /** The cluster certificate as last presented. Null before the first connection. */
@@ -59,17 +59,17 @@ export type LxdClient = {
   /** SHA-256 fingerprint of the client certificate, in lowercase hex. */
   clientFingerprint(): string;
   /** By origin, the certificates that did not match the pin on the last connection. */
-  strangers(): ReadonlyMap<string, Presented>;
+  pinMismatches(): ReadonlyMap<string, PresentedCertificate>;
   /**
    * Opens a new connection and returns the fingerprint that the server presents now, or null if it presents
    * none.
    */
-  look(origin: string): Promise<string | null>;
+  fetchFingerprint(origin: string): Promise<string | null>;
   /**
    * Returns the server's fingerprint if the CA issued its certificate, regardless of the pin. Otherwise
    * returns null.
    */
-  lookVouched(origin: string, authority: Authority): Promise<string | null>;
+  fetchVerifiedFingerprint(origin: string, authority: Authority): Promise<string | null>;
   /** Switches to another client certificate or pin and closes all connections. */
   use(identity: PinnedIdentity): void;
   /** Request counts since startup, by result. */
@@ -85,36 +85,41 @@ export function createLxdClient(
   { connectTimeoutMs = CONNECT_TIMEOUT_MS } = {},
 ): LxdClient {
   let identity = initial;
-  let pinned: Presented | null = null;
-  const strangers = new Map<string, Presented>();
+  let pinned: PresentedCertificate | null = null;
+  const mismatches = new Map<string, PresentedCertificate>();
   const eventSockets = new Set<EventSocket>();
   const requests = new Map<RequestResult, number>();
-  const connecting: PinnedConnectorOptions = {
+  const connectorOptions: PinnedConnectorOptions = {
     identity: () => identity,
     timeoutMs: connectTimeoutMs,
     onServerCertificate(presented) {
       // Compare with the current pin, which may have changed during the handshake.
       if (presented.fingerprint === identity.serverFingerprint) {
         pinned = presented;
-        strangers.delete(presented.origin);
-      } else strangers.set(presented.origin, presented);
+        mismatches.delete(presented.origin);
+      } else mismatches.set(presented.origin, presented);
     },
   };
-  const ours = createConnections(connecting);
-  const asStranger = createConnections({ ...connecting, asStranger: true });
-  const ask = async (
+  const pool = createConnectionPool(connectorOptions);
+  const anonymousPool = createConnectionPool({ ...connectorOptions, anonymous: true });
+  const request = async (
     origin: string,
-    question: Question,
+    lxdRequest: LxdRequest,
     options: GetOptions,
-  ): Promise<Result<Answer, Failure>> => {
-    const answer = await exchange(options.asStranger === true ? asStranger : ours, origin, question, options);
-    const result = answer.ok ? 'answered' : answer.error.kind;
+  ): Promise<Result<LxdResponse, Failure>> => {
+    const response = await exchange(
+      options.anonymous === true ? anonymousPool : pool,
+      origin,
+      lxdRequest,
+      options,
+    );
+    const result = response.ok ? 'answered' : response.error.kind;
     requests.set(result, (requests.get(result) ?? 0) + 1);
-    return answer;
+    return response;
   };
   return {
     openEvents(origin, path) {
-      const opened = openEventSocket(connecting, origin, path);
+      const opened = openEventSocket(connectorOptions, origin, path);
       eventSockets.add(opened);
       opened.socket.addEventListener('close', () => eventSockets.delete(opened));
       return opened;
@@ -124,44 +129,44 @@ export function createLxdClient(
     pin: () => identity.serverFingerprint,
     clientFingerprint: () =>
       new X509Certificate(identity.clientCertPem).fingerprint256.replaceAll(':', '').toLowerCase(),
-    strangers: () => strangers,
-    look: (origin) =>
+    pinMismatches: () => mismatches,
+    fetchFingerprint: (origin) =>
       new Promise((resolve) => {
         const { serverFingerprint } = identity;
-        ours.connector.connect(new URL(origin), (error, socket) => {
+        pool.connector.connect(new URL(origin), (error, socket) => {
           socket?.destroy();
           if (error === null) resolve(serverFingerprint);
           else if (toFailure(error).kind !== 'pin-mismatch') resolve(null);
-          else resolve(strangers.get(origin)?.fingerprint ?? null);
+          else resolve(mismatches.get(origin)?.fingerprint ?? null);
         });
       }),
-    lookVouched: (origin, authority) => vouchedFor(origin, authority),
+    fetchVerifiedFingerprint: (origin, authority) => verifyWithCa(origin, authority),
     use(next) {
       if (next.serverFingerprint !== identity.serverFingerprint) pinned = null;
       identity = next;
-      strangers.clear();
-      ours.connector.destroy();
-      asStranger.connector.destroy();
+      mismatches.clear();
+      pool.connector.destroy();
+      anonymousPool.connector.destroy();
       for (const opened of eventSockets) opened.end();
     },
     async get(origin, path, options) {
       const startedMs = performance.now();
-      const first = await ask(origin, { method: 'GET', path }, options);
+      const first = await request(origin, { method: 'GET', path }, options);
       const leftMs = options.deadlineMs - (performance.now() - startedMs);
       if (first.ok || first.error.kind !== 'reset' || leftMs <= 0 || options.signal?.aborted === true)
         return first;
-      return ask(origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
+      return request(origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
     },
     send: (origin, method, path, json = null, etag = null, timeoutMs = SEND_DEADLINE_MS) =>
-      ask(
+      request(
         origin,
         { method, path, json, etag },
         { deadlineMs: timeoutMs, unref: timeoutMs > SEND_DEADLINE_MS },
       ),
     requests: () => requests,
     async close() {
-      ours.close();
-      asStranger.close();
+      pool.close();
+      anonymousPool.close();
     },
   };
 }

@@ -7,12 +7,12 @@ import { ConnectionError } from './failure.ts';
 import { type PinnedConnector, type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
 /** Per server. High enough that blocked list requests leave a connection for the probe. */
-const MOST_CONNECTIONS = 9;
+const MAX_CONNECTIONS = 9;
 /**
  * Servers close idle connections after 30 s. Closing first avoids sending a request on a connection that the
  * server is closing.
  */
-const IDLE_MS = 25_000;
+const IDLE_TIMEOUT_MS = 25_000;
 
 /** A request that holds a connection or is waiting for one. */
 export type Borrower = {
@@ -24,15 +24,15 @@ export type Borrower = {
   onEnded(error: Error | null): void;
 };
 
-export type Connections = {
+export type ConnectionPool = {
   connector: PinnedConnector;
   /** May call the borrower synchronously. */
-  lend(origin: string, borrower: Borrower): void;
+  acquire(origin: string, borrower: Borrower): void;
   /**
    * Stops all calls to the borrower. `isClean` means that the response is complete and the connection can be
    * reused.
    */
-  takeBack(origin: string, borrower: Borrower, isClean: boolean): void;
+  release(origin: string, borrower: Borrower, isClean: boolean): void;
   /** Closes all connections and rejects further requests. */
   close(): void;
 };
@@ -44,10 +44,10 @@ type Connection = {
   socket: TLSSocket | null;
   borrower: Borrower | null;
   usedAtMs: number;
-  idling?: NodeJS.Timeout;
+  idleTimer?: NodeJS.Timeout;
 };
 
-export function createConnections(options: PinnedConnectorOptions): Connections {
+export function createConnectionPool(options: PinnedConnectorOptions): ConnectionPool {
   /** The servers that have connections, by origin. */
   const servers = new Map<string, Server>();
   const bySocket = new Map<TLSSocket, Connection>();
@@ -67,16 +67,16 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
     const { server, socket, borrower } = connection;
     if (!server.connections.includes(connection)) return;
     server.connections = server.connections.filter((each) => each !== connection);
-    clearTimeout(connection.idling);
+    clearTimeout(connection.idleTimer);
     if (socket !== null) bySocket.delete(socket);
     socket?.destroy();
     borrower?.onEnded(error);
     serveWaiting(server);
   };
-  const watchIdling = (connection: Connection): void => {
+  const closeWhenIdle = (connection: Connection): void => {
     const idleMs = connection.borrower === null ? performance.now() - connection.usedAtMs : 0;
-    if (idleMs >= IDLE_MS) end(connection, null);
-    else connection.idling = setTimeout(watchIdling, IDLE_MS - idleMs, connection).unref();
+    if (idleMs >= IDLE_TIMEOUT_MS) end(connection, null);
+    else connection.idleTimer = setTimeout(closeWhenIdle, IDLE_TIMEOUT_MS - idleMs, connection).unref();
   };
   const open = (server: Server, borrower: Borrower): void => {
     const connection: Connection = { server, socket: null, borrower, usedAtMs: performance.now() };
@@ -90,7 +90,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
       const onClosed = (): void => end(connection, null);
       socket.on('error', (cause: Error) => end(connection, cause));
       socket.on('end', onClosed).on('close', onClosed);
-      watchIdling(connection);
+      closeWhenIdle(connection);
       if (socket.destroyed) end(connection, socket.errored);
       else connection.borrower?.onConnected(socket, server.url.host);
     });
@@ -98,12 +98,12 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
   /** Returns false if the borrower must wait. */
   const serve = (server: Server, borrower: Borrower): boolean => {
     const { connections, url } = server;
-    const free = connections.find(isReady) ?? connections.find(isBeingMadeForNobody);
+    const free = connections.find(isReady) ?? connections.find(isConnectingUnclaimed);
     if (isClosed) borrower.onEnded(new ConnectionError('reset', 'Rollcall closed the connection'));
     else if (free !== undefined) {
       free.borrower = borrower;
       if (free.socket !== null) borrower.onConnected(free.socket, url.host);
-    } else if (connections.length < MOST_CONNECTIONS) open(server, borrower);
+    } else if (connections.length < MAX_CONNECTIONS) open(server, borrower);
     else return false;
     return true;
   };
@@ -118,7 +118,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
 
   return {
     connector,
-    lend(origin, borrower) {
+    acquire(origin, borrower) {
       if (!servers.has(origin) && !URL.canParse(origin)) {
         borrower.onEnded(new ConnectionError('unreachable', `"${origin}" is not a usable address`));
         return;
@@ -127,7 +127,7 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
       servers.set(origin, server);
       if (!serve(server, borrower)) server.waiting.push(borrower);
     },
-    takeBack(origin, borrower, isClean) {
+    release(origin, borrower, isClean) {
       const server = servers.get(origin);
       if (server === undefined) return;
       const connection = server.connections.find((each) => each.borrower === borrower);
@@ -150,5 +150,5 @@ export function createConnections(options: PinnedConnectorOptions): Connections 
 
 const isReady = ({ borrower, socket }: Connection): boolean =>
   borrower === null && socket?.destroyed === false;
-const isBeingMadeForNobody = ({ borrower, socket }: Connection): boolean =>
+const isConnectingUnclaimed = ({ borrower, socket }: Connection): boolean =>
   borrower === null && socket === null;

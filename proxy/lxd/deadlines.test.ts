@@ -11,8 +11,8 @@ import { connectAs, identityFor } from './testing/connect.ts';
 import {
   type HeldRelay,
   CLOSED_ORIGIN,
-  httpAnswer,
-  startDeafServer,
+  httpResponse,
+  startSilentServer,
   startHeldRelay,
   startTlsServer,
 } from './testing/servers.ts';
@@ -63,11 +63,11 @@ function expectAt(ended: Ended, kind: FailureKind, dueMs: number): void {
 
 describe('a server that takes the connection and never finishes TLS', () => {
   it('is told from one that does not answer, when the deadline leaves time for that', async () => {
-    expectAt(await ask(await startDeafServer(), 3000), 'tls-timeout', 1500);
+    expectAt(await ask(await startSilentServer(), 3000), 'tls-timeout', 1500);
   });
 
   it('keeps nobody longer than the deadline', async () => {
-    expectAt(await ask(await startDeafServer(), 200), 'timeout', 200);
+    expectAt(await ask(await startSilentServer(), 200), 'timeout', 200);
   });
 });
 
@@ -76,7 +76,7 @@ describe('a connection that is made too late', () => {
 
   beforeEach(async () => {
     const certificate = await selfSigned(SERVER);
-    const server = await startTlsServer(certificate, (socket) => void socket.write(httpAnswer('{}')));
+    const server = await startTlsServer(certificate, (socket) => void socket.write(httpResponse('{}')));
     relay = await startHeldRelay(server.origin);
     client = connectAs({ ...identityFor(sim), serverFingerprint: certificate.fingerprint });
   });

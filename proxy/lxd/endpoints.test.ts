@@ -32,27 +32,27 @@ describe('the order', () => {
 
   it('begins with the one that answered last', () => {
     const endpoints = createEndpoints([at(1), at(2), at(3)], []);
-    endpoints.answered(at(3));
-    endpoints.answered(at(2));
+    endpoints.markResponding(at(3));
+    endpoints.markResponding(at(2));
     expect(endpoints.order(nobody)).toEqual([at(2), at(1), at(3)]);
   });
 
   it('leaves out those known to be silent, the best one too', () => {
     const endpoints = createEndpoints([at(1), at(2), at(3)], []);
-    endpoints.answered(at(2));
+    endpoints.markResponding(at(2));
     expect(endpoints.order(new Set([at(2), at(1)]))).toEqual([at(3)]);
   });
 
   it('has all of them when all are silent', () => {
     const endpoints = createEndpoints([at(1), at(2)], []);
-    endpoints.answered(at(2));
+    endpoints.markResponding(at(2));
     expect(endpoints.order(new Set([at(1), at(2)]))).toEqual([at(2), at(1)]);
   });
 
   it('names each once, however often and in whatever way it was given', () => {
     const endpoints = createEndpoints([at(1), `${at(1)}/`], [at(1)]);
     endpoints.learn([at(1), `${at(1)}/1.0`]);
-    endpoints.answered(at(1));
+    endpoints.markResponding(at(1));
     expect(endpoints.order(nobody)).toEqual([at(1)]);
   });
 });
@@ -92,21 +92,21 @@ describe('the way to a member', () => {
 
   it('is its address in the list, unless it was found elsewhere', () => {
     const endpoints = createEndpoints([at(1)], []);
-    expect(endpoints.wayTo(member('a', 101))).toBe(at(101));
-    endpoints.found(member('a', 101), at(1));
-    expect(endpoints.wayTo(member('a', 101))).toBe(at(1));
-    expect(endpoints.wayTo(member('renamed', 101))).toBe(at(1));
-    expect(endpoints.wayTo(member('a', 102))).toBe(at(102));
+    expect(endpoints.originFor(member('a', 101))).toBe(at(101));
+    endpoints.setOrigin(member('a', 101), at(1));
+    expect(endpoints.originFor(member('a', 101))).toBe(at(1));
+    expect(endpoints.originFor(member('renamed', 101))).toBe(at(1));
+    expect(endpoints.originFor(member('a', 102))).toBe(at(102));
   });
 
   it('is what the settings say, wherever it was found', () => {
     const endpoints = createEndpoints([at(1)], [], new Map([['a', at(9)]]));
-    endpoints.found(member('a', 101), at(1));
-    expect(endpoints.wayTo(member('a', 101))).toBe(at(9));
+    endpoints.setOrigin(member('a', 101), at(1));
+    expect(endpoints.originFor(member('a', 101))).toBe(at(9));
     expect(endpoints.order(nobody)).toContain(at(9));
   });
 
   it('is none where the list has a wildcard address', () => {
-    expect(createEndpoints([], []).wayTo({ server_name: 'a', url: 'https://[::]:8443' })).toBeNull();
+    expect(createEndpoints([], []).originFor({ server_name: 'a', url: 'https://[::]:8443' })).toBeNull();
   });
 });

@@ -4,7 +4,7 @@ import type { Member } from '../wire/snapshot.ts';
 /** Exceeds any cluster's size, and bounds memory use when members are replaced often. */
 const MAX_LEARNED = 4096;
 
-export type Listed = Pick<Member, 'server_name' | 'url'>;
+export type ListedMember = Pick<Member, 'server_name' | 'url'>;
 
 export type Endpoints = {
   /**
@@ -17,16 +17,16 @@ export type Endpoints = {
   /** Returns the discovered endpoints, to be persisted across restarts. */
   learned(): string[];
   configured(): string[];
-  answered(origin: string): void;
+  markResponding(origin: string): void;
   /**
    * Returns a member's configured address, else its discovered address, else its listed one. Null if the
    * listed address is unusable.
    */
-  wayTo(member: Listed): string | null;
+  originFor(member: ListedMember): string | null;
   /** Returns true if the configuration sets the member's address. */
-  isSet(member: Listed): boolean;
+  hasConfiguredOrigin(member: ListedMember): boolean;
   /** Records that a member responds at `origin` instead of its listed address. */
-  found(member: Listed, origin: string): void;
+  setOrigin(member: ListedMember, origin: string): void;
 };
 
 /** Wildcard listen addresses, which other hosts cannot connect to. */
@@ -50,7 +50,7 @@ export function originOf(url: string): string | null {
 /** `members` maps member names to their configured addresses. */
 export function createEndpoints(
   configured: readonly string[],
-  remembered: readonly string[],
+  cached: readonly string[],
   members: ReadonlyMap<string, string> = new Map(),
 ): Endpoints {
   /** By member name. The listed URL is stored too, to recognize the member after a rename. */
@@ -78,15 +78,15 @@ export function createEndpoints(
     }
     return anyNew;
   };
-  learn(remembered);
+  learn(cached);
   return {
     learn,
     learned: () => [...learned],
     configured: () => configured.map((url) => new URL(url).origin),
-    answered(origin) {
+    markResponding(origin) {
       best = origin;
     },
-    wayTo({ server_name, url }) {
+    originFor({ server_name, url }) {
       const set = members.get(server_name);
       if (set !== undefined) return set;
       if (found.size === 0) return originOf(url);
@@ -94,8 +94,8 @@ export function createEndpoints(
       const there = own?.url === url ? own : [...found.values()].find((each) => each.url === url);
       return there?.origin ?? originOf(url);
     },
-    isSet: ({ server_name }) => members.has(server_name),
-    found({ server_name, url }, origin) {
+    hasConfiguredOrigin: ({ server_name }) => members.has(server_name),
+    setOrigin({ server_name, url }, origin) {
       found.set(server_name, { url, origin });
       add(origin);
     },
@@ -110,15 +110,15 @@ export function createEndpoints(
 /** Returns the origins at which members are known not to respond. */
 export const silentOrigins = (
   members: readonly Pick<Member, 'server_name' | 'url' | 'probe'>[],
-  endpoints: Pick<Endpoints, 'wayTo'>,
+  endpoints: Pick<Endpoints, 'originFor'>,
 ): string[] => {
   const silent: string[] = [];
   for (const member of members) {
     const { state, failure } = member.probe;
-    const way = endpoints.wayTo(member);
+    const origin = endpoints.originFor(member);
     const listed = originOf(member.url);
-    if (way !== null && state !== 'answering' && failure !== null) silent.push(way);
-    if (listed !== null && listed !== way) silent.push(listed);
+    if (origin !== null && state !== 'answering' && failure !== null) silent.push(origin);
+    if (listed !== null && listed !== origin) silent.push(listed);
   }
   return silent;
 };

@@ -3,14 +3,14 @@ import { z } from 'zod';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { withoutGoValues } from './go-values.ts';
-import { type SoundParts, parseSoundParts } from './sound-parts.ts';
+import { type LenientResult, parseLenient } from './sound-parts.ts';
 
 const Sync = z.object({ type: z.literal('sync'), metadata: z.unknown() });
-const Refusal = z.object({ type: z.literal('error'), error_code: z.number(), error: z.string() });
-const Envelope = z.union([Sync, Refusal]);
+const ErrorEnvelope = z.object({ type: z.literal('error'), error_code: z.number(), error: z.string() });
+const Envelope = z.union([Sync, ErrorEnvelope]);
 /** The response to a write request that started an operation. `metadata` is the operation. */
 const Async = z.object({ type: z.literal('async'), metadata: z.unknown() });
-const OrderEnvelope = z.union([Sync, Async, Refusal]);
+const WriteEnvelope = z.union([Sync, Async, ErrorEnvelope]);
 
 const KIND_OF_STATUS: ReadonlyMap<number, FailureKind> = new Map([
   [401, 'forbidden'],
@@ -25,8 +25,8 @@ const KIND_OF_STATUS: ReadonlyMap<number, FailureKind> = new Map([
  */
 const MAX_ERROR_CHARS = 500;
 
-const garbage = (what: string, status: number, why: string): { ok: false; error: Failure } =>
-  err({ kind: 'garbage', message: `${what}: HTTP ${status}, ${why}` });
+const garbage = (label: string, status: number, reason: string): { ok: false; error: Failure } =>
+  err({ kind: 'garbage', message: `${label}: HTTP ${status}, ${reason}` });
 
 /**
  * Returns the raw `metadata` of a response, or a failure. `label` identifies the request in messages.
@@ -35,23 +35,23 @@ const garbage = (what: string, status: number, why: string): { ok: false; error:
 function openEnvelope(
   body: string,
   status: number,
-  what: string,
-  schema: typeof Envelope | typeof OrderEnvelope = Envelope,
+  label: string,
+  schema: typeof Envelope | typeof WriteEnvelope = Envelope,
 ): Result<unknown, Failure> {
   let json: unknown;
   try {
     json = JSON.parse(body);
   } catch {
-    return garbage(what, status, 'the body is not JSON');
+    return garbage(label, status, 'the body is not JSON');
   }
   const envelope = schema.safeParse(json);
-  if (!envelope.success) return garbage(what, status, 'the body is not an LXD response');
+  if (!envelope.success) return garbage(label, status, 'the body is not an LXD response');
   if (envelope.data.type === 'error') {
     const { error_code: code, error } = envelope.data;
-    const message = `${what}: ${code} ${withoutGoValues(error).slice(0, MAX_ERROR_CHARS)}`;
+    const message = `${label}: ${code} ${withoutGoValues(error).slice(0, MAX_ERROR_CHARS)}`;
     return err({ kind: KIND_OF_STATUS.get(code) ?? 'lxd-error', message });
   }
-  if (status >= 400) return garbage(what, status, 'but the body reports success');
+  if (status >= 400) return garbage(label, status, 'but the body reports success');
   return ok(envelope.data.metadata);
 }
 
@@ -60,12 +60,12 @@ export function parseEnvelopeParts<T>(
   body: string,
   status: number,
   schema: z.core.$ZodType<T>,
-  what: string,
-): Result<SoundParts<T>, Failure> {
-  const metadata = openEnvelope(body, status, what);
+  label: string,
+): Result<LenientResult<T>, Failure> {
+  const metadata = openEnvelope(body, status, label);
   if (!metadata.ok) return metadata;
-  const parsed = parseSoundParts(schema, metadata.value);
-  return parsed.ok ? parsed : garbage(what, status, parsed.error);
+  const parsed = parseLenient(schema, metadata.value);
+  return parsed.ok ? parsed : garbage(label, status, parsed.error);
 }
 
 /** Like `parseEnvelopeParts`, but returns only the value. */
@@ -73,15 +73,15 @@ export function parseEnvelope<T>(
   body: string,
   status: number,
   schema: z.core.$ZodType<T>,
-  what: string,
+  label: string,
 ): Result<T, Failure> {
-  const parsed = parseEnvelopeParts(body, status, schema, what);
+  const parsed = parseEnvelopeParts(body, status, schema, label);
   return parsed.ok ? ok(parsed.value.value) : parsed;
 }
 
 /** Parses the response to a write request: either the started operation or the immediate result. */
-export const parseOrderAnswer = (body: string, status: number, what: string): Result<unknown, Failure> =>
-  openEnvelope(body, status, what, OrderEnvelope);
+export const parseWriteResponse = (body: string, status: number, label: string): Result<unknown, Failure> =>
+  openEnvelope(body, status, label, WriteEnvelope);
 
 /** Creates an error envelope in LXD's format. */
 export const errorEnvelope = (code: number, error: string): object => ({

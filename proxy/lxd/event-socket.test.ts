@@ -3,7 +3,7 @@ import { type Sim, startSim } from '../sim/sim.ts';
 import type { LxdClient } from './client.ts';
 import type { EventSocket } from './event-socket.ts';
 import { connectAs, identityFor } from './testing/connect.ts';
-import { startDeafServer } from './testing/servers.ts';
+import { startSilentServer } from './testing/servers.ts';
 
 let sim: Sim;
 let client: LxdClient;
@@ -44,7 +44,7 @@ describe('an event socket', () => {
   });
 
   it('ends at once while the server has not finished TLS', async () => {
-    const { seen, end } = open(await startDeafServer());
+    const { seen, end } = open(await startSilentServer());
     end();
     await expect.poll(() => seen).toEqual(['close']);
   });

@@ -3,9 +3,9 @@ import { performance } from 'node:perf_hooks';
 import { type Result, err, ok } from '../result.ts';
 import { USER_AGENT } from '../version.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
-import { type Head, createAnswerReader, isHeaderValue, readBytes } from './answer-reader.ts';
-import { addPiece, bytesOf, createBody } from './body.ts';
-import type { Borrower, Connections } from './connections.ts';
+import { type ResponseHead, createResponseParser, isHeaderValue, readBytes } from './answer-reader.ts';
+import { addPiece, bytesOf, createBodyBuffer } from './body.ts';
+import type { Borrower, ConnectionPool } from './connections.ts';
 import { atDeadline } from './deadline.ts';
 import { toFailure } from './failure.ts';
 import type { Shortener } from './shorten-list.ts';
@@ -14,10 +14,10 @@ const MEBIBYTE = 1024 * 1024;
 /** A list of 1,000 members is about 600 kB. Only the instance list comes close to this limit. */
 const MAX_BODY_BYTES = 32 * MEBIBYTE;
 
-export type ChangingMethod = 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+export type WriteMethod = 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
-export type Question = {
-  method: 'GET' | ChangingMethod;
+export type LxdRequest = {
+  method: 'GET' | WriteMethod;
   path: string;
   json?: object | null;
   /** Sent as `If-Match`. */
@@ -37,67 +37,67 @@ export type ExchangeOptions = {
   likely?: Buffer | undefined;
 };
 
-export type Answer = Head & { body: Buffer; ms: number };
+export type LxdResponse = ResponseHead & { body: Buffer; ms: number };
 
 /** Other characters could end the request line and inject headers. */
 const PATH = /^\/[!-~\u0080-\u00ff]*$/;
 
 /** Any HTTP status is a successful result. Always settles by the deadline. */
 export function exchange(
-  connections: Connections,
+  connections: ConnectionPool,
   origin: string,
-  question: Question,
+  request: LxdRequest,
   { deadlineMs, unref = false, signal, maxBytes = MAX_BODY_BYTES, shortener, likely }: ExchangeOptions,
-): Promise<Result<Answer, Failure>> {
+): Promise<Result<LxdResponse, Failure>> {
   const startedMs = performance.now();
-  const { promise, resolve } = Promise.withResolvers<Result<Answer, Failure>>();
-  const reader = createAnswerReader();
+  const { promise, resolve } = Promise.withResolvers<Result<LxdResponse, Failure>>();
+  const parser = createResponseParser();
   const shorten = shortener?.();
-  const body = createBody(likely);
+  const body = createBodyBuffer(likely);
   let bodyBytes = 0;
 
-  const end = (result: Result<Answer, Failure>): void => {
+  const end = (result: Result<LxdResponse, Failure>): void => {
     cancelDeadline();
     signal?.removeEventListener('abort', onAbort);
-    connections.takeBack(origin, borrower, result.ok && reader.staysOpen);
+    connections.release(origin, borrower, result.ok && parser.keepAlive);
     resolve(result);
   };
-  const giveUp = (kind: FailureKind, why: string): void =>
-    end(err({ kind, message: `${question.method} ${question.path}: ${why}` }));
+  const fail = (kind: FailureKind, reason: string): void =>
+    end(err({ kind, message: `${request.method} ${request.path}: ${reason}` }));
   const succeed = (): void => {
-    const { status, contentType, etag, date } = reader;
+    const { status, contentType, etag, date } = parser;
     end(ok({ status, contentType, etag, date, body: bytesOf(body), ms: performance.now() - startedMs }));
   };
-  const onAbort = (): void => giveUp('timeout', 'request canceled');
+  const onAbort = (): void => fail('timeout', 'request canceled');
   const onBody = (piece: Buffer): void => {
     bodyBytes += piece.length;
     // The shortener gets a copy, because it retains incomplete entries and `piece` is overwritten.
     addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
   };
   const borrower: Borrower = {
-    onConnected: (socket, host) => void socket.write(requestOf(question, host), 'latin1'),
+    onConnected: (socket, host) => void socket.write(serializeRequest(request, host), 'latin1'),
     onBytes(bytes) {
-      const fault = readBytes(reader, bytes, onBody);
-      if (fault !== null) giveUp('garbage', `invalid HTTP response: ${fault}`);
-      else if (bodyBytes > maxBytes) giveUp('garbage', `more than ${Math.round(maxBytes / MEBIBYTE)} MiB`);
-      else if (reader.next === 'nothing') succeed();
+      const fault = readBytes(parser, bytes, onBody);
+      if (fault !== null) fail('garbage', `invalid HTTP response: ${fault}`);
+      else if (bodyBytes > maxBytes) fail('garbage', `more than ${Math.round(maxBytes / MEBIBYTE)} MiB`);
+      else if (parser.next === 'nothing') succeed();
     },
     onEnded(error) {
       if (error !== null) end(err(toFailure(error)));
-      else if (reader.next === 'until-closed') succeed();
+      else if (parser.next === 'until-closed') succeed();
       else end(err({ kind: 'reset', message: 'the server closed the connection' }));
     },
   };
   const cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
-    giveUp('timeout', `no response within ${Math.round(deadlineMs)} ms`),
+    fail('timeout', `no response within ${Math.round(deadlineMs)} ms`),
   );
 
   if (signal?.aborted === true) onAbort();
-  else if (!PATH.test(question.path) || !isHeaderValue(question.etag ?? ''))
-    giveUp('garbage', 'its path or etag has a character that HTTP does not allow');
+  else if (!PATH.test(request.path) || !isHeaderValue(request.etag ?? ''))
+    fail('garbage', 'its path or etag has a character that HTTP does not allow');
   else {
     signal?.addEventListener('abort', onAbort);
-    connections.lend(origin, borrower);
+    connections.acquire(origin, borrower);
   }
   return promise;
 }
@@ -108,7 +108,7 @@ function setUnrefTimeout(ms: number, run: () => void): () => void {
 }
 
 /** Serializes a request as a Latin-1 string, with one character per byte. */
-function requestOf({ method, path, json = null, etag = null }: Question, host: string): string {
+function serializeRequest({ method, path, json = null, etag = null }: LxdRequest, host: string): string {
   const first = `${method} ${path} HTTP/1.1\r\nhost: ${host}\r\nuser-agent: ${USER_AGENT}\r\n`;
   if (method === 'GET') return `${first}\r\n`;
   const body = json === null ? '' : Buffer.from(JSON.stringify(json)).toString('latin1');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import fc from 'fast-check';
 import { type Failure, FailureKind } from '../wire/snapshot.ts';
-import { ConnectionError, mostTelling, toFailure } from './failure.ts';
+import { ConnectionError, mostRelevantFailure, toFailure } from './failure.ts';
 
 const withCode = (code: string, message = 'it went wrong'): Error =>
   Object.assign(new Error(message), { code });
@@ -67,21 +67,21 @@ describe('mostTelling', () => {
     ],
     ['what one says that left where nobody else was asked', 'not-clustered', ['not-clustered']],
   ] satisfies [string, FailureKind, readonly FailureKind[]][])('tells %s', (_what, expected, of) => {
-    expect(mostTelling(of.map(failure)).kind).toBe(expected);
+    expect(mostRelevantFailure(of.map(failure)).kind).toBe(expected);
   });
 
   it('tells one of them, whatever their order, and does not touch them', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray([...kinds], { minLength: 1 }), (subset) => {
         const failures = subset.map(failure);
-        const told = mostTelling(Object.freeze(failures));
+        const told = mostRelevantFailure(Object.freeze(failures));
         expect(failures).toContain(told);
-        expect(mostTelling(failures.toReversed())).toBe(told);
+        expect(mostRelevantFailure(failures.toReversed())).toBe(told);
       }),
     );
   });
 
   it('has words for nobody to ask', () => {
-    expect(mostTelling([])).toEqual({ kind: 'unreachable', message: 'no server is available' });
+    expect(mostRelevantFailure([])).toEqual({ kind: 'unreachable', message: 'no server is available' });
   });
 });

@@ -48,7 +48,7 @@ export function toFailure(error: unknown): Failure {
  * compensate for. `not-clustered` is last because it may come from a removed member while the real members
  * are down.
  */
-const TELLING: readonly FailureKind[] = [
+const PRIORITY: readonly FailureKind[] = [
   'pin-mismatch',
   'untrusted',
   'forbidden',
@@ -69,10 +69,10 @@ const TELLING: readonly FailureKind[] = [
 ];
 
 /** Picks the failure to display when all attempts of a request failed. */
-export function mostTelling(failures: readonly Failure[]): Failure {
+export function mostRelevantFailure(failures: readonly Failure[]): Failure {
   const rank = ({ kind }: Failure): number => {
-    const index = TELLING.indexOf(kind);
-    return index < 0 ? TELLING.length : index;
+    const index = PRIORITY.indexOf(kind);
+    return index < 0 ? PRIORITY.length : index;
   };
   return (
     failures.toSorted((a, b) => rank(a) - rank(b))[0] ?? {

@@ -9,28 +9,28 @@ import type { Failure } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';
 import { originOf } from './endpoints.ts';
 import { hedge } from './hedge.ts';
-import type { Heard } from './read/read.ts';
+import type { Fetched } from './read/read.ts';
 import { type ServerInfo, fetchServer } from './read/roll-call.ts';
 
 /** Forwarding through another member takes milliseconds. A frozen member never responds. */
-const TOLD_WITHIN_MS = 3000;
-const REACHED_WITHIN_MS = 2000;
+const FORWARDED_TIMEOUT_MS = 3000;
+const DIRECT_TIMEOUT_MS = 2000;
 /** The addresses are tried in parallel. */
 const MAX_ADDRESSES = 16;
 
-export type Sought = {
+export type MemberSearchResult = {
   /**
    * The member's server info, fetched through another member. It proves that the member is running even if it
    * is unreachable from here.
    */
-  told: ServerInfo | null;
+  forwarded: ServerInfo | null;
   /** The member's direct response. Null if no address worked. */
-  at: Heard<ServerInfo> | null;
+  direct: Fetched<ServerInfo> | null;
 };
 
-export type WhereToLook = {
+export type MemberSearchOptions = {
   /** Servers of the cluster, best first. */
-  askAt: readonly string[];
+  via: readonly string[];
   /**
    * Returns fallback addresses, such as endpoints that report the member's name. Called only if its own
    * addresses fail.
@@ -41,41 +41,41 @@ export type WhereToLook = {
 export async function findMember(
   client: LxdClient,
   member: string,
-  { askAt, others }: WhereToLook,
+  { via, others }: MemberSearchOptions,
   { clock, signal }: { clock?: Clock; signal: AbortSignal },
-): Promise<Sought> {
-  const told = await hedge(
-    askAt.slice(0, 3),
+): Promise<MemberSearchResult> {
+  const forwarded = await hedge(
+    via.slice(0, 3),
     (origin, attempt) =>
       fromMember(
         member,
-        fetchServer(client, origin, { deadlineMs: TOLD_WITHIN_MS, signal: attempt }, member),
+        fetchServer(client, origin, { deadlineMs: FORWARDED_TIMEOUT_MS, signal: attempt }, member),
       ),
     {
       hedgeAfterMs: 1000,
-      deadlineMs: TOLD_WITHIN_MS,
+      deadlineMs: FORWARDED_TIMEOUT_MS,
       maxInFlight: 3,
       signal,
       ...(clock === undefined ? {} : { clock }),
     },
   );
-  const reach = async (origins: readonly string[]): Promise<Heard<ServerInfo> | null> => {
+  const reach = async (origins: readonly string[]): Promise<Fetched<ServerInfo> | null> => {
     const found = new AbortController();
-    const options = { deadlineMs: REACHED_WITHIN_MS, signal: AbortSignal.any([signal, found.signal]) };
-    const answers = [...new Set(origins)].slice(0, MAX_ADDRESSES).map(async (origin) => {
-      const answer = await fromMember(member, fetchServer(client, origin, options));
-      if (!answer.ok) throw new Error(answer.error.message);
-      return answer.value;
+    const options = { deadlineMs: DIRECT_TIMEOUT_MS, signal: AbortSignal.any([signal, found.signal]) };
+    const responses = [...new Set(origins)].slice(0, MAX_ADDRESSES).map(async (origin) => {
+      const response = await fromMember(member, fetchServer(client, origin, options));
+      if (!response.ok) throw new Error(response.error.message);
+      return response.value;
     });
-    const first = await Promise.any(answers).catch(() => null);
+    const first = await Promise.any(responses).catch(() => null);
     found.abort();
     return first;
   };
-  const addresses = told.ok ? told.value.value.facts.addresses : [];
+  const addresses = forwarded.ok ? forwarded.value.value.facts.addresses : [];
   const own = addresses.flatMap((address) => originOf(`https://${address}`) ?? []);
   return {
-    told: told.ok ? told.value.value : null,
-    at: (await reach(own)) ?? (await reach(await others())),
+    forwarded: forwarded.ok ? forwarded.value.value : null,
+    direct: (await reach(own)) ?? (await reach(await others())),
   };
 }
 
@@ -85,9 +85,9 @@ export async function findMember(
  */
 async function fromMember(
   member: string,
-  answer: Promise<Result<Heard<ServerInfo>, Failure>>,
-): Promise<Result<Heard<ServerInfo>, Failure>> {
-  const heard = await answer;
-  if (!heard.ok || heard.value.value.serverName === member) return heard;
-  return err({ kind: 'other-member', message: `${heard.value.value.serverName} responded instead` });
+  response: Promise<Result<Fetched<ServerInfo>, Failure>>,
+): Promise<Result<Fetched<ServerInfo>, Failure>> {
+  const result = await response;
+  if (!result.ok || result.value.value.serverName === member) return result;
+  return err({ kind: 'other-member', message: `${result.value.value.serverName} responded instead` });
 }

@@ -6,7 +6,7 @@
 import { type Clock, systemClock } from '../clock.ts';
 import { type Result, err } from '../result.ts';
 import type { Failure } from '../wire/snapshot.ts';
-import { mostTelling } from './failure.ts';
+import { mostRelevantFailure } from './failure.ts';
 
 export type HedgeOptions = {
   /** Starts another attempt after this long without a response. */
@@ -24,7 +24,7 @@ export type HedgeOptions = {
   clock?: Clock;
 };
 
-export type Attempt<T> = (origin: string, signal: AbortSignal) => Promise<Result<T, Failure>>;
+export type HedgeAttempt<T> = (origin: string, signal: AbortSignal) => Promise<Result<T, Failure>>;
 
 /**
  * Returns the first successful result, or else the most relevant failure. `origins` is sorted best first.
@@ -32,7 +32,7 @@ export type Attempt<T> = (origin: string, signal: AbortSignal) => Promise<Result
  */
 export function hedge<T>(
   origins: readonly string[],
-  attempt: Attempt<T>,
+  attempt: HedgeAttempt<T>,
   options: HedgeOptions,
 ): Promise<Result<T, Failure>> {
   const { hedgeAfterMs, deadlineMs, maxInFlight, onWaiting, signal, clock = systemClock } = options;
@@ -41,23 +41,23 @@ export function hedge<T>(
     let candidates = [...origins];
     const failures: Failure[] = [];
     const inFlight: AbortController[] = [];
-    let over = false;
+    let isSettled = false;
 
     const finish = (result: Result<T, Failure>): void => {
-      if (over) return;
-      over = true;
+      if (isSettled) return;
+      isSettled = true;
       cancelHedge();
       cancelDeadline();
-      signal?.removeEventListener('abort', giveUp);
+      signal?.removeEventListener('abort', onAbort);
       for (const abort of inFlight) abort.abort();
       resolve(result);
     };
-    const giveUp = (): void => finish(err({ kind: 'timeout', message: 'request canceled' }));
+    const onAbort = (): void => finish(err({ kind: 'timeout', message: 'request canceled' }));
 
     const start = (): void => {
       const origin = candidates.shift();
       if (origin === undefined) {
-        if (inFlight.length === 0) finish(err(mostTelling(failures)));
+        if (inFlight.length === 0) finish(err(mostRelevantFailure(failures)));
         return;
       }
       candidates.push(origin);
@@ -65,7 +65,7 @@ export function hedge<T>(
       const abort = new AbortController();
       inFlight.push(abort);
       void attempt(origin, abort.signal).then((result) => {
-        if (over || abort.signal.aborted) return;
+        if (isSettled || abort.signal.aborted) return;
         inFlight.splice(inFlight.indexOf(abort), 1);
         if (result.ok) {
           finish(result);
@@ -88,10 +88,10 @@ export function hedge<T>(
     let cancelHedge = hedgeLater();
     const cancelDeadline = clock.setTimeout(() => {
       failures.push({ kind: 'blocked', message: `no response within ${deadlineMs} ms` });
-      finish(err(mostTelling(failures)));
+      finish(err(mostRelevantFailure(failures)));
     }, deadlineMs);
-    signal?.addEventListener('abort', giveUp);
-    if (signal?.aborted === true) giveUp();
+    signal?.addEventListener('abort', onAbort);
+    if (signal?.aborted === true) onAbort();
     else start();
   });
 }

@@ -8,8 +8,8 @@ import { connectAs } from './testing/connect.ts';
 import {
   type RecordingServer,
   CLOSED_ORIGIN,
-  httpAnswer,
-  startDeafServer,
+  httpResponse,
+  startSilentServer,
   startPlainServer,
   startTlsServer,
 } from './testing/servers.ts';
@@ -32,19 +32,19 @@ const connectWith = (serverFingerprint: string): LxdClient =>
   connectAs({ clientCertPem: ours.certPem, clientKeyPem: ours.keyPem, serverFingerprint });
 
 /** Returns the failure of `GET /1.0`. Throws if the request succeeds. */
-async function failureAt(client: LxdClient, origin: string, asStranger = false): Promise<Failure> {
-  const answer = await client.get(origin, '/1.0', { ...DEADLINE, asStranger });
+async function failureAt(client: LxdClient, origin: string, anonymous = false): Promise<Failure> {
+  const answer = await client.get(origin, '/1.0', { ...DEADLINE, anonymous });
   if (answer.ok) throw new Error('it was answered');
   return answer.error;
 }
 
 /** Closes the connection after each response. TLS session resumption is enabled, as by default. */
 const startClosingServer = (options: TlsOptions = {}): Promise<RecordingServer> =>
-  startTlsServer(server, (socket) => void socket.end(httpAnswer('{}', 'Connection: close\r\n')), options);
+  startTlsServer(server, (socket) => void socket.end(httpResponse('{}', 'Connection: close\r\n')), options);
 
 describe('a server that presents the pinned certificate', () => {
   it('is answered to, and shows when its certificate ends', async () => {
-    const { origin } = await startTlsServer(server, (socket) => void socket.write(httpAnswer('{"a":1}')));
+    const { origin } = await startTlsServer(server, (socket) => void socket.write(httpResponse('{"a":1}')));
     const client = connectWith(server.fingerprint);
     expect(client.serverNotAfterMs()).toBeNull();
     const answer = await client.get(origin, '/1.0', DEADLINE);
@@ -63,7 +63,7 @@ describe('a server that presents the pinned certificate', () => {
   });
 
   it('may speak TLS 1.2', async () => {
-    const { origin } = await startTlsServer(server, (socket) => void socket.write(httpAnswer('{}')), {
+    const { origin } = await startTlsServer(server, (socket) => void socket.write(httpResponse('{}')), {
       maxVersion: 'TLSv1.2',
     });
     expect((await connectWith(server.fingerprint).get(origin, '/1.0', DEADLINE)).ok).toBe(true);
@@ -159,7 +159,7 @@ describe('our private key', () => {
       failureAt(good, garbled),
       failureAt(good, resetting),
       failureAt(good, await startPlainServer()),
-      failureAt(good, await startDeafServer()),
+      failureAt(good, await startSilentServer()),
       failureAt(good, CLOSED_ORIGIN),
       failureAt(good, 'https://rollcall.invalid:8443'),
       ...unusable.map((client) => failureAt(client, origin)),

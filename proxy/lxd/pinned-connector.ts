@@ -18,7 +18,7 @@ export type PinnedIdentity = {
   serverFingerprint: string;
 };
 
-export type Presented = {
+export type PresentedCertificate = {
   /** `https://host:port` */
   origin: string;
   /** SHA-256 of the DER-encoded certificate, in lowercase hex. */
@@ -31,11 +31,11 @@ export type PinnedConnectorOptions = {
   /** Called for each new connection. */
   identity(): PinnedIdentity;
   /** Omits the client certificate. */
-  asStranger?: boolean;
+  anonymous?: boolean;
   /** Covers both the TCP and TLS handshakes. */
   timeoutMs: number;
   /** Called for every presented certificate, even if it does not match the pin. */
-  onServerCertificate?: (presented: Presented) => void;
+  onServerCertificate?: (presented: PresentedCertificate) => void;
   /**
    * Receives incoming data directly, because socket streams cost more than the request itself. The buffer is
    * overwritten afterwards.
@@ -43,11 +43,13 @@ export type PinnedConnectorOptions = {
   onBytes?: (socket: TLSSocket, bytes: Buffer) => void;
 };
 
-export type Connected = (...outcome: [error: null, socket: TLSSocket] | [error: Error, socket: null]) => void;
+export type ConnectCallback = (
+  ...outcome: [error: null, socket: TLSSocket] | [error: Error, socket: null]
+) => void;
 
 export type PinnedConnector = {
   /** Calls `callback` exactly once, asynchronously. */
-  connect(url: Pick<URL, 'hostname' | 'port'>, callback: Connected): void;
+  connect(url: Pick<URL, 'hostname' | 'port'>, callback: ConnectCallback): void;
   /**
    * Destroys all connections, including pending ones. Always call it when done, because timed-out handshakes
    * are retained for reuse.
@@ -57,9 +59,9 @@ export type PinnedConnector = {
   bytesRead(): number;
 };
 
-type Attempt = {
+type PendingConnection = {
   socket: TLSSocket;
-  beganMs: number;
+  startedMs: number;
   /** Resolves to null if the pin matched. */
   outcome: Promise<Error | null>;
   /** Destroys the socket if no caller reuses the attempt. */
@@ -67,9 +69,9 @@ type Attempt = {
 };
 
 /** Maximum age of an unfinished handshake. */
-const LONGEST_ATTEMPT_MS = 15_000;
+const MAX_HANDSHAKE_MS = 15_000;
 /** Shared by all connections. Its size is that of one TLS record. */
-const ARRIVED = Buffer.allocUnsafeSlow(16 * 1024);
+const READ_BUFFER = Buffer.allocUnsafeSlow(16 * 1024);
 
 /**
  * Returns a socket only after the pin matched, so no request reaches another server. The timeout covers TLS
@@ -82,19 +84,22 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
    * Timed-out TLS handshakes by address. The next caller continues them, because under the load of 1,000
    * handshakes none would finish if each retry started over.
    */
-  const unfinished = new Map<string, Attempt>();
+  const unfinished = new Map<string, PendingConnection>();
   /** Connections with the same certificate share one context, which saves 30 kB per member. */
-  let made: { of: PinnedIdentity; context: SecureContext } | undefined;
+  let cached: { of: PinnedIdentity; context: SecureContext } | undefined;
   const contextOf = (identity: PinnedIdentity): SecureContext => {
-    if (made?.of !== identity) {
+    if (cached?.of !== identity) {
       const { clientCertPem: cert, clientKeyPem: key } = identity;
-      const presented = options.asStranger === true ? {} : { cert, key };
+      const presented = options.anonymous === true ? {} : { cert, key };
       // No CAs are loaded: only the pin is checked, and Node's bundled CAs take megabytes.
-      made = { of: identity, context: createSecureContext({ ...presented, ca: [], minVersion: 'TLSv1.2' }) };
+      cached = {
+        of: identity,
+        context: createSecureContext({ ...presented, ca: [], minVersion: 'TLSv1.2' }),
+      };
     }
-    return made.context;
+    return cached.context;
   };
-  const begin = (address: Address): Attempt => {
+  const startAttempt = (address: Address): PendingConnection => {
     const { host, port } = address;
     const identity = options.identity();
     const { origin } = new URL(`https://${formatAddress(address)}`);
@@ -109,9 +114,9 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
       rejectUnauthorized: false,
       ...(onBytes && {
         onread: {
-          buffer: ARRIVED,
+          buffer: READ_BUFFER,
           callback(length: number) {
-            onBytes(socket, ARRIVED.subarray(0, length));
+            onBytes(socket, READ_BUFFER.subarray(0, length));
             return true;
           },
         },
@@ -130,47 +135,47 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
         ),
       );
     });
-    return { socket, beganMs: performance.now(), outcome };
+    return { socket, startedMs: performance.now(), outcome };
   };
-  const takeUnfinished = (written: string): Attempt | undefined => {
-    const attempt = unfinished.get(written);
-    unfinished.delete(written);
+  const takeUnfinished = (hostPort: string): PendingConnection | undefined => {
+    const attempt = unfinished.get(hostPort);
+    unfinished.delete(hostPort);
     clearTimeout(attempt?.end);
     return attempt?.socket.destroyed === true ? undefined : attempt;
   };
-  const keepUnfinished = (written: string, attempt: Attempt): void => {
-    takeUnfinished(written)?.socket.destroy();
-    const leftMs = Math.max(0, attempt.beganMs + LONGEST_ATTEMPT_MS - performance.now());
-    attempt.end = setTimeout(() => takeUnfinished(written)?.socket.destroy(), leftMs);
-    unfinished.set(written, attempt);
+  const saveUnfinished = (hostPort: string, attempt: PendingConnection): void => {
+    takeUnfinished(hostPort)?.socket.destroy();
+    const leftMs = Math.max(0, attempt.startedMs + MAX_HANDSHAKE_MS - performance.now());
+    attempt.end = setTimeout(() => takeUnfinished(hostPort)?.socket.destroy(), leftMs);
+    unfinished.set(hostPort, attempt);
   };
   const open: PinnedConnector['connect'] = (url, callback) => {
     const address = addressOf(url);
-    const written = formatAddress(address);
-    let attempt: Attempt;
+    const hostPort = formatAddress(address);
+    let attempt: PendingConnection;
     try {
-      attempt = takeUnfinished(written) ?? begin(address);
+      attempt = takeUnfinished(hostPort) ?? startAttempt(address);
     } catch (error) {
       // For example, the client key is invalid.
       queueMicrotask(() => callback(error instanceof Error ? error : new Error(String(error)), null));
       return;
     }
     const { socket, outcome } = attempt;
-    let isGivenUp = false;
-    const giveUp = (error: ConnectionError): void => {
-      isGivenUp = true;
+    let hasTimedOut = false;
+    const fail = (error: ConnectionError): void => {
+      hasTimedOut = true;
       callback(error, null);
     };
     const cancelDeadline = atDeadline(timeoutMs, () => {
       if (socket.connecting) {
         socket.destroy();
-        giveUp(new ConnectionError('timeout', `no connection to ${written} after ${timeoutMs} ms`));
+        fail(new ConnectionError('timeout', `no connection to ${hostPort} after ${timeoutMs} ms`));
       } else {
-        keepUnfinished(written, attempt);
-        giveUp(
+        saveUnfinished(hostPort, attempt);
+        fail(
           new ConnectionError(
             'tls-timeout',
-            `TLS handshake with ${written} not finished after ${timeoutMs} ms`,
+            `TLS handshake with ${hostPort} not finished after ${timeoutMs} ms`,
           ),
         );
       }
@@ -178,7 +183,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     const settle = (error: Error | null): void => {
       cancelDeadline();
       if (error !== null) socket.destroy();
-      if (isGivenUp) return;
+      if (hasTimedOut) return;
       if (error === null) callback(null, socket);
       else callback(error, null);
     };
@@ -187,7 +192,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
   return {
     connect: open,
     destroy() {
-      for (const written of unfinished.keys()) takeUnfinished(written);
+      for (const hostPort of unfinished.keys()) takeUnfinished(hostPort);
       for (const socket of connections)
         socket.destroy(new ConnectionError('reset', 'Rollcall closed the connection'));
     },
@@ -198,7 +203,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
 function checkPin(
   socket: TLSSocket,
   pin: string,
-  tell: (seen: Omit<Presented, 'origin'>) => void,
+  onCertificate: (seen: Omit<PresentedCertificate, 'origin'>) => void,
 ): ConnectionError | null {
   const certificate = socket.getPeerCertificate(false);
   // Despite its type, `raw` is missing if the server presented no certificate.
@@ -209,7 +214,7 @@ function checkPin(
   const expected = Buffer.from(pin, 'hex');
   const isPinned = seen.length === expected.length && timingSafeEqual(seen, expected);
   const fingerprint = seen.toString('hex');
-  tell({ fingerprint, notAfterMs: Date.parse(certificate.valid_to), der: certificate.raw });
+  onCertificate({ fingerprint, notAfterMs: Date.parse(certificate.valid_to), der: certificate.raw });
   return isPinned
     ? null
     : new ConnectionError(

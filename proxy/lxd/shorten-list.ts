@@ -13,10 +13,10 @@ const ENTRY_DEPTH = 3;
 /** `shorten` maps a parsed entry to its replacement. */
 export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
   let depth = 0;
-  let inText = false;
+  let inString = false;
   let escaped = false;
   /** The start of an entry that continues in the next chunk. */
-  let begun: Buffer[] = [];
+  let partialEntry: Buffer[] = [];
 
   const shortened = (entry: Buffer): Buffer => {
     try {
@@ -28,29 +28,29 @@ export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
   };
 
   return (piece) => {
-    const left: Buffer[] = [];
+    const output: Buffer[] = [];
     let from = 0;
     for (let at = 0; at < piece.length; at += 1) {
       const byte = piece[at];
-      if (inText) {
+      if (inString) {
         if (escaped) escaped = false;
         else if (byte === ESCAPE) escaped = true;
-        else if (byte === QUOTE) inText = false;
-      } else if (byte === QUOTE) inText = true;
+        else if (byte === QUOTE) inString = false;
+      } else if (byte === QUOTE) inString = true;
       else if (byte === OPEN_OBJECT || byte === OPEN_LIST) {
         depth += 1;
         if (depth !== ENTRY_DEPTH) continue;
-        left.push(piece.subarray(from, at));
+        output.push(piece.subarray(from, at));
         from = at;
       } else if (byte === CLOSE_OBJECT || byte === CLOSE_LIST) {
         depth -= 1;
         if (depth !== ENTRY_DEPTH - 1) continue;
-        left.push(shortened(Buffer.concat([...begun, piece.subarray(from, at + 1)])));
-        begun = [];
+        output.push(shortened(Buffer.concat([...partialEntry, piece.subarray(from, at + 1)])));
+        partialEntry = [];
         from = at + 1;
       }
     }
-    (depth < ENTRY_DEPTH ? left : begun).push(piece.subarray(from));
-    return Buffer.concat(left);
+    (depth < ENTRY_DEPTH ? output : partialEntry).push(piece.subarray(from));
+    return Buffer.concat(output);
   };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { parseSoundParts } from './sound-parts.ts';
+import { parseLenient } from './sound-parts.ts';
 
 const Member = z.object({
   name: z.string(),
@@ -31,7 +31,7 @@ it.each<[string, unknown, unknown, string | null]>([
     'metadata.0.name: ',
   ],
 ])('leaves out %s', (_what, input, value, leftOut) => {
-  const parsed = parseSoundParts(Members, input);
+  const parsed = parseLenient(Members, input);
   expect(parsed).toMatchObject({ ok: true, value: { value } });
   expect(parsed.ok ? parsed.value.leftOut : '').toEqual(
     leftOut === null ? null : expect.stringContaining(leftOut),
@@ -42,11 +42,11 @@ it.each([
   ['no list', {}],
   ['nothing', null],
 ])('fails where the whole is %s', (_what, input) => {
-  expect(parseSoundParts(Members, input)).toMatchObject({ ok: false });
+  expect(parseLenient(Members, input)).toMatchObject({ ok: false });
 });
 
 it('does not touch what it was given', () => {
   const input = [{ name: 'a', status: 5 }];
-  parseSoundParts(Members, input);
+  parseLenient(Members, input);
   expect(input).toEqual([{ name: 'a', status: 5 }]);
 });

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type Result, err, ok } from '../result.ts';
 
 /** `leftOut` describes the first invalid part, or is null if the whole value was valid. */
-export type SoundParts<T> = { value: T; leftOut: string | null };
+export type LenientResult<T> = { value: T; leftOut: string | null };
 
 type Path = readonly string[];
 
@@ -11,10 +11,10 @@ type Path = readonly string[];
  * Parses with `schema`. On failure, removes the invalid value, then any parent that requires it, and so on.
  * Returns an error only if the root becomes invalid.
  */
-export function parseSoundParts<T>(
+export function parseLenient<T>(
   schema: z.core.$ZodType<T>,
   input: unknown,
-): Result<SoundParts<T>, string> {
+): Result<LenientResult<T>, string> {
   let value = input;
   let leftOut: string | null = null;
   // The loop terminates because each pass removes at least one part.
@@ -22,21 +22,21 @@ export function parseSoundParts<T>(
     const parsed = z.safeParse(schema, value);
     if (parsed.success) return ok({ value: parsed.data, leftOut });
     const { issues } = parsed.error;
-    leftOut ??= issueWords(issues[0]);
-    const faulty = issues.map(({ path }) => presentPart(value, path.map(String)));
+    leftOut ??= formatIssue(issues[0]);
+    const faulty = issues.map(({ path }) => existingPrefix(value, path.map(String)));
     if (faulty.some((path) => path.length === 0)) return err(leftOut);
     value = without(value, faulty);
   }
 }
 
-const issueWords = (issue: z.core.$ZodIssue | undefined): string =>
+const formatIssue = (issue: z.core.$ZodIssue | undefined): string =>
   `metadata.${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'not as expected'}`;
 
 const entriesOf = (value: unknown): [string, unknown][] =>
   typeof value === 'object' && value !== null ? Object.entries(value) : [];
 
 /** Returns the longest prefix of `path` that exists in `value`. */
-function presentPart(value: unknown, path: Path): Path {
+function existingPrefix(value: unknown, path: Path): Path {
   let part = value;
   for (const [depth, key] of path.entries()) {
     const entry = entriesOf(part).find(([name]) => name === key);

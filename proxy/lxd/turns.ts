@@ -1,23 +1,23 @@
 /** Limits the number of concurrent tasks. */
-export type Turns = {
-  enter(): Promise<void>;
+export type Semaphore = {
+  acquire(): Promise<void>;
   /** Acquires a slot only if one is free, and returns true if it did. */
-  enterNow(): boolean;
-  leave(): void;
+  tryAcquire(): boolean;
+  release(): void;
 };
 
-export function createTurns(limit: number): Turns {
+export function createSemaphore(limit: number): Semaphore {
   let running = 0;
   const waiting: (() => void)[] = [];
-  const enterNow = (): boolean => {
+  const tryAcquire = (): boolean => {
     if (running >= limit) return false;
     running += 1;
     return true;
   };
   return {
-    enterNow,
-    enter: () => (enterNow() ? Promise.resolve() : new Promise((resolve) => waiting.push(resolve))),
-    leave() {
+    tryAcquire,
+    acquire: () => (tryAcquire() ? Promise.resolve() : new Promise((resolve) => waiting.push(resolve))),
+    release() {
       const next = waiting.shift();
       if (next === undefined) running -= 1;
       else next();

@@ -18,7 +18,7 @@ const open = (holder: string) =>
         for (const [, row] of ours) row.untilMs = nowMs + LEASE_MS;
         return ok(ours.map(([name]) => name));
       },
-      async take(name, by) {
+      async acquire(name, by) {
         const row = rows.get(name);
         if (row !== undefined && row.untilMs >= nowMs) return ok('another');
         rows.set(name, { holder: by, untilMs: nowMs + LEASE_MS });
@@ -39,16 +39,16 @@ it('what one sees to is left alone by the others, until that one is frozen', asy
   expect(await other.claim('a')).toBe(false);
   for (let beats = 0; beats < 10; beats += 1) {
     nowMs += 500;
-    await one.beat();
+    await one.heartbeat();
   }
   expect([one.has('a'), await other.claim('a')]).toEqual([true, false]);
 
   nowMs += LEASE_MS + 1;
   expect(one.has('a')).toBe(false);
   expect(await other.claim('a')).toBe(true);
-  await one.beat();
+  await one.heartbeat();
   expect([one.has('a'), await one.claim('a')]).toEqual([false, false]);
-  other.settle('a');
+  other.release('a');
   expect(rows.size).toBe(0);
 });
 

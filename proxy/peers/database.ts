@@ -1,13 +1,13 @@
 /** The queries with which proxies coordinate through a shared PostgreSQL database. */
 import { sql } from 'kysely';
-import type { PostgresPlace } from '../history/place.ts';
+import type { PostgresLocation } from '../history/place.ts';
 import { SCHEMA_VERSION } from '../history/sql/migrations.ts';
 import { connectPostgres } from '../history/sql/postgres.ts';
 import { prepare } from '../history/sql/postgres-format.ts';
-import { CHANNEL, POLLING } from '../history/sql/postgres-peers.ts';
+import { CHANNEL, POLLING_LEASE } from '../history/sql/postgres-peers.ts';
 import { attempt } from '../history/sql/store-error.ts';
-import type { Stored } from '../history/store.ts';
-import { type Holder, LEASE_MS } from './lease.ts';
+import type { StoreResult } from '../history/store.ts';
+import { type LeaseHolder, LEASE_MS } from './lease.ts';
 
 /** `body` is JSON. A higher `number` is newer. */
 export type LivePart = { cluster: string; part: string; number: number; body: string };
@@ -17,26 +17,26 @@ export type PeerDatabase = {
    * True if a newer Rollcall has migrated the history schema. This proxy then cannot write history or acquire
    * leases.
    */
-  isOutdated(): Stored<boolean>;
+  isOutdated(): StoreResult<boolean>;
   /** Renews the leases and returns the names of those that the holder still has. */
-  renew(holder: string, names: readonly string[]): Stored<string[]>;
-  take(name: string, holder: string, replaces: boolean): Stored<Holder>;
+  renew(holder: string, names: readonly string[]): StoreResult<string[]>;
+  acquire(name: string, holder: string, replaces: boolean): StoreResult<LeaseHolder>;
   /** Expires all leases of the holder. */
-  release(holder: string): Stored<void>;
+  release(holder: string): StoreResult<void>;
   /** Deletes the lease's row. */
-  drop(name: string, holder: string): Stored<void>;
+  drop(name: string, holder: string): StoreResult<void>;
   /**
    * Writes the parts if `run` still holds the polling lease. `replaceAll` deletes all existing parts first.
    */
-  write(run: string, parts: readonly Omit<LivePart, 'number'>[], anew: boolean): Stored<void>;
+  write(run: string, parts: readonly Omit<LivePart, 'number'>[], replaceAll: boolean): StoreResult<void>;
   /** Returns the parts with a number above `after`, in order. */
-  read(after: number): Stored<LivePart[]>;
+  read(after: number): StoreResult<LivePart[]>;
   /** Records that this proxy is alive. `run` is null if another proxy is polling. */
-  note(proxy: { id: string; name: string; run: string | null; nowMs: number }): Stored<void>;
+  register(proxy: { id: string; name: string; run: string | null; nowMs: number }): StoreResult<void>;
   sessionKeys: {
-    read(): Stored<SessionKey[]>;
+    read(): StoreResult<SessionKey[]>;
     /** Also deletes keys older than `maxAgeMs`. */
-    add(key: SessionKey, forgetAfterMs: number): Stored<void>;
+    add(key: SessionKey, maxAgeMs: number): StoreResult<void>;
   };
   close(): Promise<void>;
 };
@@ -44,21 +44,29 @@ export type PeerDatabase = {
 type SessionKey = { id: string; key: Buffer };
 
 /** Query timeout. By then the lease has expired anyway. */
-const WITHIN_MS = LEASE_MS + 1000;
+const TIMEOUT_MS = LEASE_MS + 1000;
 const UNTIL = sql`clock_timestamp() + make_interval(secs => ${sql.lit(LEASE_MS / 1000)})`;
 /** A proxy that cannot write history must not hold a lease and block the others. */
 const MAY_WRITE = sql<boolean>`(select version <= ${sql.lit(SCHEMA_VERSION)} from format)`;
 
 /** `onNotification` receives the name of a modified table, or null if notifications may have been missed. */
-export function openPeerDatabase(place: PostgresPlace, onNews: (table: string | null) => void): PeerDatabase {
+export function openPeerDatabase(
+  location: PostgresLocation,
+  onNotification: (table: string | null) => void,
+): PeerDatabase {
   const connect = (onReady: Parameters<typeof connectPostgres>[1]['prepare']) =>
-    connectPostgres(place, { most: 1, withinMs: WITHIN_MS, keepsIdle: true, prepare: onReady });
+    connectPostgres(location, {
+      maxConnections: 1,
+      queryTimeoutMs: TIMEOUT_MS,
+      keepIdleConnections: true,
+      prepare: onReady,
+    });
   /** Leases use their own connection, so that slow queries cannot delay them. */
-  const beating = connect(async (client) => {
+  const leaseConnection = connect(async (client) => {
     await prepare(client, 'peers');
-    client.on('notification', ({ payload }) => onNews(payload ?? null));
+    client.on('notification', ({ payload }) => onNotification(payload ?? null));
     await client.query(`listen ${CHANNEL}`);
-    onNews(null);
+    onNotification(null);
   });
   const live = connect((client) => prepare(client, 'peers'));
 
@@ -72,10 +80,10 @@ export function openPeerDatabase(place: PostgresPlace, onNews: (table: string | 
       attempt(async () => {
         const { rows } = await sql<{ name: string }>`
           update leases set until = ${UNTIL} where holder = ${holder} and name = any(${names}) and ${MAY_WRITE}
-          returning name`.execute(beating);
+          returning name`.execute(leaseConnection);
         return rows.map(({ name }) => name);
       }),
-    take: (name, holder, replaces) =>
+    acquire: (name, holder, replaces) =>
       attempt(async () => {
         const { rows } = await sql<{ isOurs: boolean; isHeld: boolean }>`
           with taken as (
@@ -89,23 +97,23 @@ export function openPeerDatabase(place: PostgresPlace, onNews: (table: string | 
           )
           select exists (select from taken) as "isOurs",
             exists (select from leases where name = ${name} and until >= clock_timestamp()) as "isHeld"
-        `.execute(beating);
+        `.execute(leaseConnection);
         const [found] = rows;
         if (found?.isOurs === true) return 'us';
         return found?.isHeld === true ? 'another' : 'nobody';
       }),
     release: (holder) =>
       attempt(async () => {
-        await sql`update leases set until = '-infinity' where holder = ${holder}`.execute(beating);
+        await sql`update leases set until = '-infinity' where holder = ${holder}`.execute(leaseConnection);
       }),
     drop: (name, holder) =>
       attempt(async () => {
-        await sql`delete from leases where name = ${name} and holder = ${holder}`.execute(beating);
+        await sql`delete from leases where name = ${name} and holder = ${holder}`.execute(leaseConnection);
       }),
-    write: (run, parts, anew) =>
+    write: (run, parts, replaceAll) =>
       attempt(async () => {
-        const leads = sql`exists (select from leases where name = ${POLLING} and holder = ${run})`;
-        if (anew) await sql`delete from live where ${leads}`.execute(live);
+        const leads = sql`exists (select from leases where name = ${POLLING_LEASE} and holder = ${run})`;
+        if (replaceAll) await sql`delete from live where ${leads}`.execute(live);
         const [clusters, names, bodies] = (['cluster', 'part', 'body'] as const).map((column) =>
           parts.map((part) => part[column]),
         );
@@ -121,7 +129,7 @@ export function openPeerDatabase(place: PostgresPlace, onNews: (table: string | 
           select cluster, part, number, body from live where number > ${after} order by number`.execute(live);
         return rows;
       }),
-    note: ({ id, name, run, nowMs }) =>
+    register: ({ id, name, run, nowMs }) =>
       attempt(async () => {
         const ahead = sql`${nowMs}::bigint - (extract(epoch from clock_timestamp()) * 1000)::bigint`;
         await sql`delete from proxies where seen < clock_timestamp() - interval '1 min'`.execute(live);
@@ -139,16 +147,16 @@ export function openPeerDatabase(place: PostgresPlace, onNews: (table: string | 
           );
           return rows.map(({ id, key }) => ({ id, key: Buffer.from(key, 'base64url') }));
         }),
-      add: ({ id, key }, forgetAfterMs) =>
+      add: ({ id, key }, maxAgeMs) =>
         attempt(async () => {
-          const oldest = sql`now() - make_interval(secs => ${forgetAfterMs / 1000})`;
+          const oldest = sql`now() - make_interval(secs => ${maxAgeMs / 1000})`;
           await sql`delete from session_keys where made < ${oldest}`.execute(live);
           await sql`insert into session_keys (id, key) values (${id}, ${key.toString('base64url')})
             on conflict do nothing`.execute(live);
         }),
     },
     async close() {
-      await Promise.all([beating.destroy(), live.destroy()]);
+      await Promise.all([leaseConnection.destroy(), live.destroy()]);
     },
   };
 }

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { StoreFailure, Stored } from '../history/store.ts';
+import type { StoreFailure, StoreResult } from '../history/store.ts';
 import { err, ok } from '../result.ts';
-import { BEAT_MS, type Holder, LEASE_MS, type Lease, createLease } from './lease.ts';
+import { HEARTBEAT_MS, type LeaseHolder, LEASE_MS, type Lease, createLease } from './lease.ts';
 
 /** An in-memory lease row, with a clock that the tests advance. */
 let row: { holder: string; untilMs: number } | null;
@@ -21,13 +21,13 @@ function proxy(name: string): Proxy {
   const turns: string[] = [];
   let runs = 0;
   const lease = createLease({
-    async renew(run): Stored<boolean> {
+    async renew(run): StoreResult<boolean> {
       if (isAway) return err(AWAY);
       if (row?.holder !== run || outdated.includes(name)) return ok(false);
       row.untilMs = nowMs + LEASE_MS;
       return ok(true);
     },
-    async take(run, replaces): Stored<Holder> {
+    async acquire(run, replaces): StoreResult<LeaseHolder> {
       if (isAway) return err(AWAY);
       const hasRunOut = row !== null && row.untilMs < nowMs;
       if (row !== null && !hasRunOut) return ok('another');
@@ -37,14 +37,14 @@ function proxy(name: string): Proxy {
     },
     newRun: () => `${name}-${(runs += 1)}`,
     steadyMs: () => nowMs,
-    onTurn: (role) => turns.push(role.kind),
+    onRoleChange: (role) => turns.push(role.kind),
   });
   return { turns, lease, isFrozen: false };
 }
 
 async function pass(ms: number, proxies: readonly Proxy[]): Promise<void> {
-  for (const endMs = nowMs + ms; nowMs < endMs; nowMs += BEAT_MS)
-    for (const { lease, isFrozen } of proxies) if (!isFrozen) await lease.beat();
+  for (const endMs = nowMs + ms; nowMs < endMs; nowMs += HEARTBEAT_MS)
+    for (const { lease, isFrozen } of proxies) if (!isFrozen) await lease.heartbeat();
 }
 const kinds = (proxies: readonly Proxy[]) => proxies.map(({ lease }) => lease.role()?.kind);
 
@@ -52,7 +52,7 @@ describe('of several proxies on one database', () => {
   let all: [Proxy, Proxy, Proxy];
   beforeEach(async () => {
     all = [proxy('a'), proxy('b'), proxy('c')];
-    await pass(BEAT_MS, all);
+    await pass(HEARTBEAT_MS, all);
   });
 
   it('one leads, for as long as it goes on', async () => {
@@ -66,7 +66,7 @@ describe('of several proxies on one database', () => {
     expect(kinds(all)).toEqual(['leads', 'leads', 'follows']);
     expect(row?.holder).toMatch(/^b/);
     all[0].isFrozen = false;
-    await pass(BEAT_MS, all);
+    await pass(HEARTBEAT_MS, all);
     expect(kinds(all)).toEqual(['follows', 'leads', 'follows']);
   });
 
@@ -115,9 +115,9 @@ describe('of several proxies on one database', () => {
 it('one that starts without the database sees for itself at once, and leads when that is there', async () => {
   isAway = true;
   const only = [proxy('a')];
-  await pass(BEAT_MS, only);
+  await pass(HEARTBEAT_MS, only);
   expect(kinds(only)).toEqual(['alone']);
   isAway = false;
-  await pass(BEAT_MS, only);
+  await pass(HEARTBEAT_MS, only);
   expect(kinds(only)).toEqual(['leads']);
 });

@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type ServedClusters, openClusters } from '../cluster/clusters.ts';
+import { type ManagedClusters, openClusters } from '../cluster/clusters.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
@@ -15,7 +15,7 @@ const patience = { timeout: 60_000, interval: 20 };
 let sim: Sim;
 let store: HistoryStore;
 let rows: Map<string, LivePart>;
-let open: { clusters: ServedClusters; parts: LiveParts }[];
+let open: { clusters: ManagedClusters; parts: LiveParts }[];
 let steadyMs = 0;
 beforeEach(async () => {
   sim = await startSim({ members: 3, speed: 10, instances: 6 });
@@ -55,19 +55,19 @@ async function start(by: HistoryStore = store) {
     now: Date.now,
     run: 'none',
     lastChangeId: 0,
-    addresses: { recall: async () => [], remember: async () => {} },
+    addresses: { load: async () => [], save: async () => {} },
     rollCallIntervalMs: 200,
     probeIntervalMs: 200,
     random: () => 0.5,
   });
   const strange: boolean[] = [];
-  const onStrange = (isSo: boolean): void => void strange.push(isSo);
-  const parts = createLiveParts({ clusters, database, onStrange, steadyMs: () => steadyMs });
+  const onUnreadable = (isSo: boolean): void => void strange.push(isSo);
+  const parts = createLiveParts({ clusters, database, onUnreadable, steadyMs: () => steadyMs });
   const one = { clusters, parts, strange };
   open.push(one);
   return one;
 }
-const clusterIn = ({ clusters }: { clusters: ServedClusters }) => {
+const clusterIn = ({ clusters }: { clusters: ManagedClusters }) => {
   const cluster = clusters.get('prod');
   if (cluster === undefined) throw new Error('prod is not served');
   return cluster;

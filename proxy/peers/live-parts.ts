@@ -1,6 +1,6 @@
 /** Replicates the current cluster state from the leading proxy to its followers. */
-import type { ServedCluster, SharedPart } from '../cluster/cluster.ts';
-import type { ServedClusters } from '../cluster/clusters.ts';
+import type { ManagedCluster, SharedPart } from '../cluster/cluster.ts';
+import type { ManagedClusters } from '../cluster/clusters.ts';
 import { steadyMs as systemSteadyMs } from '../steady-clock.ts';
 import type { LivePart, PeerDatabase } from './database.ts';
 import { readPart } from './read-part.ts';
@@ -16,16 +16,16 @@ export type LiveParts = {
   read(): Promise<void>;
 };
 
-type Shown = Pick<ServedClusters, 'keys' | 'all'>;
+type ClusterList = Pick<ManagedClusters, 'keys' | 'all'>;
 
 export type LivePartsDeps = {
-  clusters: Shown;
+  clusters: ClusterList;
   database: Pick<PeerDatabase, 'write' | 'read'>;
   /**
    * Called with true when the first cluster falls back to local polling because its shared state is
    * unreadable, and with false when the last one recovers.
    */
-  onStrange(isSo: boolean): void;
+  onUnreadable(isUnreadable: boolean): void;
   /** Monotonic clock. */
   steadyMs?(): number;
 };
@@ -36,7 +36,7 @@ const READ_AGAIN_MS = 10_000;
 export function createLiveParts({
   clusters,
   database,
-  onStrange,
+  onUnreadable,
   steadyMs = systemSteadyMs,
 }: LivePartsDeps): LiveParts {
   /** The run ID while leading, otherwise null. */
@@ -44,20 +44,20 @@ export function createLiveParts({
   /** The last written value, by cluster and part. */
   let written: Map<string, unknown> | null = null;
   let lastNumber = 0;
-  let known = '';
+  let knownKeys = '';
   /** Clusters whose shared state cannot be parsed. */
-  const strange = new Set<ServedCluster>();
+  const unreadable = new Set<ManagedCluster>();
   let readAgainAtMs = 0;
 
-  const take = (cluster: ServedCluster, rows: readonly LivePart[]): void => {
+  const applyRows = (cluster: ManagedCluster, rows: readonly LivePart[]): void => {
     const parts = rows.map(({ body }) => readPart(body));
     if (parts.includes(null)) {
-      if (!strange.has(cluster)) cluster.pollBeside();
-      strange.add(cluster);
+      if (!unreadable.has(cluster)) cluster.pollWithoutRecording();
+      unreadable.add(cluster);
       return;
     }
-    if (strange.delete(cluster)) cluster.follow();
-    for (const part of parts) if (part) cluster.take(part);
+    if (unreadable.delete(cluster)) cluster.follow();
+    for (const part of parts) if (part) cluster.applyShared(part);
   };
 
   return {
@@ -68,7 +68,7 @@ export function createLiveParts({
     follow() {
       leading = null;
       lastNumber = 0;
-      strange.clear();
+      unreadable.clear();
     },
     async write() {
       const run = leading;
@@ -76,43 +76,43 @@ export function createLiveParts({
       const all = clusters
         .all()
         .flatMap((cluster) => [...cluster.share()].map((part) => ({ cluster: cluster.key, part })));
-      const news = all.filter(({ cluster, part }) => written?.get(nameOf(cluster, part)) !== part.value);
-      if (news.length === 0) return;
+      const changed = all.filter(({ cluster, part }) => written?.get(nameOf(cluster, part)) !== part.value);
+      if (changed.length === 0) return;
       // Flush history first, because a client may request it as soon as it receives a change.
       await Promise.all(clusters.all().map((cluster) => cluster.recorded()));
-      const rows = news.map(({ cluster, part }) => ({
+      const rows = changed.map(({ cluster, part }) => ({
         cluster,
         part: partName(part),
         body: JSON.stringify(part),
       }));
-      const kept = await database.write(run, rows, written === null);
-      if (!kept.ok || run !== leading) return;
+      const result = await database.write(run, rows, written === null);
+      if (!result.ok || run !== leading) return;
       written = new Map(all.map(({ cluster, part }) => [nameOf(cluster, part), part.value]));
     },
     async read() {
       // A newly added cluster needs the parts that were written earlier.
       const keys = clusters.keys().join(' ');
-      if (keys !== known || (strange.size > 0 && steadyMs() >= readAgainAtMs)) lastNumber = 0;
-      known = keys;
+      if (keys !== knownKeys || (unreadable.size > 0 && steadyMs() >= readAgainAtMs)) lastNumber = 0;
+      knownKeys = keys;
       const isAll = lastNumber === 0;
       const found = await database.read(lastNumber);
       if (!found.ok || leading !== null) return;
       lastNumber = found.value.at(-1)?.number ?? lastNumber;
       const all = clusters.all();
-      const wereStrange = strange.size > 0;
+      const hadUnreadable = unreadable.size > 0;
       if (isAll) {
         readAgainAtMs = steadyMs() + READ_AGAIN_MS;
-        for (const cluster of strange) if (!all.includes(cluster)) strange.delete(cluster);
+        for (const cluster of unreadable) if (!all.includes(cluster)) unreadable.delete(cluster);
       }
-      const told = Map.groupBy(found.value, ({ cluster }) => cluster);
+      const rowsByCluster = Map.groupBy(found.value, ({ cluster }) => cluster);
       for (const cluster of all) {
-        const rows = told.get(cluster.key);
+        const rows = rowsByCluster.get(cluster.key);
         // An unreadable cluster recovers only on a full read, because an incremental read may omit the
         // invalid part.
-        if (rows !== undefined && (isAll || !strange.has(cluster))) take(cluster, rows);
+        if (rows !== undefined && (isAll || !unreadable.has(cluster))) applyRows(cluster, rows);
       }
-      const areStrange = strange.size > 0;
-      if (areStrange !== wereStrange) onStrange(areStrange);
+      const hasUnreadable = unreadable.size > 0;
+      if (hasUnreadable !== hadUnreadable) onUnreadable(hasUnreadable);
     },
   };
 }

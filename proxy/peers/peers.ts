@@ -6,14 +6,14 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
-import type { ServedClusters } from '../cluster/clusters.ts';
-import type { PostgresPlace } from '../history/place.ts';
-import { POLLING } from '../history/sql/postgres-peers.ts';
+import type { ManagedClusters } from '../cluster/clusters.ts';
+import type { PostgresLocation } from '../history/place.ts';
+import { POLLING_LEASE } from '../history/sql/postgres-peers.ts';
 import { ok } from '../result.ts';
 import { steadyMs } from '../steady-clock.ts';
 import { type Claims, createClaims } from './claims.ts';
 import { type PeerDatabase, openPeerDatabase } from './database.ts';
-import { BEAT_MS, type Role, createLease } from './lease.ts';
+import { HEARTBEAT_MS, type PeerRole, createLease } from './lease.ts';
 import { createLiveParts } from './live-parts.ts';
 
 /** Tables other than history that several proxies write to. */
@@ -26,22 +26,22 @@ export type Peers = {
    * Calls the listener on each role change. `sendsAlerts` is true for the leader and for a proxy that started
    * without the database.
    */
-  whenTurned(listener: (speaks: boolean) => void): void;
+  onRoleChange(listener: (sendsAlerts: boolean) => void): void;
   sessionKeys: PeerDatabase['sessionKeys'];
   claims: Claims;
   /** Starts as leader or follower, and resolves when the role is known. */
-  start(clusters: ServedClusters): Promise<void>;
+  start(clusters: ManagedClusters): Promise<void>;
   /** Stops polling and releases the lease, so that another proxy can take over immediately. */
   stop(): Promise<void>;
 };
 
 /** Interval for updating this proxy's row, which `rollcall doctor` reads. */
-const NOTE_EVERY_MS = 5000;
+const REGISTER_INTERVAL_MS = 5000;
 /** An unreachable database must not block shutdown. */
-const RELEASE_WITHIN_MS = 1000;
+const RELEASE_TIMEOUT_MS = 1000;
 
 export type PeersDeps = {
-  place: PostgresPlace;
+  place: PostgresLocation;
   /** Display name of this proxy. */
   name: string;
   log: FastifyBaseLogger;
@@ -50,57 +50,58 @@ export type PeersDeps = {
 
 export function openPeers({ place, name, log, now }: PeersDeps): Peers {
   const listeners: { table: SharedTable; listener: () => unknown }[] = [];
-  const turned: ((speaks: boolean) => void)[] = [];
+  const roleListeners: ((sendsAlerts: boolean) => void)[] = [];
   let exchange = async (): Promise<void> => {};
-  const database = openPeerDatabase(place, (news) => {
-    if (news === null || news === 'live') void exchange();
-    for (const { table, listener } of listeners) if (news === null || news === table) listener();
+  const database = openPeerDatabase(place, (changedTable) => {
+    if (changedTable === null || changedTable === 'live') void exchange();
+    for (const { table, listener } of listeners)
+      if (changedTable === null || changedTable === table) listener();
   });
   const id = randomUUID();
   const claims = createClaims(database, id, steadyMs);
   let end = async (): Promise<void> => {};
   return {
     listen: (table, listener) => void listeners.push({ table, listener }),
-    whenTurned: (listener) => void turned.push(listener),
+    onRoleChange: (listener) => void roleListeners.push(listener),
     sessionKeys: database.sessionKeys,
     claims,
     async start(clusters) {
-      let speaks: boolean | null = null;
-      const tellStrange = (isSo: boolean): void => {
-        if (isSo) log.warn(STRANGE);
+      let sendsAlerts: boolean | null = null;
+      const logUnreadable = (isUnreadable: boolean): void => {
+        if (isUnreadable) log.warn(VERSION_MISMATCH_MESSAGE);
         else log.info('the cluster state shared by the polling Rollcall is readable again');
       };
-      const polling = createPolling(clusters, database, tellStrange, (role) => {
-        log[role.kind === 'alone' ? 'warn' : 'info'](wordsOf(role));
-        speaks = speaksAs(role, speaks);
-        for (const listener of turned) listener(speaks);
+      const polling = createPolling(clusters, database, logUnreadable, (role) => {
+        log[role.kind === 'alone' ? 'warn' : 'info'](describeRole(role));
+        sendsAlerts = shouldSendAlerts(role, sendsAlerts);
+        for (const listener of roleListeners) listener(sendsAlerts);
       });
       ({ exchange } = polling);
       await polling.beat();
       let isOutdated = false;
-      const note = async (): Promise<void> => {
-        void database.note({ id, name, run: polling.run(), nowMs: now() });
+      const register = async (): Promise<void> => {
+        void database.register({ id, name, run: polling.run(), nowMs: now() });
         const found = await database.isOutdated();
         if (!found.ok || found.value === isOutdated) return;
         isOutdated = found.value;
-        if (isOutdated) log.error(OUTDATED);
+        if (isOutdated) log.error(OUTDATED_MESSAGE);
       };
-      void note();
-      const noting = setInterval(() => void note(), NOTE_EVERY_MS);
-      const beating = setInterval(() => {
+      void register();
+      const registerTimer = setInterval(() => void register(), REGISTER_INTERVAL_MS);
+      const heartbeatTimer = setInterval(() => {
         void polling.beat();
-        void claims.beat();
+        void claims.heartbeat();
         void exchange();
-      }, BEAT_MS);
+      }, HEARTBEAT_MS);
       end = async () => {
-        clearInterval(beating);
-        clearInterval(noting);
+        clearInterval(heartbeatTimer);
+        clearInterval(registerTimer);
         await polling.end();
       };
     },
     async stop() {
       await end();
-      await inShort(database.close());
+      await withShutdownTimeout(database.close());
     },
   };
 }
@@ -110,14 +111,14 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
  * follower.
  */
 function createPolling(
-  clusters: ServedClusters,
+  clusters: ManagedClusters,
   database: PeerDatabase,
-  onStrange: (isSo: boolean) => void,
-  onTurned: (role: Role) => void,
+  onUnreadable: (isUnreadable: boolean) => void,
+  afterRoleChange: (role: PeerRole) => void,
 ) {
-  const parts = createLiveParts({ clusters, database, onStrange });
+  const parts = createLiveParts({ clusters, database, onUnreadable });
   let hasEnded = false;
-  const onTurn = (role: Role): void => {
+  const onRoleChange = (role: PeerRole): void => {
     if (hasEnded) return;
     if (role.kind === 'follows') {
       clusters.follow();
@@ -126,25 +127,25 @@ function createPolling(
       parts.lead(role.run);
       void clusters.takeOver(role.run, role.kind === 'leads');
     }
-    onTurned(role);
+    afterRoleChange(role);
   };
   const lease = createLease({
     async renew(run) {
-      const renewed = await database.renew(run, [POLLING]);
-      return renewed.ok ? ok(renewed.value.includes(POLLING)) : renewed;
+      const renewed = await database.renew(run, [POLLING_LEASE]);
+      return renewed.ok ? ok(renewed.value.includes(POLLING_LEASE)) : renewed;
     },
-    take: (run, replaces) => database.take(POLLING, run, replaces),
+    acquire: (run, replaces) => database.acquire(POLLING_LEASE, run, replaces),
     newRun: randomUUID,
     steadyMs,
-    onTurn,
+    onRoleChange,
   });
   return {
-    beat: oneByOne(lease.beat),
+    beat: serialize(lease.heartbeat),
     run(): string | null {
       const role = lease.role();
       return role === null || role.kind === 'follows' ? null : role.run;
     },
-    exchange: oneByOne(async () => {
+    exchange: serialize(async () => {
       const kind = lease.role()?.kind;
       if (kind === 'leads') await parts.write();
       if (kind === 'follows') await parts.read();
@@ -153,39 +154,39 @@ function createPolling(
       hasEnded = true;
       await clusters.stop();
       const role = lease.role();
-      if (role?.kind === 'leads') await inShort(database.release(role.run));
+      if (role?.kind === 'leads') await withShutdownTimeout(database.release(role.run));
     },
   };
 }
 
 /** `previous` is the result for the previous role, or null at startup. */
-function speaksAs(role: Role, spoke: boolean | null): boolean {
+function shouldSendAlerts(role: PeerRole, previous: boolean | null): boolean {
   if (role.kind !== 'alone') return role.kind === 'leads';
   // During a database outage only the previous sender continues, to avoid duplicate alerts. If there is known
   // to be no leader, duplicates are better than no alerts.
-  return role.isAway ? (spoke ?? true) : true;
+  return role.isDatabaseDown ? (previous ?? true) : true;
 }
 
-function wordsOf(role: Role): string {
+function describeRole(role: PeerRole): string {
   if (role.kind === 'leads')
     return 'this Rollcall polls the clusters for all proxies that share the database';
   if (role.kind === 'follows') return 'another Rollcall polls the clusters, and this one serves its results';
-  const reason = role.isAway
+  const reason = role.isDatabaseDown
     ? 'the database is not responding'
     : 'no running Rollcall can write to the database';
   return `${reason}: this Rollcall polls the clusters itself and records no history`;
 }
 
-const STRANGE =
+const VERSION_MISMATCH_MESSAGE =
   'the polling Rollcall has a different version and some of its data is unreadable: this one polls the affected clusters itself until the versions match';
-const OUTDATED =
+const OUTDATED_MESSAGE =
   'a newer Rollcall has migrated the history tables: this one cannot write to the database until it is upgraded';
 
-const inShort = (work: Promise<unknown>): Promise<unknown> =>
-  Promise.race([work, pause(RELEASE_WITHIN_MS, undefined, { ref: false })]);
+const withShutdownTimeout = (work: Promise<unknown>): Promise<unknown> =>
+  Promise.race([work, pause(RELEASE_TIMEOUT_MS, undefined, { ref: false })]);
 
 /** Prevents concurrent runs of `work`. Calls during a run trigger one more run afterwards. */
-function oneByOne(work: () => Promise<void>): () => Promise<void> {
+function serialize(work: () => Promise<void>): () => Promise<void> {
   let isBusy = false;
   let isWanted = false;
   return async () => {

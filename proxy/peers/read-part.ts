@@ -5,15 +5,15 @@
 import * as z from 'zod/mini';
 import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
-import { HardwareAnswer, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
+import { HardwareResponse, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
 import { Instance } from '../wire/instance.ts';
 
 const MemberRecord = z.object({
   server: MemberDetail.shape.server,
   state: MemberDetail.shape.state,
-  hardware: HardwareAnswer,
+  hardware: HardwareResponse,
   poolUsage: z.object({
-    part: HardwareAnswer.shape.part,
+    part: HardwareResponse.shape.part,
     value: z.nullable(MemberState.shape.storage_pools),
   }),
 });
@@ -36,8 +36,8 @@ const Kind = z.object({ kind: z.string() });
  * validation.
  */
 export function readPart(body: string): SharedPart | undefined | null {
-  const told: unknown = JSON.parse(body);
-  const kind = z.safeParse(Kind, told).data?.kind ?? '';
+  const json: unknown = JSON.parse(body);
+  const kind = z.safeParse(Kind, json).data?.kind ?? '';
   const schema = Object.entries(PARTS).find(([name]) => name === kind)?.[1];
-  return schema === undefined ? undefined : (z.safeParse(schema, told).data ?? null);
+  return schema === undefined ? undefined : (z.safeParse(schema, json).data ?? null);
 }

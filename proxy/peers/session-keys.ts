@@ -1,5 +1,5 @@
 /** Shares session encryption keys between proxies, so that a login on one is valid on all. */
-import { inTime } from '../history/recall.ts';
+import { withReadTimeout } from '../history/recall.ts';
 import type { Peers } from './peers.ts';
 
 type Key = { id: string; key: Buffer };
@@ -12,8 +12,8 @@ type Keys = { current(nowMs: number): Key; all(): readonly Key[] };
 export async function shareSessionKeys(
   own: Keys,
   { sessionKeys, listen }: Pick<Peers, 'sessionKeys' | 'listen'>,
-  longestMs: number,
-  onTrouble: (reason: string) => void,
+  maxAgeMs: number,
+  onError: (reason: string) => void,
 ): Promise<Keys> {
   let others: readonly Key[] = [];
   /** ID of the last shared key. */
@@ -26,10 +26,10 @@ export async function shareSessionKeys(
   const share = async (key: Key): Promise<void> => {
     if (key.id === shared) return;
     shared = key.id;
-    const kept = await sessionKeys.add(key, longestMs);
-    if (kept.ok) return;
+    const result = await sessionKeys.add(key, maxAgeMs);
+    if (result.ok) return;
     shared = undefined;
-    onTrouble(kept.error.message);
+    onError(result.error.message);
   };
   const [newest] = own.all();
   listen('session_keys', () => {
@@ -39,7 +39,7 @@ export async function shareSessionKeys(
     if (latest !== undefined) void share(latest);
   });
   // An unreachable database must not block startup. The keys are exchanged when it returns.
-  await inTime(Promise.all([newest && share(newest), read()]));
+  await withReadTimeout(Promise.all([newest && share(newest), read()]));
   return {
     current(nowMs) {
       const key = own.current(nowMs);

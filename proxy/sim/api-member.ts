@@ -1,5 +1,5 @@
-import type { Guise } from './guise.ts';
-import { figuresOf } from './hardware/figures.ts';
+import type { SimulatedVersion } from './guise.ts';
+import { hostMetrics } from './hardware/figures.ts';
 import { hostOf } from './hardware/host.ts';
 import { groupsOf } from './member.ts';
 import type { Member } from './member.ts';
@@ -28,7 +28,7 @@ export type ApiMemberSettings = {
 
 export function settingsOf(world: World, member: Member): ApiMemberSettings {
   return {
-    roles: [...roleNames(member.role, member === world.leader(), world.guise), ...member.givenRoles],
+    roles: [...roleNames(member.role, member === world.leader(), world.version), ...member.assignedRoles],
     failure_domain: member.failureDomain,
     description: member.description,
     config: member.config,
@@ -44,36 +44,36 @@ export function apiMember(world: World, member: Member, nowMs: number): ApiMembe
     url: member.url,
     database: member.role !== 'spare',
     ...statusOf(
-      { ...member, heartbeatAtMs: world.heardAtMs(member), versionGap: world.upgrades.gapOf(member) },
+      { ...member, heartbeatAtMs: world.lastHeartbeatAtMs(member), versionGap: world.upgrades.gapOf(member) },
       nowMs,
       world.timings.offlineThresholdMs,
-      world.guise,
+      world.version,
     ),
     architecture: member.architecture,
   };
 }
 
-type StateOptions = { seed: number; guise: Guise; pools: Pools };
+type StateOptions = { seed: number; version: SimulatedVersion; pools: Pools };
 
 /**
  * The body of `GET /1.0/cluster/members/{name}/state` at `nowMs`. Sizes are in bytes and the uptime is in
  * seconds.
  */
-export function memberState(member: Member, nowMs: number, { seed, guise, pools }: StateOptions) {
+export function memberState(member: Member, nowMs: number, { seed, version, pools }: StateOptions) {
   const host = hostOf(member.id, seed);
-  const figures = figuresOf(member, host, nowMs);
+  const metrics = hostMetrics(member, host, nowMs);
   return {
     sysinfo: {
       uptime: Math.floor((nowMs - member.bootedAtMs) / 1000),
-      load_averages: figures.load,
-      total_ram: figures.ram,
-      free_ram: figures.memoryFree,
-      shared_ram: Math.round(figures.ram / 4_096_000) * 4096,
-      buffered_ram: Math.round(figures.ram / 204_800) * 4096,
+      load_averages: metrics.load,
+      total_ram: metrics.ram,
+      free_ram: metrics.memoryFree,
+      shared_ram: Math.round(metrics.ram / 4_096_000) * 4096,
+      buffered_ram: Math.round(metrics.ram / 204_800) * 4096,
       total_swap: 0,
       free_swap: 0,
-      processes: figures.processes,
-      ...(guise.extensions.includes('state_logical_cpus') ? { logical_cpus: host.cpus } : {}),
+      processes: metrics.processes,
+      ...(version.extensions.includes('state_logical_cpus') ? { logical_cpus: host.cpus } : {}),
     },
     storage_pools: Object.fromEntries(pools.list().map((pool) => [pool.name, pools.usage(pool, member)])),
   };
@@ -91,8 +91,8 @@ const apiGroup = (world: World, name: string, description: string, members: read
   description,
   members: members.map((member) => member.name),
   name,
-  ...(world.guise.groupsUsedBy ? { used_by: [] } : {}),
-  ...(world.guise.extensions.includes('clustering_groups_config') ? { config: {} } : {}),
+  ...(world.version.groupsUsedBy ? { used_by: [] } : {}),
+  ...(world.version.extensions.includes('clustering_groups_config') ? { config: {} } : {}),
 });
 
 export function apiGroups(world: World): ApiGroup[] {

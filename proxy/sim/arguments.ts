@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 
 import { z } from 'zod';
 
-import { guiseNames } from './guise.ts';
+import { versionNames } from './guise.ts';
 
 export const usage = `Usage: node proxy/sim/main.ts [options]
 
@@ -10,7 +10,7 @@ Runs a simulated LXD or Incus cluster on loopback until you press Ctrl-C. Defaul
 
   --members N           number of members (5)
   --instances N         total number of instances (6 per member)
-  --guise NAME          ${guiseNames.join(', ')} (lxd-5.21)
+  --guise NAME          ${versionNames.join(', ')} (lxd-5.21)
   --speed N             run timeouts, heartbeats and elections N times faster (1)
   --seed N              seed for the generated data (1)
   --failure-domains N   spread the members over N failure domains (1)
@@ -22,18 +22,18 @@ Runs a simulated LXD or Incus cluster on loopback until you press Ctrl-C. Defaul
   --help
 `;
 
-const whole = (from: number, to: number) => z.coerce.number().int().min(from).max(to);
+const integer = (from: number, to: number) => z.coerce.number().int().min(from).max(to);
 
 const Options = z.object({
-  members: whole(1, 2000).default(5),
-  instances: whole(0, 100_000).optional(),
-  guise: z.enum(guiseNames).default('lxd-5.21'),
+  members: integer(1, 2000).default(5),
+  instances: integer(0, 100_000).optional(),
+  guise: z.enum(versionNames).default('lxd-5.21'),
   speed: z.coerce.number().positive().max(1000).default(1),
-  seed: whole(0, 2 ** 32 - 1).default(1),
-  'failure-domains': whole(1, 1000).default(1),
+  seed: integer(0, 2 ** 32 - 1).default(1),
+  'failure-domains': integer(1, 1000).default(1),
   'cluster-network': z.boolean().default(false),
-  'base-port': whole(1, 65_535).optional(),
-  'control-port': whole(0, 65_535).default(0),
+  'base-port': integer(1, 65_535).optional(),
+  'control-port': integer(0, 65_535).default(0),
   'cert-dir': z.string().min(1).default('sim-certs'),
   story: z.boolean().default(false),
 });

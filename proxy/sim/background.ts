@@ -2,7 +2,7 @@ import type { Clock } from '../clock.ts';
 import type { NewOperation, Operation, Operations } from './operations.ts';
 import type { Timings } from './timings.ts';
 
-export type Work = NewOperation & {
+export type BackgroundOperation = NewOperation & {
   seconds: number;
   /**
    * The server's name for the stage, such as `download` or `migrate`. Without a stage, no progress is
@@ -29,11 +29,11 @@ const progressOf = (stage: string, percent: number): Record<string, unknown> => 
  * down.
  */
 export function runInBackground(
-  { seconds, stage, error, ...begun }: Work,
+  { seconds, stage, error, ...newOperation }: BackgroundOperation,
   { clock, timings, operations }: { clock: Clock; timings: Timings; operations: Operations },
 ): Operation {
   const operation = operations.start({
-    ...begun,
+    ...newOperation,
     ...(stage === undefined ? {} : { metadata: progressOf(stage, 0) }),
   });
   const steps = Math.max(1, Math.ceil(seconds));

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 
-import { startBustle } from './bustle.ts';
-import type { BustleControl } from './bustle.ts';
+import { startActivity } from './bustle.ts';
+import type { ActivityControl } from './bustle.ts';
 import { fakeClock } from './testing/fake-clock.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
@@ -28,7 +28,7 @@ it('does one thing after the other, and leaves as many instances as it found', a
       return act(input);
     });
   const { control } = sim;
-  const watched: BustleControl = {
+  const watched: ActivityControl = {
     members: control.members,
     instances: control.instances,
     startOperation: spied('operation', control.startOperation),
@@ -38,7 +38,7 @@ it('does one thing after the other, and leaves as many instances as it found', a
     deleteInstance: spied('delete', control.deleteInstance),
   };
   const before = await control.instances();
-  const bustle = startBustle(watched, { clock });
+  const bustle = startActivity(watched, { clock });
   const until = async (verbs: number): Promise<void> => {
     while (done.length < verbs) {
       clock.advance(1000);
@@ -68,7 +68,7 @@ it('does one thing after the other, and leaves as many instances as it found', a
 it('goes on when there is nobody to do it', async () => {
   const clock = fakeClock();
   for (const name of ['node-1', 'node-2', 'node-3']) await sim.control.kill(name);
-  const bustle = startBustle(sim.control, { clock });
+  const bustle = startActivity(sim.control, { clock });
   for (let second = 0; second < 100; second++) {
     clock.advance(1000);
     await settle();

@@ -1,10 +1,10 @@
 import type { InstanceView, SimControl } from './control.ts';
 import type { Methods } from './fault.ts';
 import { pick } from './random.ts';
-import { play } from './story.ts';
-import type { Scene, StoryOptions } from './story.ts';
+import { runScenario } from './story.ts';
+import type { ScenarioStep, ScenarioOptions } from './story.ts';
 
-export type BustleControl = Methods<
+export type ActivityControl = Methods<
   Pick<
     SimControl,
     | 'members'
@@ -17,7 +17,7 @@ export type BustleControl = Methods<
   >
 >;
 
-type Stage = Parameters<Scene<BustleControl>['act']>[0] & {
+type ActivityContext = Parameters<ScenarioStep<ActivityControl>['act']>[0] & {
   member: string;
   /** A running instance of the default project on that member, if any. */
   instance: InstanceView | undefined;
@@ -26,8 +26,8 @@ type Stage = Parameters<Scene<BustleControl>['act']>[0] & {
 const project = 'default';
 
 /** Typical user activity. No activity changes the final number of instances. */
-const deeds: readonly ((stage: Stage) => Promise<void>)[] = [
-  async ({ control, member, pass }) => {
+const activities: readonly ((stage: ActivityContext) => Promise<void>)[] = [
+  async ({ control, member, wait }) => {
     await control.startOperation({
       member,
       description: 'Downloading image',
@@ -36,9 +36,9 @@ const deeds: readonly ((stage: Stage) => Promise<void>)[] = [
       project,
       mayCancel: true,
     });
-    await pass(20);
+    await wait(20);
   },
-  async ({ control, member, pass, random }) => {
+  async ({ control, member, wait, random }) => {
     const name = `build-${Math.floor(random() * 10_000)}`;
     await control.startOperation({
       member,
@@ -48,47 +48,47 @@ const deeds: readonly ((stage: Stage) => Promise<void>)[] = [
       project,
       instances: [name],
     });
-    await pass(20);
+    await wait(20);
     await control.createInstance({ name, member });
     await control.startInstance({ name });
-    await pass(45);
+    await wait(45);
     await control.stopInstance({ name });
     await control.deleteInstance({ name });
   },
-  async ({ control, instance, pass }) => {
+  async ({ control, instance, wait }) => {
     if (!instance) return;
     const { name } = instance;
     await control.stopInstance({ name });
-    await pass(12);
+    await wait(12);
     await control.startInstance({ name });
   },
-  async ({ control, member, instance, pass }) => {
+  async ({ control, member, instance, wait }) => {
     if (!instance) return;
     const work = { member, project, instances: [instance.name] };
     await control.startOperation({ ...work, description: 'Snapshotting instance', seconds: 8 });
-    await pass(5);
+    await wait(5);
     await control.startOperation({
       ...work,
       description: 'Backing up instance',
       seconds: 60,
       stage: 'create_backup',
     });
-    await pass(30);
+    await wait(30);
   },
 ];
 
-const scenes = deeds.map((deed): Scene<BustleControl> => ({
+const scenes = activities.map((activity): ScenarioStep<ActivityControl> => ({
   quietSeconds: 6,
   async act(stage) {
-    const member = (await stage.someone(({ power }) => power === 'up'))?.name;
+    const member = (await stage.pickMember(({ power }) => power === 'up'))?.name;
     if (member === undefined) return;
     const running = (await stage.control.instances()).filter(
       (each) => each.project === project && each.status === 'Running' && each.member === member,
     );
-    await deed({ ...stage, member, instance: pick(stage.random, running) });
+    await activity({ ...stage, member, instance: pick(stage.random, running) });
   },
 }));
 
 /** Runs instance activities and operations in a loop, independently of member faults. */
-export const startBustle = (control: BustleControl, options: StoryOptions = {}): { stop(): void } =>
-  play(control, scenes, 4, options);
+export const startActivity = (control: ActivityControl, options: ScenarioOptions = {}): { stop(): void } =>
+  runScenario(control, scenes, 4, options);

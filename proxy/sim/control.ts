@@ -18,7 +18,7 @@ import { workloadFaults } from './workload-control.ts';
 
 const example = { member: 'node-2' };
 
-type Machine = {
+type ControlOptions = {
   cluster: Cluster;
   fleet: Fleet;
   log: LoggedRequest[];
@@ -31,7 +31,7 @@ type Machine = {
   clusterNetwork: boolean;
 };
 
-export type SimControl = ReturnType<typeof controlOf>;
+export type SimControl = ReturnType<typeof createControl>;
 /** A member's simulation state, including fields that the LXD API does not expose. */
 export type MemberView = Awaited<ReturnType<SimControl['members']>>[number];
 export type InstanceView = Awaited<ReturnType<SimControl['instances']>>[number];
@@ -40,7 +40,7 @@ export type InstanceView = Awaited<ReturnType<SimControl['instances']>>[number];
  * Creates the methods that inspect the cluster and inject faults. They reject with `ControlError` if the
  * member does not exist or its state does not allow the change.
  */
-export function controlOf({
+export function createControl({
   cluster,
   fleet,
   log,
@@ -48,7 +48,7 @@ export function controlOf({
   updateCertificate,
   failureDomainOf,
   clusterNetwork,
-}: Machine) {
+}: ControlOptions) {
   const { world, clock, trust } = cluster;
 
   const nodeNamed = (name: string): Node => {
@@ -83,7 +83,7 @@ export function controlOf({
    * Restarts the daemon as a standalone server. For a stopped or frozen daemon, this takes effect when it is
    * back.
    */
-  const goAlone = async (node: Node): Promise<void> => {
+  const restartStandalone = async (node: Node): Promise<void> => {
     const { member, daemon } = node;
     await giveOwnCertificate(node);
     if (!member.responsive) return;
@@ -92,7 +92,7 @@ export function controlOf({
     if (member.power === 'up') await listenAgain(daemon, clock);
   };
 
-  const carryOut = async (action: MaintenanceAction, node: Node): Promise<void> => {
+  const runMaintenance = async (action: MaintenanceAction, node: Node): Promise<void> => {
     const rejection = rejectionOf(action, node.member, cluster);
     if (rejection) throw new ControlError('not-possible', rejection.message);
     const { id } = maintain(action, node.member, cluster);
@@ -103,8 +103,8 @@ export function controlOf({
   const view = ({ member, daemon: { slowMs }, garbage }: Node) => {
     const { name, url, power, frozen, role, failureDomain, description, groups } = member;
     const { status, message } = apiMember(world, member, clock.nowMs());
-    const told = { name, url, power, frozen, role, leader: member === world.leader(), status, message };
-    return { ...told, failureDomain, description, groups, slowMs, garbage };
+    const state = { name, url, power, frozen, role, leader: member === world.leader(), status, message };
+    return { ...state, failureDomain, description, groups, slowMs, garbage };
   };
 
   const members = () =>
@@ -164,9 +164,9 @@ export function controlOf({
       },
     ),
     evacuate: onMember('Evacuates the member and waits for the operation.', (node) =>
-      carryOut('evacuate', node),
+      runMaintenance('evacuate', node),
     ),
-    restore: onMember('Restores an evacuated member.', (node) => carryOut('restore', node)),
+    restore: onMember('Restores an evacuated member.', (node) => runMaintenance('restore', node)),
     heal: onMember('Marks an unresponsive member Evacuated, as cluster healing does.', ({ member }) => {
       if (member.responsive)
         throw new ControlError('not-possible', `${member.name} is up and needs no healing`);
@@ -181,8 +181,8 @@ export function controlOf({
       member.blocked = false;
     }),
     upgrade: onMember('Restarts the member with the next version (LXD 6 only).', async (node) => {
-      if (!world.guise.waitsForUpgrades)
-        throw new ControlError('not-possible', `upgrades are not simulated for ${world.guise.name}`);
+      if (!world.version.waitsForUpgrades)
+        throw new ControlError('not-possible', `upgrades are not simulated for ${world.version.name}`);
       if (world.upgrades.gapOf(node.member) === 'newer')
         throw new ControlError(
           'not-possible',
@@ -211,7 +211,7 @@ export function controlOf({
       world.remove(node.member);
       cluster.instances.forget(node.member);
       cluster.volumes.forget(node.member);
-      await goAlone(node);
+      await restartStandalone(node);
     }),
     rename: fault(
       'Renames the member.',
@@ -249,7 +249,7 @@ export function controlOf({
       return victims.map(({ member }) => member.name);
     }),
     staleView: onAll('Reports all members Offline until the next heartbeat round.', () =>
-      world.forgetHeartbeats(),
+      world.expireHeartbeats(),
     ),
     refuseCertificate: fault(
       'Treats every client as untrusted.',
@@ -300,7 +300,7 @@ export function controlOf({
     ),
     mend: onAll('Clears all faults, and starts and restores all members.', async () => {
       trust.refusesAll = false;
-      cluster.pools.letBe();
+      cluster.pools.clearFaults();
       world.upgrades.finish();
       await Promise.all(
         fleet.nodes().map(async (node) => {
@@ -311,7 +311,7 @@ export function controlOf({
           node.member.forced = { load: null, memory: null };
           thaw(node);
           await powerOn(node);
-          if (node.member.evacuation === 'evacuated') await carryOut('restore', node);
+          if (node.member.evacuation === 'evacuated') await runMaintenance('restore', node);
         }),
       );
     }),
@@ -323,7 +323,7 @@ export function controlOf({
       name: cluster.name,
       // The control API keeps this field name for compatibility.
       // oxfmt-ignore
-      'guise': world.guise.name,
+      'guise': world.version.name,
       database: world.databaseState(),
       leader: world.leader()?.name ?? null,
       refusesCertificates: trust.refusesAll,

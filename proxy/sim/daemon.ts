@@ -27,7 +27,7 @@ export class Daemon {
   #thawed: PromiseWithResolvers<void> | undefined;
   #unanswered: net.Socket[] = [];
   /** One entry per request that has arrived but has no response yet. */
-  readonly pendingAnswers = new Set<ServerResponse | Duplex>();
+  readonly pendingResponses = new Set<ServerResponse | Duplex>();
   /** Delay added to every response. It is not scaled by `speed`. */
   slowMs = 0;
   clockAheadMs = 0;
@@ -94,13 +94,13 @@ export class Daemon {
   }
 
   /** Destroys `connection` when the daemon closes. */
-  own(connection: { destroy(): unknown; once(event: 'close', listener: () => void): unknown }): void {
+  track(connection: { destroy(): unknown; once(event: 'close', listener: () => void): unknown }): void {
     this.#connections.add(connection);
     connection.once('close', () => this.#connections.delete(connection));
   }
 
   #accept(socket: net.Socket): void {
-    this.own(socket);
+    this.track(socket);
     socket.on('error', () => socket.destroy());
     socket.setNoDelay(true);
     if (this.frozen) this.#unanswered.push(socket);

@@ -1,13 +1,13 @@
-import type { DatabaseAnswer } from './database.ts';
+import type { DatabaseWaitResult } from './database.ts';
 import { failure } from './envelope.ts';
-import type { Answer } from './envelope.ts';
-import type { Guise } from './guise.ts';
+import type { SimResponse } from './envelope.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { Client } from './trust.ts';
 import type { World } from './world.ts';
 
-type DatabaseError = Extract<DatabaseAnswer, { ok: false }>['error'];
+type DatabaseError = Extract<DatabaseWaitResult, { ok: false }>['error'];
 
-export function databaseFailure(error: DatabaseError, { databaseName }: Guise): Answer {
+export function databaseFailure(error: DatabaseError, { databaseName }: SimulatedVersion): SimResponse {
   switch (error) {
     case 'no-leader':
       return failure(
@@ -26,12 +26,12 @@ export function databaseFailure(error: DatabaseError, { databaseName }: Guise): 
  * Simulates the client lookup on versions that store identities in the database. Every request from a trusted
  * client waits for the database. Returns the error response if the wait times out.
  */
-export async function lookUpFailure({ trust }: Client, world: World): Promise<Answer | undefined> {
-  if (!world.guise.looksUpClients || trust === 'untrusted') return undefined;
+export async function lookUpFailure({ trust }: Client, world: World): Promise<SimResponse | undefined> {
+  if (!world.version.looksUpClients || trust === 'untrusted') return undefined;
   const database = await world.waitForDatabase('lookup');
   if (database.ok) return undefined;
-  const begun = 'Failed getting identity details: Failed beginning transaction';
+  const prefix = 'Failed getting identity details: Failed beginning transaction';
   return database.error === 'no-leader'
-    ? failure(503, `${begun}: failed to create dqlite connection: no available dqlite leader server found`)
-    : failure(500, `${begun}: context deadline exceeded`);
+    ? failure(503, `${prefix}: failed to create dqlite connection: no available dqlite leader server found`)
+    : failure(500, `${prefix}: context deadline exceeded`);
 }

@@ -11,10 +11,10 @@ export type LossReason = 'crash' | 'freeze' | 'handover';
 
 type State =
   | { kind: 'ready'; leaderId: number }
-  | { kind: 'electing'; inFavourOf: number | undefined; afterFault: boolean; cancel: () => void }
+  | { kind: 'electing'; preferredId: number | undefined; afterFault: boolean; cancel: () => void }
   | { kind: 'lost'; sinceMs: number };
 
-export type DatabaseAnswer =
+export type DatabaseWaitResult =
   | { ok: true }
   | { ok: false; error: 'no-leader' | 'deadline' | 'transaction-deadline' };
 
@@ -22,7 +22,7 @@ export type DatabaseAnswer =
  * Selects the timeout without quorum: 5 s for most requests and 20 s for `long`. `lookup` is for the client
  * lookup that precedes routing.
  */
-export type Patience = 'usual' | 'long' | 'lookup';
+export type DatabaseTimeout = 'usual' | 'long' | 'lookup';
 
 type Options = {
   clock: Clock;
@@ -39,7 +39,7 @@ type Options = {
  */
 export class Database {
   readonly #options: Options;
-  readonly #waiting = new Set<(answer: DatabaseAnswer) => void>();
+  readonly #waiting = new Set<(result: DatabaseWaitResult) => void>();
   #state: State;
 
   constructor(options: Options, leaderId: number) {
@@ -56,7 +56,7 @@ export class Database {
   }
 
   /** Call after every change to a voter. Starts an election or marks quorum as lost if necessary. */
-  reconsider(reason: LossReason): void {
+  checkQuorum(reason: LossReason): void {
     const voters = this.#options.voters();
     const responsive = voters.filter((voter) => voter.responsive);
     const { timings } = this.#options;
@@ -87,28 +87,31 @@ export class Database {
   }
 
   /** Resolves when there is a leader, or with an error after the timeout. */
-  wait(patience: Patience): Promise<DatabaseAnswer> {
+  wait(timeout: DatabaseTimeout): Promise<DatabaseWaitResult> {
     if (this.#state.kind === 'ready') return Promise.resolve({ ok: true });
-    const { afterMs, error } = this.#giveUp(patience);
+    const { afterMs, error } = this.#giveUp(timeout);
     return new Promise((resolve) => {
-      const settle = (answer: DatabaseAnswer): void => {
+      const settle = (result: DatabaseWaitResult): void => {
         this.#waiting.delete(settle);
         cancel();
-        resolve(answer);
+        resolve(result);
       };
       const cancel = this.#options.clock.setTimeout(() => settle({ ok: false, error }), afterMs);
       this.#waiting.add(settle);
     });
   }
 
-  #giveUp(patience: Patience): { afterMs: number; error: 'no-leader' | 'deadline' | 'transaction-deadline' } {
+  #giveUp(timeout: DatabaseTimeout): {
+    afterMs: number;
+    error: 'no-leader' | 'deadline' | 'transaction-deadline';
+  } {
     const { timings, clock } = this.#options;
-    const atLast = { afterMs: timings.slowDatabaseErrorMs, error: 'transaction-deadline' } as const;
-    if (patience === 'long') return atLast;
+    const longTimeout = { afterMs: timings.slowDatabaseErrorMs, error: 'transaction-deadline' } as const;
+    if (timeout === 'long') return longTimeout;
     if (this.#state.kind !== 'lost') return { afterMs: timings.slowDatabaseErrorMs, error: 'no-leader' };
     const isEarly = clock.nowMs() - this.#state.sinceMs < timings.firstErrorsForMs;
     if (isEarly) return { afterMs: timings.firstDatabaseErrorMs, error: 'no-leader' };
-    return patience === 'lookup' ? atLast : { afterMs: timings.databaseErrorMs, error: 'deadline' };
+    return timeout === 'lookup' ? longTimeout : { afterMs: timings.databaseErrorMs, error: 'deadline' };
   }
 
   #lose(): void {
@@ -117,18 +120,18 @@ export class Database {
     this.#state = { kind: 'lost', sinceMs: this.#options.clock.nowMs() };
   }
 
-  #elect(afterMs: number, afterFault: boolean, inFavourOf?: number): void {
+  #elect(afterMs: number, afterFault: boolean, preferredId?: number): void {
     if (this.#state.kind === 'electing') this.#state.cancel();
     const cancel = this.#options.clock.setTimeout(() => this.#finishElection(), afterMs);
-    this.#state = { kind: 'electing', inFavourOf, afterFault, cancel };
+    this.#state = { kind: 'electing', preferredId, afterFault, cancel };
   }
 
   #finishElection(): void {
     if (this.#state.kind !== 'electing') return;
-    const { inFavourOf, afterFault } = this.#state;
+    const { preferredId, afterFault } = this.#state;
     const responsive = this.#options.voters().filter((voter) => voter.responsive);
     const winner =
-      responsive.find((voter) => voter.id === inFavourOf) ?? pick(this.#options.random, responsive);
+      responsive.find((voter) => voter.id === preferredId) ?? pick(this.#options.random, responsive);
     if (!winner) return;
     this.#state = { kind: 'ready', leaderId: winner.id };
     this.#options.onElected(winner.id, afterFault);

@@ -1,9 +1,9 @@
-import { startBustle } from './bustle.ts';
+import { startActivity } from './bustle.ts';
 import { startSim } from './sim.ts';
 import type { Sim, SimOptions } from './sim.ts';
-import { startStory } from './story.ts';
+import { startScenario } from './story.ts';
 
-const cast = [
+const demoMembers = [
   { name: 'ash', failureDomain: 'hall-a', description: 'Rack A2, top', groups: ['general'] },
   { name: 'birch', failureDomain: 'hall-b', description: 'Rack B1', groups: ['general'] },
   {
@@ -20,26 +20,26 @@ const cast = [
  * This seed generates hardware that matches the descriptions: two GPUs in the third member and one in the
  * fifth.
  */
-const castingSeed = 788;
+const demoSeed = 788;
 
 /** Starts the demo cluster and runs its scripted faults and activity until it is closed. */
 export async function startDemo(
-  options: Pick<SimOptions, 'guise' | 'speed' | 'seed' | 'basePort'> = {},
+  options: Pick<SimOptions, 'version' | 'speed' | 'seed' | 'basePort'> = {},
 ): Promise<Sim> {
-  const told = { seed: castingSeed, ...options };
-  const memberNames = cast.map(({ name }) => name);
-  const sim = await startSim({ ...told, name: 'demo', memberNames, instances: 36 });
+  const demoOptions = { seed: demoSeed, ...options };
+  const memberNames = demoMembers.map(({ name }) => name);
+  const sim = await startSim({ ...demoOptions, name: 'demo', memberNames, instances: 36 });
   const { control } = sim;
   await control.setGroupDescription('general', 'General purpose');
   await control.setGroupDescription('gpu', 'With graphics cards');
-  for (const { name, failureDomain, description, groups } of cast) {
+  for (const { name, failureDomain, description, groups } of demoMembers) {
     await control.setFailureDomain(name, failureDomain);
     await control.setDescription(name, description);
     await control.setGroups(name, groups);
   }
   await control.fillPool('elm', 'local', 0.87);
   await control.clearRequests();
-  const stories = [startStory(control, told), startBustle(control, told)];
+  const stories = [startScenario(control, demoOptions), startActivity(control, demoOptions)];
   return {
     ...sim,
     async close() {

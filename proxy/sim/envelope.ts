@@ -1,4 +1,4 @@
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 
 /** The API's response envelope, with the fields in the same order as on real servers. */
 type Envelope = {
@@ -11,18 +11,18 @@ type Envelope = {
   metadata: unknown;
 };
 
-type Serialised = { json: Buffer };
+type Serialized = { json: Buffer };
 
 /** A handler's result. The member's faults may still delay, corrupt or drop it. */
-export type Answer = {
+export type SimResponse = {
   httpStatus: number;
-  body: Envelope | string | Serialised;
+  body: Envelope | string | Serialized;
   /** The value that is hashed for the ETag. For a member this is its editable fields, never its status. */
   etagOf?: unknown;
   location?: string;
 };
 
-export const success = (metadata: unknown, etagOf?: unknown): Answer => ({
+export const success = (metadata: unknown, etagOf?: unknown): SimResponse => ({
   httpStatus: 200,
   body: {
     type: 'sync',
@@ -36,14 +36,14 @@ export const success = (metadata: unknown, etagOf?: unknown): Answer => ({
   ...(etagOf === undefined ? {} : { etagOf }),
 });
 
-export const created = (metadata: unknown, location: string): Answer => ({
+export const created = (metadata: unknown, location: string): SimResponse => ({
   ...success(metadata),
   httpStatus: 201,
   location,
 });
 
 /** A success response with pre-serialized metadata, for bodies too large to serialize on every request. */
-export const successOf = (metadata: Buffer): Answer => {
+export const successFromJson = (metadata: Buffer): SimResponse => {
   const [before = '', after = ''] = JSON.stringify(success('METADATA').body).split('"METADATA"');
   return {
     httpStatus: 200,
@@ -51,12 +51,12 @@ export const successOf = (metadata: Buffer): Answer => {
   };
 };
 
-export function bytesOf({ body }: Answer): Buffer {
+export function bytesOf({ body }: SimResponse): Buffer {
   if (typeof body === 'string') return Buffer.from(body);
   return 'json' in body ? body.json : Buffer.from(`${JSON.stringify(body)}\n`);
 }
 
-export const accepted = (operation: { id: string }): Answer => ({
+export const accepted = (operation: { id: string }): SimResponse => ({
   httpStatus: 202,
   location: `/1.0/operations/${operation.id}`,
   body: {
@@ -71,12 +71,13 @@ export const accepted = (operation: { id: string }): Answer => ({
 });
 
 /** `httpStatus` differs from `code` only where a real server returns an error with HTTP 200. */
-export const failure = (code: number, error: string, httpStatus = code): Answer => ({
+export const failure = (code: number, error: string, httpStatus = code): SimResponse => ({
   httpStatus,
   body: { type: 'error', status: '', status_code: 0, operation: '', error_code: code, error, metadata: null },
 });
 
-export const notFound = (): Answer => failure(404, 'not found');
-export const notImplemented = (): Answer => failure(501, 'not implemented');
-export const notAuthorized = ({ strangerError }: Guise): Answer => failure(403, strangerError);
-export const memberNotFound = (): Answer => failure(404, 'Cluster member not found');
+export const notFound = (): SimResponse => failure(404, 'not found');
+export const notImplemented = (): SimResponse => failure(501, 'not implemented');
+export const notAuthorized = ({ untrustedError }: SimulatedVersion): SimResponse =>
+  failure(403, untrustedError);
+export const memberNotFound = (): SimResponse => failure(404, 'Cluster member not found');

@@ -1,15 +1,20 @@
 import { architecturesOf } from './evacuation/targets.ts';
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import { kernelVersion } from './hardware/host.ts';
 import type { Member } from './member.ts';
 import type { Cluster } from './request.ts';
 import { serverVersionOf } from './upgrades.ts';
 
-const yes = (names: readonly string[]): Record<string, string> =>
+const allTrue = (names: readonly string[]): Record<string, string> =>
   Object.fromEntries(names.map((name) => [name, 'true']));
 
-const kernelFeatures = yes(['idmapped_mounts', 'netnsid_getifaddrs', 'seccomp_listener', 'unpriv_fscaps']);
-const lxcFeatures = yes([
+const kernelFeatures = allTrue([
+  'idmapped_mounts',
+  'netnsid_getifaddrs',
+  'seccomp_listener',
+  'unpriv_fscaps',
+]);
+const lxcFeatures = allTrue([
   'cgroup2',
   'devpts_fd',
   'idmapped_mounts_v2',
@@ -32,7 +37,7 @@ const versionOf = (driver: string): string =>
 
 /** The `environment` field of `GET /1.0`. */
 export function environmentOf(member: Member, cluster: Cluster) {
-  const { guise } = cluster.world;
+  const { version } = cluster.world;
   const drivers = cluster.pools.list().map(({ driver }) => driver);
   return {
     addresses: [new URL(member.clientUrl).host],
@@ -45,7 +50,7 @@ export function environmentOf(member: Member, cluster: Cluster) {
     kernel: 'Linux',
     kernel_architecture: member.architecture,
     kernel_features:
-      guise.product === 'incus'
+      version.product === 'incus'
         ? { ...kernelFeatures, unpriv_binfmt: 'true' }
         : { ...kernelFeatures, shiftfs: 'false' },
     kernel_version: kernelVersion,
@@ -53,24 +58,24 @@ export function environmentOf(member: Member, cluster: Cluster) {
     os_name: 'Ubuntu',
     os_version: '24.04',
     project: 'default',
-    server: guise.product,
+    server: version.product,
     server_clustered: true,
     server_event_mode: 'full-mesh',
     server_name: member.name,
     server_pid: member.pid,
-    server_version: serverVersionOf(member, guise),
+    server_version: serverVersionOf(member, version),
     storage: drivers.join(' | '),
     storage_version: drivers.map(versionOf).join(' | '),
     storage_supported_drivers: storageDrivers,
-    ...newer(guise),
+    ...newerFields(version),
   };
 }
 
 /** Fields added in LXD 5.21. */
-const newer = (guise: Guise) =>
-  guise.extensions.includes('server_version_lts')
+const newerFields = (version: SimulatedVersion) =>
+  version.extensions.includes('server_version_lts')
     ? {
-        server_lts: guise.name === 'lxd-5.21',
+        server_lts: version.name === 'lxd-5.21',
         instance_types: ['container', 'virtual-machine'],
         backup_metadata_version_range: [1, 2],
       }

@@ -4,19 +4,19 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 
-import { denial, isTrue, maySeeAll, mayView } from './permissions.ts';
+import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
 import type { Clock } from '../clock.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
-import type { Answer } from './envelope.ts';
+import type { SimResponse } from './envelope.ts';
 import type { Node } from './fleet.ts';
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { EventBus, EventFrame } from './lifecycle.ts';
 import type { Client, Trust } from './trust.ts';
 
 const openTypes = ['lifecycle', 'operation'];
 const privilegedTypes = { lxd: ['logging', 'ovn', 'security'], incus: ['logging', 'network-acl'] };
 
-type Options = { clock: Clock; events: EventBus; guise: Guise; pingIntervalMs: number };
+type Options = { clock: Clock; events: EventBus; version: SimulatedVersion; pingIntervalMs: number };
 
 type Upgrade = {
   request: IncomingMessage;
@@ -32,7 +32,7 @@ type Subscriber = {
   webSocket: WebSocket;
   types: ReadonlySet<string>;
   /** Whether the subscriber receives events of a project. Undefined stands for events without a project. */
-  sees: (project: string | undefined) => boolean;
+  includesProject: (project: string | undefined) => boolean;
   node: Node;
 };
 
@@ -55,7 +55,7 @@ export class EventSockets {
    * Handles a request without a WebSocket upgrade. Permission and parameter errors take precedence over the
    * 400.
    */
-  answer(method: string, query: URLSearchParams, client: Client): Answer {
+  respond(method: string, query: URLSearchParams, client: Client): SimResponse {
     if (client.trust !== 'untrusted' && method !== 'GET') return notImplemented();
     return (
       this.#refusal(typesOf(query, client.trust), query, client) ?? { httpStatus: 400, body: 'Bad Request\n' }
@@ -66,11 +66,16 @@ export class EventSockets {
     const types = typesOf(query, client.trust);
     const refusal = pathname === '/1.0/events' ? this.#refusal(types, query, client) : notFound();
     if (refusal) {
-      refuseUpgrade(socket, refusal);
+      rejectUpgrade(socket, refusal);
       return;
     }
     this.#server.handleUpgrade(request, socket, head, (webSocket) => {
-      const subscriber = { webSocket, types: new Set(types), sees: this.#sightOf(query, client), node };
+      const subscriber = {
+        webSocket,
+        types: new Set(types),
+        includesProject: this.#projectFilter(query, client),
+        node,
+      };
       this.#subscribers.add(subscriber);
       webSocket.on('close', () => this.#subscribers.delete(subscriber));
       webSocket.on('error', () => webSocket.terminate());
@@ -81,35 +86,35 @@ export class EventSockets {
     });
   }
 
-  #refusal(types: readonly string[], query: URLSearchParams, client: Client): Answer | undefined {
+  #refusal(types: readonly string[], query: URLSearchParams, client: Client): SimResponse | undefined {
     const { trust } = client;
-    if (trust === 'untrusted') return notAuthorized(this.#options.guise);
-    const { guise } = this.#options;
-    const badRequest = guise.name === 'lxd-5.0' ? 500 : 400;
+    if (trust === 'untrusted') return notAuthorized(this.#options.version);
+    const { version } = this.#options;
+    const badRequest = version.name === 'lxd-5.0' ? 500 : 400;
     const project = query.get('project') ?? '';
     const wantsAll = isTrue(query.get('all-projects'));
     if (wantsAll && project !== '') {
       return failure(badRequest, 'Cannot specify a project when requesting all projects');
     }
-    if (guise.name !== 'lxd-5.0' && !wantsAll && !mayView(client, project || 'default')) {
-      return guise.product === 'incus'
+    if (version.name !== 'lxd-5.0' && !wantsAll && !mayView(client, project || 'default')) {
+      return version.product === 'incus'
         ? failure(403, `User does not have permission for project "${project || 'default'}"`)
-        : denial(client, guise);
+        : denial(client, version);
     }
-    const privileged = privilegedTypes[guise.product];
+    const privileged = privilegedTypes[version.product];
     const unknown = types.find((type) => !openTypes.includes(type) && !privileged.includes(type));
     if (unknown !== undefined) return failure(badRequest, `"${unknown}" isn't a supported event type`);
-    if (!maySeeAll(client) && types.some((type) => privileged.includes(type))) {
-      return failure(guise.refusedEventsStatus, 'Forbidden');
+    if (!mayViewAll(client) && types.some((type) => privileged.includes(type))) {
+      return failure(version.refusedEventsStatus, 'Forbidden');
     }
     return undefined;
   }
 
   /** Except on LXD 5.0, a restricted certificate receives only the events of its own projects. */
-  #sightOf(query: URLSearchParams, client: Client): Subscriber['sees'] {
+  #projectFilter(query: URLSearchParams, client: Client): Subscriber['includesProject'] {
     const project = query.get('project') || 'default';
     const wantsAll = isTrue(query.get('all-projects'));
-    const isLimited = !maySeeAll(client) && this.#options.guise.name !== 'lxd-5.0';
+    const isLimited = !mayViewAll(client) && this.#options.version.name !== 'lxd-5.0';
     return (each) => {
       if (isLimited && (each === undefined || !mayView(client, each))) return false;
       return wantsAll || each === undefined || each === project;
@@ -118,8 +123,8 @@ export class EventSockets {
 
   #send(frame: EventFrame): void {
     const text = JSON.stringify(frame);
-    for (const { webSocket, types, sees, node } of this.#subscribers) {
-      const isWanted = types.has(frame.type) && sees(frame.project);
+    for (const { webSocket, types, includesProject, node } of this.#subscribers) {
+      const isWanted = types.has(frame.type) && includesProject(frame.project);
       if (isWanted && !node.daemon.frozen && !node.member.removed) webSocket.send(text);
     }
   }
@@ -133,16 +138,16 @@ export class EventSockets {
 }
 
 function typesOf(query: URLSearchParams, trust: Trust): string[] {
-  const asked = query.get('type');
-  if (asked) return asked.split(',');
+  const requested = query.get('type');
+  if (requested) return requested.split(',');
   return trust === 'admin' ? [...openTypes, 'logging'] : openTypes;
 }
 
 /** Writes the error response directly to the socket, because an upgrade request has no response object. */
-export function refuseUpgrade(socket: Duplex, answer: Answer): void {
-  const body = bytesOf(answer);
+export function rejectUpgrade(socket: Duplex, response: SimResponse): void {
+  const body = bytesOf(response);
   socket.end(
-    `HTTP/1.1 ${answer.httpStatus} Refused\r\nContent-Type: application/json\r\n` +
+    `HTTP/1.1 ${response.httpStatus} Refused\r\nContent-Type: application/json\r\n` +
       `Content-Length: ${body.length}\r\nConnection: close\r\n\r\n${body.toString()}`,
   );
 }

@@ -2,17 +2,17 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { RawData } from 'ws';
 
-import type { GuiseName } from './guise.ts';
+import type { VersionName } from './guise.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim } from './sim.ts';
-import { ask, error } from './testing/client.ts';
+import { sendRequest, error } from './testing/client.ts';
 import { waitFor } from '../testing/wait-for.ts';
 
 let sim: Sim;
 let sockets: WebSocket[] = [];
 
-const start = async (guise: GuiseName): Promise<void> => {
-  sim = await startSim({ members: 3, speed: 50, guise, instances: 0 });
+const start = async (version: VersionName): Promise<void> => {
+  sim = await startSim({ members: 3, speed: 50, version, instances: 0 });
 };
 afterEach(async () => {
   for (const socket of sockets) socket.terminate();
@@ -91,8 +91,8 @@ it('are refused by LXD 5.0 with its own status', async () => {
   await expect(opened(connect('?type=logging', sim.restricted))).rejects.toThrow('500');
 });
 
-describe.each(['incus-6', 'lxd-6'] as const)('the events of %s', (guise) => {
-  beforeEach(() => start(guise));
+describe.each(['incus-6', 'lxd-6'] as const)('the events of %s', (version) => {
+  beforeEach(() => start(version));
 
   it('are refused to a restricted certificate that does not ask for all projects', async () => {
     await expect(opened(connect('?type=lifecycle', sim.restricted))).rejects.toThrow('403');
@@ -127,20 +127,23 @@ describe('a plain read of the events', () => {
     ['incus-6', '?type=logging', 403, project('default')],
     ['incus-6', '?type=weather', 403, project('default')],
     ['incus-6', '?type=logging&all-projects=true', 403, 'Forbidden'],
-  ] as const)('by %s with %j is refused with %i', async (guise, query, status, text) => {
-    await start(guise);
-    const reply = await ask(`${sim.endpoints[0]}/1.0/events${query}`, { client: sim.restricted });
+  ] as const)('by %s with %j is refused with %i', async (version, query, status, text) => {
+    await start(version);
+    const reply = await sendRequest(`${sim.endpoints[0]}/1.0/events${query}`, { client: sim.restricted });
     expect([reply.status, reply.json]).toEqual([status, error(status, text)]);
   });
 
   it.each([
     ['lxd-5.0', ''],
     ['incus-6', '?all-projects=true'],
-  ] as const)('by %s with %j wants an upgrade', async (guise, query) => {
-    await start(guise);
+  ] as const)('by %s with %j wants an upgrade', async (version, query) => {
+    await start(version);
     const url = `${sim.endpoints[0]}/1.0/events${query}`;
-    expect(await ask(url, { client: sim.restricted })).toMatchObject({ status: 400, text: 'Bad Request\n' });
-    expect((await ask(url)).json).toEqual(error(403, 'not authorized'));
+    expect(await sendRequest(url, { client: sim.restricted })).toMatchObject({
+      status: 400,
+      text: 'Bad Request\n',
+    });
+    expect((await sendRequest(url)).json).toEqual(error(403, 'not authorized'));
   });
 });
 

@@ -7,7 +7,7 @@ import { garbageKinds } from './garbage.ts';
 import type { GarbageKind } from './garbage.ts';
 import { startSim } from './sim.ts';
 import type { Sim, SimOptions } from './sim.ts';
-import { ask, error } from './testing/client.ts';
+import { sendRequest, error } from './testing/client.ts';
 import { waitFor } from '../testing/wait-for.ts';
 
 let sim: Sim;
@@ -32,7 +32,7 @@ describe('a frozen member', () => {
     const secured = vi.fn();
     socket.once('secureConnect', secured);
     await new Promise((resolve) => socket.once('connect', resolve));
-    await expect(ask(at('/1.0', 2), { timeoutMs: 300 })).rejects.toMatchObject({ code: 'ETIMEDOUT' });
+    await expect(sendRequest(at('/1.0', 2), { timeoutMs: 300 })).rejects.toMatchObject({ code: 'ETIMEDOUT' });
     expect(secured).not.toHaveBeenCalled();
     await sim.control.thaw('node-2');
     await waitFor(() => expect(secured).toHaveBeenCalled());
@@ -42,16 +42,18 @@ describe('a frozen member', () => {
   it('leaves requests on kept-alive connections unanswered, and answers all of them when thawed', async () => {
     const agent = new https.Agent({ keepAlive: true });
     const client = sim.restricted;
-    await ask(at('/1.0', 2), { client, agent });
+    await sendRequest(at('/1.0', 2), { client, agent });
     await sim.control.freeze('node-2');
     await sim.control.clearRequests();
     const answered = vi.fn();
-    const asked = ask(at('/1.0', 2), { client, agent }).then(answered);
+    const pending = sendRequest(at('/1.0', 2), { client, agent }).then(answered);
     await waitFor(async () => expect(await sim.control.requests()).toHaveLength(1));
-    await expect(ask(at('/1.0', 2), { client, timeoutMs: 200 })).rejects.toMatchObject({ code: 'ETIMEDOUT' });
+    await expect(sendRequest(at('/1.0', 2), { client, timeoutMs: 200 })).rejects.toMatchObject({
+      code: 'ETIMEDOUT',
+    });
     expect(answered).not.toHaveBeenCalled();
     await sim.control.thaw('node-2');
-    await asked;
+    await pending;
     expect(answered).toHaveBeenCalledWith(expect.objectContaining({ status: 200 }));
     agent.destroy();
   });
@@ -62,11 +64,13 @@ describe('a leader that is killed', () => {
     await start();
     await sim.control.kill('node-1');
     const client = sim.restricted;
-    const waited = await Promise.all([2, 3].map((member) => ask(at(membersPath, member), { client })));
+    const waited = await Promise.all(
+      [2, 3].map((member) => sendRequest(at(membersPath, member), { client })),
+    );
     const offline = { status: 'Offline' };
     for (const { json } of waited) expect(json).toMatchObject({ metadata: [offline, offline, offline] });
     await waitFor(async () => {
-      const { json } = await ask(at(membersPath, 2), { client });
+      const { json } = await sendRequest(at(membersPath, 2), { client });
       expect(json).toMatchObject({ metadata: [offline, { status: 'Online' }, { status: 'Online' }] });
     });
     expect(['node-2', 'node-3']).toContain(await sim.control.leader());
@@ -77,33 +81,36 @@ describe('without a majority', () => {
   it('/1.0 goes on with its own configuration while the database fails', async () => {
     // The first error is returned for 4 s at speed 1. Two connections must fit in that window, even on a busy
     // machine.
-    await start({ guise: 'lxd-5.0', speed: 5 });
+    await start({ version: 'lxd-5.0', speed: 5 });
     const killed = await sim.control.loseQuorum();
     expect(killed).toHaveLength(2);
     expect(killed[0]).toBe('node-1');
     const survivor = (await sim.control.members()).find(({ power }) => power === 'up')?.url ?? '';
     const client = sim.admin;
-    const server = await ask(`${survivor}/1.0`, { client });
+    const server = await sendRequest(`${survivor}/1.0`, { client });
     expect(server.json).toMatchObject({
       metadata: { auth: 'trusted', environment: { server_clustered: true } },
     });
     expect(server.text).not.toContain('images.auto_update_interval');
-    expect((await ask(survivor + membersPath, { client })).json).toEqual(
+    expect((await sendRequest(survivor + membersPath, { client })).json).toEqual(
       error(
         503,
         'Failed to begin transaction: failed to create dqlite connection: no available dqlite leader server found',
       ),
     );
-    expect((await ask(survivor + membersPath, { client })).json).toEqual(
+    expect((await sendRequest(survivor + membersPath, { client })).json).toEqual(
       error(500, 'context deadline exceeded'),
     );
     await sim.control.mend();
-    expect((await ask(survivor + membersPath, { client })).status).toBe(200);
+    expect((await sendRequest(survivor + membersPath, { client })).status).toBe(200);
   });
 });
 
 describe('nonsense', () => {
-  const seen: Record<GarbageKind, (reply: Promise<Awaited<ReturnType<typeof ask>>>) => Promise<void>> = {
+  const seen: Record<
+    GarbageKind,
+    (reply: Promise<Awaited<ReturnType<typeof sendRequest>>>) => Promise<void>
+  > = {
     'not-json': async (reply) => expect(await reply).toMatchObject({ status: 200, json: undefined }),
     'truncated-json': async (reply) => expect(await reply).toMatchObject({ status: 200, json: undefined }),
     'wrong-shape': async (reply) =>
@@ -120,10 +127,10 @@ describe('nonsense', () => {
     await start();
     await sim.control.garbage('node-2', kind);
     const client = sim.restricted;
-    await seen[kind](ask(at(membersPath, 2), { client, timeoutMs: kind === 'huge-body' ? 20 : 500 }));
-    expect((await ask(at(membersPath, 1), { client })).status).toBe(200);
+    await seen[kind](sendRequest(at(membersPath, 2), { client, timeoutMs: kind === 'huge-body' ? 20 : 500 }));
+    expect((await sendRequest(at(membersPath, 1), { client })).status).toBe(200);
     await sim.control.garbage('node-2', null);
-    expect((await ask(at(membersPath, 2), { client })).status).toBe(200);
+    expect((await sendRequest(at(membersPath, 2), { client })).status).toBe(200);
   });
 });
 
@@ -132,34 +139,34 @@ describe('a slow member', () => {
     await start();
     await sim.control.slow('node-2', 5000);
     const client = sim.restricted;
-    await expect(ask(at(membersPath, 2), { client, timeoutMs: 300 })).rejects.toMatchObject({
+    await expect(sendRequest(at(membersPath, 2), { client, timeoutMs: 300 })).rejects.toMatchObject({
       code: 'ETIMEDOUT',
     });
-    expect((await ask(at(membersPath, 1), { client })).status).toBe(200);
+    expect((await sendRequest(at(membersPath, 1), { client })).status).toBe(200);
     await sim.control.slow('node-2', 0);
-    expect((await ask(at(membersPath, 2), { client })).status).toBe(200);
+    expect((await sendRequest(at(membersPath, 2), { client })).status).toBe(200);
   });
 });
 
 describe('the state of a member', () => {
   it('that is down is an error after a while when another is asked', async () => {
-    await start({ guise: 'lxd-6' });
+    await start({ version: 'lxd-6' });
     await sim.control.kill('node-3');
-    expect((await ask(at('/1.0/cluster/members/node-3/state'), { client: sim.restricted })).json).toEqual(
-      error(503, 'Missing event connection with target cluster member'),
-    );
+    expect(
+      (await sendRequest(at('/1.0/cluster/members/node-3/state'), { client: sim.restricted })).json,
+    ).toEqual(error(503, 'Missing event connection with target cluster member'));
   });
 
   it('that is frozen comes when it is thawed', async () => {
-    await start({ guise: 'incus-6' });
+    await start({ version: 'incus-6' });
     await sim.control.freeze('node-3');
     const path = at('/1.0/cluster/members/node-3/state');
-    await expect(ask(path, { client: sim.restricted, timeoutMs: 200 })).rejects.toMatchObject({
+    await expect(sendRequest(path, { client: sim.restricted, timeoutMs: 200 })).rejects.toMatchObject({
       code: 'ETIMEDOUT',
     });
-    const asked = ask(path, { client: sim.restricted });
+    const pending = sendRequest(path, { client: sim.restricted });
     await sim.control.thaw('node-3');
-    expect((await asked).status).toBe(200);
+    expect((await pending).status).toBe(200);
   });
 });
 
@@ -167,7 +174,7 @@ it('an operation ends with its member: others wait for what that would say, unti
   await start();
   const { control } = sim;
   const id = await control.startOperation({ member: 'node-2', description: 'Copying it', seconds: 600 });
-  const look = async () => (await ask(at(`/1.0/operations/${id}`), { client: sim.admin })).status;
+  const look = async () => (await sendRequest(at(`/1.0/operations/${id}`), { client: sim.admin })).status;
   expect(await look()).toBe(200);
   await control.kill('node-2');
   expect([500, 503]).toContain(await look());

@@ -17,13 +17,13 @@ type Accept = (socket: net.Socket) => void;
 /** The daemons of all members, including removed ones. */
 export class Fleet {
   readonly #host: string;
-  readonly #acceptUsually: Accept;
+  readonly #defaultAccept: Accept;
   readonly #byPort = new Map<number, Node>();
   readonly #daemons: Daemon[] = [];
 
   constructor(host: string, accept: Accept) {
     this.#host = host;
-    this.#acceptUsually = accept;
+    this.#defaultAccept = accept;
   }
 
   /** Starts a daemon that is not yet assigned to a member. Port 0 picks a free port. */
@@ -35,7 +35,7 @@ export class Fleet {
   }
 
   assign(daemon: Daemon, member: Member): Node {
-    const node: Node = { member, daemon, garbage: null, accept: this.#acceptUsually };
+    const node: Node = { member, daemon, garbage: null, accept: this.#defaultAccept };
     this.#byPort.set(daemon.port, node);
     return node;
   }

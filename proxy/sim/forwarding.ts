@@ -1,7 +1,7 @@
 import { sleep } from '../clock.ts';
 import { databaseFailure } from './database-failure.ts';
 import { failure, memberNotFound } from './envelope.ts';
-import type { Answer } from './envelope.ts';
+import type { SimResponse } from './envelope.ts';
 import type { Member } from './member.ts';
 import type { SimRequest } from './request.ts';
 
@@ -9,33 +9,34 @@ import type { SimRequest } from './request.ts';
  * Forwards a request to `subject`. If that member is down, the request fails after a delay. If it is frozen,
  * the request waits for the thaw.
  */
-export async function answerOf(
+export async function forwardTo(
   subject: Member,
   { cluster, member }: SimRequest,
-  answer: (subject: Member) => Answer,
-): Promise<Answer> {
+  respond: (subject: Member) => SimResponse,
+): Promise<SimResponse> {
   const { world, clock } = cluster;
-  if (subject === member) return answer(subject);
-  const givesUp =
-    subject.power === 'down' || (subject.frozen && world.guise.product === 'lxd' && world.isOverdue(subject));
-  if (givesUp) {
+  if (subject === member) return respond(subject);
+  const timesOut =
+    subject.power === 'down' ||
+    (subject.frozen && world.version.product === 'lxd' && world.isOverdue(subject));
+  if (timesOut) {
     await sleep(clock, world.timings.forwardErrorMs);
-    return failure(world.guise.forwardErrorStatus, 'Missing event connection with target cluster member');
+    return failure(world.version.forwardErrorStatus, 'Missing event connection with target cluster member');
   }
   await cluster.whenRunning(subject);
-  return answer(subject);
+  return respond(subject);
 }
 
 /** Forwards the request to the member in `?target=`, if any. Resolving the name requires the database. */
-export async function answerOfTarget(
+export async function forwardToTarget(
   request: SimRequest,
-  answer: (subject: Member) => Answer,
-): Promise<Answer> {
+  respond: (subject: Member) => SimResponse,
+): Promise<SimResponse> {
   const target = request.query.get('target') ?? '';
-  if (target === '') return answer(request.member);
+  if (target === '') return respond(request.member);
   const { world } = request.cluster;
   const database = await world.waitForDatabase('usual');
-  if (!database.ok) return databaseFailure(database.error, world.guise);
+  if (!database.ok) return databaseFailure(database.error, world.version);
   const subject = world.find(target);
-  return !subject || subject.removed ? memberNotFound() : answerOf(subject, request, answer);
+  return !subject || subject.removed ? memberNotFound() : forwardTo(subject, request, respond);
 }

@@ -9,15 +9,15 @@ import type { CertifiedKey } from '../self-signed.ts';
 import { lookUpFailure } from './database-failure.ts';
 import { sleep } from '../clock.ts';
 import { bytesOf } from './envelope.ts';
-import type { Answer } from './envelope.ts';
+import type { SimResponse } from './envelope.ts';
 import { etagHash } from './etag.ts';
-import { refuseUpgrade } from './event-sockets.ts';
+import { rejectUpgrade } from './event-sockets.ts';
 import type { EventSockets } from './event-sockets.ts';
 import type { Fleet } from './fleet.ts';
 import { sendGarbage } from './garbage.ts';
 import type { GarbageKind } from './garbage.ts';
 import type { Cluster } from './request.ts';
-import { answer } from './routes.ts';
+import { handleRequest } from './routes.ts';
 import type { Client } from './trust.ts';
 
 /** Logged on arrival, whether or not a response follows. `path` includes the query string. */
@@ -29,9 +29,9 @@ export type LoggedRequest = {
   path: string;
 };
 
-const loggedRequests = 20_000;
+const maxLoggedRequests = 20_000;
 
-export type FrontOptions = {
+export type SharedServerOptions = {
   fleet: Fleet;
   cluster: Cluster;
   eventSockets: EventSockets;
@@ -43,9 +43,9 @@ export type FrontOptions = {
  * The HTTPS server shared by all members that present the same certificate. It does not listen itself. The
  * daemons pass it their connections, and the local port identifies the member.
  */
-export class Front {
+export class SharedServer {
   readonly #server: Server;
-  #options: FrontOptions | undefined;
+  #options: SharedServerOptions | undefined;
 
   constructor(certificate: CertifiedKey) {
     this.#server = new Server(
@@ -59,7 +59,9 @@ export class Front {
       },
       (request, response) => void this.#serve(request, response),
     );
-    this.#server.on('secureConnection', (socket) => this.#options?.fleet.nodeAt(socket)?.daemon.own(socket));
+    this.#server.on('secureConnection', (socket) =>
+      this.#options?.fleet.nodeAt(socket)?.daemon.track(socket),
+    );
     this.#server.on('upgrade', (request, socket, head) => void this.#upgrade(request, socket, head));
     this.#server.on('tlsClientError', (_error, socket) => socket.destroy());
   }
@@ -69,7 +71,7 @@ export class Front {
     this.#server.setSecureContext({ cert: certPem, key: keyPem });
   }
 
-  open(options: FrontOptions): void {
+  open(options: SharedServerOptions): void {
     this.#options = options;
   }
 
@@ -89,14 +91,21 @@ export class Front {
     const reply =
       refusal ??
       (pathname === '/1.0/events'
-        ? eventSockets.answer(method, query, client)
-        : await answer(method, pathname, { cluster, member: node.member, client, query, body, ifMatch }));
+        ? eventSockets.respond(method, query, client)
+        : await handleRequest(method, pathname, {
+            cluster,
+            member: node.member,
+            client,
+            query,
+            body,
+            ifMatch,
+          }));
     if (node.daemon.slowMs > 0) await sleep(cluster.clock, node.daemon.slowMs);
     await node.daemon.whenRunning();
-    const { clockAheadMs, pendingAnswers } = node.daemon;
+    const { clockAheadMs, pendingResponses } = node.daemon;
     if (clockAheadMs !== 0)
       response.setHeader('Date', new Date(cluster.clock.nowMs() + clockAheadMs).toUTCString());
-    pendingAnswers.delete(response);
+    pendingResponses.delete(response);
     respond(response, reply, node.garbage);
   }
 
@@ -105,28 +114,28 @@ export class Front {
     const arrival = await this.#arrive(request, socket);
     if (!arrival) return;
     const { node, client, options, refusal, pathname, query } = arrival;
-    node.daemon.pendingAnswers.delete(socket);
-    if (refusal) refuseUpgrade(socket, refusal);
+    node.daemon.pendingResponses.delete(socket);
+    if (refusal) rejectUpgrade(socket, refusal);
     else options.eventSockets.accept({ request, socket, head, pathname, query, client, node });
   }
 
   /** Logs the request, marks its response as pending and waits until the member is running. */
-  async #arrive(request: IncomingMessage, owed: ServerResponse | Duplex) {
+  async #arrive(request: IncomingMessage, pending: ServerResponse | Duplex) {
     const options = this.#options;
     const { socket, url = '/', method = 'GET' } = request;
     const node = options?.fleet.nodeAt(socket);
     if (!options || !node || !(socket instanceof TLSSocket)) {
-      owed.destroy();
+      pending.destroy();
       return undefined;
     }
     const { cluster, log } = options;
     const client = cluster.trust.clientOf(socket, node.member);
     const { trust } = client;
-    if (log.length >= loggedRequests) log.shift();
+    if (log.length >= maxLoggedRequests) log.shift();
     log.push({ atMs: cluster.clock.nowMs(), member: node.member.name, trust, method, path: url });
-    const { pendingAnswers } = node.daemon;
-    pendingAnswers.add(owed);
-    owed.once('close', () => pendingAnswers.delete(owed));
+    const { pendingResponses } = node.daemon;
+    pendingResponses.add(pending);
+    pending.once('close', () => pendingResponses.delete(pending));
     await cluster.whenRunning(node.member);
     const refusal = await lookUpFailure(client, cluster.world);
     // The path is not decoded.
@@ -143,7 +152,7 @@ const readJson = async (request: IncomingMessage): Promise<unknown> =>
 const chunkedFromBytes = 2048;
 
 /** Sends the response, corrupted if `garbage` is set. */
-function respond(response: ServerResponse, reply: Answer, garbage: GarbageKind | null): void {
+function respond(response: ServerResponse, reply: SimResponse, garbage: GarbageKind | null): void {
   if (response.destroyed) return;
   const isText = typeof reply.body === 'string';
   const body = bytesOf(reply);

@@ -8,30 +8,30 @@ import {
 } from './extensions.ts';
 import type { Timings } from './timings.ts';
 
-export const guiseNames = ['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const;
-export type GuiseName = (typeof guiseNames)[number];
+export const versionNames = ['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const;
+export type VersionName = (typeof versionNames)[number];
 export type Product = 'lxd' | 'incus';
 
 /**
  * The behavior of LXD 5.0, which other versions override. Version differences belong here unless an API
  * extension signals them or they are unique to LXD 5.0.
  */
-const habits = {
+const defaults = {
   /** LXD >= 6.7 calls a voter `database-voter` and does not give the leader that role in addition. */
   voterRole: 'database',
   /** Newer Incus writes `20s` where all others write `20.465676514s`. */
   roundedMessage: false,
   blockedMessage: 'Needs updating to newer version',
   /** Operations identify their subject with `entity_url` in the metadata and leave `resources` empty. */
-  namesEntity: false,
+  usesEntityUrl: false,
   /** Operations have an `err_code` field. */
   operationErrorCode: false,
   /** `GET /1.0` reports whether the client presented a certificate. */
-  saysClientCertificate: false,
+  reportsClientCertificate: false,
   restrictedError: 'not authorized',
   /** API extensions are hidden from untrusted clients. */
   hidesExtensions: false,
-  strangerError: 'not authorized',
+  untrustedError: 'not authorized',
   groupNotFoundError: 'Cluster group not found',
   /**
    * HTTP status for a forbidden event type. The next field is for a request forwarded to a member that is
@@ -43,7 +43,7 @@ const habits = {
   databaseName: 'dqlite',
   groupsUsedBy: false,
   /** `/wait` on a failed operation returns an error envelope with HTTP 200. */
-  waitAnswersError: false,
+  waitReturnsError: false,
   /** Client certificates are looked up in the database, so every request from a known client waits for it. */
   looksUpClients: false,
   /** After a failover, the new leader keeps the heartbeats that the old leader recorded. */
@@ -57,10 +57,10 @@ const habits = {
   assignableRoles: ['event-hub', 'ovn-chassis'],
 };
 
-export type Guise = typeof habits & {
-  name: GuiseName;
+export type SimulatedVersion = typeof defaults & {
+  name: VersionName;
   product: Product;
-  version: string;
+  serverVersion: string;
   extensions: string[];
   /** If set, restricted certificates get this HTTP status when they list instances with `all-projects`. */
   refusesAllProjects?: 403 | 500;
@@ -72,20 +72,20 @@ export type Guise = typeof habits & {
   timings?: Partial<Timings>;
 };
 
-const lxd50: Guise = {
-  ...habits,
+const lxd50: SimulatedVersion = {
+  ...defaults,
   name: 'lxd-5.0',
   product: 'lxd',
-  version: '5.0.2',
+  serverVersion: '5.0.2',
   extensions: [...sharedExtensions, ...lxdOnlyExtensions],
   tokenFields: ['password'],
   hiddenConfig: null,
 };
 
-const lxd521: Guise = {
+const lxd521: SimulatedVersion = {
   ...lxd50,
   name: 'lxd-5.21',
-  version: '5.21.7',
+  serverVersion: '5.21.7',
   extensions: [...lxd50.extensions, ...lxd521Extensions],
   blockedMessage: 'LXD version is older than other members',
   refusesAllProjects: 403,
@@ -97,20 +97,20 @@ const lxd521: Guise = {
   groupsUsedBy: true,
 };
 
-const lxd6: Guise = {
+const lxd6: SimulatedVersion = {
   ...lxd521,
   name: 'lxd-6',
-  version: '6.9',
+  serverVersion: '6.9',
   extensions: [
     ...lxd521.extensions.filter((name) => name !== 'instances_placement_scriptlet'),
     ...lxd6Extensions,
   ],
   voterRole: 'database-voter',
   tokenFields: ['trust_token'],
-  saysClientCertificate: true,
+  reportsClientCertificate: true,
   operationErrorCode: true,
-  strangerError: 'Forbidden',
-  namesEntity: true,
+  untrustedError: 'Forbidden',
+  usesEntityUrl: true,
   looksUpClients: true,
   keepsHeartbeats: true,
   dropsAbsentVoters: true,
@@ -120,11 +120,11 @@ const lxd6: Guise = {
   timings: { electionAfterFreezeMs: 15_000 },
 };
 
-const incus6: Guise = {
+const incus6: SimulatedVersion = {
   ...lxd50,
   name: 'incus-6',
   product: 'incus',
-  version: '6.0.4',
+  serverVersion: '6.0.4',
   extensions: [...sharedExtensions, ...incus6Extensions],
   tokenFields: ['trust_token'],
   hiddenConfig: {},
@@ -132,14 +132,14 @@ const incus6: Guise = {
   groupNotFoundError: 'Cluster_group not found',
   refusedEventsStatus: 403,
   databaseName: 'cowsql',
-  waitAnswersError: true,
+  waitReturnsError: true,
   patchesOnlyGroupsOfOne: true,
 };
 
-const incus7: Guise = {
+const incus7: SimulatedVersion = {
   ...incus6,
   name: 'incus-7',
-  version: '7.3',
+  serverVersion: '7.3',
   hidesExtensions: true,
   extensions: [...incus6.extensions, ...incus7Extensions],
   roundedMessage: true,
@@ -147,7 +147,7 @@ const incus7: Guise = {
   groupsUsedBy: true,
 };
 
-export const guises: Record<GuiseName, Guise> = {
+export const versions: Record<VersionName, SimulatedVersion> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
   'lxd-6': lxd6,
@@ -159,9 +159,9 @@ export const guises: Record<GuiseName, Guise> = {
  * Returns the named version, or the product's default. Throws a RangeError if `name` belongs to another
  * product.
  */
-export function chooseGuise(product: Product | undefined, name: GuiseName | undefined): Guise {
-  const guise = guises[name ?? (product === 'incus' ? 'incus-6' : 'lxd-5.21')];
-  if (product && guise.product !== product)
-    throw new RangeError(`version ${guise.name} does not belong to product ${product}`);
-  return guise;
+export function chooseVersion(product: Product | undefined, name: VersionName | undefined): SimulatedVersion {
+  const version = versions[name ?? (product === 'incus' ? 'incus-6' : 'lxd-5.21')];
+  if (product && version.product !== product)
+    throw new RangeError(`version ${version.name} does not belong to product ${product}`);
+  return version;
 }

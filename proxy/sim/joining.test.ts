@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { named, scene } from './testing/scene.ts';
+import { named, createTestWorld } from './testing/scene.ts';
 
 describe('joining and leaving', () => {
   it('keeps the roles right at every size', () => {
-    const { clock, world } = scene(1);
+    const { clock, world } = createTestWorld(1);
     const voterCounts: number[] = [];
     for (let size = 2; size <= 5; size++) {
       world.add({ name: `node-${size}`, url: `https://node-${size}`, failureDomain: 'default' });
@@ -23,25 +23,25 @@ describe('joining and leaving', () => {
   it('in LXD 5.0 takes a heartbeat, within 13 s, for the newcomer to know whom to trust', () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 30_000 }), (seed, atMs) => {
-        const { clock, world } = scene(3, seed);
+        const { clock, world } = createTestWorld(3, seed);
         clock.advance(atMs);
         const member = world.add({ name: 'node-4', url: 'https://node-4', failureDomain: 'default' });
         const joinedAtMs = clock.nowMs();
-        expect(member.knowsTrusted).toBe(false);
-        while (!member.knowsTrusted && clock.nowMs() < joinedAtMs + 13_000) clock.advance(100);
-        expect(member.knowsTrusted).toBe(true);
+        expect(member.hasTrustStore).toBe(false);
+        while (!member.hasTrustStore && clock.nowMs() < joinedAtMs + 13_000) clock.advance(100);
+        expect(member.hasTrustStore).toBe(true);
         // A round that contacted the members before the join does not count.
         expect(member.heartbeatAtMs).toBeGreaterThanOrEqual(joinedAtMs);
         world.remove(member);
-        expect(member.knowsTrusted).toBe(false);
+        expect(member.hasTrustStore).toBe(false);
         clock.advance(13_000);
-        expect(member.knowsTrusted).toBe(false);
+        expect(member.hasTrustStore).toBe(false);
       }),
     );
   });
 
   it('is told to those who listen', () => {
-    const { world, events } = scene(2);
+    const { world, events } = createTestWorld(2);
     const actions: string[] = [];
     events.subscribe(({ metadata }) =>
       actions.push('action' in metadata ? metadata.action : metadata.status),

@@ -1,7 +1,7 @@
 import type { Clock } from '../clock.ts';
 import { goTimestamp } from './go-format.ts';
-import type { Guise } from './guise.ts';
-import type { Operation, Placed } from './operations.ts';
+import type { SimulatedVersion } from './guise.ts';
+import type { Operation, OperationEntry } from './operations.ts';
 import type { Client } from './trust.ts';
 
 /** A frame of `GET /1.0/events`, with the API's own field names. */
@@ -25,7 +25,7 @@ type Lifecycle = {
 };
 
 /** `project` defaults to `default`. */
-type More = {
+type LifecycleOptions = {
   project?: string | undefined;
   name?: string | undefined;
   context?: Record<string, unknown> | undefined;
@@ -34,10 +34,10 @@ type More = {
 };
 
 /** LXD includes the client's port in the address, and Incus does not. */
-export const requestorOf = ({ fingerprint, address }: Client, guise: Guise): Requestor => ({
+export const requestorOf = ({ fingerprint, address }: Client, version: SimulatedVersion): Requestor => ({
   username: fingerprint ?? '',
   protocol: 'tls',
-  address: guise.product === 'incus' ? address.replace(/:\d+$/, '') : address,
+  address: version.product === 'incus' ? address.replace(/:\d+$/, '') : address,
 });
 
 /** The requestor of changes made through the control API. */
@@ -45,12 +45,12 @@ const simulation: Requestor = { username: 'simulation', protocol: 'unix', addres
 
 export class EventBus {
   readonly #clock: Clock;
-  readonly #guise: Guise;
+  readonly #version: SimulatedVersion;
   readonly #listeners = new Set<(frame: EventFrame) => void>();
 
-  constructor(clock: Clock, guise: Guise) {
+  constructor(clock: Clock, version: SimulatedVersion) {
     this.#clock = clock;
-    this.#guise = guise;
+    this.#version = version;
   }
 
   /** Returns a function that unsubscribes. */
@@ -62,12 +62,12 @@ export class EventBus {
   }
 
   /** `location` is the member that performed the action, which may differ from the affected member. */
-  lifecycle(action: string, source: string, location: string, more: More = {}): void {
-    const { project = 'default', name, context, requestor = simulation } = more;
-    const namesSubject = this.#guise.extensions.includes('event_lifecycle_name_and_project');
+  lifecycle(action: string, source: string, location: string, options: LifecycleOptions = {}): void {
+    const { project = 'default', name, context, requestor = simulation } = options;
+    const namesSubject = this.#version.extensions.includes('event_lifecycle_name_and_project');
     const subject = namesSubject && name !== undefined ? { name, project } : {};
     // LXD 5.0 omits the requestor from instance events.
-    const isAnonymous = this.#guise.name === 'lxd-5.0' && action.startsWith('instance-');
+    const isAnonymous = this.#version.name === 'lxd-5.0' && action.startsWith('instance-');
     const actor = isAnonymous || requestor === null ? {} : { requestor };
     this.#publish({
       type: 'lifecycle',
@@ -78,7 +78,7 @@ export class EventBus {
     });
   }
 
-  operation({ operation, project }: Placed): void {
+  operation({ operation, project }: OperationEntry): void {
     this.#publish({
       type: 'operation',
       timestamp: goTimestamp(this.#clock.nowMs()),

@@ -6,11 +6,11 @@ import { apiMember } from './api-member.ts';
 import { lookUpFailure } from './database-failure.ts';
 import { fakeClock } from './testing/fake-clock.ts';
 import { maintain } from './maintenance.ts';
-import { seen } from './testing/lxd-6.9.ts';
+import { observed } from './testing/lxd-6.9.ts';
 import { startSim } from './sim.ts';
-import { ask, error } from './testing/client.ts';
-import { named, scene } from './testing/scene.ts';
-import type { Scene } from './testing/scene.ts';
+import { sendRequest, error } from './testing/client.ts';
+import { named, createTestWorld } from './testing/scene.ts';
+import type { TestWorld } from './testing/scene.ts';
 import type { Client } from './trust.ts';
 
 const known: Client = {
@@ -24,7 +24,7 @@ const known: Client = {
 /** Sorted so that lists compare equal whichever member is the leader. */
 const sorted = (list: readonly string[]): string[] => list.toSorted();
 
-const listOf = ({ world, clock }: Scene): string[] =>
+const listOf = ({ world, clock }: TestWorld): string[] =>
   world.members().map((member) => {
     const { status, roles } = apiMember(world, member, clock.nowMs());
     return [status, ...roles].join(' ');
@@ -33,9 +33,9 @@ const listOf = ({ world, clock }: Scene): string[] =>
 /**
  * Advances the clock until the condition is true. Returns the elapsed seconds, or Infinity after two minutes.
  */
-function secondsUntil({ clock }: Scene, isSo: () => boolean): number {
+function secondsUntil({ clock }: TestWorld, condition: () => boolean): number {
   for (let tenths = 0; tenths < 1200; tenths++) {
-    if (isSo()) return tenths / 10;
+    if (condition()) return tenths / 10;
     clock.advance(100);
   }
   return Number.POSITIVE_INFINITY;
@@ -47,12 +47,12 @@ const expectWithin = (seconds: number, [least, most]: readonly [number, number])
 };
 
 /** Runs `check` on three-member clusters with random seeds and idle times. */
-function anyMoment(check: (stage: Scene) => void): void {
+function atAnyTime(check: (stage: TestWorld) => void): void {
   fc.assert(
     fc.property(fc.nat(1000), fc.integer({ min: 0, max: 20_000 }), (seed, atMs) => {
-      const stage = scene(3, seed, 0, 'lxd-6');
+      const stage = createTestWorld(3, seed, 0, 'lxd-6');
       stage.clock.advance(atMs);
-      expect(listOf(stage)).toEqual(seen.well);
+      expect(listOf(stage)).toEqual(observed.healthy);
       check(stage);
     }),
     { numRuns: 40 },
@@ -61,9 +61,9 @@ function anyMoment(check: (stage: Scene) => void): void {
 
 describe('a leader of LXD 6', () => {
   it('that is killed is followed by another after 5 s, and reads Offline later, without its vote', () => {
-    anyMoment((stage) => {
+    atAnyTime((stage) => {
       const { world } = stage;
-      const { newLeaderAfterS, list, offlineAfterS, listAtLast } = seen.leaderKilled;
+      const { newLeaderAfterS, list, offlineAfterS, listAtLast } = observed.leaderKilled;
       world.powerOff(named(world, 'node-1'), 'kill');
       const electedS = secondsUntil(stage, () => world.leader() !== undefined);
       expectWithin(electedS, newLeaderAfterS);
@@ -78,9 +78,9 @@ describe('a leader of LXD 6', () => {
   });
 
   it('that is frozen is followed by another after 15 s, and the list is right again seconds after that', () => {
-    anyMoment((stage) => {
+    atAnyTime((stage) => {
       const { world } = stage;
-      const { newLeaderAfterS, rightListAfterS, listAtLast } = seen.leaderFrozen;
+      const { newLeaderAfterS, rightListAfterS, listAtLast } = observed.leaderFrozen;
       world.freeze(named(world, 'node-1'));
       const electedS = secondsUntil(stage, () => world.leader() !== undefined);
       expectWithin(electedS, newLeaderAfterS);
@@ -91,23 +91,23 @@ describe('a leader of LXD 6', () => {
 });
 
 it('a follower of LXD 6 that was stopped has no vote, and is Online with its first heartbeat', () => {
-  anyMoment((stage) => {
+  atAnyTime((stage) => {
     const { world, clock } = stage;
-    const { listAtLast, onlineAfterStartS } = seen.followerStopped;
+    const { listAtLast, onlineAfterStartS } = observed.followerStopped;
     world.powerOff(named(world, 'node-3'), 'stop');
     clock.advance(30_000);
     expect(listOf(stage)).toEqual(listAtLast);
     world.powerOn(named(world, 'node-3'));
-    const isBack = (): boolean => listOf(stage).join() === seen.well.join();
+    const isBack = (): boolean => listOf(stage).join() === observed.healthy.join();
     const [, latestS] = onlineAfterStartS;
     expect(secondsUntil(stage, isBack)).toBeLessThanOrEqual(latestS);
   });
 });
 
 it('an evacuated member of LXD 6 has no vote until it is restored', () => {
-  anyMoment((stage) => {
+  atAnyTime((stage) => {
     const { world, clock } = stage;
-    const [one, two] = seen.evacuated;
+    const [one, two] = observed.evacuated;
     maintain('evacuate', named(world, 'node-2'), stage);
     expect(listOf(stage)).toEqual(one);
     clock.advance(5000);
@@ -116,18 +116,18 @@ it('an evacuated member of LXD 6 has no vote until it is restored', () => {
     clock.advance(5000);
     for (const name of ['node-2', 'node-3']) maintain('restore', named(world, name), stage);
     clock.advance(5000);
-    expect(listOf(stage)).toEqual(seen.well);
+    expect(listOf(stage)).toEqual(observed.healthy);
   });
 });
 
 it('LXD 6 without a majority lets everybody wait whom it may know, and then fails', async () => {
-  const stage = scene(3, 1, 0, 'lxd-6');
+  const stage = createTestWorld(3, 1, 0, 'lxd-6');
   const { world, clock } = stage;
   for (const name of ['node-1', 'node-2']) world.powerOff(named(world, name), 'kill');
-  for (const { afterS, code, error: text } of seen.quorumLost) {
-    const answer = lookUpFailure(known, world);
+  for (const { afterS, code, error: text } of observed.quorumLost) {
+    const response = lookUpFailure(known, world);
     clock.advance(afterS[1] * 1000);
-    expect(await answer).toMatchObject({ httpStatus: code, body: error(code, text) });
+    expect(await response).toMatchObject({ httpStatus: code, body: error(code, text) });
   }
   expect(await lookUpFailure({ ...known, trust: 'untrusted' }, world)).toBeUndefined();
 });
@@ -137,29 +137,29 @@ describe('over HTTP, LXD 6', () => {
     onTestFinished,
   }) => {
     const clock = fakeClock();
-    const sim = await startSim({ members: 3, guise: 'lxd-6', clock });
+    const sim = await startSim({ members: 3, version: 'lxd-6', clock });
     onTestFinished(() => sim.close());
     await sim.control.kill('node-1');
     await sim.control.clearRequests();
     const [, second = ''] = sim.endpoints;
-    const asked = ask(`${second}/1.0`, { client: sim.restricted });
+    const pending = sendRequest(`${second}/1.0`, { client: sim.restricted });
     // The clock is stopped, so only untrusted clients can get a response.
-    const { json, status } = await ask(`${second}/1.0`);
+    const { json, status } = await sendRequest(`${second}/1.0`);
     expect(status).toBe(200);
     expect(json).toMatchObject({ metadata: { auth: 'untrusted' } });
-    expect(Object.keys(Object(json).metadata).toSorted()).toEqual(seen.stranger.fields);
-    const [code, text] = seen.stranger.error;
-    expect((await ask(`${second}/1.0/cluster/members`)).json).toEqual(error(code, text));
+    expect(Object.keys(Object(json).metadata).toSorted()).toEqual(observed.untrusted.fields);
+    const [code, text] = observed.untrusted.error;
+    expect((await sendRequest(`${second}/1.0/cluster/members`)).json).toEqual(error(code, text));
     await expect.poll(async () => (await sim.control.requests()).length).toBe(3);
     clock.advance(5000);
-    expect((await asked).json).toMatchObject({ metadata: { auth: 'trusted' } });
+    expect((await pending).json).toMatchObject({ metadata: { auth: 'trusted' } });
   });
 
   it('is upgraded one by one: who has the newer version answers when all have it', async ({
     onTestFinished,
   }) => {
     const clock = fakeClock();
-    const sim = await startSim({ members: 3, guise: 'lxd-6', clock });
+    const sim = await startSim({ members: 3, version: 'lxd-6', clock });
     onTestFinished(() => sim.close());
     /** Keeps the simulated downtime below a second, however slow the test machine is. */
     const upgrade = async (name: string): Promise<void> => {
@@ -172,23 +172,23 @@ describe('over HTTP, LXD 6', () => {
     const [first = '', second = ''] = sim.endpoints;
     const client = sim.restricted;
     const messages = async (): Promise<unknown> => {
-      const { json } = await ask(`${first}/1.0/cluster/members?recursion=1`, { client });
+      const { json } = await sendRequest(`${first}/1.0/cluster/members?recursion=1`, { client });
       return Object(json).metadata.map((each: { message: string }) => each.message);
     };
     await upgrade('node-2');
-    expect(await messages()).toEqual(seen.upgrade[0]);
+    expect(await messages()).toEqual(observed.upgrade[0]);
     const answers: string[] = [];
     const waiting = [undefined, client].map(async (each) => {
-      await ask(`${second}/1.0`, { client: each });
+      await sendRequest(`${second}/1.0`, { client: each });
       answers.push('node-2');
     });
     await upgrade('node-3');
-    expect(await messages()).toEqual(seen.upgrade[1]);
+    expect(await messages()).toEqual(observed.upgrade[1]);
     expect(await sim.control.world()).toMatchObject({ database: 'ready' });
     expect(answers).toEqual([]);
     await upgrade('node-1');
     await Promise.all(waiting);
-    expect((await ask(`${first}/1.0`, { client })).json).toMatchObject({
+    expect((await sendRequest(`${first}/1.0`, { client })).json).toMatchObject({
       metadata: { environment: { server_version: '6.10' } },
     });
     expect(new Set((await sim.control.members()).map(({ status }) => status))).toEqual(new Set(['Online']));

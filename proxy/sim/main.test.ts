@@ -7,7 +7,7 @@ import path from 'node:path';
 
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { ask } from './testing/client.ts';
+import { sendRequest } from './testing/client.ts';
 import { waitFor } from '../testing/wait-for.ts';
 
 const main = path.join(import.meta.dirname, 'main.ts');
@@ -55,12 +55,12 @@ describe('node proxy/sim/main.ts', () => {
       certPem: await readFile(path.join(directory, 'restricted.crt'), 'utf8'),
       keyPem: await readFile(path.join(directory, 'restricted.key'), 'utf8'),
     };
-    const { json } = await ask(`${endpoints[3]}/1.0/cluster/members?recursion=1`, { client });
+    const { json } = await sendRequest(`${endpoints[3]}/1.0/cluster/members?recursion=1`, { client });
     expect(json).toMatchObject({
       metadata: [{ failure_domain: 'rack-1' }, { failure_domain: 'rack-2' }, {}, {}],
     });
     const control = /^control (\S+)$/m.exec(output())?.[1] ?? '';
-    expect(await (await fetch(`${control}/world`)).json()).toMatchObject({ guise: 'incus-6' });
+    expect(await (await fetch(`${control}/world`)).json()).toMatchObject({ version: 'incus-6' });
     process_.kill('SIGTERM');
     expect(await once(process_, 'exit')).toEqual([0, null]);
   });

@@ -5,11 +5,11 @@ import { z } from 'zod';
 
 import { readArguments, usage } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
-import { startBustle } from './bustle.ts';
+import { startActivity } from './bustle.ts';
 import { serveControl } from './control-http.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
-import { startStory } from './story.ts';
+import { startScenario } from './story.ts';
 
 async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });
@@ -35,7 +35,7 @@ async function run(options: Arguments): Promise<void> {
   const basePort = options['base-port'];
   const sim = await startSim({
     members,
-    guise: options.guise,
+    version: options.guise,
     speed,
     seed,
     realKeys: true,
@@ -47,8 +47,10 @@ async function run(options: Arguments): Promise<void> {
   const control = await serveControl(sim.control, options['control-port']);
   const directory = path.resolve(options['cert-dir']);
   await writeCertificates(sim, directory);
-  const told = { speed, seed };
-  const stories = options.story ? [startStory(sim.control, told), startBustle(sim.control, told)] : [];
+  const storyOptions = { speed, seed };
+  const stories = options.story
+    ? [startScenario(sim.control, storyOptions), startActivity(sim.control, storyOptions)]
+    : [];
 
   const shown = sim.endpoints.slice(0, 3).join(',');
   const file = (name: string) => path.join(directory, name);

@@ -55,7 +55,7 @@ export function maintain(
 
 function startError(action: MaintenanceAction, { context, member, mode }: Run): string {
   const { hasTransitionalStates, modes } = rulesOf(context);
-  if (!hasTransitionalStates && isInMaintenance(member, context.world.guise) === (action === 'evacuate'))
+  if (!hasTransitionalStates && isInMaintenance(member, context.world.version) === (action === 'evacuate'))
     return `Cluster member is already ${phases[action].past}`;
   const validModes = action === 'evacuate' ? (modes ?? ['']) : ['', 'skip'];
   return validModes.includes(mode) ? '' : `Invalid mode: "${mode}"`;
@@ -78,7 +78,7 @@ function runStep(job: Job, index: number): void {
   const endsAtMs = startedAtMs + ((index + 1) * world.timings.evacuationMs) / (queue.length + 1);
   const queued = queue[index];
   const lookUp = (): Instance | undefined =>
-    queued && operations.goesOn(operationId) ? instances.find(queued.project, queued.name) : undefined;
+    queued && operations.isRunning(operationId) ? instances.find(queued.project, queued.name) : undefined;
   const instance = lookUp();
   const step =
     instance && (action === 'evacuate' ? evacuationStep(instance, run, errors.length > 0) : restoreStep(run));
@@ -103,13 +103,14 @@ function runStep(job: Job, index: number): void {
 function finish(job: Job): void {
   const { action, run, operationId } = job;
   const { world, events, operations } = run.context;
-  if (!operations.goesOn(operationId)) {
+  if (!operations.isRunning(operationId)) {
     // A killed daemon rolls nothing back, and most versions set the member to Online when a restore starts.
-    const isOnline = action === 'restore' && !world.guise.extensions.includes('cluster_evacuating_restoring');
+    const isOnline =
+      action === 'restore' && !world.version.extensions.includes('cluster_evacuating_restoring');
     return settle(job, isOnline ? 'none' : 'evacuated');
   }
   settle(job, phases[action].after);
-  if (world.guise.name !== 'lxd-5.0') {
+  if (world.version.name !== 'lxd-5.0') {
     const { name } = run.member;
     const source = `/1.0/cluster/members/${name}`;
     events.lifecycle(`cluster-member-${phases[action].past}`, source, name, { requestor: run.client });

@@ -1,4 +1,4 @@
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { Random } from './random.ts';
 import type { DatabaseRole } from './roles.ts';
 import { evacuationStatus } from './status.ts';
@@ -15,7 +15,7 @@ type State = {
   power: 'up' | 'down';
   role: DatabaseRole;
   /** Roles assigned by an operator, such as `event-hub`. */
-  givenRoles: string[];
+  assignedRoles: string[];
   evacuation: Evacuation;
   config: Record<string, string>;
   /** Names of the groups besides `default`. */
@@ -34,8 +34,8 @@ export const groupsOf = ({ groups, isInDefaultGroup }: Member): string[] =>
   isInDefaultGroup ? ['default', ...groups] : groups;
 
 /** Whether its status is Evacuated, Evacuating or Restoring. */
-export const isInMaintenance = ({ evacuation }: Member, guise: Guise): boolean =>
-  evacuationStatus(evacuation, guise) !== undefined;
+export const isInMaintenance = ({ evacuation }: Member, version: SimulatedVersion): boolean =>
+  evacuationStatus(evacuation, version) !== undefined;
 
 const dayMs = 86_400_000;
 
@@ -51,7 +51,7 @@ export function memberFrom(
   const state: State = {
     power: 'up',
     role: 'spare',
-    givenRoles: [],
+    assignedRoles: [],
     evacuation: 'none',
     config: {},
     groups: [],
@@ -81,7 +81,7 @@ export function memberFrom(
     /** The daemon of a removed member keeps running standalone. */
     removed: false,
     /** If false, the member has no copy of the trust store and treats every client as untrusted. */
-    knowsTrusted: true,
+    hasTrustStore: true,
     pid: 1000 + Math.floor(random() * 3000),
     bootedAtMs: nowMs - Math.floor((1 + random() * 90) * dayMs),
   };

@@ -6,7 +6,7 @@ import { type TestTime, startTime } from '../testing/time.ts';
 import { fingerprintOf } from '../self-signed.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim, SimOptions } from './sim.ts';
-import { ask, error, success } from './testing/client.ts';
+import { sendRequest, error, success } from './testing/client.ts';
 
 let sim: Sim;
 let time: TestTime;
@@ -36,30 +36,30 @@ async function fingerprintAt(member: number): Promise<string> {
 }
 
 const serverAt = async (origin: string, client: PemPair): Promise<unknown> =>
-  (await ask(`${origin}/1.0`, { client })).json;
+  (await sendRequest(`${origin}/1.0`, { client })).json;
 const untrusted = success(expect.objectContaining({ auth: 'untrusted' }));
 const trusted = success(expect.objectContaining({ auth: 'trusted' }));
 
-describe.each(['lxd-5.0', 'incus-6'] as const)('a removed member of %s', (guise) => {
+describe.each(['lxd-5.0', 'incus-6'] as const)('a removed member of %s', (version) => {
   it('goes on with a certificate of its own, and knows nobody', async () => {
-    await start({ guise });
+    await start({ version });
     await time.during(sim.control.remove('node-3'));
     const own = await fingerprintAt(3);
     expect(own).not.toBe(sim.serverFingerprint);
     for (const client of [sim.admin, sim.restricted]) {
       expect(await serverAt(at('', 3), client)).toEqual(untrusted);
       for (const path of ['/1.0/cluster', membersPath, '/1.0/cluster/groups', '/1.0/events']) {
-        const { json } = await ask(at(path, 3), { client });
+        const { json } = await sendRequest(at(path, 3), { client });
         expect([path, json]).toEqual([path, error(403, 'not authorized')]);
       }
     }
   });
 
   it('leaves the others as they were', async () => {
-    await start({ guise });
+    await start({ version });
     await time.during(sim.control.remove('node-3'));
     expect(await fingerprintAt(2)).toBe(sim.serverFingerprint);
-    expect((await ask(at(membersPath), { client: sim.restricted })).json).toMatchObject(
+    expect((await sendRequest(at(membersPath), { client: sim.restricted })).json).toMatchObject(
       success([{ server_name: 'node-1' }, { server_name: 'node-2' }]),
     );
   });
@@ -72,9 +72,9 @@ describe('a member that is being removed', () => {
     const closed = new Promise((resolve) => idle.once('close', resolve));
     const removed = sim.control.remove('node-3');
     await closed;
-    await expect(ask(at('/1.0', 3))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+    await expect(sendRequest(at('/1.0', 3))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
     await time.during(removed);
-    expect((await ask(at('/1.0', 3))).status).toBe(200);
+    expect((await sendRequest(at('/1.0', 3))).status).toBe(200);
   });
 
   it.each(['freeze', 'kill'] as const)(
@@ -97,7 +97,7 @@ describe('a member that is being removed', () => {
     await closed;
     await sim.control.kill('node-3');
     await time.during(removed);
-    await expect(ask(at('/1.0', 3))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+    await expect(sendRequest(at('/1.0', 3))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
   });
 });
 
@@ -108,19 +108,19 @@ describe('a new member', () => {
   };
 
   it('of LXD 5.0 trusts nobody until a heartbeat has reached it', async () => {
-    await start({ guise: 'lxd-5.0', members: 1 });
+    await start({ version: 'lxd-5.0', members: 1 });
     const url = await add();
     const client = sim.restricted;
     expect(await serverAt(url, client)).toEqual(untrusted);
-    expect((await ask(url + membersPath, { client })).json).toEqual(error(403, 'not authorized'));
+    expect((await sendRequest(url + membersPath, { client })).json).toEqual(error(403, 'not authorized'));
     // A heartbeat round starts every 10 s and takes 3 s.
     await time.pass(13_000);
     expect(await serverAt(url, client)).toEqual(trusted);
-    expect((await ask(url + membersPath, { client })).status).toBe(200);
+    expect((await sendRequest(url + membersPath, { client })).status).toBe(200);
   });
 
-  it.each(['lxd-5.21', 'incus-6'] as const)('of %s trusts at once whom the others trust', async (guise) => {
-    await start({ guise });
+  it.each(['lxd-5.21', 'incus-6'] as const)('of %s trusts at once whom the others trust', async (version) => {
+    await start({ version });
     expect(await serverAt(await add(), sim.restricted)).toEqual(trusted);
   });
 });

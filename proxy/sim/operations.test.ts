@@ -3,29 +3,29 @@ import { WebSocket } from 'ws';
 import { z } from 'zod';
 
 import { runInBackground } from './background.ts';
-import { guises } from './guise.ts';
-import type { GuiseName } from './guise.ts';
+import { versions } from './guise.ts';
+import type { VersionName } from './guise.ts';
 import { Operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { seededRandom } from './random.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim } from './sim.ts';
 import { fakeClock } from './testing/fake-clock.ts';
-import { ask, error, success } from './testing/client.ts';
+import { sendRequest, error, success } from './testing/client.ts';
 import { timingsAt } from './timings.ts';
 import { waitFor } from '../testing/wait-for.ts';
 
-function workshop(guise: GuiseName = 'lxd-5.21') {
+function workshop(version: VersionName = 'lxd-5.21') {
   const clock = fakeClock();
-  const told: Operation[] = [];
+  const changes: Operation[] = [];
   const operations = new Operations({
     clock,
     random: seededRandom(1),
-    guise: guises[guise],
-    keptMs: 5000,
-    onChange: ({ operation }) => told.push(operation),
+    version: versions[version],
+    retentionMs: 5000,
+    onChange: ({ operation }) => changes.push(operation),
   });
-  return { clock, told, operations, timings: timingsAt(1) };
+  return { clock, changes, operations, timings: timingsAt(1) };
 }
 
 describe('an operation in the background', () => {
@@ -34,7 +34,7 @@ describe('an operation in the background', () => {
     const work = { description: 'Copying instance', location: 'node-1', seconds: 4, stage: 'migrate' };
     const { id } = runInBackground({ ...work, may_cancel: true }, shop);
     shop.clock.advance(3999);
-    expect(shop.told.map(({ status, metadata }) => [status, metadata?.['migrate_progress']])).toEqual([
+    expect(shop.changes.map(({ status, metadata }) => [status, metadata?.['migrate_progress']])).toEqual([
       ['Pending', 'rootfs: 0% (97.30MB/s)'],
       ['Running', 'rootfs: 0% (97.30MB/s)'],
       ['Running', 'rootfs: 25% (97.30MB/s)'],
@@ -45,7 +45,7 @@ describe('an operation in the background', () => {
       progress: { percent: '75', speed: '97300000', stage: 'migrate' },
     });
     shop.clock.advance(1);
-    expect(shop.told.at(-1)).toMatchObject({ status: 'Success', status_code: 200, err: '' });
+    expect(shop.changes.at(-1)).toMatchObject({ status: 'Success', status_code: 200, err: '' });
     shop.clock.advance(5000);
     expect(shop.operations.list()).toEqual([]);
     expect(shop.clock.pending()).toBe(0);
@@ -55,8 +55,8 @@ describe('an operation in the background', () => {
     const shop = workshop('lxd-6');
     runInBackground({ description: 'x', location: 'node-1', seconds: 2, error: 'no space' }, shop);
     shop.clock.advance(2000);
-    expect(shop.told.at(-1)).toMatchObject({ status: 'Failure', err: 'no space', err_code: 500 });
-    expect(shop.told[0]).toMatchObject({ metadata: null, err_code: 0 });
+    expect(shop.changes.at(-1)).toMatchObject({ status: 'Failure', err: 'no space', err_code: 500 });
+    expect(shop.changes[0]).toMatchObject({ metadata: null, err_code: 0 });
   });
 
   it('says no more once it was cancelled, or its member is gone', () => {
@@ -67,11 +67,11 @@ describe('an operation in the background', () => {
     expect(shop.operations.cancel(stubborn.id)).toBe(false);
     expect(shop.operations.cancel(id)).toBe(true);
     expect(shop.operations.cancel(id)).toBe(false);
-    expect(shop.told.slice(-2).map(({ status_code }) => status_code)).toEqual([104, 401]);
-    const told = shop.told.length;
+    expect(shop.changes.slice(-2).map(({ status_code }) => status_code)).toEqual([104, 401]);
+    const changes = shop.changes.length;
     shop.operations.lose('node-1');
     shop.clock.advance(100_000);
-    expect(shop.told).toHaveLength(told);
+    expect(shop.changes).toHaveLength(changes);
     expect(shop.operations.list()).toEqual([]);
   });
 });
@@ -83,12 +83,12 @@ describe('tokens', () => {
     socket?.terminate();
     await sim.close();
   });
-  const start = async (guise: GuiseName): Promise<void> => {
+  const start = async (version: VersionName): Promise<void> => {
     // The fake clock keeps finished operations from expiring.
-    sim = await startSim({ members: 3, guise, instances: 0, clock: fakeClock() });
+    sim = await startSim({ members: 3, version, instances: 0, clock: fakeClock() });
   };
   const call = (path: string, client: PemPair, method = 'GET', body?: unknown) =>
-    ask(`${sim.endpoints[0]}${path}`, { client, method, body });
+    sendRequest(`${sim.endpoints[0]}${path}`, { client, method, body });
 
   /** Collects all lifecycle and operation events as text. */
   async function listen(client: PemPair): Promise<string[]> {
@@ -109,9 +109,9 @@ describe('tokens', () => {
     ['lxd-5.0', 'restricted', true],
     ['incus-6', 'restricted', false],
     ['incus-6', 'restrictedWithProjects', true],
-  ] as const)('by %s are readable for %s: %s', async (guise, who, isReadable) => {
-    await start(guise);
-    const heard = guise === 'lxd-5.0' || isReadable ? await listen(sim[who]) : [];
+  ] as const)('by %s are readable for %s: %s', async (version, who, isReadable) => {
+    await start(version);
+    const heard = version === 'lxd-5.0' || isReadable ? await listen(sim[who]) : [];
     const bodies = [
       ['/1.0/cluster/members', { server_name: 'node-9' }],
       ['/1.0/certificates', { token: true, name: 'x', type: 'client', restricted: true, projects: [] }],
@@ -177,8 +177,8 @@ describe('tokens', () => {
   it.each([
     ['lxd-5.0', undefined],
     ['incus-6', error(500, 'The cluster already has a member with name: node-2')],
-  ] as const)('by %s are refused, or not, for a member that there is', async (guise, refusal) => {
-    await start(guise);
+  ] as const)('by %s are refused, or not, for a member that there is', async (version, refusal) => {
+    await start(version);
     const { json } = await call('/1.0/cluster/members', sim.admin, 'POST', { server_name: 'node-2' });
     if (refusal) expect(json).toEqual(refusal);
     else expect(json).toMatchObject({ metadata: { metadata: { serverName: 'node-2' } } });

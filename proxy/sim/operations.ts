@@ -1,6 +1,6 @@
 import type { Clock } from '../clock.ts';
 import { goTimestamp } from './go-format.ts';
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { Requestor } from './lifecycle.ts';
 import { seededUuid } from './random.ts';
 import type { Random } from './random.ts';
@@ -46,27 +46,27 @@ export type NewOperation = {
   requestor?: Requestor;
 };
 
-export type Placed = { operation: Operation; project: string | undefined };
+export type OperationEntry = { operation: Operation; project: string | undefined };
 
 /** The requestor of operations that the server starts itself. */
-const ITSELF: Requestor = { username: '', protocol: 'unix', address: '' };
+const INTERNAL_REQUESTOR: Requestor = { username: '', protocol: 'unix', address: '' };
 
 /** LXD 6 lists bulk operations, such as stopping all instances, for a day after they end. */
-const bulkKeptMs = 86_400_000;
+const bulkRetentionMs = 86_400_000;
 
 type Options = {
   clock: Clock;
   random: Random;
-  guise: Guise;
+  version: SimulatedVersion;
   /** How long a finished operation stays listed. */
-  keptMs: number;
+  retentionMs: number;
   /** Called with a copy at each change of status or metadata. */
-  onChange: (placed: Placed) => void;
+  onChange: (entry: OperationEntry) => void;
 };
 
 export class Operations {
   readonly #options: Options;
-  readonly #all = new Map<string, Placed>();
+  readonly #all = new Map<string, OperationEntry>();
   /** One promise per running operation, resolved when it ends. */
   readonly #ends = new Map<string, PromiseWithResolvers<void>>();
   readonly #bulk = new Set<string>();
@@ -77,19 +77,19 @@ export class Operations {
     this.#options = options;
   }
 
-  list(): Placed[] {
+  list(): OperationEntry[] {
     return [...this.#all.values()];
   }
 
-  get(id: string): Placed | undefined {
+  get(id: string): OperationEntry | undefined {
     return this.#all.get(id);
   }
 
   /** Starts an operation and returns a copy of its initial state. End it with `finish`. */
-  start({ project, requestor = ITSELF, ...given }: NewOperation): Operation {
-    const { clock, random, guise } = this.#options;
+  start({ project, requestor = INTERNAL_REQUESTOR, ...given }: NewOperation): Operation {
+    const { clock, random, version } = this.#options;
     const now = goTimestamp(clock.nowMs());
-    const [entity, ...others] = guise.namesEntity
+    const [entity, ...others] = version.usesEntityUrl
       ? Object.values(given.resources ?? {}).flatMap((paths) => paths ?? [])
       : [];
     const operation: Operation = {
@@ -100,19 +100,19 @@ export class Operations {
       updated_at: now,
       status: 'Pending',
       status_code: statusCodes.Pending,
-      resources: guise.namesEntity ? {} : (given.resources ?? (guise.product === 'incus' ? {} : null)),
+      resources: version.usesEntityUrl ? {} : (given.resources ?? (version.product === 'incus' ? {} : null)),
       metadata: entity === undefined ? (given.metadata ?? null) : { ...given.metadata, entity_url: entity },
       may_cancel: given.may_cancel ?? false,
       err: '',
       location: given.location,
-      ...(guise.extensions.includes('operation_requestor') ? { requestor } : {}),
-      ...(guise.operationErrorCode ? { err_code: 0 } : {}),
+      ...(version.extensions.includes('operation_requestor') ? { requestor } : {}),
+      ...(version.operationErrorCode ? { err_code: 0 } : {}),
     };
     this.#all.set(operation.id, { operation, project });
     this.#ends.set(operation.id, Promise.withResolvers());
     if (others.length > 0) this.#bulk.add(operation.id);
-    this.#tell(operation.id);
-    this.#move(operation, 'Running');
+    this.#notify(operation.id);
+    this.#setStatus(operation, 'Running');
     return { ...operation };
   }
 
@@ -123,7 +123,7 @@ export class Operations {
     const entity = operation.metadata?.['entity_url'];
     operation.metadata = entity === undefined ? metadata : { entity_url: entity, ...metadata };
     operation.updated_at = goTimestamp(this.#options.clock.nowMs());
-    this.#tell(id);
+    this.#notify(id);
   }
 
   /** A non-empty `error` marks the operation as failed. It stays listed briefly. */
@@ -135,15 +135,15 @@ export class Operations {
     this.#end(operation, error === '' ? 'Success' : 'Failure');
   }
 
-  goesOn(id: string): boolean {
+  isRunning(id: string): boolean {
     return this.#running(id) !== undefined;
   }
 
   /** Returns false unless the operation is running and cancelable. `force` ignores `may_cancel`. */
-  cancel(id: string, anyway = false): boolean {
+  cancel(id: string, force = false): boolean {
     const operation = this.#running(id);
-    if (!operation || !(operation.may_cancel || anyway)) return false;
-    this.#move(operation, 'Cancelling');
+    if (!operation || !(operation.may_cancel || force)) return false;
+    this.#setStatus(operation, 'Cancelling');
     this.#end(operation, 'Cancelled');
     return true;
   }
@@ -159,7 +159,7 @@ export class Operations {
   }
 
   /** Returns the member of a lost operation, or undefined if the operation was not lost. */
-  lostWith(id: string): string | undefined {
+  memberOfLost(id: string): string | undefined {
     return this.#lost.get(id);
   }
 
@@ -176,12 +176,12 @@ export class Operations {
   }
 
   #end(operation: Operation, status: OperationStatus): void {
-    this.#move(operation, status);
+    this.#setStatus(operation, status);
     this.#wake(operation.id);
-    const { clock, keptMs } = this.#options;
+    const { clock, retentionMs } = this.#options;
     clock.setTimeout(
       () => this.#all.delete(operation.id),
-      this.#bulk.delete(operation.id) ? bulkKeptMs : keptMs,
+      this.#bulk.delete(operation.id) ? bulkRetentionMs : retentionMs,
     );
   }
 
@@ -190,15 +190,15 @@ export class Operations {
     this.#ends.delete(id);
   }
 
-  #move(operation: Operation, status: OperationStatus): void {
+  #setStatus(operation: Operation, status: OperationStatus): void {
     operation.status = status;
     operation.status_code = statusCodes[status];
     operation.updated_at = goTimestamp(this.#options.clock.nowMs());
-    this.#tell(operation.id);
+    this.#notify(operation.id);
   }
 
-  #tell(id: string): void {
-    const placed = this.#all.get(id);
-    if (placed) this.#options.onChange({ ...placed, operation: { ...placed.operation } });
+  #notify(id: string): void {
+    const entry = this.#all.get(id);
+    if (entry) this.#options.onChange({ ...entry, operation: { ...entry.operation } });
   }
 }

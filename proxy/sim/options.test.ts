@@ -7,7 +7,7 @@ it.each([
   { speed: 0 },
   { instances: -1 },
   { instances: 1.5 },
-  { product: 'lxd', guise: 'incus-6' },
+  { product: 'lxd', version: 'incus-6' },
 ] as const)('rejects the invalid options %o', async (options) => {
   await expect(startSim(options)).rejects.toThrow(RangeError);
 });

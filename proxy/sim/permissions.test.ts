@@ -1,27 +1,27 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import type { GuiseName } from './guise.ts';
-import { secretMark } from './instances/settings.ts';
+import type { VersionName } from './guise.ts';
+import { secretPrefix } from './instances/settings.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
-import { ask, error, success } from './testing/client.ts';
+import { sendRequest, error, success } from './testing/client.ts';
 
 let sim: Sim;
-const start = async (guise: GuiseName): Promise<void> => {
-  sim = await startSim({ members: 3, speed: 20, guise, instances: 40 });
+const start = async (version: VersionName): Promise<void> => {
+  sim = await startSim({ members: 3, speed: 20, version, instances: 40 });
 };
 afterEach(() => sim.close());
 
 type Who = 'admin' | 'restricted' | 'restrictedWithProjects';
 const get = async (path: string, who: Who): Promise<unknown> =>
-  (await ask(`${sim.endpoints[0]}${path}`, { client: sim[who] })).json;
+  (await sendRequest(`${sim.endpoints[0]}${path}`, { client: sim[who] })).json;
 
 const Instances = z.object({ metadata: z.array(z.object({ project: z.string() })) });
 /** Returns the projects of the listed instances, or the error response. */
-const projectsIn = (answer: unknown): unknown => {
-  const list = Instances.safeParse(answer);
-  return list.success ? [...new Set(list.data.metadata.map(({ project }) => project))] : answer;
+const projectsIn = (response: unknown): unknown => {
+  const list = Instances.safeParse(response);
+  return list.success ? [...new Set(list.data.metadata.map(({ project }) => project))] : response;
 };
 
 const all = '/1.0/instances?recursion=1&all-projects=true';
@@ -47,29 +47,29 @@ describe('the list of instances', () => {
     ['incus-6', inWeb, noPermission('web'), noPermission('web')],
     ['incus-7', all, restricted500, restricted500],
     ['incus-7', inDefault, noPermission('default'), ['default']],
-  ] as const)('by %s at %s', async (guise, path, withoutProjects, withProjects) => {
-    await start(guise);
+  ] as const)('by %s at %s', async (version, path, withoutProjects, withProjects) => {
+    await start(version);
     expect(projectsIn(await get(path, 'restricted'))).toEqual(withoutProjects);
     expect(projectsIn(await get(path, 'restrictedWithProjects'))).toEqual(withProjects);
   });
 
-  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('by %s is for an admin whole', async (guise) => {
-    await start(guise);
+  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('by %s is for an admin whole', async (version) => {
+    await start(version);
     expect(projectsIn(await get(all, 'admin'))).toEqual(['batch', 'default', 'web']);
     expect(projectsIn(await get(inDefault, 'admin'))).toEqual(['default']);
     expect(projectsIn(await get(inWeb, 'admin'))).toEqual(['web']);
     expect(await get(`${all}&project=web`, 'admin')).toEqual(
       error(400, 'Cannot specify a project when requesting all projects'),
     );
-    expect(JSON.stringify(await get(all, 'admin'))).toContain(secretMark);
+    expect(JSON.stringify(await get(all, 'admin'))).toContain(secretPrefix);
   });
 });
 
 describe('projects', () => {
   it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)(
     'by %s are those of the certificate',
-    async (guise) => {
-      await start(guise);
+    async (version) => {
+      await start(version);
       const paths = ['batch', 'default', 'web'].map((name) => `/1.0/projects/${name}`);
       expect(await get('/1.0/projects', 'admin')).toEqual(success(paths));
       expect(await get('/1.0/projects', 'restricted')).toEqual(success([]));
@@ -91,7 +91,7 @@ describe('projects', () => {
         'lxd-5.21': restricted403,
         'incus-6': error(403, 'User does not have permission for project "web"'),
       };
-      expect(await get('/1.0/projects/web', 'restrictedWithProjects')).toEqual(refusals[guise]);
+      expect(await get('/1.0/projects/web', 'restrictedWithProjects')).toEqual(refusals[version]);
       expect(await get('/1.0/projects/none', 'admin')).toEqual(error(404, 'Project not found'));
     },
   );
@@ -117,9 +117,9 @@ describe('operations', () => {
   const Operations = z.object({
     metadata: z.record(z.string(), z.array(z.object({ description: z.string() }))),
   });
-  const described = (answer: unknown): unknown => {
-    const parsed = Operations.safeParse(answer);
-    if (!parsed.success) return answer;
+  const described = (response: unknown): unknown => {
+    const parsed = Operations.safeParse(response);
+    if (!parsed.success) return response;
     return Object.values(parsed.data.metadata).flatMap((list) => list.map(({ description }) => description));
   };
   const plain = '/1.0/operations?recursion=1';
@@ -136,8 +136,8 @@ describe('operations', () => {
     ['incus-6', plain, ['home', 'none'], [], ['home']],
     ['incus-6', web, ['shop', 'none'], [], []],
     ['incus-6', everything, ['home', 'shop', 'none'], [], ['home']],
-  ] as const)('by %s at %s', async (guise, path, admin, withoutProjects, withProjects) => {
-    await start(guise);
+  ] as const)('by %s at %s', async (version, path, admin, withoutProjects, withProjects) => {
+    await start(version);
     const work = { member: 'node-2', seconds: 1000 };
     await sim.control.startOperation({ ...work, description: 'home', project: 'default' });
     await sim.control.startOperation({ ...work, description: 'shop', project: 'web' });
@@ -153,8 +153,8 @@ describe('warnings', () => {
     ['lxd-5.0', notAuthorized],
     ['lxd-6', restricted403],
     ['incus-6', restricted403],
-  ] as const)('by %s are for admins alone', async (guise, refusal) => {
-    await start(guise);
+  ] as const)('by %s are for admins alone', async (version, refusal) => {
+    await start(version);
     for (const path of ['/1.0/warnings', '/1.0/warnings?recursion=1', '/1.0/warnings/none']) {
       expect(await get(path, 'restricted')).toEqual(refusal);
       expect(await get(path, 'restrictedWithProjects')).toEqual(refusal);

@@ -1,6 +1,6 @@
 import type { Clock } from '../clock.ts';
 import { success } from './envelope.ts';
-import type { Answer } from './envelope.ts';
+import type { SimResponse } from './envelope.ts';
 import type { Services } from './handlers/services.ts';
 import type { Instances } from './instances/instances.ts';
 import type { ListCache } from './instances/list-cache.ts';
@@ -68,10 +68,10 @@ export function listOf<Item extends { name: string }>(
   { cluster, query }: SimRequest,
   collection: string,
   items: readonly Item[],
-  shown: (item: Item) => unknown = (item) => item,
-): Answer {
-  if (isRecursive(query)) return success(items.map(shown));
-  const isTwice = cluster.world.guise.name === 'lxd-5.0';
+  toApi: (item: Item) => unknown = (item) => item,
+): SimResponse {
+  if (isRecursive(query)) return success(items.map(toApi));
+  const isTwice = cluster.world.version.name === 'lxd-5.0';
   const escaped = (name: string) =>
     isTwice ? encodeURIComponent(encodeURIComponent(name)) : encodeURIComponent(name);
   return success(items.map(({ name }) => `${collection}/${escaped(name)}`));

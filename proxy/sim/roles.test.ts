@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { guises } from './guise.ts';
+import { versions } from './guise.ts';
 import { quorumOf, rebalance, roleNames, wantedRoles } from './roles.ts';
 import type { RoleHolder } from './roles.ts';
 
@@ -102,10 +102,10 @@ describe('roleNames', () => {
     ['lxd-6', ['database-leader'], ['database-voter']],
     ['incus-7', ['database-leader', 'database'], ['database']],
   ] as const)('speaks %s', (name, leader, voter) => {
-    expect(roleNames('voter', true, guises[name])).toEqual(leader);
-    expect(roleNames('voter', false, guises[name])).toEqual(voter);
-    expect(roleNames('standby', false, guises[name])).toEqual(['database-standby']);
-    expect(roleNames('spare', false, guises[name])).toEqual([]);
+    expect(roleNames('voter', true, versions[name])).toEqual(leader);
+    expect(roleNames('voter', false, versions[name])).toEqual(voter);
+    expect(roleNames('standby', false, versions[name])).toEqual(['database-standby']);
+    expect(roleNames('spare', false, versions[name])).toEqual([]);
   });
 });
 

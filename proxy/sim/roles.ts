@@ -1,4 +1,4 @@
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 
 /** A stand-by replicates the database without voting. A spare has no copy. */
 export type DatabaseRole = 'voter' | 'standby' | 'spare';
@@ -33,35 +33,36 @@ export function rebalance(
 ): Map<number, DatabaseRole> {
   const wanted = wantedRoles(holders.length);
   const roles = new Map(holders.map((holder) => [holder.id, holder.role]));
-  const having = (role: DatabaseRole) => holders.filter((holder) => roles.get(holder.id) === role);
+  const withRole = (role: DatabaseRole) => holders.filter((holder) => roles.get(holder.id) === role);
 
   const candidate = (from: readonly DatabaseRole[], to: DatabaseRole): RoleHolder | undefined => {
-    const crowd = new Map<string, number>();
-    for (const { failureDomain } of having(to)) crowd.set(failureDomain, (crowd.get(failureDomain) ?? 0) + 1);
-    const crowdOf = (holder: RoleHolder) => crowd.get(holder.failureDomain) ?? 0;
+    const countByDomain = new Map<string, number>();
+    for (const { failureDomain } of withRole(to))
+      countByDomain.set(failureDomain, (countByDomain.get(failureDomain) ?? 0) + 1);
+    const domainCount = (holder: RoleHolder) => countByDomain.get(holder.failureDomain) ?? 0;
     for (const role of from) {
-      const [first] = having(role)
+      const [first] = withRole(role)
         .filter((holder) => holder.online)
-        .toSorted((one, other) => crowdOf(one) - crowdOf(other) || one.id - other.id);
+        .toSorted((one, other) => domainCount(one) - domainCount(other) || one.id - other.id);
       if (first) return first;
     }
     return undefined;
   };
 
   const fill = (role: DatabaseRole, target: number, from: readonly DatabaseRole[]): void => {
-    const redundant = having(role)
+    const redundant = withRole(role)
       .filter((holder) => holder.id !== leaderId)
       .toSorted((one, other) => Number(one.online) - Number(other.online) || other.id - one.id)
-      .slice(0, Math.max(0, having(role).length - target));
+      .slice(0, Math.max(0, withRole(role).length - target));
     for (const holder of redundant) roles.set(holder.id, 'spare');
 
-    for (const absent of having(role).filter((holder) => !holder.online)) {
+    for (const absent of withRole(role).filter((holder) => !holder.online)) {
       const substitute = candidate(from, role);
       if (!substitute || absent.id === leaderId) continue;
       roles.set(absent.id, 'spare');
       roles.set(substitute.id, role);
     }
-    while (having(role).length < target) {
+    while (withRole(role).length < target) {
       const recruit = candidate(from, role);
       if (!recruit) return;
       roles.set(recruit.id, role);
@@ -77,11 +78,11 @@ export function rebalance(
 }
 
 /** The role names in the API. The leader role comes first, and a spare has none. */
-export function roleNames(role: DatabaseRole, isLeader: boolean, guise: Guise): string[] {
+export function roleNames(role: DatabaseRole, isLeader: boolean, version: SimulatedVersion): string[] {
   if (role === 'spare') return [];
   if (role === 'standby') return ['database-standby'];
-  if (!isLeader) return [guise.voterRole];
-  return guise.voterRole === 'database' ? ['database-leader', 'database'] : ['database-leader'];
+  if (!isLeader) return [version.voterRole];
+  return version.voterRole === 'database' ? ['database-leader', 'database'] : ['database-leader'];
 }
 
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;

@@ -1,7 +1,7 @@
 import { denial } from './permissions.ts';
 import { databaseFailure } from './database-failure.ts';
 import { notAuthorized, notFound, notImplemented } from './envelope.ts';
-import type { Answer } from './envelope.ts';
+import type { SimResponse } from './envelope.ts';
 import {
   deleteCertificate,
   getCertificate,
@@ -21,17 +21,17 @@ import { getResources, getRoot, getServer, getWarning, getWarnings } from './han
 import { getLinkState, getLinks, getPlacementGroups, getReplicators } from './handlers/services.ts';
 import { getStoragePool, getStoragePoolResources, getStoragePools } from './handlers/storage-pools.ts';
 import { getVolumes } from './handlers/storage-volumes.ts';
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { SimRequest } from './request.ts';
 import type { Client } from './trust.ts';
 
-type Handler = (request: SimRequest) => Answer | Promise<Answer>;
+type Handler = (request: SimRequest) => SimResponse | Promise<SimResponse>;
 
 type Route = {
   /** `*` matches one path segment. */
   path: string;
   /** The method that untrusted clients may also use. */
-  isOpen?: 'GET' | 'POST';
+  publicMethod?: 'GET' | 'POST';
   /** The path exists only with this API extension. */
   needs?: string;
   /** Clients with access to the `default` project may delete this resource. */
@@ -48,33 +48,33 @@ type Route = {
   patch?: Handler;
   delete?: Handler;
   /** Any trusted client may send PATCH. The handler checks ownership. */
-  isOwn?: true;
+  checksOwnership?: true;
   /** Without this API extension, GET returns 501. */
   getNeeds?: string;
 };
 
 /** Deletion is not simulated for these resources, so authorized clients get 404. */
-const deleteNobody: Handler = () => notFound();
+const deleteNotFound: Handler = () => notFound();
 
 const identities = 'access_management_tls';
 
 /** All simulated paths. Any other path returns 404. */
 const routes: readonly Route[] = [
-  { path: '/', database: 'unread', isOpen: 'GET', get: getRoot },
-  { path: '/1.0', database: 'unread', isOpen: 'GET', get: getServer },
+  { path: '/', database: 'unread', publicMethod: 'GET', get: getRoot },
+  { path: '/1.0', database: 'unread', publicMethod: 'GET', get: getServer },
   { path: '/1.0/cluster', database: 'long', get: cluster.getCluster },
   { path: '/1.0/cluster/certificate' },
   { path: '/1.0/cluster/members', get: cluster.getMembers, post: cluster.postMembers },
-  { path: '/1.0/certificates', isOpen: 'POST', post: postCertificates },
+  { path: '/1.0/certificates', publicMethod: 'POST', post: postCertificates },
   {
     path: '/1.0/certificates/*',
     get: getCertificate,
     patch: patchCertificate,
-    isOwn: true,
+    checksOwnership: true,
     delete: deleteCertificate,
   },
-  { path: '/1.0/auth/identities/tls', needs: identities, isOpen: 'POST', post: postIdentities },
-  { path: '/1.0/auth/identities/tls/*', needs: identities, patch: patchIdentity, isOwn: true },
+  { path: '/1.0/auth/identities/tls', needs: identities, publicMethod: 'POST', post: postIdentities },
+  { path: '/1.0/auth/identities/tls/*', needs: identities, patch: patchIdentity, checksOwnership: true },
   { path: '/1.0/auth/identities/current', needs: identities, get: getOwnIdentity },
   {
     path: '/1.0/cluster/members/*',
@@ -103,7 +103,7 @@ const routes: readonly Route[] = [
   { path: '/1.0/replicators', needs: 'replicators', get: getReplicators },
   { path: '/1.0/resources', database: 'unread', get: getResources },
   { path: '/1.0/storage-pools', get: getStoragePools },
-  { path: '/1.0/storage-pools/*', get: getStoragePool, delete: deleteNobody },
+  { path: '/1.0/storage-pools/*', get: getStoragePool, delete: deleteNotFound },
   { path: '/1.0/storage-pools/*/resources', get: getStoragePoolResources },
   { path: '/1.0/storage-pools/*/volumes', get: getVolumes },
   { path: '/1.0/storage-pools/*/volumes/*', get: getVolumes },
@@ -117,10 +117,10 @@ const routes: readonly Route[] = [
     get: getInstance,
     post: postInstance,
     patch: patchInstance,
-    delete: deleteNobody,
+    delete: deleteNotFound,
   },
   { path: '/1.0/instances/*/state', get: getInstanceState, put: putInstanceState },
-  { path: '/1.0/profiles/*', isInProject: true, delete: deleteNobody },
+  { path: '/1.0/profiles/*', isInProject: true, delete: deleteNotFound },
   { path: '/1.0/warnings', get: getWarnings },
   { path: '/1.0/warnings/*', get: getWarning, put: changes.putWarning, delete: changes.deleteWarning },
   { path: '/1.0/operations', get: getOperations },
@@ -148,39 +148,39 @@ function match(pathname: string): { route: Route; params: string[] } | undefined
 }
 
 /** Runs the checks in the same order as real servers: path, trust, method, permissions, database. */
-export async function answer(
+export async function handleRequest(
   method: string,
   pathname: string,
   request: Omit<SimRequest, 'params'>,
-): Promise<Answer> {
+): Promise<SimResponse> {
   const found = match(pathname);
   const { world } = request.cluster;
-  if (!found || !has(world.guise, found.route.needs)) return notFound();
+  if (!found || !has(world.version, found.route.needs)) return notFound();
   const { route, params } = found;
-  const isForStrangers = route.isOpen === method;
-  if (!isForStrangers && request.client.trust === 'untrusted') return notAuthorized(world.guise);
-  const handler = handlerFor(route, method, world.guise);
+  const isPublic = route.publicMethod === method;
+  if (!isPublic && request.client.trust === 'untrusted') return notAuthorized(world.version);
+  const handler = handlerFor(route, method, world.version);
   if (!handler) return notImplemented();
-  if (!isForStrangers && !mayUse(route, method, request.client)) return denial(request.client, world.guise);
+  if (!isPublic && !mayUse(route, method, request.client)) return denial(request.client, world.version);
   if (route.database !== 'unread') {
     const database = await world.waitForDatabase(route.database ?? 'usual');
-    if (!database.ok) return databaseFailure(database.error, world.guise);
+    if (!database.ok) return databaseFailure(database.error, world.version);
   }
   return handler({ ...request, params });
 }
 
-function handlerFor(route: Route, method: string, guise: Guise): Handler | undefined {
-  if (method === 'GET') return has(guise, route.getNeeds) ? route.get : undefined;
+function handlerFor(route: Route, method: string, version: SimulatedVersion): Handler | undefined {
+  if (method === 'GET') return has(version, route.getNeeds) ? route.get : undefined;
   if (method === 'DELETE') return route.delete;
   if (method === 'PATCH') return route.patch;
   if (method === 'PUT') return route.put;
   return method === 'POST' ? route.post : undefined;
 }
 
-const has = ({ extensions }: Guise, extension: string | undefined): boolean =>
+const has = ({ extensions }: SimulatedVersion, extension: string | undefined): boolean =>
   extension === undefined || extensions.includes(extension);
 
 function mayUse(route: Route, method: string, { trust, projects }: Client): boolean {
-  if (method === 'GET' || (method === 'PATCH' && route.isOwn) || trust === 'admin') return true;
+  if (method === 'GET' || (method === 'PATCH' && route.checksOwnership) || trust === 'admin') return true;
   return method === 'DELETE' && route.isInProject === true && projects.includes('default');
 }

@@ -5,10 +5,10 @@ import tls from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { fingerprintOf } from '../self-signed.ts';
-import { guiseNames } from './guise.ts';
+import { versionNames } from './guise.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim, SimOptions } from './sim.ts';
-import { ask, error, success } from './testing/client.ts';
+import { sendRequest, error, success } from './testing/client.ts';
 
 let sim: Sim;
 const start = async (options: SimOptions = {}): Promise<void> => {
@@ -20,45 +20,49 @@ const membersPath = '/1.0/cluster/members?recursion=1';
 afterEach(() => sim.close());
 
 describe('who asks', () => {
-  beforeEach(() => start({ guise: 'lxd-5.0' }));
+  beforeEach(() => start({ version: 'lxd-5.0' }));
 
   it('without a certificate sees that it is untrusted, and 403 elsewhere', async () => {
-    const { status, json } = await ask(at('/1.0'));
+    const { status, json } = await sendRequest(at('/1.0'));
     expect(status).toBe(200);
     expect(json).toMatchObject({ metadata: { auth: 'untrusted', api_version: '1.0' } });
     expect(json).not.toHaveProperty('metadata.environment');
-    const refused = await ask(at(membersPath));
+    const refused = await sendRequest(at(membersPath));
     expect([refused.status, refused.json]).toEqual([403, error(403, 'not authorized')]);
-    expect((await ask(at('/1.0/nosuch'))).json).toEqual(error(404, 'not found'));
+    expect((await sendRequest(at('/1.0/nosuch'))).json).toEqual(error(404, 'not found'));
   });
 
   it('with a restricted certificate reads everything and changes nothing', async () => {
     const client = sim.restricted;
-    expect((await ask(at('/1.0'), { client })).json).toMatchObject({
+    expect((await sendRequest(at('/1.0'), { client })).json).toMatchObject({
       metadata: { auth: 'trusted', config: null },
     });
-    expect((await ask(at(membersPath), { client })).status).toBe(200);
+    expect((await sendRequest(at(membersPath), { client })).status).toBe(200);
     const body = { action: 'evacuate' };
-    const refused = await ask(at('/1.0/cluster/members/node-2/state'), { client, method: 'POST', body });
+    const refused = await sendRequest(at('/1.0/cluster/members/node-2/state'), {
+      client,
+      method: 'POST',
+      body,
+    });
     expect([refused.status, refused.json]).toEqual([403, error(403, 'not authorized')]);
   });
 
   it('with an admin certificate sees the configuration', async () => {
-    const { json } = await ask(at('/1.0'), { client: sim.admin });
+    const { json } = await sendRequest(at('/1.0'), { client: sim.admin });
     expect(json).toMatchObject({ metadata: { config: { 'core.https_address': new URL(at('/')).host } } });
   });
 
   it('is a stranger while certificates are refused', async () => {
     await sim.control.refuseCertificate(true);
-    expect((await ask(at(membersPath), { client: sim.admin })).status).toBe(403);
+    expect((await sendRequest(at(membersPath), { client: sim.admin })).status).toBe(403);
     await sim.control.refuseCertificate(false);
-    expect((await ask(at(membersPath), { client: sim.admin })).status).toBe(200);
+    expect((await sendRequest(at(membersPath), { client: sim.admin })).status).toBe(200);
   });
 
   it('is still known on a resumed TLS session', async () => {
     const agent = new https.Agent({ keepAlive: false, maxCachedSessions: 10 });
     for (let round = 0; round < 3; round++) {
-      expect((await ask(at(membersPath), { client: sim.restricted, agent })).status).toBe(200);
+      expect((await sendRequest(at(membersPath), { client: sim.restricted, agent })).status).toBe(200);
     }
     agent.destroy();
   });
@@ -82,11 +86,11 @@ describe('who asks', () => {
 });
 
 describe('what is answered', () => {
-  it.each([...guiseNames])('by %s has the fields and words of that release', async (guise) => {
-    await start({ guise });
+  it.each([...versionNames])('by %s has the fields and words of that release', async (version) => {
+    await start({ version });
     const client = sim.restricted;
-    const product = guise.startsWith('lxd') ? 'lxd' : 'incus';
-    const server = await ask(at('/1.0', 2), { client });
+    const product = version.startsWith('lxd') ? 'lxd' : 'incus';
+    const server = await sendRequest(at('/1.0', 2), { client });
     expect(server.json).toMatchObject(
       success({
         environment: {
@@ -98,15 +102,15 @@ describe('what is answered', () => {
         },
       }),
     );
-    const saysMore = guise === 'lxd-5.21' || guise === 'lxd-6';
+    const saysMore = version === 'lxd-5.21' || version === 'lxd-6';
     for (const field of ['server_lts', 'instance_types', 'backup_metadata_version_range']) {
       expect(server.text.includes(`"${field}":`)).toBe(saysMore);
     }
-    const targeted = await ask(at('/1.0?target=node-2', 3), { client });
+    const targeted = await sendRequest(at('/1.0?target=node-2', 3), { client });
     expect(targeted.json).toEqual(server.json);
-    const list = await ask(at(membersPath), { client });
+    const list = await sendRequest(at(membersPath), { client });
     const [leader, voter] =
-      guise === 'lxd-6'
+      version === 'lxd-6'
         ? [['database-leader'], ['database-voter']]
         : [['database-leader', 'database'], ['database']];
     expect(list.json).toMatchObject(
@@ -129,17 +133,17 @@ describe('what is answered', () => {
         { server_name: 'node-3', roles: voter, architecture: 'x86_64', description: '' },
       ]),
     );
-    const state = await ask(at('/1.0/cluster/members/node-2/state'), { client });
-    if (guise === 'lxd-5.0') expect(state.json).toEqual(error(501, 'not implemented'));
+    const state = await sendRequest(at('/1.0/cluster/members/node-2/state'), { client });
+    if (version === 'lxd-5.0') expect(state.json).toEqual(error(501, 'not implemented'));
     else
       expect(state.json).toMatchObject(success({ sysinfo: { total_swap: 0 }, storage_pools: { local: {} } }));
   });
 
   it('covers cluster, single members, groups and lists of URLs', async () => {
-    await start({ guise: 'lxd-5.0' });
+    await start({ version: 'lxd-5.0' });
     await sim.control.setGroups('node-3', ['gpu']);
     const client = sim.restricted;
-    const json = async (path: string) => (await ask(at(path), { client })).json;
+    const json = async (path: string) => (await sendRequest(at(path), { client })).json;
     expect(await json('/1.0/cluster')).toMatchObject(success({ server_name: 'node-1', enabled: true }));
     expect(await json('/1.0/cluster/members')).toEqual(
       success(['node-1', 'node-2', 'node-3'].map((name) => `/1.0/cluster/members/${name}`)),
@@ -155,33 +159,41 @@ describe('what is answered', () => {
       success({ description: '', members: ['node-3'], name: 'gpu' }),
     );
     expect(await json('/1.0/cluster/certificate')).toEqual(error(501, 'not implemented'));
-    expect((await ask(at('/1.0/cluster'), { client, method: 'PUT' })).json).toEqual(
+    expect((await sendRequest(at('/1.0/cluster'), { client, method: 'PUT' })).json).toEqual(
       error(501, 'not implemented'),
     );
   });
 
   it('is an operation when an admin evacuates', async () => {
-    await start({ guise: 'lxd-5.0' });
+    await start({ version: 'lxd-5.0' });
     const client = sim.admin;
     const body = { action: 'evacuate' };
-    const accepted = await ask(at('/1.0/cluster/members/node-2/state'), { client, method: 'POST', body });
+    const accepted = await sendRequest(at('/1.0/cluster/members/node-2/state'), {
+      client,
+      method: 'POST',
+      body,
+    });
     expect([accepted.status, accepted.json]).toEqual([
       202,
       expect.objectContaining({ type: 'async', status_code: 100 }),
     ]);
     const operation = accepted.headers.location ?? '';
-    const waited = await ask(at(`${operation}/wait?timeout=5`), { client });
+    const waited = await sendRequest(at(`${operation}/wait?timeout=5`), { client });
     expect(waited.json).toMatchObject(success({ status: 'Success', location: 'node-2' }));
-    expect((await ask(at('/1.0/cluster/members/node-2'), { client })).json).toMatchObject({
+    expect((await sendRequest(at('/1.0/cluster/members/node-2'), { client })).json).toMatchObject({
       metadata: { status: 'Evacuated' },
     });
   });
 
   it('is refused for a member that is dead, which would have to do it', async () => {
-    await start({ guise: 'lxd-5.0' });
+    await start({ version: 'lxd-5.0' });
     await sim.control.kill('node-3');
     const [client, body] = [sim.admin, { action: 'evacuate' }];
-    const refused = await ask(at('/1.0/cluster/members/node-3/state'), { client, method: 'POST', body });
+    const refused = await sendRequest(at('/1.0/cluster/members/node-3/state'), {
+      client,
+      method: 'POST',
+      body,
+    });
     expect(refused.json).toMatchObject({
       type: 'error',
       error: 'Missing event connection with target cluster member',
@@ -192,9 +204,9 @@ describe('what is answered', () => {
     ['lxd-5.0', 'Cluster group not found'],
     ['lxd-5.21', 'Cluster group not found'],
     ['incus-6', 'Cluster_group not found'],
-  ] as const)('by %s of a group that there is none of is: %s', async (guise, text) => {
-    await start({ guise });
-    const { json } = await ask(at('/1.0/cluster/groups/nothing'), { client: sim.restricted });
+  ] as const)('by %s of a group that there is none of is: %s', async (version, text) => {
+    await start({ version });
+    const { json } = await sendRequest(at('/1.0/cluster/groups/nothing'), { client: sim.restricted });
     expect(json).toEqual(error(404, text));
   });
 
@@ -202,12 +214,12 @@ describe('what is answered', () => {
     ['lxd-5.0', 'h%25C3%25B6st%25201', 'r%25C3%25A4ck%25253%253F%2523'],
     ['lxd-5.21', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
     ['incus-6', 'h%C3%B6st%201', 'r%C3%A4ck%253%3F%23'],
-  ] as const)('by %s has the paths %s and %s in its lists', async (guise, memberPath, groupPath) => {
-    await start({ guise });
+  ] as const)('by %s has the paths %s and %s in its lists', async (version, memberPath, groupPath) => {
+    await start({ version });
     await sim.control.rename('node-3', 'höst 1');
     await sim.control.setGroups('node-2', ['räck%3?#']);
     const client = sim.restricted;
-    const list = async (path: string) => (await ask(at(path), { client })).json;
+    const list = async (path: string) => (await sendRequest(at(path), { client })).json;
     expect(await list('/1.0/cluster/members')).toEqual(
       success(['node-1', 'node-2', memberPath].map((path) => `/1.0/cluster/members/${path}`)),
     );
@@ -216,10 +228,10 @@ describe('what is answered', () => {
     );
   });
 
-  it.each(['lxd-5.0', 'incus-6'] as const)('by %s to HEAD is that there is no such verb', async (guise) => {
-    await start({ guise });
+  it.each(['lxd-5.0', 'incus-6'] as const)('by %s to HEAD is that there is no such verb', async (version) => {
+    await start({ version });
     const head = async (path: string, client?: PemPair) => {
-      const { status, text } = await ask(at(path), { client, method: 'HEAD' });
+      const { status, text } = await sendRequest(at(path), { client, method: 'HEAD' });
       return [status, text];
     };
     for (const path of ['/1.0', '/1.0/cluster', '/1.0/events']) {
@@ -233,7 +245,7 @@ describe('what is answered', () => {
     'of the path %s, sent as it is, is that it is not known',
     async (path) => {
       await start();
-      const { status, json } = await ask(at('/'), { client: sim.restricted, path });
+      const { status, json } = await sendRequest(at('/'), { client: sim.restricted, path });
       expect([status, json]).toEqual([404, error(404, 'not found')]);
     },
   );
@@ -241,14 +253,14 @@ describe('what is answered', () => {
   it('is refused by the port of a member that is down', async () => {
     await start();
     await sim.control.kill('node-2');
-    await expect(ask(at('/1.0', 2))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
+    await expect(sendRequest(at('/1.0', 2))).rejects.toMatchObject({ code: 'ECONNREFUSED' });
     await sim.control.start('node-2');
-    expect((await ask(at('/1.0', 2))).status).toBe(200);
+    expect((await sendRequest(at('/1.0', 2))).status).toBe(200);
   });
 
   it('is logged as it arrives', async () => {
     await start();
-    await ask(at('/1.0/cluster/members?recursion=1', 2));
+    await sendRequest(at('/1.0/cluster/members?recursion=1', 2));
     expect(await sim.control.requests()).toEqual([
       {
         atMs: expect.any(Number),

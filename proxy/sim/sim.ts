@@ -4,15 +4,15 @@ import { closableClock, systemClock } from '../clock.ts';
 import type { Clock } from '../clock.ts';
 import { EventSockets } from './event-sockets.ts';
 import { Fleet, urlOf, urlsOf } from './fleet.ts';
-import { Front } from './front.ts';
-import type { FrontOptions, LoggedRequest } from './front.ts';
-import { chooseGuise } from './guise.ts';
-import type { GuiseName, Product } from './guise.ts';
+import { SharedServer } from './front.ts';
+import type { SharedServerOptions, LoggedRequest } from './front.ts';
+import { chooseVersion } from './guise.ts';
+import type { VersionName, Product } from './guise.ts';
 import type { Services } from './handlers/services.ts';
 import { Instances } from './instances/instances.ts';
 import { ListCache } from './instances/list-cache.ts';
 import { EventBus } from './lifecycle.ts';
-import { controlOf } from './control.ts';
+import { createControl } from './control.ts';
 import { Networks } from './networks.ts';
 import { Operations } from './operations.ts';
 import { PlacementGroups } from './placement-groups.ts';
@@ -23,8 +23,8 @@ import { Pools } from './storage/pools.ts';
 import { Volumes } from './storage/volumes.ts';
 import { timingsAt } from './timings.ts';
 import { TrustStore, viewers } from './trust.ts';
-import type { Grant, Trusted } from './trust.ts';
-import { noteHeartbeat, noteStart, Warnings } from './warnings.ts';
+import type { Grant, TrustedCertificate } from './trust.ts';
+import { updateHeartbeatWarning, raiseStartupWarnings, Warnings } from './warnings.ts';
 import { World } from './world.ts';
 
 export type SimOptions = {
@@ -34,7 +34,7 @@ export type SimOptions = {
   members?: number;
   product?: Product;
   /** Defaults to `lxd-5.21`, or `incus-6` if `product` is Incus. */
-  guise?: GuiseName;
+  version?: VersionName;
   /** The same seed gives the same metrics, elections and heartbeats. */
   seed?: number;
   /** Divides the duration of thresholds, heartbeats, elections and timeouts. */
@@ -47,7 +47,7 @@ export type SimOptions = {
    */
   clusterNetwork?: boolean;
   /** Names of members that clients cannot connect to. */
-  outOfReach?: readonly string[];
+  unreachable?: readonly string[];
   /** Members use consecutive ports starting here. Defaults to any free ports. */
   basePort?: number;
   /** Spreads members over the failure domains `rack-1`, `rack-2` and so on. With 1, all are in `default`. */
@@ -64,10 +64,11 @@ export type SimOptions = {
 
 export type PemPair = { certPem: string; keyPem: string };
 
-const trusting = (name: string, { fingerprint, certPem }: CertifiedKey, grant: Grant): [string, Trusted] => [
-  fingerprint,
-  { name, certPem, grant },
-];
+const trustEntry = (
+  name: string,
+  { fingerprint, certPem }: CertifiedKey,
+  grant: Grant,
+): [string, TrustedCertificate] => [fingerprint, { name, certPem, grant }];
 
 const pairOf = ({ certPem, keyPem }: PemPair): PemPair => ({ certPem, keyPem });
 
@@ -86,13 +87,13 @@ export async function startSim(options: SimOptions = {}) {
   if (!Number.isInteger(instances) || instances < 0)
     throw new RangeError('instances must be an integer of at least 0');
   if (!(speed > 0)) throw new RangeError('speed must be above 0');
-  const guise = chooseGuise(options.product, options.guise);
-  const timings = timingsAt(speed, guise.timings);
+  const version = chooseVersion(options.product, options.version);
+  const timings = timingsAt(speed, version.timings);
   const clock = closableClock(options.clock ?? systemClock);
   const random = seededRandom(seed);
 
   const fromMs = clock.nowMs();
-  const organization = guise.product === 'incus' ? 'Linux Containers' : 'LXD';
+  const organization = version.product === 'incus' ? 'Linux Containers' : 'LXD';
   const algorithm = options.realKeys === true ? P384 : P256;
   const serverCertificate = (commonName: string) =>
     selfSigned({ commonName, organization, algorithm, usage: 'server', fromMs, years: 10 });
@@ -105,8 +106,8 @@ export async function startSim(options: SimOptions = {}) {
     clientCertificate('restricted-with-projects'),
     clientCertificate('viewer'),
   ]);
-  const front = new Front(server);
-  const fleet = new Fleet(options.host ?? '127.0.0.1', (socket) => front.accept(socket));
+  const sharedServer = new SharedServer(server);
+  const fleet = new Fleet(options.host ?? '127.0.0.1', (socket) => sharedServer.accept(socket));
   const failureDomainOf = (index: number) =>
     failureDomains > 1 ? `rack-${(index % failureDomains) + 1}` : 'default';
 
@@ -121,15 +122,15 @@ export async function startSim(options: SimOptions = {}) {
     throw failed.reason;
   }
 
-  const events = new EventBus(clock, guise);
+  const events = new EventBus(clock, version);
   const warnings = new Warnings(clock, seededRandom(seed));
   const world = new World({
     clock,
     timings,
     random,
-    guise,
+    version,
     events,
-    onHeartbeat: (leader, member, isHeard) => noteHeartbeat(warnings, leader, member, isHeard),
+    onHeartbeat: (leader, member, isHeard) => updateHeartbeatWarning(warnings, leader, member, isHeard),
     members: daemons.map((daemon, index) => ({
       name: memberNames[index] ?? `node-${index + 1}`,
       ...urlsOf(daemon, clusterNetwork),
@@ -141,26 +142,26 @@ export async function startSim(options: SimOptions = {}) {
     if (daemon) fleet.assign(daemon, member);
   }
 
-  noteStart(warnings, world.actor());
+  raiseStartupWarnings(warnings, world.actor());
 
   const operations = new Operations({
     clock,
     random,
-    guise,
-    keptMs: timings.operationKeptMs,
-    onChange: (placed) => events.operation(placed),
+    version,
+    retentionMs: timings.operationRetentionMs,
+    onChange: (entry) => events.operation(entry),
   });
   const trust = new TrustStore(
     new Map([
-      trusting('admin', admin, { trust: 'admin' }),
-      trusting('restricted', restricted, { trust: 'restricted', projects: [] }),
-      trusting('projects', restrictedWithProjects, { trust: 'restricted', projects: ['default'] }),
-      trusting('viewer', viewer, { trust: 'identity', groups: [viewers] }),
+      trustEntry('admin', admin, { trust: 'admin' }),
+      trustEntry('restricted', restricted, { trust: 'restricted', projects: [] }),
+      trustEntry('projects', restrictedWithProjects, { trust: 'restricted', projects: ['default'] }),
+      trustEntry('viewer', viewer, { trust: 'identity', groups: [viewers] }),
     ]),
   );
   const log: LoggedRequest[] = [];
   const pools = new Pools({ clock, seed, memberCount: members });
-  const projects = new Projects(events, guise.product);
+  const projects = new Projects(events, version.product);
   const cluster: Cluster = {
     name: options.name ?? 'sim',
     seed,
@@ -177,10 +178,18 @@ export async function startSim(options: SimOptions = {}) {
     placementGroups: new PlacementGroups(options.services?.placementGroups),
     serverConfig: {},
     instances: new Instances(
-      { clock, events, guise, seed, count: instances, pools: pools.list(), memberOf: (id) => world.get(id) },
+      {
+        clock,
+        events,
+        version,
+        seed,
+        count: instances,
+        pools: pools.list(),
+        memberOf: (id) => world.get(id),
+      },
       world.members(),
     ),
-    instanceLists: new ListCache(seed, guise),
+    instanceLists: new ListCache(seed, version),
     services: options.services ?? {},
     serverCertPem: server.certPem,
     serverFingerprint: server.fingerprint,
@@ -191,28 +200,28 @@ export async function startSim(options: SimOptions = {}) {
       await world.upgrades.whenServing(member);
     },
   };
-  const eventSockets = new EventSockets({ clock, events, guise, pingIntervalMs: timings.pingIntervalMs });
-  const served: FrontOptions = { fleet, cluster, eventSockets, log };
-  front.open(served);
-  for (const name of options.outOfReach ?? []) {
+  const eventSockets = new EventSockets({ clock, events, version, pingIntervalMs: timings.pingIntervalMs });
+  const served: SharedServerOptions = { fleet, cluster, eventSockets, log };
+  sharedServer.open(served);
+  for (const name of options.unreachable ?? []) {
     const member = world.find(name);
     if (member !== undefined) await fleet.nodeOf(member)?.daemon.close();
   }
 
   const daemonAt = (origin: string) => fleet.nodes().find(({ daemon }) => urlOf(daemon) === origin)?.daemon;
 
-  const control = controlOf({
+  const control = createControl({
     cluster,
     fleet,
     log,
     async giveOwnCertificate(node) {
-      const own = new Front(await serverCertificate(`root@${node.member.name}`));
+      const own = new SharedServer(await serverCertificate(`root@${node.member.name}`));
       own.open(served);
       node.accept = (socket) => own.accept(socket);
     },
     async updateCertificate() {
       const next = await serverCertificate('root@sim');
-      front.present(next);
+      sharedServer.present(next);
       cluster.serverCertPem = next.certPem;
       cluster.serverFingerprint = next.fingerprint;
     },
@@ -245,7 +254,7 @@ export async function startSim(options: SimOptions = {}) {
      */
     unanswered(origin: string): number {
       const daemon = daemonAt(origin);
-      return daemon?.frozen ? Number.POSITIVE_INFINITY : (daemon?.pendingAnswers.size ?? 0);
+      return daemon?.frozen ? Number.POSITIVE_INFINITY : (daemon?.pendingResponses.size ?? 0);
     },
     async close(): Promise<void> {
       clock.close();

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { goDuration } from './go-format.ts';
-import { guiseNames, guises } from './guise.ts';
+import { versionNames, versions } from './guise.ts';
 import { statusOf } from './status.ts';
 import type { StatusSource } from './status.ts';
 
@@ -13,12 +13,12 @@ const member: StatusSource = { evacuation: 'none', blocked: false, heartbeatAtMs
 describe('statusOf', () => {
   it('says Offline only after the threshold', () => {
     fc.assert(
-      fc.property(fc.nat(60_000), fc.constantFrom(...guiseNames), (ageMs, guise) => {
+      fc.property(fc.nat(60_000), fc.constantFrom(...versionNames), (ageMs, version) => {
         const { status } = statusOf(
           { ...member, heartbeatAtMs: nowMs - ageMs },
           nowMs,
           thresholdMs,
-          guises[guise],
+          versions[version],
         );
         expect(status).toBe(ageMs > thresholdMs ? 'Offline' : 'Online');
       }),
@@ -28,15 +28,15 @@ describe('statusOf', () => {
   it('hides Offline and Blocked behind Evacuated', () => {
     const lost = { evacuation: 'evacuated' as const, blocked: true, heartbeatAtMs: 0 };
     const shown = { status: 'Evacuated', message: 'Unavailable due to maintenance' };
-    expect(statusOf(lost, nowMs, thresholdMs, guises['lxd-5.0'])).toEqual(shown);
+    expect(statusOf(lost, nowMs, thresholdMs, versions['lxd-5.0'])).toEqual(shown);
   });
 
   it('prints the message as Go does', () => {
     const late = { ...member, heartbeatAtMs: nowMs - 20_465 };
-    expect(statusOf(late, nowMs, thresholdMs, guises['lxd-5.0']).message).toMatch(
+    expect(statusOf(late, nowMs, thresholdMs, versions['lxd-5.0']).message).toMatch(
       /^No heartbeat for 20\.465\d{1,6}s \(2026-11-23 10:57:27\.535\d{0,6} \+0000 UTC\)$/,
     );
-    expect(statusOf(late, nowMs, thresholdMs, guises['incus-7']).message).toBe(
+    expect(statusOf(late, nowMs, thresholdMs, versions['incus-7']).message).toBe(
       'No heartbeat for 20s (2026-11-23 10:57:27 +0000)',
     );
   });
@@ -46,12 +46,12 @@ describe('statusOf', () => {
     ['incus-6', 'restoring', 'Online'],
     ['incus-7', 'evacuating', 'Evacuating'],
     ['incus-7', 'restoring', 'Restoring'],
-  ] as const)('of %s while %s is %s', (guise, evacuation, status) => {
-    expect(statusOf({ ...member, evacuation }, nowMs, thresholdMs, guises[guise]).status).toBe(status);
+  ] as const)('of %s while %s is %s', (version, evacuation, status) => {
+    expect(statusOf({ ...member, evacuation }, nowMs, thresholdMs, versions[version]).status).toBe(status);
   });
 
   it('says Blocked of a member that is heard of', () => {
-    expect(statusOf({ ...member, blocked: true }, nowMs, thresholdMs, guises['incus-6'])).toEqual({
+    expect(statusOf({ ...member, blocked: true }, nowMs, thresholdMs, versions['incus-6'])).toEqual({
       status: 'Blocked',
       message: 'Needs updating to newer version',
     });

@@ -1,5 +1,5 @@
 import { goDuration, goTime } from './go-format.ts';
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { VersionGap } from './upgrades.ts';
 
 export type Evacuation = 'none' | 'evacuating' | 'evacuated' | 'restoring';
@@ -12,10 +12,10 @@ export type StatusSource = {
 };
 
 /** Without transitional states, a member is Evacuated from the start of an evacuation and Online from the start of a restore. */
-export const evacuationStatus = (evacuation: Evacuation, guise: Guise): string | undefined => {
+export const evacuationStatus = (evacuation: Evacuation, version: SimulatedVersion): string | undefined => {
   if (evacuation === 'none') return undefined;
   if (evacuation === 'evacuated') return 'Evacuated';
-  if (!guise.extensions.includes('cluster_evacuating_restoring'))
+  if (!version.extensions.includes('cluster_evacuating_restoring'))
     return evacuation === 'evacuating' ? 'Evacuated' : undefined;
   return evacuation === 'evacuating' ? 'Evacuating' : 'Restoring';
 };
@@ -31,12 +31,12 @@ export function statusOf(
   member: StatusSource,
   nowMs: number,
   thresholdMs: number,
-  guise: Guise,
+  version: SimulatedVersion,
 ): { status: string; message: string } {
-  const evacuation = evacuationStatus(member.evacuation, guise);
+  const evacuation = evacuationStatus(member.evacuation, version);
   if (evacuation) return { status: evacuation, message: 'Unavailable due to maintenance' };
   if (isOverdue(member.heartbeatAtMs, nowMs, thresholdMs)) {
-    const rounded = { rounded: guise.roundedMessage };
+    const rounded = { rounded: version.roundedMessage };
     const age = goDuration(nowMs - member.heartbeatAtMs, rounded);
     return {
       status: 'Offline',
@@ -46,6 +46,6 @@ export function statusOf(
   if (member.versionGap === 'newer')
     return { status: 'Blocked', message: 'LXD version is newer than other members' };
   if (member.blocked || member.versionGap === 'older')
-    return { status: 'Blocked', message: guise.blockedMessage };
+    return { status: 'Blocked', message: version.blockedMessage };
   return { status: 'Online', message: 'Fully operational' };
 }

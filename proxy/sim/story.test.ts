@@ -4,9 +4,9 @@ import type { MemberView } from './control.ts';
 import { startDemo } from './demo.ts';
 import { fakeClock } from './testing/fake-clock.ts';
 import type { Sim } from './sim.ts';
-import { startStory } from './story.ts';
-import { ask } from './testing/client.ts';
-import type { StoryControl } from './story.ts';
+import { startScenario } from './story.ts';
+import { sendRequest } from './testing/client.ts';
+import type { ScenarioControl } from './story.ts';
 
 let demo: Sim | undefined;
 afterEach(() => demo?.close());
@@ -33,8 +33,8 @@ const member = (name: string, role: MemberView['role'], leader = false): MemberV
 });
 
 /** Records the scenario's calls on a cluster that always appears healthy. */
-function recorder(): { control: StoryControl; deeds: string[] } {
-  const deeds: string[] = [];
+function recorder(): { control: ScenarioControl; calls: string[] } {
+  const calls: string[] = [];
   const members = [
     member('a', 'voter', true),
     member('b', 'voter'),
@@ -42,11 +42,11 @@ function recorder(): { control: StoryControl; deeds: string[] } {
     member('d', 'standby'),
   ];
   const does =
-    (deed: string) =>
+    (method: string) =>
     async (name = ''): Promise<void> => {
-      deeds.push(`${deed} ${name}`);
+      calls.push(`${method} ${name}`);
     };
-  const control: StoryControl = {
+  const control: ScenarioControl = {
     members: async () => members,
     evacuate: does('evacuate'),
     restore: does('restore'),
@@ -60,43 +60,43 @@ function recorder(): { control: StoryControl; deeds: string[] } {
       return to;
     },
   };
-  return { control, deeds };
+  return { control, calls };
 }
 
 it('has something to show soon, troubles one member at a time, and begins again', async () => {
   const clock = fakeClock();
-  const { control, deeds } = recorder();
-  const story = startStory(control, { clock, seed: 3 });
+  const { control, calls } = recorder();
+  const story = startScenario(control, { clock, seed: 3 });
   for (let second = 0; second < 30; second++) {
     clock.advance(1000);
     await settle();
   }
-  expect(deeds).toHaveLength(1);
+  expect(calls).toHaveLength(1);
   for (let second = 0; second < 800; second++) {
     clock.advance(1000);
     await settle();
   }
-  const verbs = deeds.map((deed) => deed.split(' ')[0]);
+  const verbs = calls.map((method) => method.split(' ')[0]);
   const once = ['evacuate', 'restore', 'freeze', 'thaw', 'changeLeader', 'slow', 'slow', 'stop', 'start'];
   expect(verbs.slice(0, 2 * once.length)).toEqual([...once, ...once]);
   story.stop();
-  const told = deeds.length;
+  const countBefore = calls.length;
   clock.advance(1_000_000);
   await settle();
-  expect(deeds).toHaveLength(told);
+  expect(calls).toHaveLength(countBefore);
   expect(clock.pending()).toBe(0);
 });
 
 it('never harms the leader, save by moving its office', async () => {
   const clock = fakeClock();
-  const { control, deeds } = recorder();
-  const story = startStory(control, { clock, seed: 7 });
+  const { control, calls } = recorder();
+  const story = startScenario(control, { clock, seed: 7 });
   for (let second = 0; second < 2000; second++) {
     clock.advance(1000);
     await settle();
   }
   story.stop();
-  expect(deeds.filter((deed) => deed.endsWith(' a') && !deed.startsWith('slow'))).toEqual([]);
+  expect(calls.filter((method) => method.endsWith(' a') && !method.startsWith('slow'))).toEqual([]);
 });
 
 it('is played by five members in three halls', async () => {
@@ -112,7 +112,7 @@ it('is played by five members in three halls', async () => {
   const { certPem, keyPem } = demo.restrictedWithProjects;
   const ofMember = async (name: string, path: string): Promise<string> => {
     const url = members.find((each) => each.name === name)?.url ?? '';
-    return (await ask(`${url}${path}`, { client: { certPem, keyPem } })).text;
+    return (await sendRequest(`${url}${path}`, { client: { certPem, keyPem } })).text;
   };
   const cards = members.map(
     async ({ name }) => (await ofMember(name, '/1.0/resources')).split('"NVIDIA A10"').length - 1,

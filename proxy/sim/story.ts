@@ -5,56 +5,59 @@ import type { Methods } from './fault.ts';
 import { pick, seededRandom } from './random.ts';
 import type { Random } from './random.ts';
 
-export type StoryOptions = {
+export type ScenarioOptions = {
   /** Divides all durations. Use the same value as for the cluster. */
   speed?: number;
   seed?: number;
   clock?: Clock;
 };
 
-export type StoryControl = Methods<
+export type ScenarioControl = Methods<
   Pick<
     SimControl,
     'members' | 'evacuate' | 'restore' | 'freeze' | 'thaw' | 'changeLeader' | 'slow' | 'stop' | 'start'
   >
 >;
 
-type Stage<Control> = {
+type StepContext<Control> = {
   control: Control;
   random: Random;
   /** The duration is scaled by `speed`. */
-  pass: (seconds: number) => Promise<void>;
+  wait: (seconds: number) => Promise<void>;
   /** Picks a random healthy member that matches `fits`, if any. */
-  someone: (fits: (member: MemberView) => boolean) => Promise<MemberView | undefined>;
+  pickMember: (fits: (member: MemberView) => boolean) => Promise<MemberView | undefined>;
 };
 
 /** One step of a scenario and the pause after it, in seconds at speed 1. */
-export type Scene<Control> = { act: (stage: Stage<Control>) => Promise<void>; quietSeconds: number };
+export type ScenarioStep<Control> = {
+  act: (stage: StepContext<Control>) => Promise<void>;
+  quietSeconds: number;
+};
 
 /**
  * Runs the steps in a loop. `stop` interrupts the current step without undoing it. A step that fails, for
  * example because a user also changed the cluster, is skipped.
  */
-export function play<Control extends Pick<StoryControl, 'members'>>(
+export function runScenario<Control extends Pick<ScenarioControl, 'members'>>(
   control: Control,
-  scenes: readonly Scene<Control>[],
-  beginsAfterSeconds: number,
-  { speed = 1, seed = 1, ...options }: StoryOptions,
+  steps: readonly ScenarioStep<Control>[],
+  startDelaySeconds: number,
+  { speed = 1, seed = 1, ...options }: ScenarioOptions,
 ): { stop(): void } {
   const clock = closableClock(options.clock ?? systemClock);
   const random = seededRandom(seed);
-  const pass = (seconds: number) => sleep(clock, (seconds * 1000) / speed);
-  const someone: Stage<Control>['someone'] = async (fits) => {
+  const wait = (seconds: number) => sleep(clock, (seconds * 1000) / speed);
+  const pickMember: StepContext<Control>['pickMember'] = async (fits) => {
     const members = await control.members();
     const fit = members.filter((member) => member.status === 'Online' && !member.frozen && fits(member));
     return pick(random, fit);
   };
   const go = async (): Promise<void> => {
-    await pass(beginsAfterSeconds);
+    await wait(startDelaySeconds);
     for (;;) {
-      for (const { act, quietSeconds } of scenes) {
-        await act({ control, random, pass, someone }).catch(() => {});
-        await pass(quietSeconds);
+      for (const { act, quietSeconds } of steps) {
+        await act({ control, random, wait, pickMember }).catch(() => {});
+        await wait(quietSeconds);
       }
     }
   };
@@ -68,51 +71,51 @@ const follower = (member: MemberView): boolean => !member.leader;
  * Each step affects one member and then undoes its fault, so quorum is never at risk. The first step is
  * visible within 30 s.
  */
-const scenes: readonly Scene<StoryControl>[] = [
+const steps: readonly ScenarioStep<ScenarioControl>[] = [
   {
     quietSeconds: 25,
-    async act({ control, someone, pass }) {
-      const member = await someone(follower);
+    async act({ control, pickMember, wait }) {
+      const member = await pickMember(follower);
       if (!member) return;
       await control.evacuate(member.name);
-      await pass(35);
+      await wait(35);
       await control.restore(member.name);
     },
   },
   {
     quietSeconds: 40,
-    async act({ control, someone, pass }) {
-      const member = await someone((candidate) => follower(candidate) && candidate.role === 'voter');
+    async act({ control, pickMember, wait }) {
+      const member = await pickMember((candidate) => follower(candidate) && candidate.role === 'voter');
       if (!member) return;
       await control.freeze(member.name);
-      await pass(40);
+      await wait(40);
       await control.thaw(member.name);
     },
   },
   {
     quietSeconds: 30,
-    async act({ control, someone }) {
-      const heir = await someone((candidate) => follower(candidate) && candidate.role === 'voter');
-      if (heir) await control.changeLeader(heir.name);
+    async act({ control, pickMember }) {
+      const successor = await pickMember((candidate) => follower(candidate) && candidate.role === 'voter');
+      if (successor) await control.changeLeader(successor.name);
     },
   },
   {
     quietSeconds: 35,
-    async act({ control, someone, pass }) {
-      const member = await someone(() => true);
+    async act({ control, pickMember, wait }) {
+      const member = await pickMember(() => true);
       if (!member) return;
       await control.slow(member.name, 800);
-      await pass(30);
+      await wait(30);
       await control.slow(member.name, 0);
     },
   },
   {
     quietSeconds: 60,
-    async act({ control, someone, pass }) {
-      const member = await someone((candidate) => follower(candidate) && candidate.role !== 'voter');
+    async act({ control, pickMember, wait }) {
+      const member = await pickMember((candidate) => follower(candidate) && candidate.role !== 'voter');
       if (!member) return;
       await control.stop(member.name);
-      await pass(45);
+      await wait(45);
       await control.start(member.name);
     },
   },
@@ -122,5 +125,5 @@ const scenes: readonly Scene<StoryControl>[] = [
  * Runs the demo scenario: an evacuation, a freeze, a leader change, a slow member and a restart, with pauses
  * in between.
  */
-export const startStory = (control: StoryControl, options: StoryOptions = {}): { stop(): void } =>
-  play(control, scenes, 15, options);
+export const startScenario = (control: ScenarioControl, options: ScenarioOptions = {}): { stop(): void } =>
+  runScenario(control, steps, 15, options);

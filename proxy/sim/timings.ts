@@ -34,7 +34,7 @@ const atSpeedOne = {
   instancesTimeoutMs: 30_000,
   pingIntervalMs: 10_000,
   /** How long a finished operation stays listed. */
-  operationKeptMs: 5000,
+  operationRetentionMs: 5000,
 };
 
 export type Timings = typeof atSpeedOne;
@@ -42,8 +42,8 @@ export type Timings = typeof atSpeedOne;
 const isTiming = (name: string): name is keyof Timings => name in atSpeedOne;
 
 /** Divides all timings by `speed`. `overrides` contains version-specific values. */
-export function timingsAt(speed: number, own: Partial<Timings> = {}): Timings {
-  const timings = { ...atSpeedOne, ...own };
+export function timingsAt(speed: number, overrides: Partial<Timings> = {}): Timings {
+  const timings = { ...atSpeedOne, ...overrides };
   for (const name of Object.keys(timings).filter(isTiming))
     timings[name] = Math.max(1, Math.round(timings[name] / speed));
   return timings;

@@ -15,14 +15,14 @@ const secret = (): string => randomBytes(32).toString('hex');
 
 const hostOf = ({ url }: Member): string => new URL(url).host;
 
-const Printed = z.object({ secret: z.string() });
+const EncodedToken = z.object({ secret: z.string() });
 
-type Asked = { cluster: Cluster; member: Member; requestor: Requestor };
+type TokenContext = { cluster: Cluster; member: Member; requestor: Requestor };
 
-export const askedBy = ({ cluster, member, client }: SimRequest): Asked => ({
+export const tokenContext = ({ cluster, member, client }: SimRequest): TokenContext => ({
   cluster,
   member,
-  requestor: requestorOf(client, cluster.world.guise),
+  requestor: requestorOf(client, cluster.world.version),
 });
 
 /**
@@ -30,7 +30,7 @@ export const askedBy = ({ cluster, member, client }: SimRequest): Asked => ({
  * the secret.
  */
 const tokenOf = (
-  { cluster, member, requestor }: Asked,
+  { cluster, member, requestor }: TokenContext,
   metadata: Record<string, unknown>,
   more = {},
 ): Operation =>
@@ -46,14 +46,14 @@ const tokenOf = (
   });
 
 /** Creates a join token that expires after three hours. */
-export function joinToken(serverName: string, asked: Asked): Operation {
-  const { world, clock, operations, events } = asked.cluster;
+export function joinToken(serverName: string, context: TokenContext): Operation {
+  const { world, clock, operations, events } = context.cluster;
   const online = world.members().filter((each) => !world.isOverdue(each));
   const expiresAt = goTimestamp(clock.nowMs() + joinExpiryMs);
   const metadata = { addresses: online.map(hostOf), expiresAt, serverName };
-  const operation = tokenOf(asked, metadata, { resources: { cluster: null } });
+  const operation = tokenOf(context, metadata, { resources: { cluster: null } });
   clock.setTimeout(() => operations.cancel(operation.id), joinExpiryMs);
-  const { member, requestor } = asked;
+  const { member, requestor } = context;
   events.lifecycle('cluster-token-created', '/1.0/cluster/members', member.name, { requestor });
   return operation;
 }
@@ -70,13 +70,13 @@ export const imageToken = (location: string, { operations }: Pick<Cluster, 'oper
   });
 
 /** Creates a client trust token. It contains only the address of the issuing member. */
-export const trustToken = (request: Readonly<Record<string, unknown>>, asked: Asked): Operation =>
-  tokenOf(asked, { addresses: [new URL(asked.member.clientUrl).host], request });
+export const trustToken = (request: Readonly<Record<string, unknown>>, context: TokenContext): Operation =>
+  tokenOf(context, { addresses: [new URL(context.member.clientUrl).host], request });
 
 /** Extracts the secret from a token as the CLI prints it. Returns undefined if the token is malformed. */
 export function secretIn(token: string): string | undefined {
   try {
-    return Printed.parse(JSON.parse(Buffer.from(token, 'base64').toString())).secret;
+    return EncodedToken.parse(JSON.parse(Buffer.from(token, 'base64').toString())).secret;
   } catch {
     return undefined;
   }
@@ -86,7 +86,11 @@ export function secretIn(token: string): string | undefined {
  * Creates a token for a pending identity. Unlike other tokens, it is returned directly instead of as an
  * operation.
  */
-export function identityToken(name: string, groups: readonly string[], { cluster, member }: Asked): object {
+export function identityToken(
+  name: string,
+  groups: readonly string[],
+  { cluster, member }: TokenContext,
+): object {
   const token = {
     client_name: name,
     fingerprint: cluster.serverFingerprint,
@@ -95,6 +99,6 @@ export function identityToken(name: string, groups: readonly string[], { cluster
     expires_at: '0001-01-01T00:00:00Z',
     type: 'Client certificate',
   };
-  cluster.trust.expected.set(token.secret, { name, groups });
+  cluster.trust.pendingIdentities.set(token.secret, { name, groups });
   return token;
 }

@@ -26,53 +26,53 @@ export type Grant =
   /** A fine-grained LXD identity, which gets its permissions from its groups. */
   | { trust: 'identity'; groups: readonly string[] };
 
-export type Trusted = { name: string; certPem: string; grant: Grant };
+export type TrustedCertificate = { name: string; certPem: string; grant: Grant };
 
-type Expected = { name: string; groups: readonly string[] };
+type PendingIdentity = { name: string; groups: readonly string[] };
 
 /** The group with read access to all resources. Other groups grant no permissions. */
 export const viewers = 'viewers';
 
 export class TrustStore {
   /** Keyed by fingerprint. */
-  readonly trusted: Map<string, Trusted>;
+  readonly trusted: Map<string, TrustedCertificate>;
   /** Identities that have no certificate yet, keyed by token secret. */
-  readonly expected = new Map<string, Expected>();
-  readonly #shown = new WeakMap<TLSSocket, { fingerprint: string; certPem: string }>();
+  readonly pendingIdentities = new Map<string, PendingIdentity>();
+  readonly #peerCertificates = new WeakMap<TLSSocket, { fingerprint: string; certPem: string }>();
   /** While true, every client is untrusted. */
   refusesAll = false;
 
-  constructor(trusted: Map<string, Trusted>) {
+  constructor(trusted: Map<string, TrustedCertificate>) {
     this.trusted = trusted;
   }
 
   clientOf(socket: TLSSocket, member: Member): Client {
-    const shown = this.#shownOn(socket);
-    const isStranger = shown === undefined || this.refusesAll || !member.knowsTrusted;
-    const grant = isStranger ? undefined : this.trusted.get(shown.fingerprint)?.grant;
+    const presented = this.#peerCertificate(socket);
+    const isUntrusted = presented === undefined || this.refusesAll || !member.hasTrustStore;
+    const grant = isUntrusted ? undefined : this.trusted.get(presented.fingerprint)?.grant;
     return {
-      ...reachOf(grant),
-      fingerprint: shown?.fingerprint,
-      certPem: shown?.certPem,
+      ...accessOf(grant),
+      fingerprint: presented?.fingerprint,
+      certPem: presented?.certPem,
       address: `${socket.remoteAddress}:${socket.remotePort}`,
     };
   }
 
-  #shownOn(socket: TLSSocket): { fingerprint: string; certPem: string } | undefined {
-    const known = this.#shown.get(socket);
-    if (known !== undefined) return known;
+  #peerCertificate(socket: TLSSocket): { fingerprint: string; certPem: string } | undefined {
+    const cached = this.#peerCertificates.get(socket);
+    if (cached !== undefined) return cached;
     const certificate = socket.getPeerX509Certificate();
     if (certificate === undefined) return undefined;
-    const shown = {
+    const presented = {
       fingerprint: certificate.fingerprint256.replaceAll(':', '').toLowerCase(),
       certPem: certificate.toString(),
     };
-    this.#shown.set(socket, shown);
-    return shown;
+    this.#peerCertificates.set(socket, presented);
+    return presented;
   }
 }
 
-function reachOf(grant: Grant | undefined): Pick<Client, 'trust' | 'projects'> {
+function accessOf(grant: Grant | undefined): Pick<Client, 'trust' | 'projects'> {
   if (grant === undefined) return { trust: 'untrusted', projects: [] };
   if (grant.trust !== 'identity') return { projects: [], ...grant };
   return { trust: grant.groups.includes(viewers) ? 'viewer' : 'powerless', projects: [] };

@@ -1,4 +1,4 @@
-import type { Guise } from './guise.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { Member } from './member.ts';
 
 /** A member's version relative to the others, or undefined if all are equal. */
@@ -16,14 +16,14 @@ export class Upgrades {
    * Skips the version comparison until the first upgrade. With 1,000 members it adds a second to each member
    * list.
    */
-  #hasBegun = false;
+  #hasStarted = false;
 
   constructor(members: () => readonly Member[]) {
     this.#members = members;
   }
 
   gapOf(member: Member): VersionGap {
-    if (!this.#hasBegun) return undefined;
+    if (!this.#hasStarted) return undefined;
     const counts = this.#members().map(({ upgrades }) => upgrades);
     const newest = Math.max(...counts);
     if (counts.every((count) => count === newest)) return undefined;
@@ -32,17 +32,17 @@ export class Upgrades {
 
   /** Upgrades the member to the newest version in the cluster, or to the next one if it already has that. */
   upgrade(member: Member): void {
-    this.#hasBegun = true;
+    this.#hasStarted = true;
     const newest = Math.max(...this.#members().map(({ upgrades }) => upgrades));
     member.upgrades = member.upgrades < newest ? newest : newest + 1;
-    this.reconsider();
+    this.checkComplete();
   }
 
   /** Upgrades all members to the newest version in the cluster. */
   finish(): void {
     const newest = Math.max(...this.#members().map(({ upgrades }) => upgrades));
     for (const member of this.#members()) member.upgrades = newest;
-    this.reconsider();
+    this.checkComplete();
   }
 
   /** Resolves immediately unless the member is waiting for others to upgrade. */
@@ -51,7 +51,7 @@ export class Upgrades {
   }
 
   /** Also call this after a membership change, because the last outdated member may have left. */
-  reconsider(): void {
+  checkComplete(): void {
     if (this.#members().some((member) => this.gapOf(member) !== undefined)) return;
     this.#isOver.resolve();
     this.#isOver = Promise.withResolvers();
@@ -59,8 +59,8 @@ export class Upgrades {
 }
 
 /** The reported version, for example `6.9`, or `6.10` after one upgrade. */
-export function serverVersionOf({ upgrades }: Member, { version }: Guise): string {
-  if (upgrades === 0) return version;
-  const parts = version.split('.');
+export function serverVersionOf({ upgrades }: Member, { serverVersion }: SimulatedVersion): string {
+  if (upgrades === 0) return serverVersion;
+  const parts = serverVersion.split('.');
   return [...parts.slice(0, -1), Number(parts.at(-1)) + upgrades].join('.');
 }

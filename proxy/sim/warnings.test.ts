@@ -3,12 +3,12 @@ import { z } from 'zod';
 
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
-import { ask } from './testing/client.ts';
+import { sendRequest } from './testing/client.ts';
 import { waitFor } from '../testing/wait-for.ts';
 
 let sim: Sim;
 const start = async (): Promise<void> => {
-  sim = await startSim({ members: 3, speed: 40, guise: 'lxd-5.0', instances: 0 });
+  sim = await startSim({ members: 3, speed: 40, version: 'lxd-5.0', instances: 0 });
 };
 afterEach(() => sim.close());
 
@@ -26,7 +26,7 @@ const Warning = z.strictObject({
   entity_url: z.string(),
 });
 async function warnings(type?: string) {
-  const { json } = await ask(`${sim.endpoints[0]}/1.0/warnings?recursion=1`, { client: sim.admin });
+  const { json } = await sendRequest(`${sim.endpoints[0]}/1.0/warnings?recursion=1`, { client: sim.admin });
   const list = z.object({ metadata: z.array(Warning) }).parse(json).metadata;
   return list.filter((warning) => type === undefined || warning.type === type);
 }
@@ -86,7 +86,7 @@ describe('any warning', () => {
     await expect(control.resolveWarning('node-2', 'Time skew')).rejects.toMatchObject({
       kind: 'not-possible',
     });
-    const { json } = await ask(`${sim.endpoints[1]}/1.0/warnings/${uuid}`, { client: sim.admin });
+    const { json } = await sendRequest(`${sim.endpoints[1]}/1.0/warnings/${uuid}`, { client: sim.admin });
     expect(json).toMatchObject({ metadata: { uuid } });
   });
 

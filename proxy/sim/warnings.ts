@@ -57,7 +57,7 @@ export class Warnings {
     subject = '',
   }: NewWarning): Warning {
     const now = goTimestamp(this.#clock.nowMs());
-    const known = this.#rows.find(
+    const existing = this.#rows.find(
       (row) =>
         row.subject === subject &&
         row.warning.location === location &&
@@ -65,8 +65,8 @@ export class Warnings {
         row.warning.project === project &&
         row.warning.entity_url === entity_url,
     );
-    if (known) {
-      const { warning } = known;
+    if (existing) {
+      const { warning } = existing;
       Object.assign(warning, { status: 'new', count: warning.count + 1, last_seen_at: now, last_message });
       return warning;
     }
@@ -121,7 +121,12 @@ const offline = 'Offline cluster member';
  * Raises or resolves the leader's warning about a missed heartbeat. The warning identifies the member only by
  * address. Only the leader that raised it can resolve it.
  */
-export function noteHeartbeat(warnings: Warnings, leader: Member, member: Member, isHeard: boolean): void {
+export function updateHeartbeatWarning(
+  warnings: Warnings,
+  leader: Member,
+  member: Member,
+  isHeard: boolean,
+): void {
   const subject = String(member.id);
   if (isHeard) {
     warnings.resolve(leader.name, offline, subject);
@@ -141,7 +146,7 @@ export function noteHeartbeat(warnings: Warnings, leader: Member, member: Member
 }
 
 /** Raises the kernel warnings that a daemon logs at startup. Called for the first member only. */
-export function noteStart(warnings: Warnings, location: string): void {
+export function raiseStartupWarnings(warnings: Warnings, location: string): void {
   const found = [
     ["Couldn't find the CGroup blkio.weight", 'disk priority will be ignored'],
     ["Couldn't find the CGroup network priority controller", 'network priority will be ignored'],

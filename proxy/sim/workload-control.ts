@@ -15,11 +15,11 @@ const shop = { name: 'shop-1', project: 'web' };
 
 const share = z.number().min(0).max(1).nullable();
 /** `project` defaults to `default`. */
-const Named = z.strictObject({ name: Name, project: Name.optional() });
-type Named = z.output<typeof Named>;
+const InstanceRef = z.strictObject({ name: Name, project: Name.optional() });
+type InstanceRef = z.output<typeof InstanceRef>;
 
 const NewInstance = z.strictObject({
-  ...Named.shape,
+  ...InstanceRef.shape,
   member: Name,
   type: z.enum(instanceTypes).optional(),
   status: z.enum(['Running', 'Stopped', 'Frozen', 'Error']).optional(),
@@ -45,14 +45,14 @@ const gerunds: Record<InstanceStatus, string | undefined> = {
 export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => Member) {
   const { pools, instances, projects, operations, events, warnings, world } = cluster;
 
-  const instanceNamed = ({ name, project = 'default' }: Named): Instance => {
+  const instanceNamed = ({ name, project = 'default' }: InstanceRef): Instance => {
     const instance = instances.find(project, name);
     if (!instance) throw new ControlError('not-possible', `instance ${name} not found in project ${project}`);
     return instance;
   };
 
   const resourcesOf = (subjects: readonly Pick<Instance, 'name' | 'project'>[]): Record<string, string[]> => {
-    if (world.guise.name !== 'lxd-5.0') return { instances: subjects.map(pathOfInstance) };
+    if (world.version.name !== 'lxd-5.0') return { instances: subjects.map(pathOfInstance) };
     const paths = (collection: string) =>
       subjects.map(({ name }) => `/1.0/${collection}/${encodeURIComponent(name)}`);
     return { containers: paths('containers'), instances: paths('instances') };
@@ -74,12 +74,12 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
     operations.finish(id);
   };
 
-  const become = (summary: string, status: InstanceStatus) =>
-    faultWith(summary, shop, Named, (named) => {
+  const statusFault = (summary: string, status: InstanceStatus) =>
+    faultWith(summary, shop, InstanceRef, (named) => {
       const instance = instanceNamed(named);
       if (instance.status === status) return;
       const gerund = gerunds[status];
-      const act = (): void => void instances.become(instance, status);
+      const act = (): void => void instances.setStatus(instance, status);
       if (gerund === undefined) act();
       else operate(gerund, instance, act);
     });
@@ -135,15 +135,15 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
             ephemeral: options.ephemeral ?? false,
             memoryUsage: options.memoryUsage ?? null,
           });
-          instances.become(instance, status);
+          instances.setStatus(instance, status);
         });
       },
     ),
-    startInstance: become('Starts or resumes an instance.', 'Running'),
-    stopInstance: become('Force-stops an instance, deleting it if ephemeral.', 'Stopped'),
-    freezeInstance: become('Freezes an instance.', 'Frozen'),
-    breakInstance: become('Sets the instance status to Error without an event.', 'Error'),
-    deleteInstance: faultWith('Deletes an instance.', shop, Named, (named) => {
+    startInstance: statusFault('Starts or resumes an instance.', 'Running'),
+    stopInstance: statusFault('Force-stops an instance, deleting it if ephemeral.', 'Stopped'),
+    freezeInstance: statusFault('Freezes an instance.', 'Frozen'),
+    breakInstance: statusFault('Sets the instance status to Error without an event.', 'Error'),
+    deleteInstance: faultWith('Deletes an instance.', shop, InstanceRef, (named) => {
       const instance = instanceNamed(named);
       operate('Deleting', instance, () => instances.remove(instance));
     }),
@@ -169,7 +169,7 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         const location = memberNamed(member).name;
         const resources =
           names && resourcesOf(names.map((name) => ({ name, project: project ?? 'default' })));
-        if (world.guise.namesEntity && work.stage === 'download') imageToken(location, cluster);
+        if (world.version.usesEntityUrl && work.stage === 'download') imageToken(location, cluster);
         return runInBackground(
           { ...work, project, location, resources, may_cancel: mayCancel },
           { ...cluster, timings: world.timings },

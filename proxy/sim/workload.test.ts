@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
-import { ask } from './testing/client.ts';
+import { sendRequest } from './testing/client.ts';
 
 let sim: Sim;
 beforeEach(async () => {
@@ -23,7 +23,7 @@ const State = z.object({
 });
 
 async function metadata<T>(schema: z.ZodType<T>, path: string): Promise<T> {
-  const { json } = await ask(`${sim.endpoints[0]}${path}`, { client: sim.restricted });
+  const { json } = await sendRequest(`${sim.endpoints[0]}${path}`, { client: sim.restricted });
   return z.object({ metadata: schema }).parse(json).metadata;
 }
 const stateOf = (name: string) => metadata(State, `/1.0/cluster/members/${name}/state`);

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 
 import { apiMember } from './api-member.ts';
 import { maintain } from './maintenance.ts';
-import { named, scene } from './testing/scene.ts';
-import type { Scene } from './testing/scene.ts';
+import { named, createTestWorld } from './testing/scene.ts';
+import type { TestWorld } from './testing/scene.ts';
 
-const statuses = ({ world, clock }: Scene): string[] =>
+const statuses = ({ world, clock }: TestWorld): string[] =>
   world.members().map((member) => apiMember(world, member, clock.nowMs()).status);
 
 describe('heartbeats', () => {
@@ -17,7 +17,7 @@ describe('heartbeats', () => {
         fc.nat(),
         fc.array(fc.integer({ min: 1, max: 20_000 })),
         (members, seed, waits) => {
-          const { clock, world } = scene(members, seed);
+          const { clock, world } = createTestWorld(members, seed);
           for (const wait of waits) {
             clock.advance(wait);
             for (const member of world.members()) {
@@ -32,7 +32,7 @@ describe('heartbeats', () => {
   it.each(['kill', 'freeze', 'stop'] as const)('miss a follower after %s: Offline 7 to 20 s later', (how) => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 60_000 }), (seed, atMs) => {
-        const stage = scene(3, seed);
+        const stage = createTestWorld(3, seed);
         const { clock, world } = stage;
         clock.advance(atMs);
         const member = named(world, 'node-3');
@@ -47,7 +47,7 @@ describe('heartbeats', () => {
   });
 
   it('show a restarted follower Online only after the next round', () => {
-    const stage = scene(3);
+    const stage = createTestWorld(3);
     const { clock, world } = stage;
     world.powerOff(named(world, 'node-3'), 'kill');
     clock.advance(30_000);
@@ -60,7 +60,7 @@ describe('heartbeats', () => {
   it('do not grow old while a busy machine holds up the simulation, except for a member that is gone', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(20_000), fc.nat(20_000), (seed, beforeMs, afterMs) => {
-        const stage = scene(3, seed);
+        const stage = createTestWorld(3, seed);
         const { clock, world } = stage;
         clock.advance(beforeMs);
         world.powerOff(named(world, 'node-3'), 'kill');
@@ -75,7 +75,7 @@ describe('heartbeats', () => {
   });
 
   it('take one timer for a thousand members', () => {
-    const { clock, world } = scene(1000);
+    const { clock, world } = createTestWorld(1000);
     clock.advance(60_000);
     expect(world.members().every((member) => !world.isOverdue(member))).toBe(true);
     expect(clock.pending()).toBe(1);
@@ -84,7 +84,7 @@ describe('heartbeats', () => {
 
 describe('a leader that dies', () => {
   it('leaves no database for 5 s, then a view in which all are Offline, then the truth', async () => {
-    const stage = scene(5);
+    const stage = createTestWorld(5);
     const { clock, world } = stage;
     clock.advance(30_000);
     world.powerOff(named(world, 'node-1'), 'kill');
@@ -102,7 +102,7 @@ describe('a leader that dies', () => {
   });
 
   it('takes twice as long to be missed when it is frozen', () => {
-    const { clock, world } = scene(3);
+    const { clock, world } = createTestWorld(3);
     world.freeze(named(world, 'node-1'));
     clock.advance(9999);
     expect(world.databaseState()).toBe('electing');
@@ -111,7 +111,7 @@ describe('a leader that dies', () => {
   });
 
   it('hands over without a gap in the heartbeats when it is stopped', () => {
-    const stage = scene(3);
+    const stage = createTestWorld(3);
     const { clock, world } = stage;
     clock.advance(12_000);
     world.powerOff(named(world, 'node-1'), 'stop');
@@ -121,7 +121,7 @@ describe('a leader that dies', () => {
   });
 
   it('has its vote taken over by a stand-by', () => {
-    const { clock, world } = scene(5);
+    const { clock, world } = createTestWorld(5);
     world.powerOff(named(world, 'node-1'), 'kill');
     clock.advance(40_000);
     const voters = world.members().filter(({ role }) => role === 'voter');
@@ -135,7 +135,7 @@ describe('a leader that dies', () => {
 
 describe('leadership', () => {
   it('moves to the voter that is named, and to no other', () => {
-    const stage = scene(5);
+    const stage = createTestWorld(5);
     const { clock, world } = stage;
     expect(world.changeLeader(named(world, 'node-4'))).toBe(false);
     expect(world.changeLeader(named(world, 'node-3'))).toBe(true);
@@ -146,8 +146,8 @@ describe('leadership', () => {
 });
 
 describe('a lost majority', () => {
-  const withoutQuorum = (): Scene => {
-    const stage = scene(3);
+  const withoutQuorum = (): TestWorld => {
+    const stage = createTestWorld(3);
     for (const name of ['node-1', 'node-2']) stage.world.powerOff(named(stage.world, name), 'kill');
     return stage;
   };
@@ -161,9 +161,9 @@ describe('a lost majority', () => {
     const later = world.waitForDatabase('usual');
     clock.advance(5000);
     expect(await later).toEqual({ ok: false, error: 'deadline' });
-    const patient = world.waitForDatabase('long');
+    const longWait = world.waitForDatabase('long');
     clock.advance(20_000);
-    expect(await patient).toEqual({ ok: false, error: 'transaction-deadline' });
+    expect(await longWait).toEqual({ ok: false, error: 'transaction-deadline' });
   });
 
   it('lasts until the majority is back, and then all are Offline for 3 s', () => {
@@ -187,7 +187,7 @@ describe('a lost majority', () => {
     );
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.array(step, { maxLength: 20 }), (members, steps) => {
-        const { clock, world } = scene(members);
+        const { clock, world } = createTestWorld(members);
         for (const [index, what, waitMs] of steps) {
           const member = world.find(`node-${index}`);
           if (!member) continue;
@@ -209,7 +209,7 @@ describe('a lost majority', () => {
 
 describe('maintenance', () => {
   it('masks Offline, and ends in Online', () => {
-    const stage = scene(3);
+    const stage = createTestWorld(3);
     const { clock, world, operations } = stage;
     const member = named(world, 'node-2');
     const { id } = maintain('evacuate', member, stage);
@@ -226,7 +226,7 @@ describe('maintenance', () => {
   });
 
   it('fails for a member that is evacuated already', () => {
-    const stage = scene(3);
+    const stage = createTestWorld(3);
     const member = named(stage.world, 'node-2');
     maintain('evacuate', member, stage);
     const { id } = maintain('evacuate', member, stage);

@@ -1,7 +1,7 @@
 import type { Clock } from '../clock.ts';
 import { Database } from './database.ts';
-import type { DatabaseAnswer, LossReason, Patience } from './database.ts';
-import type { Guise } from './guise.ts';
+import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
+import type { SimulatedVersion } from './guise.ts';
 import type { EventBus } from './lifecycle.ts';
 import { memberFrom } from './member.ts';
 import type { Member, NewMember } from './member.ts';
@@ -15,7 +15,7 @@ export type WorldOptions = {
   clock: Clock;
   timings: Timings;
   random: Random;
-  guise: Guise;
+  version: SimulatedVersion;
   events: EventBus;
   /** Called for each follower at the end of a heartbeat round. */
   onHeartbeat?: (leader: Member, member: Member, isHeard: boolean) => void;
@@ -27,7 +27,7 @@ export type WorldOptions = {
  * The cluster's members, database and heartbeats. It is independent of HTTP and reads time only from `clock`.
  */
 export class World {
-  readonly guise: Guise;
+  readonly version: SimulatedVersion;
   readonly timings: Timings;
   readonly #clock: Clock;
   readonly #random: Random;
@@ -44,11 +44,11 @@ export class World {
   readonly upgrades = new Upgrades(() => this.members());
   #nextId = 1;
 
-  constructor({ clock, timings, random, guise, events, onHeartbeat, members }: WorldOptions) {
+  constructor({ clock, timings, random, version, events, onHeartbeat, members }: WorldOptions) {
     this.#clock = clock;
     this.timings = timings;
     this.#random = random;
-    this.guise = guise;
+    this.version = version;
     this.#events = events;
     this.#onHeartbeat = onHeartbeat ?? (() => {});
     for (const member of members) this.#insert(member);
@@ -61,11 +61,11 @@ export class World {
         timings,
         random,
         voters: () => this.members().filter((member) => member.role === 'voter'),
-        onElected: (_leaderId, afterFault) => this.#takeOffice(afterFault),
+        onElected: (_leaderId, afterFault) => this.#onElected(afterFault),
       },
       first.id,
     );
-    this.#beginRound();
+    this.#startRound();
   }
 
   /** In join order, excluding removed members. */
@@ -93,22 +93,22 @@ export class World {
     return this.#database.kind;
   }
 
-  waitForDatabase(patience: Patience): Promise<DatabaseAnswer> {
-    return this.#database.wait(patience);
+  waitForDatabase(timeout: DatabaseTimeout): Promise<DatabaseWaitResult> {
+    return this.#database.wait(timeout);
   }
 
   /**
    * The time of the last heartbeat, corrected for late timers so that a busy host does not make healthy
    * members Offline.
    */
-  heardAtMs(member: Member): number {
+  lastHeartbeatAtMs(member: Member): number {
     const lateMs = Math.max(0, this.#clock.nowMs() - this.#stepAtMs);
     return member.heartbeatAtMs + (member.responsive && member.isHeard ? lateMs : 0);
   }
 
   /** Whether the last heartbeat is older than the offline threshold. */
   isOverdue(member: Member): boolean {
-    return isOverdue(this.heardAtMs(member), this.#clock.nowMs(), this.timings.offlineThresholdMs);
+    return isOverdue(this.lastHeartbeatAtMs(member), this.#clock.nowMs(), this.timings.offlineThresholdMs);
   }
 
   powerOff(member: Member, how: 'stop' | 'kill'): void {
@@ -147,14 +147,14 @@ export class World {
    */
   reviewVotes(): void {
     const leader = this.leader();
-    if (!this.guise.dropsAbsentVoters || !leader) return;
+    if (!this.version.dropsAbsentVoters || !leader) return;
     if (leader.evacuation === 'none' || !this.changeLeader(undefined)) this.#rebalance(leader.id);
   }
 
   /**
    * Backdates all heartbeats, so that every member, including the leader, is Offline until the next round.
    */
-  forgetHeartbeats(): void {
+  expireHeartbeats(): void {
     const nowMs = this.#clock.nowMs();
     for (const member of this.#members.values()) {
       const ageMs = Math.ceil(this.timings.offlineThresholdMs * (1.02 + this.#random() * 0.3));
@@ -170,7 +170,7 @@ export class World {
     const member = this.#insert(newMember);
     member.heartbeatAtMs = this.#clock.nowMs();
     member.changedAtMs = member.heartbeatAtMs;
-    member.knowsTrusted = this.guise.name !== 'lxd-5.0';
+    member.hasTrustStore = this.version.name !== 'lxd-5.0';
     this.#rebalance(this.leader()?.id);
     this.#events.lifecycle('cluster-member-added', `/1.0/cluster/members/${member.name}`, member.name);
     return member;
@@ -179,15 +179,15 @@ export class World {
   /** The removed member's daemon may keep running, but with an empty trust store. */
   remove(member: Member): void {
     member.removed = true;
-    member.knowsTrusted = false;
+    member.hasTrustStore = false;
     member.role = 'spare';
-    this.upgrades.reconsider();
+    this.upgrades.checkComplete();
     const actor = this.actor();
-    this.#database.reconsider('handover');
+    this.#database.checkQuorum('handover');
     if (this.#database.kind !== 'ready') this.#endRound();
     this.#rebalance(this.leader()?.id);
     const source = `/1.0/cluster/members/${member.name}`;
-    if (this.guise.product === 'incus')
+    if (this.version.product === 'incus')
       this.#events.lifecycle('cluster-disabled', '/1.0/cluster', member.name);
     this.#events.lifecycle('cluster-member-removed', source, actor);
   }
@@ -204,7 +204,10 @@ export class World {
   configure(
     member: Member,
     change: Partial<
-      Pick<Member, 'failureDomain' | 'description' | 'config' | 'groups' | 'isInDefaultGroup' | 'givenRoles'>
+      Pick<
+        Member,
+        'failureDomain' | 'description' | 'config' | 'groups' | 'isInDefaultGroup' | 'assignedRoles'
+      >
     >,
   ): void {
     Object.assign(member, change);
@@ -238,7 +241,7 @@ export class World {
     if (responsive === member.responsive) return;
     member.responsive = responsive;
     member.changedAtMs = this.#clock.nowMs();
-    this.#database.reconsider(reason);
+    this.#database.checkQuorum(reason);
     if (this.#database.kind !== 'ready') this.#endRound();
   }
 
@@ -246,10 +249,10 @@ export class World {
    * After a failover, the new leader has only old heartbeats. Until its first round, all members are Offline,
    * or on LXD 6 only those whose heartbeat has expired.
    */
-  #takeOffice(afterFault: boolean): void {
-    if (afterFault && !this.guise.keepsHeartbeats) this.forgetHeartbeats();
-    if (!afterFault && this.guise.dropsAbsentVoters) this.#rebalance(this.leader()?.id);
-    this.#beginRound();
+  #onElected(afterFault: boolean): void {
+    if (afterFault && !this.version.keepsHeartbeats) this.expireHeartbeats();
+    if (!afterFault && this.version.dropsAbsentVoters) this.#rebalance(this.leader()?.id);
+    this.#startRound();
   }
 
   /**
@@ -257,11 +260,11 @@ export class World {
    * are recorded at its end. A healthy member's heartbeat age therefore ranges from 0 to interval + spread
    * (13 s at speed 1). One timer serves all members.
    */
-  #beginRound(): void {
+  #startRound(): void {
     this.#endRound();
     const { heartbeatIntervalMs, heartbeatSpreadMs } = this.timings;
     this.#stepAfter(heartbeatSpreadMs, () => {
-      this.#stepAfter(heartbeatIntervalMs - heartbeatSpreadMs, () => this.#beginRound());
+      this.#stepAfter(heartbeatIntervalMs - heartbeatSpreadMs, () => this.#startRound());
       this.#writeRound(this.#clock.nowMs() - heartbeatSpreadMs);
     });
   }
@@ -274,7 +277,7 @@ export class World {
     }, delayMs);
     this.#endRound = () => {
       cancel();
-      for (const member of this.#members.values()) member.heartbeatAtMs = this.heardAtMs(member);
+      for (const member of this.#members.values()) member.heartbeatAtMs = this.lastHeartbeatAtMs(member);
       this.#stepAtMs = Infinity;
     };
   }
@@ -283,30 +286,32 @@ export class World {
     const leader = this.leader();
     for (const member of this.members()) {
       const isLeader = member === leader;
-      const askedAtMs = isLeader
+      const contactedAtMs = isLeader
         ? this.#clock.nowMs()
         : startedAtMs + Math.floor(this.#random() * this.timings.heartbeatSpreadMs);
       // Approximated from the most recent state change.
-      const wasResponsive = askedAtMs >= member.changedAtMs ? member.responsive : !member.responsive;
+      const wasResponsive = contactedAtMs >= member.changedAtMs ? member.responsive : !member.responsive;
       member.isHeard = isLeader || wasResponsive;
       if (leader && !isLeader) this.#onHeartbeat(leader, member, member.isHeard);
       if (!member.isHeard) continue;
-      member.heartbeatAtMs = askedAtMs;
-      member.knowsTrusted = true;
+      member.heartbeatAtMs = contactedAtMs;
+      member.hasTrustStore = true;
     }
     this.#rebalance(leader?.id);
   }
 
   #rebalance(leaderId: number | undefined): void {
-    const dropsAbsent = this.guise.dropsAbsentVoters;
-    const isThere = (member: Member): boolean =>
+    const dropsAbsent = this.version.dropsAbsentVoters;
+    const isAvailable = (member: Member): boolean =>
       dropsAbsent ? member.isHeard && member.evacuation === 'none' : !this.isOverdue(member);
     // Once three members have the role, the others hold no database role.
-    const controlPlane = this.members().filter(({ givenRoles }) => givenRoles.includes('control-plane'));
+    const controlPlane = this.members().filter(({ assignedRoles }) =>
+      assignedRoles.includes('control-plane'),
+    );
     const mayHoldRole = (member: Member): boolean => controlPlane.length < 3 || controlPlane.includes(member);
     const holders = this.members().map((member) => ({
       ...member,
-      online: isThere(member) && mayHoldRole(member),
+      online: isAvailable(member) && mayHoldRole(member),
     }));
     for (const [id, role] of rebalance(holders, leaderId, dropsAbsent)) {
       const member = this.#members.get(id);

@@ -12,8 +12,14 @@ import type { Service } from '../app/serve.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from './service.ts';
 import { waitFor } from './wait-for.ts';
-import { type Action, ActionPreview, type ActionRun, ActionStarted, ActionsAnswer } from '../wire/action.ts';
-import { ClusterAnswer } from '../wire/api.ts';
+import {
+  type Action,
+  ActionPreview,
+  type ActionRun,
+  ActionStarted,
+  ActionsResponse,
+} from '../wire/action.ts';
+import { ClusterResponse } from '../wire/api.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 export const BASE = '/api/clusters/prod/actions';
@@ -68,7 +74,7 @@ export async function start(options: SimOptions = {}, actions?: object | null): 
 
 export async function snapshot(): Promise<ClusterSnapshot> {
   const response = await service.app.inject({ url: '/api/clusters/prod', headers: { 'x-user': 'ana' } });
-  return ClusterAnswer.parse(response.json()).snapshot;
+  return ClusterResponse.parse(response.json()).snapshot;
 }
 
 export const statusOf = async (name: string): Promise<string | undefined> =>
@@ -92,8 +98,8 @@ export const begin = (action: Action, id: string = randomUUID()): Promise<LightM
 export const previewOf = async (action: Action): Promise<ActionPreview> =>
   ActionPreview.parse((await post('/preview', { action })).json());
 
-export const listActions = async (): Promise<ActionsAnswer> =>
-  ActionsAnswer.parse((await service.app.inject(BASE)).json());
+export const listActions = async (): Promise<ActionsResponse> =>
+  ActionsResponse.parse((await service.app.inject(BASE)).json());
 
 export const ended = (id: string): Promise<ActionRun> =>
   waitFor(async () => {

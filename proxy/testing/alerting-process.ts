@@ -3,7 +3,7 @@
  * repeatedly goes offline and recovers, unless the next argument is `well`.
  */
 import { flushCompileCache } from 'node:module';
-import { offline, silent, snapshotOf, threeWell } from '../domain/testing/scenes.ts';
+import { offline, silent, snapshotOf, threeHealthy } from '../domain/testing/scenes.ts';
 import { startAlerts } from '../features/alerts/alerts.ts';
 import { send } from '../features/alerts/send.ts';
 import { openSqlite } from '../history/sqlite.ts';
@@ -20,7 +20,7 @@ if (!store.ok) throw new Error(store.error.message);
 
 function snapshot(): ClusterSnapshot {
   const isDown = state !== 'well' && Math.floor(Date.now() / TURN_MS) % 2 === 0;
-  const members = threeWell().map((member) =>
+  const members = threeHealthy().map((member) =>
     isDown && member.server_name === 'node-2'
       ? offline('node-2', 0, { roles: member.roles, probe: silent() })
       : member,
@@ -46,6 +46,6 @@ await startAlerts({
   send,
   log: { error: console.error, warn: console.error },
   now: Date.now,
-  everyMs: 2,
-  pauseMs: 2,
+  checkIntervalMs: 2,
+  retryDelayMs: 2,
 });

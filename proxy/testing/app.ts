@@ -2,7 +2,7 @@
 import { type AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import { openAccess } from '../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../auth/authenticator.ts';
 import { type AppDeps, buildApp } from '../app/app.ts';
 import type { Config } from '../config/config.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
@@ -40,14 +40,14 @@ export const makeApp = ({
 }: TestApp = {}): Promise<FastifyInstance> =>
   buildApp({
     clusters: createTestClusters(snapshots, (key) => ({
-      ...(history === undefined ? {} : { past: history.past(key) }),
+      ...(history === undefined ? {} : { history: history.past(key) }),
       ...partsOf?.(key),
     })),
     store: history?.store ?? openMemory(),
     storeLocation: null,
     config: { ...TEST_CONFIG, hosts: [...hosts], rollCallIntervalMs: beatMs, ...config },
     clusterConfigs: () => [],
-    access: openAccess(),
+    access: createOpenAuthenticator(),
     passwords: null,
     oidc: null,
     tokens: null,
@@ -57,7 +57,7 @@ export const makeApp = ({
     version: '1.2.3',
     run: RUN,
     startedAtMs: NOW_MS,
-    enrolling: null,
+    enroller: null,
     staticDir: null,
     now: () => NOW_MS,
     ...deps,

@@ -2,21 +2,31 @@
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 
 /** The header that passes the CSRF check. */
-export const OURS = { 'x-rollcall': '1' };
+export const CSRF_HEADERS = { 'x-rollcall': '1' };
 
 /** `cookie` comes from `cookieOf`, `from` is the remote address, and `at` selects a different app. */
-export type Sent = { headers?: Record<string, string>; cookie?: string; from?: string; at?: FastifyInstance };
+export type TestRequestOptions = {
+  headers?: Record<string, string>;
+  cookie?: string;
+  from?: string;
+  at?: FastifyInstance;
+};
 type Method = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 
 /** Creates a request function for the current app. Bodies are sent as JSON. */
-export const asker =
-  (appNow: () => FastifyInstance) =>
-  (method: Method, url: string, body?: unknown, { headers = {}, cookie, from, at = appNow() }: Sent = {}) =>
+export const createRequester =
+  (getApp: () => FastifyInstance) =>
+  (
+    method: Method,
+    url: string,
+    body?: unknown,
+    { headers = {}, cookie, from, at = getApp() }: TestRequestOptions = {},
+  ) =>
     at.inject({
       method,
       url,
       headers: {
-        ...OURS,
+        ...CSRF_HEADERS,
         ...(cookie !== undefined && { cookie }),
         ...(body !== undefined && { 'content-type': 'application/json' }),
         ...headers,

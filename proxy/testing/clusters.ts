@@ -2,9 +2,13 @@
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Clusters } from '../cluster/clusters.ts';
 import { type EventSource, createEventFrames } from '../cluster/event-frames.ts';
-import { type ClusterViews, type Remembered, createClusterViews } from '../cluster/state/cluster-views.ts';
+import {
+  type ClusterViews,
+  type RestoredViewState,
+  createClusterViews,
+} from '../cluster/state/cluster-views.ts';
 import { createMemberDetails } from '../cluster/state/member-details.ts';
-import type { Past } from '../history/history.ts';
+import type { HistoryReader } from '../history/history.ts';
 import type { StoreFailure } from '../history/store.ts';
 import { err } from '../result.ts';
 import type { ClusterView } from '../wire/delta.ts';
@@ -14,7 +18,7 @@ export type TestClusters = Clusters & {
   publish: ClusterViews['publish'];
   /** Shorthand for `get(key)?.view()`. */
   view(key: string): ClusterView | undefined;
-  add(first: ClusterSnapshot, remembered?: Remembered): void;
+  add(first: ClusterSnapshot, remembered?: RestoredViewState): void;
   remove(key: string): void;
   /** The cluster's event source, which a test can publish to. */
   events(key: string): EventSource;
@@ -31,7 +35,7 @@ export function createTestClusters(
   const views = createClusterViews(lastChangeId);
   const events = new Map<string, EventSource>();
   const clusters = new Map<string, Cluster>();
-  const add = (snapshot: ClusterSnapshot, remembered?: Remembered): void => {
+  const add = (snapshot: ClusterSnapshot, remembered?: RestoredViewState): void => {
     const { key } = snapshot.cluster;
     const source = createEventFrames();
     views.add(snapshot, remembered);
@@ -41,7 +45,7 @@ export function createTestClusters(
       labels: () => undefined,
       view: () => views.view(key),
       members: createMemberDetails(),
-      past: NO_PAST,
+      history: NO_PAST,
       events: source,
       requests: () => new Map([['answered', 3]]),
       get: async () => err(NOBODY),
@@ -76,7 +80,7 @@ const NOBODY: Failure = { kind: 'unreachable', message: 'nobody is there' };
 const nothing = async () =>
   err<StoreFailure>({ kind: 'failed', message: 'nothing is recorded of this cluster' });
 
-const NO_PAST: Past = {
+const NO_PAST: HistoryReader = {
   view: nothing,
   detail: nothing,
   hardware: nothing,

@@ -4,10 +4,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Agent, request } from 'undici';
 import { z } from 'zod';
-import type { GuiseName } from '../sim/guise.ts';
+import type { VersionName } from '../sim/guise.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { type EnrollRequest, enroll } from '../features/enroll/enroll.ts';
-import { type MemoryPlace, memoryPlace } from '../features/enroll/testing/memory-place.ts';
+import { type MemoryFileSystem, memoryFileSystem } from '../features/enroll/testing/memory-place.ts';
 
 export const CONFIG = '/etc/rollcall/rollcall.yaml';
 export const at = (file: string): string => `/etc/rollcall/${file}`;
@@ -23,7 +23,7 @@ const Identity = z.object({ metadata: z.record(z.string(), z.unknown()) });
 
 export type Scene = {
   sim: Sim;
-  place: MemoryPlace;
+  place: MemoryFileSystem;
   /** Creates an unrestricted token if `projects` is null. */
   token(projects: readonly string[] | null): Promise<string>;
   identityToken(groups: readonly string[]): Promise<string>;
@@ -37,9 +37,9 @@ export type Scene = {
   enroll(token: string, more?: Partial<EnrollRequest>): ReturnType<typeof enroll>;
 };
 
-export async function scene(guise: GuiseName, options: SimOptions = {}): Promise<Scene> {
-  const sim = await startSim({ guise, members: MEMBERS, instances: 0, speed: 10, ...options });
-  const place = memoryPlace();
+export async function scene(version: VersionName, options: SimOptions = {}): Promise<Scene> {
+  const sim = await startSim({ version, members: MEMBERS, instances: 0, speed: 10, ...options });
+  const place = memoryFileSystem();
   const ask: Scene['ask'] = async (client, method, path, json) => {
     const dispatcher = new Agent({
       connect: { rejectUnauthorized: false, cert: client.certPem, key: client.keyPem },

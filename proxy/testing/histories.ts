@@ -1,9 +1,9 @@
 /** Random sequences of cluster snapshots for property tests. */
 import * as fc from 'fast-check';
 import { snapshots } from '../domain/testing/arbitraries.ts';
-import { BEAT_MS } from '../domain/testing/scenes.ts';
+import { POLL_INTERVAL_MS } from '../domain/testing/scenes.ts';
 import { ClusterSnapshot } from '../wire/snapshot.ts';
-import { NO_VITALS } from '../wire/vitals.ts';
+import { NO_METRICS } from '../wire/vitals.ts';
 
 const TIME = /(?:^a|A)tMs$|SinceMs$|NotAfterMs$|SeenAtMs$/;
 
@@ -14,7 +14,7 @@ const TIME = /(?:^a|A)tMs$|SinceMs$|NotAfterMs$|SeenAtMs$/;
 function moved(scene: ClusterSnapshot, byMs: number): ClusterSnapshot {
   const text = JSON.stringify({
     ...scene,
-    members: scene.members.map((member) => ({ ...member, vitals: NO_VITALS })),
+    members: scene.members.map((member) => ({ ...member, vitals: NO_METRICS })),
   });
   return ClusterSnapshot.parse(
     JSON.parse(text, (key, value: unknown) =>
@@ -25,7 +25,10 @@ function moved(scene: ClusterSnapshot, byMs: number): ClusterSnapshot {
 
 /** Consecutive snapshots are at least one poll interval apart. */
 export const histories: fc.Arbitrary<ClusterSnapshot[]> = fc
-  .array(fc.tuple(snapshots, fc.constantFrom(BEAT_MS, 3 * BEAT_MS, 60_000)), { minLength: 1, maxLength: 8 })
+  .array(fc.tuple(snapshots, fc.constantFrom(POLL_INTERVAL_MS, 3 * POLL_INTERVAL_MS, 60_000)), {
+    minLength: 1,
+    maxLength: 8,
+  })
   .map((steps) => {
     let atMs = 0;
     return steps.map(([scene, pauseMs]) => moved(scene, (atMs += pauseMs)));

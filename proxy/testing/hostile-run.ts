@@ -12,11 +12,11 @@ import { FORWARDED } from '../features/forward/testing/hostile-urls.ts';
 import { memberRow, online, snapshotOf } from '../domain/testing/scenes.ts';
 import { listen, makeApp } from './app.ts';
 import { remnantFinder } from './key-remnants.ts';
-import { startTellingCluster } from './telling-cluster.ts';
+import { startLeakyCluster } from './telling-cluster.ts';
 import { createTestClusters } from './clusters.ts';
 import { createClusterCalls } from '../cluster/calls.ts';
 
-const HANGS_MS = 100_000;
+const TIMEOUT_MS = 100_000;
 
 /**
  * Returns request counts per cluster path and per status, so that callers can check that some requests got
@@ -26,7 +26,7 @@ export async function sendHostileRequests(
   cases: number,
   seed?: number,
 ): Promise<{ asked: ReadonlyMap<string, number>; statuses: ReadonlyMap<string, number> }> {
-  const cluster = await startTellingCluster();
+  const cluster = await startLeakyCluster();
   const members = memberRow(2, (name) => online(name, undefined, { url: cluster.origin }));
   const snapshot = snapshotOf({ members });
   // Advance the clock on every call to expire all caches, so that every accepted name reaches the cluster.
@@ -112,7 +112,7 @@ function send(
     const stuck = setTimeout(() => {
       reject(new Error('the server did not end the connection'));
       socket.destroy();
-    }, HANGS_MS);
+    }, TIMEOUT_MS);
     socket.on('data', (chunk) => chunks.push(chunk));
     socket.on('error', () => {});
     socket.on('close', () => {

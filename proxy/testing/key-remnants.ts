@@ -9,7 +9,7 @@ const AROUND = 4;
  * Searches for any 24 consecutive bytes of the key in raw, hex or base64 form, at any alignment. Line breaks
  * are ignored, including escaped ones in JSON. The finder returns the first match or null.
  */
-export function remnantFinder(pem: string): (said: Buffer | string) => string | null {
+export function remnantFinder(pem: string): (output: Buffer | string) => string | null {
   const der = secretPartOf(pem);
   const hex = der.toString('hex');
   const forms = [
@@ -21,8 +21,8 @@ export function remnantFinder(pem: string): (said: Buffer | string) => string | 
       WINDOW_BYTES,
     ),
   ];
-  return (said) => {
-    const text = typeof said === 'string' ? said : said.toString('latin1');
+  return (output) => {
+    const text = typeof output === 'string' ? output : output.toString('latin1');
     const joined = text.replaceAll(/\\[rn]|[\r\n\s]/g, '');
     for (const { size, windows } of forms) {
       for (const each of [text, joined]) {

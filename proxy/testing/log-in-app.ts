@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import { type AccessDeps, startAccess } from '../auth/login-authenticator.ts';
+import { type AuthenticatorDeps, startAuthenticator } from '../auth/login-authenticator.ts';
 import { openTokens } from '../auth/tokens.ts';
 import { createOidc } from '../auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../auth/oidc/settings.ts';
-import type { Ending, HistoryStore } from '../history/store.ts';
+import type { SessionRevocation, HistoryStore } from '../history/store.ts';
 import { makeApp } from './app.ts';
 
 export const HOME = 'http://board.example.org';
@@ -38,8 +38,8 @@ type Options = {
   store: HistoryStore;
   now(): number;
   deadlineMs?: number;
-  kept?: Ending[];
-  access?: Partial<AccessDeps>;
+  kept?: SessionRevocation[];
+  access?: Partial<AuthenticatorDeps>;
 };
 
 export async function makeLogInApp({
@@ -53,18 +53,18 @@ export async function makeLogInApp({
   let logged = '';
   const limits = { idleMs: 3_600_000, longestMs: 36_000_000 };
   const app = await makeApp({
-    ...startAccess({
+    ...startAuthenticator({
       limits,
       accounts: [],
-      tokens: await openTokens({ store, onTrouble: () => {}, now }),
-      vouching: null,
+      tokens: await openTokens({ store, onError: () => {}, now }),
+      headerAuth: null,
       oidc: createOidc({ settings, limits, keys: KEYS, deadlineMs, now }),
       publicUrl: HOME,
       trustedProxies: [],
       keys: KEYS,
       endings: [...kept],
-      keep: (ending) => kept.push(ending),
-      lookEveryMs: 20,
+      saveRevocation: (ending) => kept.push(ending),
+      checkIntervalMs: 20,
       now,
       ...access,
     }),

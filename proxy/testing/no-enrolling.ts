@@ -1,9 +1,9 @@
-import type { Enrolling } from '../http/enroller.ts';
+import type { Enroller } from '../http/enroller.ts';
 
 /** A stub for tests that do not enroll clusters. */
-export const NO_ENROLLING: Enrolling = {
+export const STUB_ENROLLER: Enroller = {
   configFile: '/nowhere/rollcall.yaml',
   endsDemo: true,
-  enrol: () => Promise.reject(new Error('unexpected enrollment')),
-  takeUp() {},
+  enroll: () => Promise.reject(new Error('unexpected enrollment')),
+  apply() {},
 };

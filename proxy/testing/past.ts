@@ -1,11 +1,11 @@
 /** History for route tests. Lists and notes use a real store, and point-in-time reads are stubbed. */
-import type { Past } from '../history/history.ts';
+import type { HistoryReader } from '../history/history.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../history/store.ts';
 import { type Result, err, ok } from '../result.ts';
 import type { ClusterView } from '../wire/delta.ts';
-import { BEAT_MS, MINUTE, NOW_MS, snapshotOf } from '../domain/testing/scenes.ts';
-import { span, trailsOf } from '../domain/testing/trails.ts';
+import { POLL_INTERVAL_MS, MINUTE, NOW_MS, snapshotOf } from '../domain/testing/scenes.ts';
+import { span, statusHistoryOf } from '../domain/testing/trails.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 
 /** The start of the recorded history. */
@@ -13,7 +13,7 @@ export const FIRST_MS = NOW_MS - 60 * MINUTE;
 
 export type TestHistory = {
   store: HistoryStore;
-  past(cluster: string): Past;
+  past(cluster: string): HistoryReader;
   /** Makes all point-in-time reads fail. Pass null to restore them. */
   fail(failure: StoreFailure | null): void;
 };
@@ -24,7 +24,7 @@ const NOT_READ = { status: 'pending', failure: null, observedAtMs: null, failing
  * Creates the history of one cluster, `prod`, which has been healthy since `FIRST_MS` and has no member
  * details.
  */
-export async function makeHistory(differs: Partial<Past> = {}): Promise<TestHistory> {
+export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promise<TestHistory> {
   const opened = await openSqlite(':memory:');
   if (!opened.ok) throw new Error(opened.error.message);
   let failure: StoreFailure | null = null;
@@ -37,7 +37,7 @@ export async function makeHistory(differs: Partial<Past> = {}): Promise<TestHist
     firstMs: FIRST_MS,
     unreadable: 0,
   });
-  const past: Past = {
+  const past: HistoryReader = {
     view: (atMs) => told({ view: viewOf(atMs), moment: momentOf(atMs) }),
     detail: () => told(undefined),
     hardware: () => told(undefined),
@@ -47,13 +47,19 @@ export async function makeHistory(differs: Partial<Past> = {}): Promise<TestHist
     trails: (fromMs, toMs, nowMs, member) =>
       told(
         member === undefined || member === 'node-1'
-          ? trailsOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, members: { 'node-1': [span(FIRST_MS)] } })
+          ? statusHistoryOf({
+              fromMs,
+              toMs,
+              nowMs,
+              firstMs: FIRST_MS,
+              members: { 'node-1': [span(FIRST_MS)] },
+            })
           : undefined,
       ),
     changes: (query) => opened.value.changes({ cluster: 'prod', ...query }),
     occurrences: (query) => opened.value.occurrences({ cluster: 'prod', ...query }),
     samples: (query) => opened.value.samples({ cluster: 'prod', ...query }),
-    ...differs,
+    ...overrides,
   };
   return {
     store: opened.value,
@@ -69,8 +75,8 @@ function viewOf(atMs: number): ClusterView {
     key: 'prod',
     name: 'prod',
     demo: false,
-    rollCallIntervalMs: BEAT_MS,
-    probeIntervalMs: BEAT_MS,
+    rollCallIntervalMs: POLL_INTERVAL_MS,
+    probeIntervalMs: POLL_INTERVAL_MS,
   };
   const snapshot = atMs < FIRST_MS ? { ...firstSnapshot(cluster, atMs), observedAtMs: atMs } : movedTo(atMs);
   return { seq: 0, snapshot, changes: [], events: [], flapping: [] };

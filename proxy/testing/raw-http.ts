@@ -1,12 +1,12 @@
 /** Sends raw bytes, because an HTTP client would correct malformed requests. */
 import { connect } from 'node:net';
 
-export type RawAnswer = { status: number; headers: Map<string, string>; body: string };
+export type RawHttpResponse = { status: number; headers: Map<string, string>; body: string };
 
-const HANGS_MS = 100_000;
+const TIMEOUT_MS = 100_000;
 
 /** Sends `bytes` and reads until the server ends the connection; rejects when it never does. */
-export function exchange(port: number, bytes: string | Buffer): Promise<RawAnswer[]> {
+export function exchange(port: number, bytes: string | Buffer): Promise<RawHttpResponse[]> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     const socket = connect(port, '127.0.0.1', () => socket.write(bytes));
@@ -15,21 +15,21 @@ export function exchange(port: number, bytes: string | Buffer): Promise<RawAnswe
       reject(
         new Error(`the server did not close the connection; received: ${Buffer.concat(chunks).toString()}`),
       );
-    }, HANGS_MS);
+    }, TIMEOUT_MS);
     socket.on('data', (chunk) => chunks.push(chunk));
     // The server may reset the connection after rejecting a request. The data received before that still
     // counts.
     socket.on('error', () => {});
     socket.on('close', () => {
       clearTimeout(timer);
-      resolve(parseAnswers(Buffer.concat(chunks)));
+      resolve(parseResponses(Buffer.concat(chunks)));
     });
   });
 }
 
 /** Splits responses by `content-length`. Without that header, the remaining bytes are the body. */
-function parseAnswers(bytes: Buffer): RawAnswer[] {
-  const answers: RawAnswer[] = [];
+function parseResponses(bytes: Buffer): RawHttpResponse[] {
+  const responses: RawHttpResponse[] = [];
   for (let rest = bytes; rest.length > 0;) {
     const end = rest.indexOf('\r\n\r\n');
     const [statusLine = '', ...lines] = rest.subarray(0, end).toString().split('\r\n');
@@ -42,8 +42,8 @@ function parseAnswers(bytes: Buffer): RawAnswer[] {
       ]),
     );
     const length = Number(headers.get('content-length') ?? rest.length);
-    answers.push({ status, headers, body: rest.subarray(end + 4, end + 4 + length).toString() });
+    responses.push({ status, headers, body: rest.subarray(end + 4, end + 4 + length).toString() });
     rest = rest.subarray(end + 4 + length);
   }
-  return answers;
+  return responses;
 }

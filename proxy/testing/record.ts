@@ -1,8 +1,8 @@
 /** Records snapshots as Rollcall does, for tests that read the history back. */
 import { createMemberDetails } from '../cluster/state/member-details.ts';
-import type { Past } from '../history/history.ts';
-import { readHolding } from '../history/holding.ts';
-import { createPast } from '../history/past.ts';
+import type { HistoryReader } from '../history/history.ts';
+import { readResumeState } from '../history/holding.ts';
+import { createHistoryReader } from '../history/past.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { type Recorder, createRecorder } from '../history/recorder.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
@@ -12,7 +12,7 @@ import { createTestClusters } from './clusters.ts';
 
 export type Recorded = {
   store: HistoryStore;
-  past: Past;
+  past: HistoryReader;
   /** Oldest first. */
   changes: RecordedChange[];
 };
@@ -27,33 +27,33 @@ export async function record(...runs: readonly (readonly ClusterSnapshot[])[]): 
   const { detail, hardware, instances } = createMemberDetails();
   const now = (): number => last.observedAtMs;
   const start = async (run: string, startedAtMs: number): Promise<Recorder> => {
-    const holding = await readHolding(store, cluster);
+    const holding = await readResumeState(store, cluster);
     if (!holding.ok) throw new Error(holding.error.message);
     return createRecorder({
       store,
       cluster,
       run,
-      depth: { detail, hardware, allInstances: instances.all },
-      holding: holding.value,
+      memberData: { detail, hardware, allInstances: instances.all },
+      resumeState: holding.value,
       startedAtMs,
       now,
-      numberFrom: () => {},
-      onTurn: () => {},
+      onLastChangeId: () => {},
+      onStatusChange: () => {},
     });
   };
   const clusters = createTestClusters([first]);
   for (const [index, run] of runs.entries()) {
     const recorder = await start(`run-${index}`, run[0]?.watchedSinceMs ?? now());
-    const stopHearing = clusters.listen((_key, view, delta) => recorder.hear(view, delta));
+    const stopHearing = clusters.listen((_key, view, delta) => recorder.record(view, delta));
     for (const snapshot of run) clusters.publish(snapshot);
     stopHearing();
     await recorder.stop();
   }
-  const past = createPast({
+  const past = createHistoryReader({
     store,
     cluster,
     empty: () => first,
-    underWay: () => [],
+    runningOperations: () => [],
     onUnreadable(rows) {
       if (rows.length > 0) throw new Error(`${rows.length} rows cannot be read`);
     },

@@ -4,7 +4,7 @@ import type { FastifyInstance } from 'fastify';
 export type Route = { method: string; url: string };
 
 /** Sample values for route parameters. */
-const GIVEN: Readonly<Record<string, string>> = {
+const SAMPLE_PARAMS: Readonly<Record<string, string>> = {
   ':cluster': 'prod',
   ':member': 'node-1',
   ':id': '1',
@@ -20,7 +20,7 @@ export function routesOf(app: FastifyInstance): Route[] {
       /^((?:│ {3}| {4})*)(?:├|└)── (\S+)(?: \(([A-Z, -]+)\))?$/.exec(line) ?? [];
     if (piece === undefined) continue;
     branch.splice(indent.length / 4, Infinity, piece);
-    const url = branch.join('').replaceAll(/:\w+|\*/g, (name) => GIVEN[name] ?? name);
+    const url = branch.join('').replaceAll(/:\w+|\*/g, (name) => SAMPLE_PARAMS[name] ?? name);
     for (const method of methods.split(', ').filter((name) => name !== '')) routes.push({ method, url });
   }
   return routes;

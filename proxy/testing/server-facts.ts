@@ -1,7 +1,7 @@
 import type { ServerFacts } from '../wire/detail.ts';
 
 /** Default server information for tests that do not depend on it. */
-export const serverFacts = (differs: Partial<ServerFacts> = {}): ServerFacts => ({
+export const serverFacts = (overrides: Partial<ServerFacts> = {}): ServerFacts => ({
   server: 'lxd',
   server_name: 'node-1',
   server_version: '6.1',
@@ -30,5 +30,5 @@ export const serverFacts = (differs: Partial<ServerFacts> = {}): ServerFacts => 
   api_version: '1.0',
   auth_methods: ['tls'],
   api_extensions: [],
-  ...differs,
+  ...overrides,
 });

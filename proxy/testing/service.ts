@@ -5,7 +5,7 @@ import { openMemory } from '../history/testing/memory-store.ts';
 import { type ServeDeps, type Service, serve } from '../app/serve.ts';
 import type { PemPair, Sim } from '../sim/sim.ts';
 import { TEST_CONFIG } from './config.ts';
-import { NO_ENROLLING } from './no-enrolling.ts';
+import { STUB_ENROLLER } from './no-enrolling.ts';
 
 const NEXT_CENTURY_MS = Date.UTC(2100, 0);
 
@@ -38,7 +38,7 @@ export function startService(settings: Settings, deps: Partial<ServeDeps> = {}):
     log: pino({ level: 'silent' }),
     version: '1.2.3',
     staticDir: null,
-    enrolling: NO_ENROLLING,
+    enrolling: STUB_ENROLLER,
     replace: () => 'not in this test',
     readSettings: () => ({ ok: true, config, warnings: [] }),
     openStore: async () => openMemory(),

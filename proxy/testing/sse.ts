@@ -3,16 +3,16 @@ import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '../wire/
 import type { ClusterView } from '../wire/delta.ts';
 import { applyDelta } from '../domain/delta.ts';
 
-export type Heard = {
+export type ReceivedSseEvent = {
   [Name in StreamEventName]: { event: Name; id: string | null; data: StreamEvents[Name] };
 }[StreamEventName];
 
 /** Throws if a frame does not match its schema. */
-export function parseEvents(text: string): Heard[] {
+export function parseEvents(text: string): ReceivedSseEvent[] {
   return text.split('\n\n').slice(0, -1).map(parseFrame);
 }
 
-function parseFrame(frame: string): Heard {
+function parseFrame(frame: string): ReceivedSseEvent {
   const field = (name: string): string | null =>
     frame
       .split('\n')
@@ -42,7 +42,7 @@ function parseFrame(frame: string): Heard {
  * out-of-order delta.
  */
 export function viewAfter(
-  events: readonly Heard[],
+  events: readonly ReceivedSseEvent[],
   key: string,
   held: ClusterView | null = null,
 ): ClusterView | null {

@@ -1,6 +1,6 @@
 /** An `/api/stream` client on a raw socket, so that a test can control when it reads. */
 import { type Socket, connect } from 'node:net';
-import { type Heard, parseEvents } from './sse.ts';
+import { type ReceivedSseEvent, parseEvents } from './sse.ts';
 
 export type StreamClient = {
   socket: Socket;
@@ -8,7 +8,7 @@ export type StreamClient = {
   head(): string;
   /** The body of all complete chunks received so far. */
   body(): string;
-  events(): readonly Heard[];
+  events(): readonly ReceivedSseEvent[];
   ended(): boolean;
   /** Whether the server sent the final chunk, as opposed to aborting the connection. */
   complete(): boolean;
@@ -38,7 +38,7 @@ export function openStream(port: number, query = '', headers: readonly string[] 
     ended = true;
   });
 
-  const heard: Heard[] = [];
+  const received: ReceivedSseEvent[] = [];
   let parsedTo = 0;
   return {
     socket,
@@ -47,11 +47,11 @@ export function openStream(port: number, query = '', headers: readonly string[] 
     events() {
       const text = body.text();
       const last = text.lastIndexOf('\n\n');
-      if (last < parsedTo) return heard;
+      if (last < parsedTo) return received;
       // Parse each frame only once, because tests poll and views are large.
-      heard.push(...parseEvents(text.slice(parsedTo, last + 2)));
+      received.push(...parseEvents(text.slice(parsedTo, last + 2)));
       parsedTo = last + 2;
-      return heard;
+      return received;
     },
     ended: () => ended,
     complete: body.complete,

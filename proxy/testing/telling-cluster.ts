@@ -4,11 +4,11 @@
  */
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
-import { httpAnswer, startTlsServer } from '../lxd/testing/servers.ts';
+import { httpResponse, startTlsServer } from '../lxd/testing/servers.ts';
 import { JOIN_TOKEN, SECRET, UNPACKING } from '../features/forward/redact/testing/frames.ts';
 import { type CertifiedKey, selfSigned } from '../self-signed.ts';
 
-export type TellingCluster = {
+export type LeakyCluster = {
   client: LxdClient;
   endpoints: Endpoints;
   /** `https://127.0.0.1:PORT` */
@@ -21,7 +21,7 @@ export type TellingCluster = {
 };
 
 /** The server stops when the test ends. Call `close` to close the client. */
-export async function startTellingCluster(): Promise<TellingCluster> {
+export async function startLeakyCluster(): Promise<LeakyCluster> {
   const made = { fromMs: Date.now(), years: 1 };
   const [ours, theirs] = await Promise.all([
     selfSigned({ ...made, commonName: 'rollcall', usage: 'client' }),
@@ -30,7 +30,7 @@ export async function startTellingCluster(): Promise<TellingCluster> {
   const headers = `Set-Cookie: session=${SECRET}\r\nX-LXD-secret: ${SECRET}\r\nServer: ${SECRET}\r\n`;
   const server = await startTlsServer(theirs, (socket, request) => {
     const path = /^GET (\S+)/.exec(server.received[request - 1] ?? '')?.[1] ?? '';
-    socket.write(httpAnswer(JSON.stringify(answerTo(path, request)), headers));
+    socket.write(httpResponse(JSON.stringify(responseFor(path, request)), headers));
   });
   const client = createLxdClient({
     clientCertPem: ours.certPem,
@@ -51,7 +51,7 @@ export async function startTellingCluster(): Promise<TellingCluster> {
 const HOLDS_SECRETS = /^\/1\.0(?:\/operations.*)?$/;
 
 /** Every tenth response is an error with extra fields. */
-function answerTo(path: string, request: number): object {
+function responseFor(path: string, request: number): object {
   const more = HOLDS_SECRETS.test(path) ? { token: SECRET } : {};
   if (request % 10 === 0)
     return { type: 'error', error_code: 404, error: 'Not found', metadata: more, ...more };

@@ -38,7 +38,7 @@ export function startTime(): TestTime {
   const open = new Map<string, number>();
 
   /** Counts a pending request and returns a function that marks it complete. */
-  const ask = (origin: string): (() => void) => {
+  const trackRequest = (origin: string): (() => void) => {
     const count = (change: number): void => void open.set(origin, (open.get(origin) ?? 0) + change);
     count(1);
     let answered = false;
@@ -66,7 +66,7 @@ export function startTime(): TestTime {
         const late = new AbortController();
         const startedMs = clock.nowMs();
         const cancel = clock.setTimeout(() => late.abort(), deadlineMs);
-        const answered = ask(origin);
+        const answered = trackRequest(origin);
         const signals = signal === undefined ? [late.signal] : [late.signal, signal];
         const answer = await client.get(origin, path, {
           ...options,
@@ -80,21 +80,21 @@ export function startTime(): TestTime {
           ? err({ kind: 'timeout', message: `GET ${path}: no answer within ${deadlineMs} ms` })
           : answer;
       },
-      async look(origin) {
-        const answered = ask(origin);
-        const fingerprint = await client.look(origin);
+      async fetchFingerprint(origin) {
+        const answered = trackRequest(origin);
+        const fingerprint = await client.fetchFingerprint(origin);
         answered();
         return fingerprint;
       },
-      async lookVouched(origin, authority) {
-        const answered = ask(origin);
-        const fingerprint = await client.lookVouched(origin, authority);
+      async fetchVerifiedFingerprint(origin, authority) {
+        const answered = trackRequest(origin);
+        const fingerprint = await client.fetchVerifiedFingerprint(origin, authority);
         answered();
         return fingerprint;
       },
       openEvents(origin, path) {
         const opened = client.openEvents(origin, path);
-        const answered = ask(origin);
+        const answered = trackRequest(origin);
         opened.socket.addEventListener('open', answered);
         opened.socket.addEventListener('close', answered);
         return opened;

@@ -8,7 +8,7 @@ import { identityFor } from '../lxd/testing/connect.ts';
 import { ok } from '../result.ts';
 import { type MemberDetails, createMemberDetails } from '../cluster/state/member-details.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
-import type { Successor } from '../cluster/polling/succession.ts';
+import type { RotatedCertificate } from '../cluster/polling/succession.ts';
 import { type ClusterPollingDeps, pollCluster } from '../cluster/polling/poll-cluster.ts';
 import { seededRandom } from '../sim/random.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
@@ -92,16 +92,17 @@ function watch(
     client.use(identity);
     watcher.reconnect();
   };
-  const succeed = ({ fingerprint }: Successor): void => use({ ...initial, serverFingerprint: fingerprint });
+  const succeed = ({ fingerprint }: RotatedCertificate): void =>
+    use({ ...initial, serverFingerprint: fingerprint });
   const watcher = pollCluster({
     cluster,
     first,
     recording: () => first.recording,
     client: {
       ...timed,
-      look(origin) {
+      fetchFingerprint(origin) {
         lookedAtMs.push(clock.nowMs());
-        return timed.look(origin);
+        return timed.fetchFingerprint(origin);
       },
       async get(origin, path, options) {
         asked.push({ origin, path, atMs: clock.nowMs() });

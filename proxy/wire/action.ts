@@ -1,7 +1,7 @@
 /** Schemas for `/api/clusters/:cluster/actions`. */
 import * as z from 'zod/mini';
 import { InstancePlan } from './instance-plan.ts';
-import { InstancesLeft } from './occurrence.ts';
+import { InstanceOutcomeCounts } from './occurrence.ts';
 
 const name = z.string().check(z.minLength(1), z.maxLength(255));
 const text = z.string().check(z.maxLength(10_000));
@@ -86,7 +86,7 @@ export const ActionRun = z.object({
     null,
   ),
   /** Instance outcomes once the action has ended. Null if unknown. */
-  instances: z._default(z.nullable(InstancesLeft), null),
+  instances: z._default(z.nullable(InstanceOutcomeCounts), null),
   /** Names of the instances that the action stopped. The list may be truncated. */
   stopped: z._default(z.array(z.string()), []),
   /** After an evacuation, restore or move-back that did not succeed: where each affected instance was when it ended. */
@@ -184,5 +184,5 @@ export type ActionPreview = z.infer<typeof ActionPreview>;
  * Response to `GET /api/clusters/:cluster/actions`. `refusal` explains why the caller cannot run actions, and
  * is null if they can. `runs` lists running actions and those of the last day, newest first.
  */
-export const ActionsAnswer = z.object({ refusal: z.nullable(z.string()), runs: z.array(ActionRun) });
-export type ActionsAnswer = z.infer<typeof ActionsAnswer>;
+export const ActionsResponse = z.object({ refusal: z.nullable(z.string()), runs: z.array(ActionRun) });
+export type ActionsResponse = z.infer<typeof ActionsResponse>;

@@ -68,15 +68,15 @@ export const ChannelState = z.object({
 export type ChannelState = z.infer<typeof ChannelState>;
 
 /** Response to `GET /api/alerts`, newest first. */
-export const AlertsAnswer = z.object({
+export const AlertsResponse = z.object({
   channels: z.array(ChannelState),
   alerts: z.array(Alert),
   silences: z.array(Silence),
 });
-export type AlertsAnswer = z.infer<typeof AlertsAnswer>;
+export type AlertsResponse = z.infer<typeof AlertsResponse>;
 
 /** Response to `POST /api/alerts/test`, with the delivery result for each channel. */
-export const AlertsTested = z.object({
+export const AlertTestResponse = z.object({
   channels: z.array(z.object({ name: z.string(), problem: z.nullable(z.string()) })),
 });
-export type AlertsTested = z.infer<typeof AlertsTested>;
+export type AlertTestResponse = z.infer<typeof AlertTestResponse>;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ClusterAnswer, ClustersAnswer, STREAM_EVENTS } from './api.ts';
+import { ClusterResponse, ClustersResponse, STREAM_EVENTS } from './api.ts';
 import { assess } from '../domain/assess.ts';
 import { ClusterView } from './delta.ts';
 import { deltaOf } from '../domain/delta.ts';
@@ -40,7 +40,7 @@ describe('what is sent arrives as it was', () => {
     fc.assert(
       fc.property(views, (view) => {
         const answer = { ...view, verdict: assess(view.snapshot, NOW_MS), moment: null };
-        expect(ClusterAnswer.parse(overTheWire(answer))).toEqual(answer);
+        expect(ClusterResponse.parse(overTheWire(answer))).toEqual(answer);
       }),
     );
   });
@@ -67,7 +67,7 @@ describe('what is sent arrives as it was', () => {
         },
       ],
     };
-    expect(ClustersAnswer.parse(overTheWire(clusters))).toEqual(clusters);
+    expect(ClustersResponse.parse(overTheWire(clusters))).toEqual(clusters);
     expect(STREAM_EVENTS.clusters.parse(overTheWire(clusters))).toEqual(clusters);
     const hello = { nowMs: NOW_MS, version: '0.1.0', build: 'b1', beatMs: 2000 };
     expect(STREAM_EVENTS.hello.parse(overTheWire(hello))).toEqual(hello);

@@ -1,7 +1,7 @@
 /** Core schemas of `/api`, shared by the proxy and the browser. */
 import * as z from 'zod/mini';
 import { ClusterView, Delta } from './delta.ts';
-import { Moment } from './moment.ts';
+import { HistoryPoint } from './moment.ts';
 import { SessionViewer } from './session.ts';
 import { Level, Verdict } from './verdict.ts';
 
@@ -28,21 +28,21 @@ export const ClusterSummary = z.object({
 export type ClusterSummary = z.infer<typeof ClusterSummary>;
 
 /** Response to `GET /api/clusters`. `nowMs` and all other timestamps use the proxy's clock. */
-export const ClustersAnswer = z.object({ nowMs: z.number(), clusters: z.array(ClusterSummary) });
-export type ClustersAnswer = z.infer<typeof ClustersAnswer>;
+export const ClustersResponse = z.object({ nowMs: z.number(), clusters: z.array(ClusterSummary) });
+export type ClustersResponse = z.infer<typeof ClustersResponse>;
 
 /**
  * `moment` is null for live data. The browser parses this subset of `ClusterResponse`, because it computes
  * the verdict itself.
  */
-export const ClusterAtMoment = z.extend(ClusterView, { moment: z.nullable(Moment) });
+export const ClusterAtTime = z.extend(ClusterView, { moment: z.nullable(HistoryPoint) });
 
 /**
  * Response to `GET /api/clusters/:cluster`, with the verdict at `snapshot.observedAtMs`. With `?at=`, `seq`
  * is 0, and `changes` and `events` are the latest ones up to that time.
  */
-export const ClusterAnswer = z.extend(ClusterAtMoment, { verdict: Verdict });
-export type ClusterAnswer = z.infer<typeof ClusterAnswer>;
+export const ClusterResponse = z.extend(ClusterAtTime, { verdict: Verdict });
+export type ClusterResponse = z.infer<typeof ClusterResponse>;
 
 /** The body of every `/api` response with status 400 or higher. `remedy` suggests a fix. */
 export const ApiError = z.object({ code: z.string(), message: z.string(), remedy: z.nullable(z.string()) });
@@ -67,7 +67,7 @@ export const STREAM_EVENTS = {
     /** Omitted if login is disabled. */
     viewer: z.optional(SessionViewer),
   }),
-  clusters: ClustersAnswer,
+  clusters: ClustersResponse,
   view: z.object({ nowMs: z.number(), cluster: z.string(), view: ClusterView }),
   delta: z.object({ nowMs: z.number(), cluster: z.string(), delta: Delta }),
   beat: z.object({ nowMs: z.number() }),

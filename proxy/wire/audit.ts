@@ -1,6 +1,6 @@
 /** Schemas for `/api/audit`. */
 import * as z from 'zod/mini';
-import { Way } from './session.ts';
+import { AuthMethod } from './session.ts';
 
 export const AuditKind = z.enum([
   'log-in',
@@ -27,7 +27,7 @@ export const AuditEntry = z.object({
   kind: AuditKind,
   /** The user name, or the attempted name for a rejected login. Null for an anonymous user. */
   name: z.nullable(z.string()),
-  by: Way,
+  by: AuthMethod,
   /** An IP address, or `command line`. */
   address: z.string(),
   /** Additional context, such as the affected note or the reason for a rejection. */
@@ -36,10 +36,10 @@ export const AuditEntry = z.object({
 export type AuditEntry = z.infer<typeof AuditEntry>;
 
 /** Response to `GET /api/audit`, newest first. `next` is the cursor of the next page. */
-export const AuditAnswer = z.object({
+export const AuditResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   entries: z.array(AuditEntry),
   next: z.nullable(z.string()),
 });
-export type AuditAnswer = z.infer<typeof AuditAnswer>;
+export type AuditResponse = z.infer<typeof AuditResponse>;

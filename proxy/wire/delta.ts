@@ -5,7 +5,7 @@ import { RecordedEvent } from './event.ts';
 import { Flapping } from './flapping.ts';
 import { Operation } from './operation.ts';
 import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
-import { Vitals } from './vitals.ts';
+import { MemberMetrics } from './vitals.ts';
 import { Warning } from './warning.ts';
 
 /** The latest snapshot of a cluster, with its recent changes and events. */
@@ -22,7 +22,7 @@ export const ClusterView = z.object({
 export type ClusterView = z.infer<typeof ClusterView>;
 
 /** A probe's `latencyMs` and `observedAtMs`. */
-const Pulse = z.tuple([z.nullable(z.number()), z.nullable(z.number())]);
+const ProbeTiming = z.tuple([z.nullable(z.number()), z.nullable(z.number())]);
 
 /** The difference between snapshot `from` and snapshot `seq`. */
 export const Delta = z.object({
@@ -39,9 +39,9 @@ export const Delta = z.object({
    * Probes in which only the latency and time changed, by member name. These make up most of the stream, so
    * they are compact.
    */
-  pulses: z.record(z.string(), Pulse),
+  pulses: z.record(z.string(), ProbeTiming),
   /** Changed metrics of members that are not in `members`, by name. */
-  vitals: z.record(z.string(), Vitals),
+  vitals: z.record(z.string(), MemberMetrics),
   /** `operations`, `warnings` and `flapping` are null if unchanged. */
   operations: z.nullable(z.array(Operation)),
   warnings: z.nullable(z.array(Warning)),

@@ -122,9 +122,9 @@ export const MemberDetail = z.object({
 export type MemberDetail = z.infer<typeof MemberDetail>;
 
 /** `GET /api/clusters/:cluster/members/:member/hardware`. */
-export const HardwareAnswer = part(Hardware);
-export type HardwareAnswer = z.infer<typeof HardwareAnswer>;
+export const HardwareResponse = part(Hardware);
+export type HardwareResponse = z.infer<typeof HardwareResponse>;
 
 /** `GET /api/clusters/:cluster/members/:member/instances`, sorted by project and name. */
-export const InstancesAnswer = part(z.array(Instance));
-export type InstancesAnswer = z.infer<typeof InstancesAnswer>;
+export const InstancesResponse = part(z.array(Instance));
+export type InstancesResponse = z.infer<typeof InstancesResponse>;

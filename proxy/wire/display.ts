@@ -25,8 +25,8 @@ export const Display = z.object({
 export type Display = z.infer<typeof Display>;
 
 /** Response to `GET /api/displays`, newest first. Includes links that were revoked in the last 400 days. */
-export const DisplaysAnswer = z.object({ displays: z.array(Display) });
-export type DisplaysAnswer = z.infer<typeof DisplaysAnswer>;
+export const DisplaysResponse = z.object({ displays: z.array(Display) });
+export type DisplaysResponse = z.infer<typeof DisplaysResponse>;
 
 export const MAX_DISPLAY_NAME = 64;
 /** Higher than any realistic number of configured clusters. */
@@ -43,9 +43,9 @@ export const DisplayDraft = z.object({
 export type DisplayDraft = z.infer<typeof DisplayDraft>;
 
 /** Response to `POST /api/displays`. The token is returned only once. */
-export const DisplayMade = z.object({ display: Display, token: z.string() });
-export type DisplayMade = z.infer<typeof DisplayMade>;
+export const CreateDisplayResponse = z.object({ display: Display, token: z.string() });
+export type CreateDisplayResponse = z.infer<typeof CreateDisplayResponse>;
 
 /** Body of `POST /api/displays/session`. */
-export const DisplayLogIn = z.object({ token: z.string().check(z.maxLength(200)) });
-export type DisplayLogIn = z.infer<typeof DisplayLogIn>;
+export const DisplayLoginRequest = z.object({ token: z.string().check(z.maxLength(200)) });
+export type DisplayLoginRequest = z.infer<typeof DisplayLoginRequest>;

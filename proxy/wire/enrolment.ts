@@ -10,21 +10,21 @@ const MAX_NAME_CHARS = 63;
  * `token` is the secret trust token from the cluster. If `name` is null, the cluster is named after its
  * product.
  */
-export const EnrolmentDraft = z.object({
+export const EnrollmentDraft = z.object({
   token: z.string().check(z.minLength(1), z.maxLength(MAX_TOKEN_CHARS)),
   name: z.nullable(z.string().check(z.minLength(1), z.maxLength(MAX_NAME_CHARS))),
 });
-export type EnrolmentDraft = z.infer<typeof EnrolmentDraft>;
+export type EnrollmentDraft = z.infer<typeof EnrollmentDraft>;
 
 /**
  * Returned if enrollment is available. The cluster will be added to `configFile`. `endsDemo` is true if it
  * will replace the demo cluster.
  */
-export const EnrolmentOffer = z.object({ configFile: z.string(), endsDemo: z.boolean() });
-export type EnrolmentOffer = z.infer<typeof EnrolmentOffer>;
+export const EnrollmentOffer = z.object({ configFile: z.string(), endsDemo: z.boolean() });
+export type EnrollmentOffer = z.infer<typeof EnrollmentOffer>;
 
 /** The result of an enrollment. The permission lists contain display strings. */
-export const Enrolment = z.object({
+export const Enrollment = z.object({
   name: z.string(),
   /** The cluster's ID in URLs. */
   key: z.string(),
@@ -45,4 +45,4 @@ export const Enrolment = z.object({
   /** Why Rollcall must be restarted. Null if the cluster is loaded automatically within seconds. */
   restart: z.nullable(z.string()),
 });
-export type Enrolment = z.infer<typeof Enrolment>;
+export type Enrollment = z.infer<typeof Enrollment>;

@@ -2,12 +2,12 @@ import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { Note } from './history.ts';
 import { Occurrence } from './occurrence.ts';
-import { Trails } from './series.ts';
+import { StatusHistory } from './series.ts';
 import { ClusterIdentity } from './snapshot.ts';
 import { Verdict } from './verdict.ts';
 
 /** Response to `GET /api/clusters/:cluster/export?format=json`. Lists are sorted oldest first. */
-export const ExportAnswer = z.object({
+export const ExportResponse = z.object({
   cluster: ClusterIdentity,
   fromMs: z.number(),
   toMs: z.number(),
@@ -18,9 +18,9 @@ export const ExportAnswer = z.object({
   start: z.nullable(Verdict),
   end: z.nullable(Verdict),
   summary: z.array(z.string()),
-  trails: Trails,
+  trails: StatusHistory,
   changes: z.array(RecordedChange),
   events: z.array(Occurrence),
   notes: z.array(Note),
 });
-export type ExportAnswer = z.infer<typeof ExportAnswer>;
+export type ExportResponse = z.infer<typeof ExportResponse>;

@@ -1,16 +1,16 @@
 /** The input and output of server-side rendering. The browser hydrates from the same data. */
-import type { ClustersAnswer } from './api.ts';
+import type { ClustersResponse } from './api.ts';
 import type { ClusterView } from './delta.ts';
-import type { Moment } from './moment.ts';
+import type { HistoryPoint } from './moment.ts';
 import type { SessionViewer } from './session.ts';
 
 export type FirstPage = {
   /** Path and query, relative to Rollcall's base path. After a redirect, this is the target URL. */
   url: string;
   /** Only the clusters that this viewer may access. */
-  clusters: ClustersAnswer;
+  clusters: ClustersResponse;
   /** The cluster at the time given in the URL. Null if the page shows only the cluster list. */
-  cluster: (ClusterView & { moment?: Moment | null }) | null;
+  cluster: (ClusterView & { moment?: HistoryPoint | null }) | null;
   viewer: SessionViewer | null;
   /** The viewer's time zone and theme, from a cookie. Untrusted input. */
   appearance: string;

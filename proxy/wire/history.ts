@@ -17,20 +17,20 @@ const page = {
 };
 
 /** `GET .../changes?from&to&member&kind&text&limit&cursor`. */
-export const ChangesAnswer = z.object({ ...page, changes: z.array(RecordedChange) });
-export type ChangesAnswer = z.infer<typeof ChangesAnswer>;
+export const ChangesResponse = z.object({ ...page, changes: z.array(RecordedChange) });
+export type ChangesResponse = z.infer<typeof ChangesResponse>;
 
 /** A change with the key of its cluster. */
 export const ClusterChange = z.extend(RecordedChange, { cluster: z.string() });
 export type ClusterChange = z.infer<typeof ClusterChange>;
 
 /** `GET /api/changes?from&to&cluster&label&level&member&kind&text&limit&cursor`, across all clusters. */
-export const AllChangesAnswer = z.object({ ...page, changes: z.array(ClusterChange) });
-export type AllChangesAnswer = z.infer<typeof AllChangesAnswer>;
+export const AllChangesResponse = z.object({ ...page, changes: z.array(ClusterChange) });
+export type AllChangesResponse = z.infer<typeof AllChangesResponse>;
 
 /** `GET .../events?from&to&member&kind&text&limit&cursor`. */
-export const EventsAnswer = z.object({ ...page, events: z.array(Occurrence) });
-export type EventsAnswer = z.infer<typeof EventsAnswer>;
+export const EventsResponse = z.object({ ...page, events: z.array(Occurrence) });
+export type EventsResponse = z.infer<typeof EventsResponse>;
 
 const Column = z.array(z.nullable(z.number()));
 
@@ -49,14 +49,14 @@ export const SampleColumns = z.object({
 export type SampleColumns = z.infer<typeof SampleColumns>;
 
 /** `GET .../samples?from&to&member&metric&step&cursor`. Pages go forward in time. */
-export const SamplesAnswer = z.object({
+export const SamplesResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   stepMs: z.number(),
   series: z.array(SampleColumns),
   next: z.nullable(z.string()),
 });
-export type SamplesAnswer = z.infer<typeof SamplesAnswer>;
+export type SamplesResponse = z.infer<typeof SamplesResponse>;
 
 export const MAX_NOTE_LENGTH = 20_000;
 
@@ -80,9 +80,9 @@ export type Note = z.infer<typeof Note>;
  * `GET .../notes?from&to`: the notes that overlap the range, sorted by start time. `&deleted=true` includes
  * deleted notes.
  */
-export const NotesAnswer = z.object({ notes: z.array(Note) });
-export type NotesAnswer = z.infer<typeof NotesAnswer>;
+export const NotesResponse = z.object({ notes: z.array(Note) });
+export type NotesResponse = z.infer<typeof NotesResponse>;
 
 /** `GET .../notes/:id/revisions`, newest first. */
-export const RevisionsAnswer = z.object({ revisions: z.array(Note) });
-export type RevisionsAnswer = z.infer<typeof RevisionsAnswer>;
+export const RevisionsResponse = z.object({ revisions: z.array(Note) });
+export type RevisionsResponse = z.infer<typeof RevisionsResponse>;

@@ -2,15 +2,15 @@
 import * as z from 'zod/mini';
 import { SessionViewer } from './session.ts';
 
-export const LogInWay = z.enum(['password', 'oidc']);
-export type LogInWay = z.infer<typeof LogInWay>;
+export const LoginMethod = z.enum(['password', 'oidc']);
+export type LoginMethod = z.infer<typeof LoginMethod>;
 
 /** Why a user was rejected by trusted header authentication. */
-export const VouchingRefusal = z.enum(['no-role', 'doubled-header', 'garbled-header']);
-export type VouchingRefusal = z.infer<typeof VouchingRefusal>;
+export const HeaderAuthRejection = z.enum(['no-role', 'doubled-header', 'garbled-header']);
+export type HeaderAuthRejection = z.infer<typeof HeaderAuthRejection>;
 
 /** Why an OIDC login failed. Passed to the login page in the `problem` query parameter. */
-export const LogInProblem = z.enum([
+export const LoginProblem = z.enum([
   /** The user canceled the login, or the provider denied it. */
   'cancelled',
   /** The login timed out, was started in another browser, or was already used. */
@@ -26,25 +26,25 @@ export const LogInProblem = z.enum([
   'no-name',
   'busy',
 ]);
-export type LogInProblem = z.infer<typeof LogInProblem>;
+export type LoginProblem = z.infer<typeof LoginProblem>;
 
 /**
  * Response to `GET /api/session`. `viewer` is null for an unauthenticated client. `ways` lists the methods
  * that the login page offers, if any. `provider` is the label of the OIDC provider. `refused` is set if
  * trusted header authentication rejected the user.
  */
-export const SessionAnswer = z.object({
+export const SessionResponse = z.object({
   viewer: z.nullable(SessionViewer),
-  ways: z.array(LogInWay),
+  ways: z.array(LoginMethod),
   canLogOut: z.boolean(),
   provider: z.nullable(z.string()),
-  refused: z.nullable(VouchingRefusal),
+  refused: z.nullable(HeaderAuthRejection),
 });
-export type SessionAnswer = z.infer<typeof SessionAnswer>;
+export type SessionResponse = z.infer<typeof SessionResponse>;
 
 /** Body of `POST /api/session`. */
-export const LogInDraft = z.object({
+export const LoginRequest = z.object({
   name: z.string().check(z.maxLength(64)),
   password: z.string().check(z.maxLength(512)),
 });
-export type LogInDraft = z.infer<typeof LogInDraft>;
+export type LoginRequest = z.infer<typeof LoginRequest>;

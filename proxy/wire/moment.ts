@@ -5,11 +5,11 @@ import * as z from 'zod/mini';
  * The cause of a data gap. `unanswered` means that the proxy ran but no member returned the member list.
  * `asleep` also covers a hung process. `not-recorded` means that writing to the store failed.
  */
-export const BlindCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded']);
-export type BlindCause = z.infer<typeof BlindCause>;
+export const DataGapCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded']);
+export type DataGapCause = z.infer<typeof DataGapCause>;
 
 /** Clauses without final punctuation, for use inside sentences. */
-export const BLIND_CAUSE_WORDS: Readonly<Record<BlindCause, string>> = {
+export const DATA_GAP_LABELS: Readonly<Record<DataGapCause, string>> = {
   'not-running': 'Rollcall was stopped',
   unanswered: 'the cluster returned no member list',
   asleep: "Rollcall's machine was asleep",
@@ -17,23 +17,23 @@ export const BLIND_CAUSE_WORDS: Readonly<Record<BlindCause, string>> = {
 };
 
 /** A period in which changes could not be observed. `toMs` is null while it is ongoing. */
-export const BlindSpot = z.object({ fromMs: z.number(), toMs: z.nullable(z.number()), cause: BlindCause });
-export type BlindSpot = z.infer<typeof BlindSpot>;
+export const DataGap = z.object({ fromMs: z.number(), toMs: z.nullable(z.number()), cause: DataGapCause });
+export type DataGap = z.infer<typeof DataGap>;
 
 /**
  * The time that a response refers to. In state `blind`, the time is in a data gap and the response has the
  * last data before it. In state `before`, recording had not started yet.
  */
-export const Moment = z.object({
+export const HistoryPoint = z.object({
   atMs: z.number(),
   state: z.enum(['recorded', 'blind', 'before']),
-  blind: z.nullable(BlindSpot),
+  blind: z.nullable(DataGap),
   /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
   /** The number of stored rows that were omitted because this version of Rollcall cannot parse them. */
   unreadable: z.number(),
 });
-export type Moment = z.infer<typeof Moment>;
+export type HistoryPoint = z.infer<typeof HistoryPoint>;
 
 /**
  * In state `failing`, the dashboard is live but no history has been stored since `sinceMs`. `firstMs` is the

@@ -8,8 +8,12 @@ import { Warning } from './warning.ts';
 const common = { id: z.number(), atMs: z.number(), member: z.nullable(z.string()) };
 
 /** How many instances an evacuation or restore moved, stopped and started. */
-export const InstancesLeft = z.object({ moved: z.number(), stopped: z.number(), started: z.number() });
-export type InstancesLeft = z.infer<typeof InstancesLeft>;
+export const InstanceOutcomeCounts = z.object({
+  moved: z.number(),
+  stopped: z.number(),
+  started: z.number(),
+});
+export type InstanceOutcomeCounts = z.infer<typeof InstanceOutcomeCounts>;
 
 /**
  * A finished operator action. `verb` and `what` come from `partsOfAction`. `by` is null for an anonymous
@@ -23,7 +27,7 @@ const EndedAction = z.object({
   startedAtMs: z.number(),
   state: z.enum(['done', 'failed', 'unknown']),
   message: z.nullable(z.string()),
-  instances: z.nullable(InstancesLeft),
+  instances: z.nullable(InstanceOutcomeCounts),
   /** Names of the instances that the action stopped. The list may be truncated. */
   stopped: z.exactOptional(z.array(z.string())),
 });

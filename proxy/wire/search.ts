@@ -2,14 +2,14 @@
 import * as z from 'zod/mini';
 
 /** `cluster` is the cluster key. */
-const FoundMember = z.object({ cluster: z.string(), name: z.string() });
-export const FoundInstance = z.extend(FoundMember, { project: z.string(), location: z.string() });
-export type FoundInstance = z.infer<typeof FoundInstance>;
+const MemberMatch = z.object({ cluster: z.string(), name: z.string() });
+export const InstanceMatch = z.extend(MemberMatch, { project: z.string(), location: z.string() });
+export type InstanceMatch = z.infer<typeof InstanceMatch>;
 
 /** Response to `GET /api/search?text&except`, best match first. `more` counts the omitted matches. */
-export const SearchAnswer = z.object({
-  members: z.array(FoundMember),
-  instances: z.array(FoundInstance),
+export const SearchResponse = z.object({
+  members: z.array(MemberMatch),
+  instances: z.array(InstanceMatch),
   more: z.number(),
 });
-export type SearchAnswer = z.infer<typeof SearchAnswer>;
+export type SearchResponse = z.infer<typeof SearchResponse>;

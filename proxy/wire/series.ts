@@ -1,6 +1,6 @@
 /** Time series of a member's metrics. Gaps are null and are never interpolated. */
 import * as z from 'zod/mini';
-import { BlindSpot } from './moment.ts';
+import { DataGap } from './moment.ts';
 
 /** The steps are 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);
@@ -32,7 +32,7 @@ export type Series = z.infer<typeof Series>;
  * An interval in which a member's reported status and probe state were constant. It ends at the start of the
  * next one.
  */
-export const Span = z.object({
+export const StatusSpan = z.object({
   fromMs: z.number(),
   /** The reported status. Null if unknown or not recorded. */
   status: z.nullable(z.string()),
@@ -44,23 +44,23 @@ export const Span = z.object({
   /** The member responded much more slowly than usual. */
   slow: z.exactOptional(z.literal(true)),
 });
-export type Span = z.infer<typeof Span>;
+export type StatusSpan = z.infer<typeof StatusSpan>;
 
 /**
  * Response to `GET /api/clusters/:cluster/trails?from&to`, by default for the last 24 hours. Lists are sorted
  * oldest first. The first item applies at `fromMs` and may start earlier. An empty list means that its data
  * starts after `toMs`.
  */
-export const Trails = z.object({
+export const StatusHistory = z.object({
   nowMs: z.number(),
   fromMs: z.number(),
   toMs: z.number(),
   /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
   /** Keyed by member name. Includes members that left during the range. */
-  members: z.record(z.string(), z.array(Span)),
+  members: z.record(z.string(), z.array(StatusSpan)),
   /** Data gaps, oldest first. */
-  blind: z.array(BlindSpot),
+  blind: z.array(DataGap),
   /** `member` is null while the leader is unknown. */
   leaders: z.array(z.object({ fromMs: z.number(), member: z.nullable(z.string()) })),
   levels: z.array(
@@ -72,4 +72,4 @@ export const Trails = z.object({
     }),
   ),
 });
-export type Trails = z.infer<typeof Trails>;
+export type StatusHistory = z.infer<typeof StatusHistory>;

@@ -5,9 +5,9 @@ export const Role = z.enum(['viewer', 'operator']);
 export type Role = z.infer<typeof Role>;
 
 /** `open` means that login is disabled. `token` is an API token. */
-export const Way = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
-export type Way = z.infer<typeof Way>;
+export const AuthMethod = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
+export type AuthMethod = z.infer<typeof AuthMethod>;
 
 /** The authenticated client. `name` is null for an anonymous user. */
-export const SessionViewer = z.object({ name: z.nullable(z.string()), role: Role, by: Way });
+export const SessionViewer = z.object({ name: z.nullable(z.string()), role: Role, by: AuthMethod });
 export type SessionViewer = z.infer<typeof SessionViewer>;

@@ -26,7 +26,7 @@ export const ClusterSettings = z.object({
 });
 export type ClusterSettings = z.infer<typeof ClusterSettings>;
 
-export const LogInSettings = z.object({
+export const LoginSettings = z.object({
   /** The number of password accounts per role. */
   accounts: z.object({ operator: z.number(), viewer: z.number() }),
   /** The single sign-on provider. Null if not configured. */
@@ -39,11 +39,11 @@ export const LogInSettings = z.object({
   /** The idle timeout and maximum lifetime of a session. */
   sessions: z.object({ idleMs: z.number(), longestMs: z.number() }),
 });
-export type LogInSettings = z.infer<typeof LogInSettings>;
+export type LoginSettings = z.infer<typeof LoginSettings>;
 
 export const AccessSettings = z.object({
   /** Null if login is disabled, in which case every client has full access. */
-  logIn: z.nullable(LogInSettings),
+  logIn: z.nullable(LoginSettings),
   /** The listen address, as `host:port`. */
   listen: z.string(),
   loopback: z.boolean(),
@@ -59,7 +59,7 @@ export const AccessSettings = z.object({
 export type AccessSettings = z.infer<typeof AccessSettings>;
 
 /** The history store. The recording state is reported per cluster. */
-export const RecordSettings = z.object({
+export const HistoryStoreSettings = z.object({
   store: z.enum(['sqlite', 'postgres', 'memory']),
   /** An absolute path, or the database URL without its password. Null for the in-memory store. */
   file: z.nullable(z.string()),
@@ -74,7 +74,7 @@ export const RecordSettings = z.object({
     maxBytes: z.number(),
   }),
 });
-export type RecordSettings = z.infer<typeof RecordSettings>;
+export type HistoryStoreSettings = z.infer<typeof HistoryStoreSettings>;
 
 export const ProgramSettings = z.object({
   version: z.string(),
@@ -92,11 +92,11 @@ export type ProgramSettings = z.infer<typeof ProgramSettings>;
  * Response to `GET /api/settings`: the configuration in effect at `nowMs`, which may lag behind the files on
  * disk.
  */
-export const SettingsAnswer = z.object({
+export const SettingsResponse = z.object({
   nowMs: z.number(),
   clusters: z.array(ClusterSettings),
   access: AccessSettings,
-  record: RecordSettings,
+  record: HistoryStoreSettings,
   program: ProgramSettings,
 });
-export type SettingsAnswer = z.infer<typeof SettingsAnswer>;
+export type SettingsResponse = z.infer<typeof SettingsResponse>;

@@ -8,7 +8,7 @@ import { Maintenance } from './maintenance.ts';
 import { Recording } from './moment.ts';
 import { Operation } from './operation.ts';
 import { Trust } from './trust.ts';
-import { Vitals } from './vitals.ts';
+import { MemberMetrics } from './vitals.ts';
 import { Warning } from './warning.ts';
 
 /**
@@ -108,7 +108,7 @@ export type LxdMember = z.infer<typeof LxdMember>;
 export const Member = z.extend(LxdMember, {
   statusSince: Since,
   probe: Probe,
-  vitals: Vitals,
+  vitals: MemberMetrics,
   /** Set if the cluster evacuated the member automatically after `cluster.healing_threshold`. */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
   /** Removed shortly after the member is back in service. */
@@ -130,23 +130,23 @@ export type ClusterGroup = z.infer<typeof ClusterGroup>;
  * The state of a slow poll, which runs less often to limit the load on the cluster. `everyMs` is the current
  * interval, which grows when responses are slow.
  */
-export const RingState = z.extend(PartState, { everyMs: z.number() });
-export type RingState = z.infer<typeof RingState>;
+export const SlowPollState = z.extend(PartState, { everyMs: z.number() });
+export type SlowPollState = z.infer<typeof SlowPollState>;
 
 /**
  * `state`, `resources` and `pools` are polled on each member, and these entries hold their cluster-wide
  * state. `events` is the state of the event stream.
  */
-export const Rings = z.object({
-  state: RingState,
-  resources: RingState,
-  pools: RingState,
-  instances: RingState,
-  operations: RingState,
-  warnings: RingState,
-  events: RingState,
+export const SlowPolls = z.object({
+  state: SlowPollState,
+  resources: SlowPollState,
+  pools: SlowPollState,
+  instances: SlowPollState,
+  operations: SlowPollState,
+  warnings: SlowPollState,
+  events: SlowPollState,
 });
-export type Rings = z.infer<typeof Rings>;
+export type SlowPolls = z.infer<typeof SlowPolls>;
 
 /**
  * The known space of a pool across the cluster. A remote pool is counted once, and local pools are summed.
@@ -184,11 +184,11 @@ export const Leadership = z.object({ member: z.string(), since: Since, previous:
 export type Leadership = z.infer<typeof Leadership>;
 
 /** The start time of each problem, keyed by `code/member`. See `proxy/domain/reasons/start-times.ts`. */
-export const Began = z.record(z.string(), Since);
-export type Began = z.infer<typeof Began>;
+export const ProblemStartTimes = z.record(z.string(), Since);
+export type ProblemStartTimes = z.infer<typeof ProblemStartTimes>;
 
 /** Not validated, to keep the action schemas out of the initial bundle. */
-const ShownRun: z.ZodMiniType<ActionRun> = z.any();
+const UnvalidatedActionRun: z.ZodMiniType<ActionRun> = z.any();
 
 /**
  * A snapshot without its members, operations and warnings. It is small enough to send in full with every
@@ -203,7 +203,7 @@ export const SnapshotFrame = z.object({
   rollCallIntervalMs: z.number(),
   probeIntervalMs: z.number(),
   parts: z.object({ server: PartState, cluster: PartState, members: PartState, groups: PartState }),
-  rings: Rings,
+  rings: SlowPolls,
   groups: z.array(ClusterGroup),
   /** Sorted by name. */
   pools: z.array(PoolTotal),
@@ -214,9 +214,9 @@ export const SnapshotFrame = z.object({
   }),
   trust: Trust,
   recording: Recording,
-  began: Began,
+  began: ProblemStartTimes,
   /** Running and recently finished actions, newest first. */
-  actions: z.exactOptional(z.array(ShownRun)),
+  actions: z.exactOptional(z.array(UnvalidatedActionRun)),
 });
 export type SnapshotFrame = z.infer<typeof SnapshotFrame>;
 

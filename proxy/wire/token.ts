@@ -20,13 +20,13 @@ export const Token = z.object({
 export type Token = z.infer<typeof Token>;
 
 /** Response to `GET /api/tokens`, newest first. Revoked tokens are excluded. */
-export const TokensAnswer = z.object({ tokens: z.array(Token) });
-export type TokensAnswer = z.infer<typeof TokensAnswer>;
+export const TokensResponse = z.object({ tokens: z.array(Token) });
+export type TokensResponse = z.infer<typeof TokensResponse>;
 
 /** Body of `POST /api/tokens`. `forMs` is the lifetime, from 1 s to 3650 days, or null for no expiry. */
 export const TokenDraft = z.object({ ...DisplayDraft.shape, role: Role, forMs: z.nullable(z.number()) });
 export type TokenDraft = z.infer<typeof TokenDraft>;
 
 /** Response to `POST /api/tokens`. The secret is returned only once. */
-export const TokenMade = z.object({ token: Token, secret: z.string() });
-export type TokenMade = z.infer<typeof TokenMade>;
+export const CreateTokenResponse = z.object({ token: Token, secret: z.string() });
+export type CreateTokenResponse = z.infer<typeof CreateTokenResponse>;

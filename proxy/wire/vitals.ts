@@ -23,13 +23,13 @@ export type PoolSpace = z.infer<typeof PoolSpace>;
  * `usedBytes` is `memory.used` from `/1.0/resources`, which excludes the page cache. `freeBytes` is sysinfo's
  * `free_ram`, which counts the page cache as used and is therefore low even on a healthy host.
  */
-const MemoryUse = z.object({
+const MemoryUsage = z.object({
   totalBytes: z.number(),
   usedBytes: z.nullable(z.number()),
   freeBytes: z.nullable(z.number()),
 });
 
-export const Vitals = z.object({
+export const MemberMetrics = z.object({
   /** When load, uptime and free memory were read; API extension `cluster_member_state`. */
   stateAtMs: z.nullable(z.number()),
   /** Load averages over 1, 5 and 15 minutes. */
@@ -40,14 +40,14 @@ export const Vitals = z.object({
   resourcesAtMs: z.nullable(z.number()),
   /** The number of logical CPUs. */
   cpuThreads: z.nullable(z.number()),
-  memory: z.nullable(MemoryUse),
+  memory: z.nullable(MemoryUsage),
   poolsAtMs: z.nullable(z.number()),
   fullestPool: z.nullable(PoolSpace),
   instances: z.nullable(InstanceCounts),
 });
-export type Vitals = z.infer<typeof Vitals>;
+export type MemberMetrics = z.infer<typeof MemberMetrics>;
 
-export const NO_VITALS: Vitals = {
+export const NO_METRICS: MemberMetrics = {
   stateAtMs: null,
   load: null,
   uptimeS: null,

@@ -8,32 +8,32 @@ import { request } from './client.ts';
 import { notesKey } from './notes.ts';
 
 /** CSRF protection: a cross-site form cannot set a custom header. */
-const OURS = { 'X-Rollcall': '1' };
+const CSRF_HEADERS = { 'X-Rollcall': '1' };
 
 export const send = <T>(
   schema: z.ZodMiniType<T>,
   method: string,
   path: string,
   body?: unknown,
-  deadlineMs?: number,
+  timeoutMs?: number,
 ): Promise<T> =>
   request(schema, path, {
     method,
-    ...(deadlineMs !== undefined && { deadlineMs }),
-    headers: body === undefined ? OURS : { ...OURS, 'Content-Type': 'application/json' },
+    ...(timeoutMs !== undefined && { timeoutMs }),
+    headers: body === undefined ? CSRF_HEADERS : { ...CSRF_HEADERS, 'Content-Type': 'application/json' },
     ...(body !== undefined && { body: JSON.stringify(body) }),
     // Writes are never aborted, because the proxy applies them even if the client disconnects.
     signal: new AbortController().signal,
   });
 
 /** Also runs after a failure, which can be a conflict with another user's change. */
-const readAgain = (client: QueryClient, cluster: string): Promise<void> =>
+const invalidate = (client: QueryClient, cluster: string): Promise<void> =>
   client.invalidateQueries({ queryKey: notesKey(cluster) });
 
 export const addNote = (cluster: string) =>
   mutationOptions({
     mutationFn: (draft: NoteDraft) => send(Note, 'POST', reviewApiPaths.notes(cluster), draft),
-    onSettled: (_note, _error, _sent, _kept, { client }) => readAgain(client, cluster),
+    onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });
 
 /** Fails with `conflict` if `revision` is not the latest. Editing a deleted note restores it. */
@@ -41,12 +41,12 @@ export const editNote = (cluster: string) =>
   mutationOptions({
     mutationFn: ({ id, edit }: { id: number; edit: NoteEdit }) =>
       send(Note, 'PUT', reviewApiPaths.note(cluster, id), edit),
-    onSettled: (_note, _error, _sent, _kept, { client }) => readAgain(client, cluster),
+    onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });
 
 export const deleteNote = (cluster: string) =>
   mutationOptions({
     mutationFn: ({ id, revision }: Pick<Note, 'id' | 'revision'>) =>
       send(Note, 'DELETE', `${reviewApiPaths.note(cluster, id)}?revision=${revision}`),
-    onSettled: (_note, _error, _sent, _kept, { client }) => readAgain(client, cluster),
+    onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });

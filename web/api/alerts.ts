@@ -1,18 +1,18 @@
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { AlertsAnswer, AlertsTested, Silence, type SilenceDraft } from '~wire/alerts.ts';
+import { AlertsResponse, AlertTestResponse, Silence, type SilenceDraft } from '~wire/alerts.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { onHost } from '../url/root.ts';
+import { withBasePath } from '../url/root.ts';
 
-const PATH = onHost('/api/alerts');
+const PATH = withBasePath('/api/alerts');
 const KEY = ['alerts'];
 
-const readAgain = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
+const invalidate = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
 
 export const alertsQuery = () =>
   queryOptions({
     queryKey: KEY,
-    queryFn: ({ signal }) => get(AlertsAnswer, PATH, signal),
+    queryFn: ({ signal }) => get(AlertsResponse, PATH, signal),
     refetchInterval: 5000,
     staleTime: 0,
     gcTime: 0,
@@ -26,17 +26,17 @@ export const clusterAlertsQuery = (cluster: string) =>
   });
 
 export const testAlerts = () =>
-  mutationOptions({ mutationFn: () => send(AlertsTested, 'POST', `${PATH}/test`) });
+  mutationOptions({ mutationFn: () => send(AlertTestResponse, 'POST', `${PATH}/test`) });
 
 export const addSilence = () =>
   mutationOptions({
     mutationFn: (draft: SilenceDraft) => send(Silence, 'POST', `${PATH}/silences`, draft),
-    onSettled: (_silence, _error, _sent, _kept, { client }) => readAgain(client),
+    onSettled: (_silence, _error, _variables, _result, { client }) => invalidate(client),
   });
 
 export const endSilence = () =>
   mutationOptions({
     mutationFn: ({ id }: Pick<Silence, 'id'>) =>
       send(Silence, 'DELETE', `${PATH}/silences/${encodeURIComponent(id)}`),
-    onSettled: (_silence, _error, _sent, _kept, { client }) => readAgain(client),
+    onSettled: (_silence, _error, _variables, _result, { client }) => invalidate(client),
   });

@@ -1,6 +1,6 @@
 /** Changes across all clusters, newest first. */
 import { queryOptions } from '@tanstack/react-query';
-import { AllChangesAnswer } from '~wire/history.ts';
+import { AllChangesResponse } from '~wire/history.ts';
 import type { FleetFilter } from '../url/fleet.ts';
 import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
@@ -9,12 +9,13 @@ import { get } from './client.ts';
  * `newest` is the ID of the latest change, so that a range that extends to now is refetched. Null for a past
  * range.
  */
-type Asked = TimeRange & { newest: number | null; limit: number; filter: FleetFilter };
+type AllChangesParams = TimeRange & { newest: number | null; limit: number; filter: FleetFilter };
 
-export const allChangesQuery = ({ newest, limit, filter, ...range }: Asked) =>
+export const allChangesQuery = ({ newest, limit, filter, ...range }: AllChangesParams) =>
   queryOptions({
     queryKey: ['all-changes', range, limit, filter, newest],
-    queryFn: ({ signal }) => get(AllChangesAnswer, historyApiPaths.allChanges(range, limit, filter), signal),
+    queryFn: ({ signal }) =>
+      get(AllChangesResponse, historyApiPaths.allChanges(range, limit, filter), signal),
     staleTime: Infinity,
     gcTime: 0,
   });

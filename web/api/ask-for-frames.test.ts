@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { askForFrames } from './ask-for-frames.ts';
+import { pollFrames } from './ask-for-frames.ts';
 
 const fetched = vi.fn<typeof fetch>();
 let closed: AbortController;
@@ -19,7 +19,7 @@ afterEach(() => {
 });
 
 const begin = (): Promise<void> =>
-  askForFrames('/api/stream?cluster=prod', (event, data) => heard.push(`${event} ${data}`), closed.signal);
+  pollFrames('/api/stream?cluster=prod', (event, data) => heard.push(`${event} ${data}`), closed.signal);
 
 it('tells the frames of each answer, and goes on from the last of them', async () => {
   fetched.mockImplementation(

@@ -1,7 +1,7 @@
 /** Polls for stream frames when the page cannot keep an SSE connection open. */
 
-const ASK_EVERY_MS = 2000;
-const DEADLINE_MS = 10_000;
+const POLL_INTERVAL_MS = 2000;
+const TIMEOUT_MS = 10_000;
 
 /** Not a general SSE parser: the proxy always sends single-line fields in this order. */
 const FRAME = /^event: (.+)\n(?:id: (.+)\n)?data: (.+)$/gm;
@@ -10,23 +10,23 @@ const FRAME = /^event: (.+)\n(?:id: (.+)\n)?data: (.+)$/gm;
  * Polls the stream's `url` and calls `onFrame` for each frame until `closed` aborts. Rejects on a network
  * error, timeout or error status.
  */
-export async function askForFrames(
+export async function pollFrames(
   url: string,
-  tell: (event: string, data: string) => void,
+  onFrame: (event: string, data: string) => void,
   closed: AbortSignal,
 ): Promise<void> {
-  const address = `${url}${url.includes('?') ? '&' : '?'}once=1`;
+  const pollUrl = `${url}${url.includes('?') ? '&' : '?'}once=1`;
   let lastId = '';
   while (!closed.aborted) {
-    const response = await fetch(address, {
+    const response = await fetch(pollUrl, {
       headers: { 'last-event-id': lastId },
-      signal: AbortSignal.any([closed, AbortSignal.timeout(DEADLINE_MS)]),
+      signal: AbortSignal.any([closed, AbortSignal.timeout(TIMEOUT_MS)]),
     });
-    if (!response.ok) throw new Error(`${address}: ${response.status}`);
+    if (!response.ok) throw new Error(`${pollUrl}: ${response.status}`);
     for (const [, event = '', id = lastId, data = ''] of (await response.text()).matchAll(FRAME)) {
       lastId = id;
-      tell(event, data);
+      onFrame(event, data);
     }
-    await new Promise((resolve) => setTimeout(resolve, ASK_EVERY_MS));
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
   }
 }

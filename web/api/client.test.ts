@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ClustersAnswer } from '~wire/api.ts';
+import { ClustersResponse } from '~wire/api.ts';
 import { get } from './client.ts';
 
 const signal = new AbortController().signal;
-const ask = () => get(ClustersAnswer, '/api/clusters', signal);
+const ask = () => get(ClustersResponse, '/api/clusters', signal);
 const answer = (body: string, status = 200) =>
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(body, { status })));
 
@@ -60,6 +60,6 @@ describe('an answer of the proxy', () => {
   it('that nobody wants any more is no failure of the proxy', async () => {
     const reason = new Error('went elsewhere');
     vi.stubGlobal('fetch', () => Promise.reject(reason));
-    await expect(get(ClustersAnswer, '/api/clusters', AbortSignal.abort(reason))).rejects.toBe(reason);
+    await expect(get(ClustersResponse, '/api/clusters', AbortSignal.abort(reason))).rejects.toBe(reason);
   });
 });

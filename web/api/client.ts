@@ -5,29 +5,29 @@ import { ApiError } from '~wire/api.ts';
 // The content security policy forbids eval. Without this, zod would try it once and log a violation.
 z.config({ jitless: true });
 
-const DEADLINE_MS = 10_000;
+const DEFAULT_TIMEOUT_MS = 10_000;
 
 /**
  * `unreachable` is a network error or timeout. `refused` is an error response from the proxy. `garbled` is a
  * response that does not match the schema.
  */
-export type FailureKind = 'unreachable' | 'refused' | 'garbled';
+export type ProxyFailureKind = 'unreachable' | 'refused' | 'garbled';
 
 /** Details from the proxy's error response. */
-type ErrorAnswer = { code: string | null; remedy: string | null; retryAfterS: number | null };
+type ErrorDetails = { code: string | null; remedy: string | null; retryAfterS: number | null };
 
 /** A failed request to the proxy. The message is shown to the user. */
 export class ProxyFailure extends Error {
-  readonly kind: FailureKind;
+  readonly kind: ProxyFailureKind;
   readonly code: string | null;
   readonly remedy: string | null;
   /** The Retry-After header in seconds, or null if it is absent. */
   readonly retryAfterS: number | null;
 
   constructor(
-    kind: FailureKind,
+    kind: ProxyFailureKind,
     message: string,
-    { code = null, remedy = null, retryAfterS = null }: Partial<ErrorAnswer> = {},
+    { code = null, remedy = null, retryAfterS = null }: Partial<ErrorDetails> = {},
   ) {
     super(message);
     this.name = 'ProxyFailure';
@@ -38,20 +38,24 @@ export class ProxyFailure extends Error {
   }
 }
 
-type Asking = RequestInit & {
+type RequestOptions = RequestInit & {
   signal: AbortSignal;
   /** Defaults to `DEFAULT_TIMEOUT_MS`. */
-  deadlineMs?: number;
+  timeoutMs?: number;
 };
 
 export const get = <T>(schema: z.ZodMiniType<T>, path: string, signal: AbortSignal): Promise<T> =>
   request(schema, path, { signal });
 
-export async function request<T>(schema: z.ZodMiniType<T>, path: string, asking: Asking): Promise<T> {
-  const { signal } = asking;
-  const response = await ask(path, asking);
+export async function request<T>(
+  schema: z.ZodMiniType<T>,
+  path: string,
+  options: RequestOptions,
+): Promise<T> {
+  const { signal } = options;
+  const response = await fetchWithTimeout(path, options);
   const body = await bodyOf(response, signal);
-  if (!response.ok) throw refusal(response, body);
+  if (!response.ok) throw toProxyFailure(response, body);
   const parsed = z.safeParse(schema, body);
   if (parsed.success) return parsed.data;
   console.error(`${path} returned an unexpected response`, parsed.error);
@@ -62,12 +66,15 @@ export async function request<T>(schema: z.ZodMiniType<T>, path: string, asking:
 
 const unreachable = (): ProxyFailure => new ProxyFailure('unreachable', 'This page cannot reach Rollcall.');
 
-async function ask(path: string, { deadlineMs = DEADLINE_MS, ...asking }: Asking): Promise<Response> {
-  const signal = AbortSignal.any([asking.signal, AbortSignal.timeout(deadlineMs)]);
+async function fetchWithTimeout(
+  path: string,
+  { timeoutMs = DEFAULT_TIMEOUT_MS, ...options }: RequestOptions,
+): Promise<Response> {
+  const signal = AbortSignal.any([options.signal, AbortSignal.timeout(timeoutMs)]);
   try {
-    return await fetch(path, { ...asking, signal });
+    return await fetch(path, { ...options, signal });
   } catch (error) {
-    if (asking.signal.aborted) throw error;
+    if (options.signal.aborted) throw error;
     throw unreachable();
   }
 }
@@ -84,11 +91,11 @@ async function bodyOf(response: Response, signal: AbortSignal): Promise<unknown>
   }
 }
 
-function refusal(response: Response, body: unknown): ProxyFailure {
-  const told = z.safeParse(ApiError, body);
-  if (told.success)
-    return new ProxyFailure('refused', told.data.message, {
-      ...told.data,
+function toProxyFailure(response: Response, body: unknown): ProxyFailure {
+  const apiError = z.safeParse(ApiError, body);
+  if (apiError.success)
+    return new ProxyFailure('refused', apiError.data.message, {
+      ...apiError.data,
       retryAfterS: Number(response.headers.get('retry-after')) || null,
     });
   return new ProxyFailure('refused', `Rollcall responded with HTTP status ${response.status}.`);

@@ -4,7 +4,7 @@ import {
   ActionPreview,
   type ActionRequest,
   ActionStarted,
-  ActionsAnswer,
+  ActionsResponse,
   JoinTokens,
   type PreviewRequest,
 } from '~wire/action.ts';
@@ -15,14 +15,14 @@ import { get } from './client.ts';
 const pathOf = (cluster: string): string => `${apiPaths.cluster(cluster)}/actions`;
 
 /** The configuration rarely changes, and the proxy checks permissions again for every action. */
-const HOLDS_FOR_MS = 60_000;
+const STALE_TIME_MS = 60_000;
 
 /** Whether the user may run actions on the cluster, and the runs of the last 24 hours. */
 export const actionsQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster],
-    queryFn: ({ signal }) => get(ActionsAnswer, pathOf(cluster), signal),
-    staleTime: HOLDS_FOR_MS,
+    queryFn: ({ signal }) => get(ActionsResponse, pathOf(cluster), signal),
+    staleTime: STALE_TIME_MS,
     refetchOnMount: true,
   });
 
@@ -76,14 +76,14 @@ export const currentSettingsQuery = (cluster: string, unchangedEdit: Action) =>
   });
 
 /** For some actions, the cluster responds only after they have finished. */
-const STARTED_WITHIN_MS = 60_000;
+const START_TIMEOUT_MS = 60_000;
 
 /** Idempotent: a retry with the same request ID does not start the action again. */
 export const startAction = (cluster: string) =>
   mutationOptions({
     mutationFn: (request: ActionRequest) =>
-      send(ActionStarted, 'POST', pathOf(cluster), request, STARTED_WITHIN_MS),
-    onSettled: (_started, _error, _sent, _kept, { client }) =>
+      send(ActionStarted, 'POST', pathOf(cluster), request, START_TIMEOUT_MS),
+    onSettled: (_started, _error, _variables, _result, { client }) =>
       client.invalidateQueries({ queryKey: actionsQuery(cluster).queryKey, exact: true }),
     // The response can contain a join token, so do not cache it.
     gcTime: 0,

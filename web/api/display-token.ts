@@ -1,16 +1,16 @@
 /** Handles the token in the display link that opened this tab. */
-import { displayTokenIn } from '../url/display-link.ts';
+import { parseDisplayToken } from '../url/display-link.ts';
 
 /** The token is stored until the proxy accepts it, because the wall may reload before then. */
-export const TOKEN_KEPT_AS = 'rollcall display';
+export const TOKEN_STORAGE_KEY = 'rollcall display';
 
 /** Moves the token from the URL to session storage. Returns whether the URL had one. */
-export function takeDisplayToken(): boolean {
-  const token = displayTokenIn(location.hash);
+export function captureDisplayToken(): boolean {
+  const token = parseDisplayToken(location.hash);
   if (token === null) return false;
   history.replaceState(history.state, '', location.pathname + location.search);
   try {
-    sessionStorage.setItem(TOKEN_KEPT_AS, token);
+    sessionStorage.setItem(TOKEN_STORAGE_KEY, token);
   } catch {
     // A browser that blocks storage also blocks the session cookie, and the page reports that.
   }

@@ -9,7 +9,10 @@ import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 
 export type FrameSinks = { queryClient: QueryClient; clock: Pick<ProxyClock, 'sync'> };
 
-export function takeClusters({ queryClient, clock }: FrameSinks, frame: StreamEvents['clusters']): void {
+export function applyClustersFrame(
+  { queryClient, clock }: FrameSinks,
+  frame: StreamEvents['clusters'],
+): void {
   clock.sync(frame.nowMs);
   queryClient.setQueryData(clustersQuery().queryKey, frame);
 }
@@ -18,12 +21,12 @@ export function takeClusters({ queryClient, clock }: FrameSinks, frame: StreamEv
  * Does not sync the clock, because the proxy reuses a view frame for many clients and its `nowMs` can be
  * seconds old.
  */
-export function takeView({ queryClient }: FrameSinks, { cluster, view }: StreamEvents['view']): void {
-  put(queryClient, cluster, cachedView(queryClient, cluster), view);
+export function applyViewFrame({ queryClient }: FrameSinks, { cluster, view }: StreamEvents['view']): void {
+  storeView(queryClient, cluster, cachedView(queryClient, cluster), view);
 }
 
 /** Returns false if the delta does not apply to the cached view. The caller must then fetch the full view. */
-export function takeDelta(
+export function applyDeltaFrame(
   { queryClient, clock }: FrameSinks,
   { cluster, delta, nowMs }: StreamEvents['delta'],
 ): boolean {
@@ -31,11 +34,11 @@ export function takeDelta(
   const before = cachedView(queryClient, cluster);
   const after = before === undefined ? null : applyDelta(before, delta);
   if (after === null) return false;
-  put(queryClient, cluster, before, after);
+  storeView(queryClient, cluster, before, after);
   return true;
 }
 
-function put(
+function storeView(
   queryClient: QueryClient,
   cluster: string,
   before: ClusterView | undefined,

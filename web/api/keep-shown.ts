@@ -4,7 +4,7 @@ import type { QueryKey } from '@tanstack/react-query';
  * A `placeholderData` function that keeps the previous data while loading, unless it belongs to another
  * cluster.
  */
-export const keepShown =
+export const keepPreviousForCluster =
   (cluster: string) =>
-  <T>(was: T | undefined, query?: { queryKey: QueryKey }): T | undefined =>
-    query?.queryKey[1] === cluster ? was : undefined;
+  <T>(previous: T | undefined, query?: { queryKey: QueryKey }): T | undefined =>
+    query?.queryKey[1] === cluster ? previous : undefined;

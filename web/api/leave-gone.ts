@@ -3,18 +3,18 @@
  * configuration.
  */
 import type { QueryClient } from '@tanstack/react-query';
-import { ClustersAnswer } from '~wire/api.ts';
+import { ClustersResponse } from '~wire/api.ts';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 import { clustersQuery } from './queries.ts';
-import { askToLogIn, isNotLoggedIn } from './session.ts';
-import { onHost, pagePath } from '../url/root.ts';
+import { redirectToLogin, isNotLoggedIn } from './session.ts';
+import { withBasePath, pagePath } from '../url/root.ts';
 
 /**
  * A proxy restart takes less time than this. The delay avoids an extra request from every open page during a
  * restart.
  */
-const SUSPECT_AFTER_MS = 30_000;
+const CHECK_AFTER_MS = 30_000;
 
 /** The clusters with an active live query. */
 const keysOnPage = (queryClient: QueryClient): unknown[] =>
@@ -28,19 +28,19 @@ const keysOnPage = (queryClient: QueryClient): unknown[] =>
  * ended, goes to the start page. If another cluster was removed, reloads to show the not-found page. The
  * enrollment page navigates on its own.
  */
-export async function leaveWhatIsGone(queryClient: QueryClient, lostForMs: number): Promise<void> {
-  const shown = queryClient.getQueryData(clustersQuery().queryKey)?.clusters ?? [];
+export async function leaveRemovedCluster(queryClient: QueryClient, lostForMs: number): Promise<void> {
+  const cached = queryClient.getQueryData(clustersQuery().queryKey)?.clusters ?? [];
   const onPage = keysOnPage(queryClient);
-  const wasDemo = shown.some(({ demo }) => demo);
-  const mayBeGone = onPage.length > 0 && lostForMs >= SUSPECT_AFTER_MS;
-  if (pagePath() === '/enrol' || (!wasDemo && !mayBeGone)) return;
+  const wasDemo = cached.some(({ demo }) => demo);
+  const mayBeRemoved = onPage.length > 0 && lostForMs >= CHECK_AFTER_MS;
+  if (pagePath() === '/enrol' || (!wasDemo && !mayBeRemoved)) return;
   try {
-    const { clusters } = await get(ClustersAnswer, apiPaths.clusters(), new AbortController().signal);
+    const { clusters } = await get(ClustersResponse, apiPaths.clusters(), new AbortController().signal);
     if (wasDemo && !clusters.some(({ demo }) => demo))
-      location.replace(onHost(pagePath().startsWith('/wall') ? '/wall' : '/'));
+      location.replace(withBasePath(pagePath().startsWith('/wall') ? '/wall' : '/'));
     else if (onPage.some((key) => !clusters.some((each) => each.key === key))) location.reload();
   } catch (error) {
     // Other errors are ignored: the next stream failure calls this function again.
-    if (isNotLoggedIn(error)) askToLogIn();
+    if (isNotLoggedIn(error)) redirectToLogin();
   }
 }

@@ -6,7 +6,7 @@ import { type At, useAt } from '../url/at.tsx';
 import type { Connection, Live } from './live.ts';
 import type { Updates } from './updates.ts';
 
-export type Sources = {
+export type LiveSources = {
   live: Live;
   clock: ProxyClock;
   updates: Updates;
@@ -14,9 +14,9 @@ export type Sources = {
   renderedAtMs: number;
 };
 
-export const LiveContext = createContext<Sources | null>(null);
+export const LiveContext = createContext<LiveSources | null>(null);
 
-function useSources(): Sources {
+function useSources(): LiveSources {
   const sources = use(LiveContext);
   if (sources === null) throw new Error('This hook must be used inside a LiveContext provider.');
   return sources;
@@ -26,10 +26,10 @@ function useSources(): Sources {
  * The page's current time in Unix milliseconds: the proxy's time, updated every second, or the selected time
  * when viewing history. `atOverride` replaces the selected time.
  */
-export function useNow(of?: At): number {
+export function useNow(atOverride?: At): number {
   const { clock, renderedAtMs } = useSources();
-  const chosen = useAt();
-  const at = of ?? chosen;
+  const selectedAt = useAt();
+  const at = atOverride ?? selectedAt;
   return useSyncExternalStore(
     clock.subscribe,
     () => (at === 'live' ? clock.tickMs() : at),

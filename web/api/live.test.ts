@@ -5,17 +5,17 @@ import type { ClusterView } from '~wire/delta.ts';
 import { deltaOf } from '~domain/delta.ts';
 import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/scenes.ts';
 import { type ProxyClock, createProxyClock } from '../lib/clock.ts';
-import { type Live, type Way, createLive } from './live.ts';
+import { type Live, type StreamTransport, createLive } from './live.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 
 class FakeSource {
   readonly url: string;
-  readonly way: Way;
+  readonly transport: StreamTransport;
   readonly #listeners = new Map<string, (event: MessageEvent) => void>();
   closed = false;
-  constructor(url: string, way: Way) {
+  constructor(url: string, transport: StreamTransport) {
     this.url = url;
-    this.way = way;
+    this.transport = transport;
   }
   addEventListener(type: string, listener: (event: MessageEvent) => void): void {
     this.#listeners.set(type, listener);
@@ -53,8 +53,8 @@ let sources: FakeSource[] = [];
 let queryClient: QueryClient;
 let live: Live;
 let unfollow: () => void;
-const suspectLogOut = vi.fn<(begun: boolean) => void>();
-const outdated = vi.fn<(unreadable: boolean) => void>();
+const onPossibleLogout = vi.fn<(begun: boolean) => void>();
+const onOutdated = vi.fn<(unreadable: boolean) => void>();
 
 const pass = (ms: number): void => {
   elapsedMs += ms;
@@ -78,14 +78,14 @@ const begin = (): Live => {
   return createLive({
     queryClient,
     clock,
-    open: (url, way) => {
-      const source = new FakeSource(url, way);
+    open: (url, transport) => {
+      const source = new FakeSource(url, transport);
       sources.push(source);
       return source;
     },
     random: () => 0,
-    suspectLogOut,
-    outdated,
+    onPossibleLogout,
+    onOutdated,
   });
 };
 
@@ -105,33 +105,33 @@ afterEach(() => {
   live.close();
   queryClient.clear();
   vi.restoreAllMocks();
-  outdated.mockReset();
+  onOutdated.mockReset();
   vi.useRealTimers();
 });
 
 describe('a stream that ends without a word', () => {
   const hello = { nowMs: NOW_MS, version: '1', build: null, beatMs: BEAT_MS };
   const viewer = { name: 'ana', role: 'operator', by: 'account' } as const;
-  beforeEach(() => suspectLogOut.mockClear());
+  beforeEach(() => onPossibleLogout.mockClear());
 
   it('may have ended with the session, where somebody had to log in', () => {
     expect(live.viewer()).toBeNull();
     latest().send('hello', { ...hello, viewer });
     expect(live.viewer()).toEqual(viewer);
-    expect(suspectLogOut).not.toHaveBeenCalled();
+    expect(onPossibleLogout).not.toHaveBeenCalled();
     latest().fail();
-    expect(suspectLogOut.mock.calls).toEqual([[true]]);
+    expect(onPossibleLogout.mock.calls).toEqual([[true]]);
   });
 
   it('may not have been admitted, where it never began', () => {
     latest().fail();
-    expect(suspectLogOut.mock.calls).toEqual([[false]]);
+    expect(onPossibleLogout.mock.calls).toEqual([[false]]);
   });
 
   it('has nothing to do with sessions where there are none', () => {
     latest().send('hello', hello);
     latest().fail();
-    expect(suspectLogOut).not.toHaveBeenCalled();
+    expect(onPossibleLogout).not.toHaveBeenCalled();
     expect(live.viewer()).toBeNull();
   });
 });
@@ -193,15 +193,15 @@ describe('the build that the proxy serves', () => {
     greet(latest());
     meet('b1');
     meet(null);
-    expect(outdated).not.toHaveBeenCalled();
+    expect(onOutdated).not.toHaveBeenCalled();
     meet('b2');
-    expect(outdated).toHaveBeenCalledOnce();
+    expect(onOutdated).toHaveBeenCalledOnce();
   });
 
   it('is taken as it is when it is the first', () => {
     greet(latest(), null);
     meet('b2');
-    expect(outdated).not.toHaveBeenCalled();
+    expect(onOutdated).not.toHaveBeenCalled();
   });
 });
 
@@ -259,7 +259,7 @@ describe('the watch on the stream', () => {
 });
 
 describe('a stream that is held back', () => {
-  const ways = (): Way[] => sources.map(({ way }) => way);
+  const transports = (): StreamTransport[] => sources.map(({ transport }) => transport);
   const goQuiet = (): void => {
     pass(3 * BEAT_MS + 1);
     live.check();
@@ -267,7 +267,7 @@ describe('a stream that is held back', () => {
 
   it('is asked for instead, and nobody is told that the proxy is away', () => {
     goQuiet();
-    expect(ways()).toEqual(['stream', 'asked']);
+    expect(transports()).toEqual(['stream', 'asked']);
     expect(live.connection().state).toBe('opening');
     greet(latest());
     expect(live.connection().state).toBe('live');
@@ -276,15 +276,15 @@ describe('a stream that is held back', () => {
   it('is tried again beside that, and taken once it says something', () => {
     goQuiet();
     greet(latest());
-    const asked = latest();
+    const polled = latest();
     pass(5 * 60_000);
-    expect([ways(), asked.closed]).toEqual([['stream', 'asked', 'stream'], false]);
+    expect([transports(), polled.closed]).toEqual([['stream', 'asked', 'stream'], false]);
     const silent = latest();
     pass(3 * BEAT_MS);
-    expect([silent.closed, asked.closed]).toEqual([true, false]);
+    expect([silent.closed, polled.closed]).toEqual([true, false]);
     pass(5 * 60_000);
     greet(latest());
-    expect([asked.closed, latest().way, latest().closed]).toEqual([true, 'stream', false]);
+    expect([polled.closed, latest().transport, latest().closed]).toEqual([true, 'stream', false]);
   });
 
   it('is asked for, too, where it is refused', () => {
@@ -292,7 +292,7 @@ describe('a stream that is held back', () => {
     expect(live.connection().state).toBe('lost');
     pass(500);
     greet(latest());
-    expect([latest().way, live.connection().state]).toEqual(['asked', 'live']);
+    expect([latest().transport, live.connection().state]).toEqual(['asked', 'live']);
   });
 
   it('means that the proxy is away where it does not answer either', () => {
@@ -305,15 +305,15 @@ describe('a stream that is held back', () => {
     goQuiet();
     greet(latest());
     goQuiet();
-    expect([latest().way, live.connection().state]).toEqual(['asked', 'live']);
+    expect([latest().transport, live.connection().state]).toEqual(['asked', 'live']);
   });
 });
 
 it('a page that gives way asks instead of listening', () => {
   greet(latest());
-  live.giveWay();
-  live.giveWay();
-  expect(sources.map(({ way, closed }) => [way, closed])).toEqual([
+  live.fallBackToPolling();
+  live.fallBackToPolling();
+  expect(sources.map(({ transport, closed }) => [transport, closed])).toEqual([
     ['stream', true],
     ['asked', false],
   ]);
@@ -353,19 +353,19 @@ describe.each([
   });
 
   it('the first answer sets the clock, and none after it, nor after a frame', () => {
-    live.told(NOW_MS);
+    live.initClock(NOW_MS);
     expect(clock.tickMs()).toBe(NOW_MS);
-    live.told(NOW_MS - 60_000);
+    live.initClock(NOW_MS - 60_000);
     expect(clock.nowMs()).toBe(NOW_MS);
     greet(latest());
-    live.told(NOW_MS - 60_000);
+    live.initClock(NOW_MS - 60_000);
     expect(clock.nowMs()).toBe(NOW_MS);
   });
 
   it('a stream that has not said anything yet is not lost because of that, nor kept for longer', () => {
     const opened = latest();
     pass(BEAT_MS);
-    live.told(NOW_MS + elapsedMs);
+    live.initClock(NOW_MS + elapsedMs);
     expect(opened.closed).toBe(false);
     pass(2 * BEAT_MS);
     expect(opened.closed).toBe(false);

@@ -4,11 +4,11 @@
  */
 import * as z from 'zod/mini';
 import { STREAM_EVENTS, type StreamEventName } from '~wire/api.ts';
-import { MISSED_BEATS } from '~domain/freshness.ts';
+import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { SessionViewer } from '~wire/session.ts';
 import { apiPaths } from '../url/paths.ts';
 import { backOffMs } from './back-off.ts';
-import { type FrameSinks, takeClusters, takeDelta, takeView } from './frames.ts';
+import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } from './frames.ts';
 import type { ProxyClock } from '../lib/clock.ts';
 
 /**
@@ -30,18 +30,18 @@ export type Live = {
   viewer(): SessionViewer | null;
   subscribe(listener: () => void): () => void;
   /** Sets the clock from a timestamp in a fresh response, unless it is already synchronized. */
-  told(proxyMs: number): void;
+  initClock(proxyMs: number): void;
   /** Reconnects if no frame has arrived for too long, as after a sleep. */
   check(): void;
   /** Closes the SSE connection and falls back to polling, to free a connection for other tabs. */
-  giveWay(): void;
+  fallBackToPolling(): void;
   /** Reconnects immediately if the connection is lost. */
   retry(): void;
   close(): void;
 };
 
 /** The subset of `EventSource` that is used here, so that tests can fake it. */
-export type Source = {
+export type FrameSource = {
   addEventListener(type: string, listener: (event: MessageEvent) => void): void;
   close(): void;
 };
@@ -50,23 +50,23 @@ export type Source = {
  * SSE (`stream`) or polling (`asked`). Polling is the fallback when an intermediary such as a virus scanner
  * buffers the stream, or when other tabs use up the browser's connections.
  */
-export type Way = 'stream' | 'asked';
+export type StreamTransport = 'stream' | 'asked';
 
 export type LiveDeps = FrameSinks & {
   clock: ProxyClock;
-  open(url: string, way: Way): Source;
+  open(url: string, transport: StreamTransport): FrameSource;
   /** Returns a number from 0 to 1. */
   random(): number;
   /**
    * Called when a stream failure may mean an expired or missing session. The argument is whether any frame
    * has been received.
    */
-  suspectLogOut(begun: boolean): void;
+  onPossibleLogout(hasFrames: boolean): void;
   /**
    * Called when the proxy's build differs from the page's. `unreadable` is true if its frames also fail
    * validation.
    */
-  outdated(unreadable: boolean): void;
+  onOutdated(unreadable: boolean): void;
   /** The user from the server-rendered page, if any. */
   viewer?: SessionViewer | null;
 };
@@ -74,32 +74,32 @@ export type LiveDeps = FrameSinks & {
 /** The expected heartbeat interval until the `hello` frame provides the real one. */
 const DEFAULT_BEAT_MS = 2000;
 /** While polling, retry SSE at this interval, because the cause of the fallback may be gone. */
-const TRY_STREAM_EVERY_MS = 5 * 60_000;
+const SSE_RETRY_INTERVAL_MS = 5 * 60_000;
 
 export function createLive(deps: LiveDeps): Live {
-  const { queryClient, clock, open, random, suspectLogOut, outdated } = deps;
+  const { queryClient, clock, open, random, onPossibleLogout, onOutdated } = deps;
   const followed = new Map<string, number>();
   const listeners = new Set<() => void>();
   let connection: Connection = { state: 'opening' };
   let started = false;
-  let source: Source | null = null;
+  let source: FrameSource | null = null;
   let url: string | null = null;
   let beatMs = DEFAULT_BEAT_MS;
-  let heardAtMs = clock.nowMs();
+  let lastActivityMs = clock.nowMs();
   let lastFrameAtMs: number | null = null;
   let failures = 0;
   let build: string | null = null;
   let viewer = deps.viewer ?? null;
   let isOutdated = false;
-  let knowsTime = false;
-  let way: Way = 'stream';
+  let isClockSynced = false;
+  let transport: StreamTransport = 'stream';
   /** Whether the current connection has received a frame. */
-  let begun = false;
+  let hasFrames = false;
   let retryTimer: ReturnType<typeof setTimeout> | undefined;
   let trialTimer: ReturnType<typeof setTimeout> | undefined;
-  let trial: Source | null = null;
+  let trial: FrameSource | null = null;
 
-  const become = (next: Connection): void => {
+  const setConnection = (next: Connection): void => {
     connection = next;
     for (const listener of listeners) listener();
   };
@@ -113,15 +113,15 @@ export function createLive(deps: LiveDeps): Live {
     source = null;
   };
 
-  const lose = (cause: 'silent' | 'garbled'): void => {
+  const markLost = (cause: 'silent' | 'garbled'): void => {
     stop();
-    const everBegun = lastFrameAtMs !== null;
-    if ((viewer !== null || !everBegun) && cause === 'silent') suspectLogOut(everBegun);
+    const everConnected = lastFrameAtMs !== null;
+    if ((viewer !== null || !everConnected) && cause === 'silent') onPossibleLogout(everConnected);
     failures += 1;
     // If SSE failed before its first frame, polling may still work.
-    const next = way === 'stream' && !begun ? 'asked' : 'stream';
+    const next = transport === 'stream' && !hasFrames ? 'asked' : 'stream';
     retryTimer = setTimeout(() => start(next), backOffMs(failures, random()));
-    become({ state: 'lost', sinceMs: lastFrameAtMs, cause });
+    setConnection({ state: 'lost', sinceMs: lastFrameAtMs, cause });
   };
 
   /**
@@ -129,21 +129,21 @@ export function createLive(deps: LiveDeps): Live {
    * unaffected.
    */
   const setClock = (proxyMs: number): void => {
-    knowsTime = true;
-    heardAtMs += proxyMs - clock.nowMs();
+    isClockSynced = true;
+    lastActivityMs += proxyMs - clock.nowMs();
     clock.sync(proxyMs);
   };
 
-  const heard = (): void => {
-    begun = true;
-    heardAtMs = clock.nowMs();
-    lastFrameAtMs = heardAtMs;
-    become({ state: 'live', atMs: heardAtMs });
+  const markLive = (): void => {
+    hasFrames = true;
+    lastActivityMs = clock.nowMs();
+    lastFrameAtMs = lastActivityMs;
+    setConnection({ state: 'live', atMs: lastActivityMs });
   };
 
   /** Opens a trial SSE connection while polling, and switches to SSE if it receives `hello`. */
-  const tryStream = (address: string): void => {
-    const opened = open(address, 'stream');
+  const tryStream = (streamUrl: string): void => {
+    const opened = open(streamUrl, 'stream');
     trial = opened;
     opened.addEventListener('hello', () => {
       if (trial === opened) start('stream');
@@ -152,30 +152,30 @@ export function createLive(deps: LiveDeps): Live {
     // Close a silent trial, because it occupies a connection that other tabs may need.
     trialTimer = setTimeout(() => {
       opened.close();
-      trialTimer = setTimeout(() => tryStream(address), TRY_STREAM_EVERY_MS);
-    }, MISSED_BEATS * beatMs);
+      trialTimer = setTimeout(() => tryStream(streamUrl), SSE_RETRY_INTERVAL_MS);
+    }, MAX_MISSED_POLLS * beatMs);
   };
 
-  function start(by: Way = way): void {
+  function start(nextTransport: StreamTransport = transport): void {
     stop();
-    way = by;
-    begun = false;
-    const address = apiPaths.stream([...followed.keys()]);
-    url = address;
-    heardAtMs = clock.nowMs();
-    if (by === 'asked') trialTimer = setTimeout(() => tryStream(address), TRY_STREAM_EVERY_MS);
-    const opened = open(address, by);
+    transport = nextTransport;
+    hasFrames = false;
+    const streamUrl = apiPaths.stream([...followed.keys()]);
+    url = streamUrl;
+    lastActivityMs = clock.nowMs();
+    if (nextTransport === 'asked') trialTimer = setTimeout(() => tryStream(streamUrl), SSE_RETRY_INTERVAL_MS);
+    const opened = open(streamUrl, nextTransport);
     source = opened;
-    const on = <T>(name: StreamEventName, schema: z.ZodMiniType<T>, take: (frame: T) => boolean): void =>
+    const on = <T>(name: StreamEventName, schema: z.ZodMiniType<T>, apply: (frame: T) => boolean): void =>
       opened.addEventListener(name, (event) => {
         if (source !== opened) return;
         const frame = parseFrame(name, schema, event.data);
         if (frame === null) {
-          if (isOutdated) outdated(true);
-          return lose('garbled');
+          if (isOutdated) onOutdated(true);
+          return markLost('garbled');
         }
-        if (!take(frame)) return start();
-        heard();
+        if (!apply(frame)) return start();
+        markLive();
       });
     on('hello', STREAM_EVENTS.hello, (frame) => {
       beatMs = frame.beatMs;
@@ -184,29 +184,29 @@ export function createLive(deps: LiveDeps): Live {
       // After a proxy upgrade, this page may not be able to parse the frames.
       if (build !== null && frame.build !== null && frame.build !== build) {
         isOutdated = true;
-        outdated(false);
+        onOutdated(false);
       }
       build ??= frame.build;
       return true;
     });
     on('clusters', STREAM_EVENTS.clusters, (frame) => {
-      takeClusters({ queryClient, clock }, frame);
+      applyClustersFrame({ queryClient, clock }, frame);
       // Reset here and not on `hello`, so that the backoff still applies if the proxy sends invalid frames
       // after it.
       failures = 0;
       return true;
     });
     on('view', STREAM_EVENTS.view, (frame) => {
-      takeView({ queryClient, clock }, frame);
+      applyViewFrame({ queryClient, clock }, frame);
       return true;
     });
-    on('delta', STREAM_EVENTS.delta, (frame) => takeDelta({ queryClient, clock }, frame));
+    on('delta', STREAM_EVENTS.delta, (frame) => applyDeltaFrame({ queryClient, clock }, frame));
     on('beat', STREAM_EVENTS.beat, (frame) => {
       clock.sync(frame.nowMs);
       return true;
     });
     opened.addEventListener('error', () => {
-      if (source === opened) lose('silent');
+      if (source === opened) markLost('silent');
     });
   }
 
@@ -242,18 +242,18 @@ export function createLive(deps: LiveDeps): Live {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    told(proxyMs) {
-      if (!knowsTime) setClock(proxyMs);
+    initClock(proxyMs) {
+      if (!isClockSynced) setClock(proxyMs);
     },
     check() {
-      if (source === null || clock.nowMs() - heardAtMs <= MISSED_BEATS * beatMs) return;
+      if (source === null || clock.nowMs() - lastActivityMs <= MAX_MISSED_POLLS * beatMs) return;
       // A stream with no frames yet may be buffered, and a hidden tab polls late. Neither means that the
       // proxy is down, so poll now.
-      if (begun === (way === 'asked')) start('asked');
-      else lose('silent');
+      if (hasFrames === (transport === 'asked')) start('asked');
+      else markLost('silent');
     },
-    giveWay() {
-      if (source !== null && way === 'stream') start('asked');
+    fallBackToPolling() {
+      if (source !== null && transport === 'stream') start('asked');
     },
     retry() {
       if (connection.state === 'lost') retry();

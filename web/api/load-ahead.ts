@@ -3,7 +3,7 @@ import type { QueryClient } from '@tanstack/react-query';
 import type { LoaderFunction } from 'react-router';
 import { type At, parseAt } from '../url/at.tsx';
 
-type Asked = {
+type PrefetchContext = {
   queryClient: QueryClient;
   cluster: string;
   member: string;
@@ -12,18 +12,18 @@ type Asked = {
 };
 
 /** After this delay, the tab renders with a loading state. */
-const PATIENCE_MS = 400;
+const MAX_WAIT_MS = 400;
 
 /** Creates a route loader from prefetch calls. The tab itself displays any errors. */
-export const loadAhead =
-  (fetches: (asked: Asked) => Promise<void>[]) =>
+export const prefetchLoader =
+  (fetches: (context: PrefetchContext) => Promise<void>[]) =>
   (queryClient: QueryClient): LoaderFunction =>
   async ({ params: { cluster = '', member = '' }, request }) => {
     const params = new URL(request.url).searchParams;
-    const patience = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS));
+    const timeout = new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS));
     await Promise.race([
       Promise.all(fetches({ queryClient, cluster, member, at: parseAt(params), params })),
-      patience,
+      timeout,
     ]);
     return null;
   };

@@ -1,27 +1,29 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import { type LogInDraft, SessionAnswer } from '~wire/log-in.ts';
+import { type LoginRequest, SessionResponse } from '~wire/log-in.ts';
 import { LOG_IN_PATH } from '../url/log-in.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { onHost } from '../url/root.ts';
+import { withBasePath } from '../url/root.ts';
 
-const SESSION_PATH = onHost('/api/session');
+const SESSION_PATH = withBasePath('/api/session');
 
 export const sessionQuery = () =>
   queryOptions({
     queryKey: ['session'],
-    queryFn: ({ signal }) => get(SessionAnswer, SESSION_PATH, signal),
+    queryFn: ({ signal }) => get(SessionResponse, SESSION_PATH, signal),
   });
 
 /** Fails with `wrong-credentials`, `too-many-attempts` or `busy`. The last two include a retry delay. */
 export const logIn = () =>
-  mutationOptions({ mutationFn: (draft: LogInDraft) => send(SessionAnswer, 'POST', SESSION_PATH, draft) });
+  mutationOptions({
+    mutationFn: (draft: LoginRequest) => send(SessionResponse, 'POST', SESSION_PATH, draft),
+  });
 
 /**
  * Ends this session or all of the user's sessions, then loads the login page. Rejects if the proxy is
  * unreachable.
  */
 export async function logOut(which: 'here' | 'everywhere'): Promise<void> {
-  await send(SessionAnswer, 'DELETE', which === 'here' ? SESSION_PATH : onHost('/api/sessions'));
-  location.assign(onHost(LOG_IN_PATH));
+  await send(SessionResponse, 'DELETE', which === 'here' ? SESSION_PATH : withBasePath('/api/sessions'));
+  location.assign(withBasePath(LOG_IN_PATH));
 }

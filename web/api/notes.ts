@@ -1,16 +1,16 @@
 /** Queries for timeline notes. The stream does not carry notes, so they are polled. */
 import { queryOptions } from '@tanstack/react-query';
-import { NotesAnswer, RevisionsAnswer } from '~wire/history.ts';
+import { NotesResponse, RevisionsResponse } from '~wire/history.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { get } from './client.ts';
 
-const ASKED_EVERY_MS = 5000;
-const FORGET_AFTER_MS = 60_000;
+const POLL_INTERVAL_MS = 5000;
+const GC_TIME_MS = 60_000;
 
 /** Refetches when the user returns to the page. A hidden tab does not poll. */
-const KEPT_UP = {
+const CACHE_OPTIONS = {
   staleTime: 0,
-  gcTime: FORGET_AFTER_MS,
+  gcTime: GC_TIME_MS,
   refetchOnMount: true,
   refetchOnWindowFocus: true,
   refetchOnReconnect: true,
@@ -27,10 +27,10 @@ export const notesQuery = (cluster: string, { fromMs, toMs }: NotesRange, delete
     queryKey: [...notesKey(cluster), 'list', fromMs, toMs, deleted],
     queryFn: async ({ signal }) => {
       const path = reviewApiPaths.notesOf(cluster, { fromMs, toMs }, deleted);
-      return (await get(NotesAnswer, path, signal)).notes;
+      return (await get(NotesResponse, path, signal)).notes;
     },
-    refetchInterval: ASKED_EVERY_MS,
-    ...KEPT_UP,
+    refetchInterval: POLL_INTERVAL_MS,
+    ...CACHE_OPTIONS,
   });
 
 /** All revisions of a note, newest first. */
@@ -38,6 +38,6 @@ export const revisionsQuery = (cluster: string, id: number) =>
   queryOptions({
     queryKey: [...notesKey(cluster), 'revisions', id],
     queryFn: async ({ signal }) =>
-      (await get(RevisionsAnswer, reviewApiPaths.revisions(cluster, id), signal)).revisions,
-    ...KEPT_UP,
+      (await get(RevisionsResponse, reviewApiPaths.revisions(cluster, id), signal)).revisions,
+    ...CACHE_OPTIONS,
   });

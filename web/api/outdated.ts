@@ -2,8 +2,8 @@
 import type { QueryClient, QueryKey } from '@tanstack/react-query';
 import type { ClusterView } from '~wire/delta.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
-import type { ClusterSnapshot, Member, Rings } from '~wire/snapshot.ts';
-import { lxdWord, ourWord } from '~domain/witness.ts';
+import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
 
 /** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;
@@ -13,33 +13,40 @@ const stepOf = ({ snapshot }: ClusterView): number => Math.floor(snapshot.observ
 /** Invalidates the queries whose data changed between the two views. */
 export function markOutdated(queryClient: QueryClient, before: ClusterView, after: ClusterView): void {
   const { key } = after.snapshot.cluster;
-  const mark = (topic: string, ...rest: string[]): void =>
-    markKey(queryClient, ['cluster', key, topic, ...rest]);
-  const [rings, ringsNow] = [before.snapshot.rings, after.snapshot.rings];
+  const invalidate = (topic: string, ...rest: string[]): void =>
+    invalidateKey(queryClient, ['cluster', key, topic, ...rest]);
+  const [previousPolls, nextPolls] = [before.snapshot.rings, after.snapshot.rings];
   // Denied or unsupported data has no timestamp that could change, so compare the poll status too.
-  const turned = (name: keyof Rings): boolean => rings[name].status !== ringsNow[name].status;
-  const [stateTurned, resourcesTurned] = [turned('state') || turned('pools'), turned('resources')];
-  const known = new Map(before.snapshot.members.map((member) => [member.server_name, member]));
+  const statusChanged = (name: keyof SlowPolls): boolean =>
+    previousPolls[name].status !== nextPolls[name].status;
+  const [stateChanged, resourcesChanged] = [
+    statusChanged('state') || statusChanged('pools'),
+    statusChanged('resources'),
+  ];
+  const previousMembers = new Map(before.snapshot.members.map((member) => [member.server_name, member]));
   for (const { server_name, vitals, probe } of after.snapshot.members) {
-    const then = known.get(server_name);
-    const was = then?.vitals;
+    const previousMember = previousMembers.get(server_name);
+    const was = previousMember?.vitals;
     const read = was?.stateAtMs !== vitals.stateAtMs || was.poolsAtMs !== vitals.poolsAtMs;
-    const upgraded = probe.version !== null && then?.probe.version !== probe.version;
-    if (read || stateTurned || upgraded) mark('detail', server_name);
-    if (was?.resourcesAtMs !== vitals.resourcesAtMs || resourcesTurned) mark('hardware', server_name);
+    const upgraded = probe.version !== null && previousMember?.probe.version !== probe.version;
+    if (read || stateChanged || upgraded) invalidate('detail', server_name);
+    if (was?.resourcesAtMs !== vitals.resourcesAtMs || resourcesChanged) invalidate('hardware', server_name);
   }
-  if (rings.instances.observedAtMs !== ringsNow.instances.observedAtMs || turned('instances')) {
-    mark('instances');
+  if (
+    previousPolls.instances.observedAtMs !== nextPolls.instances.observedAtMs ||
+    statusChanged('instances')
+  ) {
+    invalidate('instances');
   }
-  if (stepOf(before) !== stepOf(after)) mark('series');
-  if (trailsGrew(before, after)) mark('trails');
+  if (stepOf(before) !== stepOf(after)) invalidate('series');
+  if (statusHistoryGrew(before, after)) invalidate('trails');
 }
 
 /**
  * An in-flight response may predate the invalidation. React Query restarts a refetch but not an initial
  * fetch, so invalidate again after an initial fetch completes.
  */
-function markKey(queryClient: QueryClient, queryKey: QueryKey): void {
+function invalidateKey(queryClient: QueryClient, queryKey: QueryKey): void {
   const first = queryClient
     .getQueryCache()
     .findAll({ queryKey, fetchStatus: 'fetching', predicate: ({ state }) => state.data === undefined });
@@ -54,20 +61,20 @@ function markKey(queryClient: QueryClient, queryKey: QueryKey): void {
  * Whether the status history has a new interval. That happens after a recorded change, and when a source
  * becomes stale or fresh, which is not recorded as a change. After a gap in the stream, assume that it has.
  */
-function trailsGrew(before: ClusterView, after: ClusterView): boolean {
+function statusHistoryGrew(before: ClusterView, after: ClusterView): boolean {
   if (before.changes[0]?.id !== after.changes[0]?.id) return true;
   const [was, is] = [before.snapshot, after.snapshot];
   if (was.watchedSinceMs !== is.watchedSinceMs) return true;
   if (is.observedAtMs - was.observedAtMs > staleAfterMs(is)) return true;
   return is.members.some((member, index) => {
-    const then = was.members[index];
-    return then === undefined || witnesses(then, was) !== witnesses(member, is);
+    const previousMember = was.members[index];
+    return previousMember === undefined || sourceStates(previousMember, was) !== sourceStates(member, is);
   });
 }
 
 /** A comparable summary of the member's reported status and probe at the time of the snapshot. */
-const witnesses = (member: Member, snapshot: ClusterSnapshot): string => {
+const sourceStates = (member: Member, snapshot: ClusterSnapshot): string => {
   const atMs = snapshot.observedAtMs;
-  const { state, slow } = ourWord(member.probe, snapshot, atMs);
-  return `${lxdWord(member, snapshot, atMs).stale} ${state} ${slow}`;
+  const { state, slow } = probeStatusOf(member.probe, snapshot, atMs);
+  return `${reportedStatusOf(member, snapshot, atMs).stale} ${state} ${slow}`;
 };

@@ -3,9 +3,9 @@
  * and has its time in the key, so the stream does not touch it.
  */
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
-import { ClusterAtMoment, ClustersAnswer } from '~wire/api.ts';
+import { ClusterAtTime, ClustersResponse } from '~wire/api.ts';
 import type { ClusterView } from '~wire/delta.ts';
-import type { Moment } from '~wire/moment.ts';
+import type { HistoryPoint } from '~wire/moment.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
@@ -14,7 +14,7 @@ import { get } from './client.ts';
  * The stream updates only the clusters on the page, so evict the others before they could be mistaken for
  * live data.
  */
-const FORGET_AFTER_MS = 5000;
+const GC_TIME_MS = 5000;
 
 /** Builds a query key. Historical queries are prefixed with their time. */
 export const keyOf = (at: At, ...parts: readonly (string | null)[]): readonly (string | number | null)[] =>
@@ -23,24 +23,24 @@ export const keyOf = (at: At, ...parts: readonly (string | null)[]): readonly (s
 export const clustersQuery = (at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'clusters'),
-    queryFn: ({ signal }) => get(ClustersAnswer, apiPaths.clusters(at), signal),
+    queryFn: ({ signal }) => get(ClustersResponse, apiPaths.clusters(at), signal),
     staleTime: Infinity,
     gcTime: Infinity,
   });
 
 /** A live or historical cluster view. `moment` describes the quality of historical data. */
-export type ClusterThen = ClusterView & { moment?: Moment | null };
+export type ClusterViewAt = ClusterView & { moment?: HistoryPoint | null };
 
 export const clusterQuery = (key: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', key),
-    queryFn: async ({ client, signal }): Promise<ClusterThen> => {
-      const answer = await get(ClusterAtMoment, apiPaths.cluster(key, at), signal);
-      const { moment: _live, ...view } = answer;
-      return at === 'live' ? newer(cachedView(client, key), view) : answer;
+    queryFn: async ({ client, signal }): Promise<ClusterViewAt> => {
+      const response = await get(ClusterAtTime, apiPaths.cluster(key, at), signal);
+      const { moment: _live, ...view } = response;
+      return at === 'live' ? newer(cachedView(client, key), view) : response;
     },
     staleTime: Infinity,
-    gcTime: FORGET_AFTER_MS,
+    gcTime: GC_TIME_MS,
   });
 
 export const cachedView = (client: QueryClient, key: string): ClusterView | undefined =>

@@ -1,22 +1,22 @@
 /** Searches for members and instances across all clusters. */
 import { queryOptions } from '@tanstack/react-query';
-import { SearchAnswer } from '~wire/search.ts';
-import { onHost } from '../url/root.ts';
+import { SearchResponse } from '~wire/search.ts';
+import { withBasePath } from '../url/root.ts';
 import { get } from './client.ts';
 
-const TYPING_MS = 80;
-const GOOD_FOR_MS = 10_000;
+const DEBOUNCE_MS = 80;
+const CACHE_TIME_MS = 10_000;
 
 /** `except` is a cluster to skip because the page searches it locally. */
 export const searchQuery = (text: string, except: string | null) =>
   queryOptions({
     queryKey: ['search', text, except],
     queryFn: async ({ signal }) => {
-      await new Promise((resolve) => setTimeout(resolve, TYPING_MS));
+      await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
       signal.throwIfAborted();
       const query = new URLSearchParams({ text, ...(except !== null && { except }) });
-      return get(SearchAnswer, onHost(`/api/search?${query.toString()}`), signal);
+      return get(SearchResponse, withBasePath(`/api/search?${query.toString()}`), signal);
     },
-    staleTime: GOOD_FOR_MS,
-    gcTime: GOOD_FOR_MS,
+    staleTime: CACHE_TIME_MS,
+    gcTime: CACHE_TIME_MS,
   });

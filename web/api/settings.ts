@@ -1,21 +1,21 @@
 /** The data for the Settings page. Operators only. */
 import { queryOptions } from '@tanstack/react-query';
-import { SettingsAnswer } from '~wire/settings.ts';
+import { SettingsResponse } from '~wire/settings.ts';
 import { ProxyFailure, get } from './client.ts';
-import { onHost } from '../url/root.ts';
+import { withBasePath } from '../url/root.ts';
 
-const ASKED_EVERY_MS = 5000;
+const POLL_INTERVAL_MS = 5000;
 
 export const settingsQuery = () =>
   queryOptions({
     queryKey: ['settings'],
-    queryFn: ({ signal }) => get(SettingsAnswer, onHost('/api/settings'), signal),
-    refetchInterval: ({ state }) => (isForOperators(state.error) ? false : ASKED_EVERY_MS),
+    queryFn: ({ signal }) => get(SettingsResponse, withBasePath('/api/settings'), signal),
+    refetchInterval: ({ state }) => (isOperatorOnlyError(state.error) ? false : POLL_INTERVAL_MS),
     staleTime: 0,
-    gcTime: ASKED_EVERY_MS,
+    gcTime: POLL_INTERVAL_MS,
     retryOnMount: false,
   });
 
 /** Whether the request was denied because the user is not an operator. */
-export const isForOperators = (error: unknown): boolean =>
+export const isOperatorOnlyError = (error: unknown): boolean =>
   error instanceof ProxyFailure && error.code === 'not-allowed';

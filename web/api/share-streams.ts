@@ -2,7 +2,7 @@
  * Over HTTP/1.1, a browser allows six connections per host across all tabs, and each open stream occupies
  * one. Six streams would block all page loads, so only the most recently opened ones stay open.
  */
-const MOST_STREAMS = 3;
+const MAX_STREAMS = 3;
 
 type Channel = {
   postMessage(message: string): void;
@@ -13,11 +13,11 @@ type Channel = {
  * Calls `fallBackToPolling` once `MAX_STREAMS` other tabs have opened a newer stream. `tab` is a unique ID
  * for this tab. Call the returned function whenever this tab opens a stream.
  */
-export function shareStreams(channel: Channel, tab: string, giveWay: () => void): () => void {
+export function shareStreams(channel: Channel, tab: string, fallBackToPolling: () => void): () => void {
   const openedSince = new Set<string>();
   channel.addEventListener('message', ({ data }) => {
     openedSince.add(String(data));
-    if (openedSince.size >= MOST_STREAMS) giveWay();
+    if (openedSince.size >= MAX_STREAMS) fallBackToPolling();
   });
   return () => {
     openedSince.clear();

@@ -2,19 +2,19 @@ import { useEffect } from 'react';
 import { apiPaths } from '../url/paths.ts';
 
 /** Much shorter than the idle timeout of a session. */
-const EVERY_MS = 15 * 60_000;
+const RENEW_INTERVAL_MS = 15 * 60_000;
 
 /**
  * Renews the session cookie periodically. A wall can run for months with no request other than its stream, so
  * its session would otherwise expire.
  */
-export function useStayKnown(): void {
+export function useRenewSession(): void {
   useEffect(() => {
     const renew = async (): Promise<void> => {
       // Errors are ignored: the stream reports outages, and the next interval retries.
       await fetch(apiPaths.clusters(), { method: 'HEAD', cache: 'no-store' }).catch(() => null);
     };
-    const timer = setInterval(() => void renew(), EVERY_MS);
+    const timer = setInterval(() => void renew(), RENEW_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
 }

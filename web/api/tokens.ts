@@ -1,30 +1,30 @@
 /** Lists, creates and revokes API tokens. Operators only. */
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { Token, type TokenDraft, TokenMade, TokensAnswer } from '~wire/token.ts';
+import { Token, type TokenDraft, CreateTokenResponse, TokensResponse } from '~wire/token.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { onHost } from '../url/root.ts';
+import { withBasePath } from '../url/root.ts';
 
-const PATH = onHost('/api/tokens');
+const PATH = withBasePath('/api/tokens');
 const KEY = ['tokens'];
 
-const readAgain = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
+const invalidate = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
 
 /** Newest first. */
 export const tokensQuery = () =>
   queryOptions({
     queryKey: KEY,
-    queryFn: async ({ signal }) => (await get(TokensAnswer, PATH, signal)).tokens,
+    queryFn: async ({ signal }) => (await get(TokensResponse, PATH, signal)).tokens,
     // Picks up changes made by other users or with the CLI.
     refetchInterval: 5000,
     staleTime: 0,
     gcTime: 0,
   });
 
-export const makeToken = () =>
+export const createToken = () =>
   mutationOptions({
-    mutationFn: (draft: TokenDraft) => send(TokenMade, 'POST', PATH, draft),
-    onSettled: (_made, _error, _sent, _kept, { client }) => readAgain(client),
+    mutationFn: (draft: TokenDraft) => send(CreateTokenResponse, 'POST', PATH, draft),
+    onSettled: (_created, _error, _variables, _result, { client }) => invalidate(client),
     // The response contains a secret, so do not cache it.
     gcTime: 0,
   });
@@ -32,5 +32,5 @@ export const makeToken = () =>
 export const revokeToken = () =>
   mutationOptions({
     mutationFn: ({ id }: Pick<Token, 'id'>) => send(Token, 'DELETE', `${PATH}/${encodeURIComponent(id)}`),
-    onSettled: (_token, _error, _sent, _kept, { client }) => readAgain(client),
+    onSettled: (_token, _error, _variables, _result, { client }) => invalidate(client),
   });

@@ -9,25 +9,25 @@ const make = () => {
 it('loads another build at once', () => {
   const { reload, updates } = make();
   expect(updates.waitingSinceMs()).toBeNull();
-  updates.found();
+  updates.markAvailable();
   expect(reload).toHaveBeenCalledOnce();
 });
 
 it('has it wait while somebody holds it back, until it is taken', () => {
   const { reload, updates } = make();
   updates.hold();
-  updates.found();
-  updates.found();
+  updates.markAvailable();
+  updates.markAvailable();
   expect(reload).not.toHaveBeenCalled();
   expect(updates.waitingSinceMs()).toBe(7);
-  updates.take();
+  updates.apply();
   expect(reload).toHaveBeenCalledOnce();
 });
 
 it('loads it once nobody holds it back any more', () => {
   const { reload, updates } = make();
   const [first, second] = [updates.hold(), updates.hold()];
-  updates.found();
+  updates.markAvailable();
   first();
   first();
   expect(reload).not.toHaveBeenCalled();

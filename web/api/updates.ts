@@ -2,26 +2,26 @@
 
 export type Updates = {
   /** Reports that a new build is available. */
-  found(): void;
+  markAvailable(): void;
   /** Defers the reload until `apply` or the returned function is called. */
   hold(): () => void;
   /** When the pending update was detected, or null if there is none. */
   waitingSinceMs(): number | null;
   /** Reloads immediately. */
-  take(): void;
+  apply(): void;
 };
 
 export function createUpdates(reload: () => void, now: () => number): Updates {
   let holders = 0;
   let sinceMs: number | null = null;
-  const take = (): void => {
+  const apply = (): void => {
     sinceMs = null;
     reload();
   };
   return {
-    found() {
+    markAvailable() {
       sinceMs ??= now();
-      if (holders === 0) take();
+      if (holders === 0) apply();
     },
     hold() {
       holders += 1;
@@ -30,10 +30,10 @@ export function createUpdates(reload: () => void, now: () => number): Updates {
         if (!held) return;
         held = false;
         holders -= 1;
-        if (holders === 0 && sinceMs !== null) take();
+        if (holders === 0 && sinceMs !== null) apply();
       };
     },
     waitingSinceMs: () => sinceMs,
-    take,
+    apply,
   };
 }

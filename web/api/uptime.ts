@@ -10,20 +10,20 @@ import { keyOf } from './queries.ts';
  * The poll interval grows with the recorded time, because one more minute matters in the first hour but not
  * after a day.
  */
-const LONGEST_MS = 5 * 60_000;
-const SHORTEST_MS = 5000;
-const PART = 0.01;
+const MAX_INTERVAL_MS = 5 * 60_000;
+const MIN_INTERVAL_MS = 5000;
+const INTERVAL_FRACTION = 0.01;
 
-function askEveryMs(uptime: Uptime | undefined): number {
+function pollIntervalMs(uptime: Uptime | undefined): number {
   const [range] = uptime?.ranges ?? [];
   const recordedMs = (range?.cluster.recorded ?? 0) * (range?.days ?? 0) * DAY_MS;
-  return Math.min(Math.max(recordedMs * PART, SHORTEST_MS), LONGEST_MS);
+  return Math.min(Math.max(recordedMs * INTERVAL_FRACTION, MIN_INTERVAL_MS), MAX_INTERVAL_MS);
 }
 
 export const uptimeQuery = (cluster: string, at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'uptime'),
     queryFn: ({ signal }) => get(Uptime, `${apiPaths.cluster(cluster)}/uptime${atSuffix(at)}`, signal),
-    staleTime: SHORTEST_MS,
-    refetchInterval: ({ state }) => at === 'live' && askEveryMs(state.data),
+    staleTime: MIN_INTERVAL_MS,
+    refetchInterval: ({ state }) => at === 'live' && pollIntervalMs(state.data),
   });

@@ -6,16 +6,16 @@ import type { Live } from './live.ts';
  * and stop during sleep.
  */
 export function watchBrowser(live: Live, clock: ProxyClock): void {
-  const look = (): void => {
+  const checkNow = (): void => {
     clock.tick();
     live.check();
   };
   clock.subscribe(live.check);
-  document.addEventListener('visibilitychange', look);
-  window.addEventListener('pageshow', look);
-  window.addEventListener('focus', look);
+  document.addEventListener('visibilitychange', checkNow);
+  window.addEventListener('pageshow', checkNow);
+  window.addEventListener('focus', checkNow);
   window.addEventListener('online', () => {
-    look();
+    checkNow();
     live.retry();
   });
 }

@@ -1,13 +1,13 @@
 import { memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { concerns } from '~domain/event.ts';
+import { involvesMember } from '~domain/event.ts';
 import { MIGRATED, foldMoves, instancesIn } from '~domain/instance-events.ts';
 import { nameList } from '~domain/reasons/words.ts';
-import { type Activity, mergeActivity, readsTheSame } from '../lib/activity.ts';
+import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
 import { type NearbyInstances, actorOf, describeEvents, nameOf } from '../lib/event-words.ts';
-import { Foreign } from '../ui/Foreign.tsx';
-import { ActivityLine, ActivityLines, ChangeWords } from './ActivityList.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
+import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
 import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
@@ -26,11 +26,11 @@ const NONE: readonly RecordedEvent[] = [];
 export function ActivityFeed({ changes, events = NONE, nowMs, member, className = '' }: ActivityFeedProps) {
   // Fold before filtering: the events of one move come from two members.
   const shown = useMemo(
-    () => foldMoves(events).filter((event) => member === undefined || concerns(event, member)),
+    () => foldMoves(events).filter((event) => member === undefined || involvesMember(event, member)),
     [events, member],
   );
   const nearby = useMemo(() => instancesIn(shown), [shown]);
-  const lines = useShortAtFirst(useMemo(() => mergeActivity(changes, shown), [changes, shown]));
+  const lines = useDeferredList(useMemo(() => mergeActivity(changes, shown), [changes, shown]));
   if (lines.length === 0) return <p className="px-5 py-4 text-soft">No activity yet.</p>;
   return (
     <ActivityLines className={className}>
@@ -49,7 +49,7 @@ const Line = memo(
     return (
       <ActivityLine atMs={line.atMs} nowMs={nowMs}>
         {line.kind === 'changes' ? (
-          <ChangeWords change={line.change} unnamed={line.change.member === member} />
+          <ChangeDescription change={line.change} hideMember={line.change.member === member} />
         ) : line.kind === 'maintenance' ? (
           <MaintenanceEntry group={line} member={member} nearby={nearby} />
         ) : (
@@ -61,7 +61,7 @@ const Line = memo(
   (before, after) =>
     before.member === after.member &&
     before.nearby.length === after.nearby.length &&
-    readsTheSame(before, after),
+    rendersSame(before, after),
 );
 
 type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
@@ -74,40 +74,41 @@ function Events({ events, member, nearby }: EventsProps) {
   return (
     <>
       <p className="line-clamp-3 text-pretty">
-        {before} {name !== '' && <Foreign text={name} className="font-medium" />} <Foreign text={after} />
+        {before} {name !== '' && <UntrustedText text={name} className="font-medium" />}{' '}
+        <UntrustedText text={after} />
       </p>
       {name === '' && names.length > 1 && (
         <p className="line-clamp-2 text-sm text-soft">
-          <Foreign text={nameList(names)} />
+          <UntrustedText text={nameList(names)} />
         </p>
       )}
-      <Where event={newest} member={member} />
+      <EventOrigin event={newest} member={member} />
     </>
   );
 }
 
-function Where({ event, member }: { event: RecordedEvent; member: string | undefined }) {
+function EventOrigin({ event, member }: { event: RecordedEvent; member: string | undefined }) {
   const { action, source, location, project, requestor, movedTo } = event;
   const actor = actorOf(event);
   // The label of an instance includes its project.
-  const foreignProject = project === 'default' || source.startsWith('/1.0/instances/') ? null : project;
-  const elsewhere = location === member || (action === MIGRATED && movedTo === undefined) ? null : location;
-  if (actor === null && foreignProject === null && elsewhere === null) return null;
+  const projectLabel = project === 'default' || source.startsWith('/1.0/instances/') ? null : project;
+  const otherMember = location === member || (action === MIGRATED && movedTo === undefined) ? null : location;
+  if (actor === null && projectLabel === null && otherMember === null) return null;
   return (
     <p className="flex flex-wrap gap-x-2.5 text-sm text-faint">
       {actor !== null && (
         <span title={requestor === null ? undefined : `${requestor.username} from ${requestor.address}`}>
-          by <Foreign text={actor} />
+          by <UntrustedText text={actor} />
         </span>
       )}
-      {elsewhere !== null && (
+      {otherMember !== null && (
         <span>
-          {action === MIGRATED ? 'from' : 'on'} <MemberLink name={elsewhere} />
+          {action === MIGRATED ? 'from' : 'on'} <MemberLink name={otherMember} />
         </span>
       )}
-      {foreignProject !== null && (
+      {projectLabel !== null && (
         <span>
-          project <Foreign text={foreignProject} />
+          project <UntrustedText text={projectLabel} />
         </span>
       )}
     </p>
@@ -115,11 +116,11 @@ function Where({ event, member }: { event: RecordedEvent; member: string | undef
 }
 
 /** Enough lines to fill the visible part of the list. */
-const FIRST = 25;
+const INITIAL_LINES = 25;
 
 /**
  * Returns the start of the list for the first render and the full list afterwards, so that off-screen lines
  * do not delay the first paint.
  */
-const useShortAtFirst = <T,>(list: readonly T[]): readonly T[] =>
-  useDeferredValue(true, false) ? list : list.slice(0, FIRST);
+const useDeferredList = <T,>(list: readonly T[]): readonly T[] =>
+  useDeferredValue(true, false) ? list : list.slice(0, INITIAL_LINES);

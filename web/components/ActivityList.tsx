@@ -4,7 +4,7 @@ import { describeChange } from '~domain/change.ts';
 import { formatDuration } from '~domain/duration.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { formatBetween, formatClock, formatDay, zoneName } from '../lib/instant.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { useZone } from '../url/display.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
@@ -39,19 +39,19 @@ export function ActivityLine({ atMs, nowMs, children }: ActivityLineProps) {
 }
 
 /** Set `hideMember` if the page already names the member. */
-type ChangeWordsProps = { change: RecordedChange; cluster?: string; unnamed?: boolean };
+type ChangeDescriptionProps = { change: RecordedChange; cluster?: string; hideMember?: boolean };
 
-export function ChangeWords({ change, cluster, unnamed = false }: ChangeWordsProps) {
+export function ChangeDescription({ change, cluster, hideMember = false }: ChangeDescriptionProps) {
   const zone = useZone();
   return (
     <>
       <p className="line-clamp-3 text-pretty">
-        {change.member !== null && !unnamed && (
+        {change.member !== null && !hideMember && (
           <>
             <MemberLink name={change.member} cluster={cluster} className="font-medium" />{' '}
           </>
         )}
-        <Foreign text={describeChange(change)} />
+        <UntrustedText text={describeChange(change)} />
       </p>
       {change.sinceMs !== null && (
         <p className="text-sm text-soft">
@@ -60,7 +60,7 @@ export function ChangeWords({ change, cluster, unnamed = false }: ChangeWordsPro
       )}
       {change.note !== null && change.note !== '' && (
         <p className="line-clamp-2 text-sm text-faint">
-          <Foreign text={plainMessage(change.note)} />
+          <UntrustedText text={plainMessage(change.note)} />
         </p>
       )}
     </>

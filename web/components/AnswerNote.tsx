@@ -1,15 +1,15 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import type { Topic } from '../lib/ring-words.ts';
-import { RingNote } from './RingNote.tsx';
+import type { PollTopic } from '../lib/ring-words.ts';
+import { PollStatusNote } from './RingNote.tsx';
 
-export type AnswerNoteProps = {
+export type QueryStatusNoteProps = {
   /** The query to the proxy. `part` is the poll state in its response. */
-  answer: Pick<UseQueryResult, 'error' | 'data'>;
+  query: Pick<UseQueryResult, 'error' | 'data'>;
   part: PartState | undefined;
-  topic: Topic;
+  topic: PollTopic;
   /** Overrides the topic's default noun in the message. */
-  what?: string;
+  subject?: string;
   cluster: ClusterIdentity;
   nowMs: number;
   className?: string;
@@ -19,11 +19,16 @@ export type AnswerNoteProps = {
  * Explains why a section is missing or stale: either the request to the proxy or the proxy's poll of the
  * cluster has not succeeded.
  */
-export function AnswerNote({ answer, part, className = 'px-5 py-3 text-soft', ...rest }: AnswerNoteProps) {
-  if (part !== undefined) return <RingNote part={part} className={className} {...rest} />;
+export function QueryStatusNote({
+  query,
+  part,
+  className = 'px-5 py-3 text-soft',
+  ...rest
+}: QueryStatusNoteProps) {
+  if (part !== undefined) return <PollStatusNote part={part} className={className} {...rest} />;
   return (
-    <p data-awaited={answer.error === null || undefined} className={className}>
-      {answer.error === null ? 'Loading…' : `Failed to load: ${answer.error.message}`}
+    <p data-awaited={query.error === null || undefined} className={className}>
+      {query.error === null ? 'Loading…' : `Failed to load: ${query.error.message}`}
     </p>
   );
 }

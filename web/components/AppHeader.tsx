@@ -4,7 +4,7 @@ import { Link, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
 import { useConnection, useNow, useViewer } from '../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../api/queries.ts';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { pageSummary, pageVerdict } from '../lib/page-verdict.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import { useAt } from '../url/at.tsx';
@@ -28,17 +28,17 @@ export function AppHeader() {
   const viewer = useViewer();
   const key = useCluster();
   // The stream updates the full view only for the page's own cluster. Other clusters use the summary list.
-  const ofPage = useParams().cluster === key ? (key ?? '') : '';
+  const pageCluster = useParams().cluster === key ? (key ?? '') : '';
   // Reads data that the stream or a loader has cached. The header sends no requests.
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });
-  const { data: view } = useQuery({ ...clusterQuery(ofPage), enabled: false });
-  const { data: then } = useQuery({ ...clusterQuery(ofPage, at), enabled: false });
+  const { data: view } = useQuery({ ...clusterQuery(pageCluster), enabled: false });
+  const { data: historicalView } = useQuery({ ...clusterQuery(pageCluster, at), enabled: false });
   const clusters = (list?.clusters ?? []).map((summary) =>
     pageSummary(summary, list?.nowMs ?? 0, nowMs, proxyLost),
   );
   const listed = clusters.find((summary) => summary.key === key);
   const snapshot = view?.snapshot;
-  const name = (snapshot ?? then?.snapshot)?.cluster.name ?? listed?.name;
+  const name = (snapshot ?? historicalView?.snapshot)?.cluster.name ?? listed?.name;
   const demo = snapshot?.cluster.demo ?? clusters.some((summary) => summary.demo);
   const level =
     snapshot === undefined ? listed?.level : pageVerdict(snapshot, nowMs, proxyLost ? 'proxy' : null).level;
@@ -49,7 +49,7 @@ export function AppHeader() {
   return (
     <header className="sticky top-0 z-20 flex min-h-12 flex-wrap items-center gap-x-4 gap-y-1 border-b border-line bg-surface px-4 py-1.5 md:px-6">
       <Link to={paths.home} className="flex items-center gap-2 rounded-sm font-semibold tracking-tight">
-        <Mark />
+        <Logo />
         Rollcall
       </Link>
       {key !== undefined && name !== undefined && (
@@ -61,8 +61,8 @@ export function AppHeader() {
           {level !== undefined && (
             <span className="flex items-center gap-1.5 text-sm text-soft">
               {at !== 'live' && 'now '}
-              <StatusShape shape={LEVEL_LOOKS[level].shape} />
-              {LEVEL_LOOKS[level].word}
+              <StatusShape shape={LEVEL_STYLES[level].shape} />
+              {LEVEL_STYLES[level].label}
             </span>
           )}
         </div>
@@ -81,12 +81,16 @@ export function AppHeader() {
       <div className="ml-auto flex flex-wrap items-center gap-x-4 gap-y-1">
         <ConnectionNote
           observedAtMs={
-            at !== 'live' ? at : ofPage === '' ? (list?.nowMs ?? null) : (membersPart?.observedAtMs ?? null)
+            at !== 'live'
+              ? at
+              : pageCluster === ''
+                ? (list?.nowMs ?? null)
+                : (membersPart?.observedAtMs ?? null)
           }
           freshness={at === 'live' ? freshness : 'past'}
           nowMs={nowMs}
         />
-        <MomentButton />
+        <GoToTimeButton />
         <FindButton />
         <DisplaySwitches />
         {viewer !== null && (
@@ -100,7 +104,7 @@ export function AppHeader() {
 }
 
 /** The Rollcall logo. */
-function Mark() {
+function Logo() {
   return (
     <svg aria-hidden="true" viewBox="0 0 16 16" className="size-5">
       <rect width="16" height="16" rx="3.5" className="fill-ink" />
@@ -136,7 +140,7 @@ function FindButton() {
   );
 }
 
-function MomentButton() {
+function GoToTimeButton() {
   return (
     <button
       type="button"

@@ -2,10 +2,10 @@ import { Link } from 'react-router';
 import type { ClusterSummary } from '~wire/api.ts';
 import { shapeOf } from '~domain/witness.ts';
 import { keepUnits } from '../lib/keep-units.ts';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { compareNatural } from '../lib/natural.ts';
 import { usePaths } from '../url/paths.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { RelativeTime } from './RelativeTime.tsx';
 import { StatusShape, TONES } from './StatusShape.tsx';
 
@@ -13,7 +13,7 @@ type ClusterCardProps = { summary: ClusterSummary; nowMs: number; heading: 'h2' 
 
 export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardProps) {
   const paths = usePaths();
-  const look = LEVEL_LOOKS[summary.level];
+  const look = LEVEL_STYLES[summary.level];
   return (
     <article
       className={`${TONES[look.shape]} tint-tone relative flex min-w-0 flex-1 flex-col gap-2 rounded-md border border-line border-l-4 border-l-(--glow) px-4 py-3.5 hover:border-edge hover:border-l-(--glow) ${summary.level === 'unknown' ? 'hatched' : ''}`}
@@ -22,10 +22,10 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
         <StatusShape shape={look.shape} className="size-4" />
         <Heading className="one-line min-w-0 flex-1 text-lg font-semibold">
           <Link to={paths.cluster(summary.key)} className="after:absolute after:inset-0">
-            <Foreign text={summary.name} />
+            <UntrustedText text={summary.name} />
           </Link>
         </Heading>
-        <span className="text-sm font-medium text-tone">{look.word}</span>
+        <span className="text-sm font-medium text-tone">{look.label}</span>
       </header>
       <p className="line-clamp-3 text-lg leading-snug">
         <bdi>{keepUnits(summary.sentence)}</bdi>
@@ -38,7 +38,7 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
             <span key={status} className="flex max-w-full min-w-0 items-center gap-1.5">
               <StatusShape shape={status === 'Unknown' ? 'unknown' : shapeOf(status)} className="size-3" />
               <span className="one-line">
-                {count} <Foreign text={status} />
+                {count} <UntrustedText text={status} />
               </span>
             </span>
           ))}

@@ -2,9 +2,9 @@ import type { MouseEvent } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
 import { Link } from 'react-router';
 import { useViewer } from '../api/live-context.tsx';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { usePaths } from '../url/paths.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { Icon } from '../ui/Icon.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
@@ -15,10 +15,10 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   const paths = usePaths();
   const mayAdd = useViewer()?.role !== 'viewer';
   const more = [
-    ...(clusters.length > 1 ? [{ to: paths.home, word: 'All clusters' }] : []),
-    ...(mayAdd ? [{ to: paths.enrol, word: 'Add cluster' }] : []),
+    ...(clusters.length > 1 ? [{ to: paths.home, label: 'All clusters' }] : []),
+    ...(mayAdd ? [{ to: paths.enrol, label: 'Add cluster' }] : []),
   ];
-  const leave = ({ currentTarget }: MouseEvent<HTMLElement>): void =>
+  const closeMenu = ({ currentTarget }: MouseEvent<HTMLElement>): void =>
     currentTarget.closest('nav')?.hidePopover();
   return (
     <div className="flex min-w-0">
@@ -28,7 +28,7 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
         className="flex min-w-0 items-center gap-1 rounded-sm px-1.5 py-0.5 font-semibold hover:bg-hover"
       >
         <span className="sr-only">Cluster: </span>
-        <Foreign text={name} className="one-line" />
+        <UntrustedText text={name} className="one-line" />
         <Icon name="chevron" className="text-faint" />
       </button>
       <nav id="clusters" popover="auto" aria-label="Clusters" className="popover-menu min-w-64">
@@ -37,23 +37,23 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
             key={cluster.key}
             to={paths.cluster(cluster.key)}
             aria-current={cluster.key === current || undefined}
-            onClick={leave}
+            onClick={closeMenu}
             className="flex items-center gap-2.5 rounded-sm px-2.5 py-1.5 hover:bg-hover aria-[current]:font-semibold"
           >
-            <StatusShape shape={LEVEL_LOOKS[cluster.level].shape} />
-            <Foreign text={cluster.name} className="one-line min-w-0 flex-1" />
-            <span className="text-sm font-normal text-faint">{LEVEL_LOOKS[cluster.level].word}</span>
+            <StatusShape shape={LEVEL_STYLES[cluster.level].shape} />
+            <UntrustedText text={cluster.name} className="one-line min-w-0 flex-1" />
+            <span className="text-sm font-normal text-faint">{LEVEL_STYLES[cluster.level].label}</span>
           </Link>
         ))}
         <div className="sticky -bottom-1.5 mt-1 border-t border-line bg-surface py-1 empty:hidden">
-          {more.map(({ to, word }) => (
+          {more.map(({ to, label }) => (
             <Link
               key={to}
               to={to}
-              onClick={leave}
+              onClick={closeMenu}
               className="block px-2.5 py-1.5 text-accent hover:underline"
             >
-              {word}
+              {label}
             </Link>
           ))}
         </div>

@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** A page heading with a link back to the cluster overview. `cluster` is the display name. */
@@ -9,7 +9,7 @@ export function ClusterTitle({ cluster, title }: { cluster: string; title: strin
     <div className="min-w-0">
       <p className="one-line text-sm text-soft">
         <Link to={usePaths().cluster(key)} className="hover:text-accent hover:underline">
-          <Foreign text={cluster} />
+          <UntrustedText text={cluster} />
         </Link>
       </p>
       <h1 className="text-verdict font-medium tracking-[-0.012em]">{title}</h1>

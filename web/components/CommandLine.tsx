@@ -1,16 +1,16 @@
 import { CopyButton } from '../ui/CopyButton.tsx';
 
 type CommandLineProps = {
-  what: string;
+  description: string;
   /** Null if a name in the command contains control characters. */
   command: string | null;
 };
 
 /** A shell command with a copy button. */
-export function CommandLine({ what, command }: CommandLineProps) {
+export function CommandLine({ description, command }: CommandLineProps) {
   return (
     <div>
-      <p className="text-sm text-faint">{what}</p>
+      <p className="text-sm text-faint">{description}</p>
       {command === null ? (
         <p className="text-soft">
           A name contains control characters, so this command cannot be entered in a terminal.
@@ -20,7 +20,7 @@ export function CommandLine({ what, command }: CommandLineProps) {
           <code dir="ltr" className="min-w-0 pt-0.5 font-mono text-sm whitespace-pre-wrap">
             {command}
           </code>
-          <CopyButton text={command} label={`Copy command: ${what}`} />
+          <CopyButton text={command} label={`Copy command: ${description}`} />
         </div>
       )}
     </div>

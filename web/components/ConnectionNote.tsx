@@ -1,6 +1,6 @@
 import { formatDuration } from '~domain/duration.ts';
 import { useConnection } from '../api/live-context.tsx';
-import { Moment, SinceWhen } from './Moment.tsx';
+import { Timestamp, SinceWhen } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 type ConnectionNoteProps = {
@@ -13,7 +13,7 @@ type ConnectionNoteProps = {
   nowMs: number;
 };
 
-const WORDS = {
+const FRESHNESS_LABELS = {
   live: 'live',
   probes: 'probes live · member list',
   old: 'not live',
@@ -38,7 +38,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
   if (connection.state === 'opening' && observedAtMs !== null && freshness !== 'past') {
     return (
       <p className="text-sm text-soft">
-        as of <Moment atMs={observedAtMs} nowMs={nowMs} />
+        as of <Timestamp atMs={observedAtMs} nowMs={nowMs} />
       </p>
     );
   }
@@ -50,7 +50,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
         aria-hidden="true"
         className={`size-1.5 rounded-full ${live ? 'bg-accent' : 'border border-faint'}`}
       />
-      {connection.state === 'opening' ? 'connecting' : WORDS[freshness]}
+      {connection.state === 'opening' ? 'connecting' : FRESHNESS_LABELS[freshness]}
       {age !== null && (freshness === 'probes' ? ` ${age}` : ` · ${age}`)}
     </p>
   );

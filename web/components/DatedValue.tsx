@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
-import type { RingState } from '~wire/snapshot.ts';
+import type { SlowPollState } from '~wire/snapshot.ts';
 
 type DatedValueProps = {
   /** When the value was polled. */
   atMs: number | null;
-  ring: Pick<RingState, 'everyMs'>;
+  ring: Pick<SlowPollState, 'everyMs'>;
   nowMs: number;
   className?: string;
   children: ReactNode;

@@ -1,4 +1,4 @@
-import { zoneTitle, zoneWord } from '../lib/zone-words.ts';
+import { zoneTitle, zoneLabel } from '../lib/zone-words.ts';
 import { THEMES, ZONES, useDisplay } from '../url/display.tsx';
 import { Icon } from '../ui/Icon.tsx';
 
@@ -27,7 +27,7 @@ export function DisplaySwitches() {
             aria-pressed={display.zone === zone}
             className={choice}
           >
-            {zoneWord(zone)}
+            {zoneLabel(zone)}
           </button>
         ))}
         <button type="button" data-shortcut="zones" title="Choose time zone" className={choice}>

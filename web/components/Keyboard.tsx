@@ -1,27 +1,27 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useNavigate, useSearchParams } from 'react-router';
-import { type Action, type Begun, press } from '../lib/keys.ts';
+import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../lib/keys.ts';
 import { stepRow } from '../ui/row-focus.ts';
 import { useAt, withAt } from '../url/at.tsx';
 import { usePaths } from '../url/paths.ts';
-import { Loading, Note } from './Note.tsx';
-import { keepIcons } from './useLevelIcon.ts';
+import { Loading, Toast } from './Note.tsx';
+import { preloadIcons } from './useLevelIcon.ts';
 import { useNotifications } from './useNotifications.ts';
-import { usePlaces } from './usePlaces.ts';
+import { useNavItems } from './usePlaces.ts';
 import { pagePath } from '../url/root.ts';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
 /** `which` is null while a loading or error notice is shown instead of a dialog. */
-type OpenDialog = { which: DialogName | null; shown: ReactNode };
+type OpenDialog = { which: DialogName | null; element: ReactNode };
 
 /** The shortcuts that also have a button in the header. */
 const BUTTONS = ['palette', 'moment', 'zones'] as const;
 const FIELDS = 'input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable]';
 /** Dialogs and popovers handle their own key events. */
-const OVER_THE_PAGE = 'dialog, [role=dialog], [popover]';
-const NOT_LOADED = 'Failed to load: Rollcall is unreachable. Reload the page when it is back online.';
-const TOLD_FOR_MS = 8000;
+const OVERLAYS = 'dialog, [role=dialog], [popover]';
+const LOAD_ERROR = 'Failed to load: Rollcall is unreachable. Reload the page when it is back online.';
+const NOTICE_DURATION_MS = 8000;
 
 /**
  * Handles the global keyboard shortcuts and lazy-loads their dialogs. `pressed` contains the events that
@@ -30,58 +30,58 @@ const TOLD_FOR_MS = 8000;
 export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRead(): void }) {
   const navigate = useNavigate();
   const paths = usePaths();
-  const { ofCluster } = usePlaces();
+  const { clusterItems } = useNavItems();
   const [params] = useSearchParams();
   const at = useAt();
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   // Buffers text typed while a dialog is loading. Null if no dialog is loading.
-  const awaited = useRef<{ typed: string } | null>(null);
+  const pendingDialog = useRef<{ typed: string } | null>(null);
 
   const close = (): void => setDialog(null);
   const open = (which: DialogName): void => {
-    const asked = { typed: awaited.current?.typed ?? '' };
+    const request = { typed: pendingDialog.current?.typed ?? '' };
     const load = async (): Promise<() => ReactNode> => {
       if (which === 'palette') {
         const { CommandPalette } = await import('./palette/CommandPalette.tsx');
-        return () => <CommandPalette begun={asked.typed} onClose={close} onDo={does} />;
+        return () => <CommandPalette initialQuery={request.typed} onClose={close} onCommand={runShortcut} />;
       }
       if (which === 'moment') {
-        const { MomentDialog } = await import('./moment/MomentDialog.tsx');
-        return () => <MomentDialog onClose={close} />;
+        const { GoToTimeDialog } = await import('./moment/MomentDialog.tsx');
+        return () => <GoToTimeDialog onClose={close} />;
       }
       if (which === 'zones') {
         const { ZoneDialog } = await import('./ZoneDialog.tsx');
-        return () => <ZoneDialog begun={asked.typed} onClose={close} />;
+        return () => <ZoneDialog initialQuery={request.typed} onClose={close} />;
       }
       const { ShortcutsHelp } = await import('./ShortcutsHelp.tsx');
       return () => <ShortcutsHelp onClose={close} />;
     };
-    const arrive = (shown: () => ReactNode): void => {
+    const onLoaded = (shown: () => ReactNode): void => {
       // The user has since canceled or requested another dialog.
-      if (awaited.current !== asked) return;
-      awaited.current = null;
+      if (pendingDialog.current !== request) return;
+      pendingDialog.current = null;
       // Render synchronously, so that the next keystroke reaches the dialog's input.
-      flushSync(() => setDialog({ which, shown: shown() }));
+      flushSync(() => setDialog({ which, element: shown() }));
     };
-    const tell = (): void => {
-      awaited.current = null;
-      const note: OpenDialog = { which: null, shown: <Note text={NOT_LOADED} /> };
+    const onLoadError = (): void => {
+      pendingDialog.current = null;
+      const note: OpenDialog = { which: null, element: <Toast text={LOAD_ERROR} /> };
       setDialog(note);
-      setTimeout(() => setDialog((current) => (current === note ? null : current)), TOLD_FOR_MS);
+      setTimeout(() => setDialog((current) => (current === note ? null : current)), NOTICE_DURATION_MS);
     };
-    awaited.current = asked;
-    setDialog({ which: null, shown: <Loading /> });
-    load().then(arrive, tell);
+    pendingDialog.current = request;
+    setDialog({ which: null, element: <Loading /> });
+    load().then(onLoaded, onLoadError);
   };
 
   /** Buffers a keystroke for the dialog that is loading. Returns false if the key was not consumed. */
-  const takeEarly = ({ key }: KeyboardEvent): boolean => {
-    const asked = awaited.current;
-    if (asked === null || !(key.length === 1 || /^(Backspace|Enter|Escape)$/.test(key))) return false;
-    if (key.length === 1) asked.typed += key;
-    if (key === 'Backspace') asked.typed = asked.typed.slice(0, -1);
+  const bufferKey = ({ key }: KeyboardEvent): boolean => {
+    const request = pendingDialog.current;
+    if (request === null || !(key.length === 1 || /^(Backspace|Enter|Escape)$/.test(key))) return false;
+    if (key.length === 1) request.typed += key;
+    if (key === 'Backspace') request.typed = request.typed.slice(0, -1);
     if (key === 'Escape') {
-      awaited.current = null;
+      pendingDialog.current = null;
       close();
     }
     return true;
@@ -94,7 +94,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   };
 
   /** Returns false if the shortcut does not apply to this page, so that the browser handles the key. */
-  const does = (action: Action): boolean => {
+  const runShortcut = (action: ShortcutAction): boolean => {
     switch (action) {
       case 'moment':
         // The wall always shows live data.
@@ -116,16 +116,16 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
       case 'timeline':
       case 'instances':
       case 'wall': {
-        const place = ofCluster.find(({ name }) => name === action);
+        const place = clusterItems.find(({ name }) => name === action);
         return place !== undefined && go(place.to);
       }
       case 'full-screen':
         // Full screen is only available on the wall.
-        return pagePath().startsWith('/wall') && switchFullScreen();
+        return pagePath().startsWith('/wall') && toggleFullScreen();
       case 'previous':
-        return follow('a[rel=prev]');
+        return clickLink('a[rel=prev]');
       case 'next':
-        return follow('a[rel=next]');
+        return clickLink('a[rel=next]');
       case 'filter':
         return focusField('filter');
       case 'row-down':
@@ -138,29 +138,29 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
         return stepRow('last');
     }
   };
-  const act = useEffectEvent(does);
-  const take = useEffectEvent(takeEarly);
+  const act = useEffectEvent(runShortcut);
+  const tryBufferKey = useEffectEvent(bufferKey);
 
   // These run here because this module loads after the first page and they are not urgent.
-  useEffect(keepIcons, []);
+  useEffect(preloadIcons, []);
   useNotifications();
 
   useEffect(() => {
-    let begun: Begun = null;
+    let begun: PendingSequence = null;
     const read = (event: KeyboardEvent): void => {
       const target = event.target instanceof Element ? event.target : document.body;
       const altGraph = event.getModifierState('AltGraph');
       const command = (event.ctrlKey || event.metaKey) && !altGraph;
-      const elsewhere =
+      const shouldIgnore =
         event.isComposing ||
         (event.altKey && !altGraph) ||
         (command && event.shiftKey) ||
-        (!command && target.closest(OVER_THE_PAGE) !== null);
-      if (elsewhere) return;
-      if (!command && take(event)) return event.preventDefault();
+        (!command && target.closest(OVERLAYS) !== null);
+      if (shouldIgnore) return;
+      if (!command && tryBufferKey(event)) return event.preventDefault();
       const typing = target.closest(FIELDS) !== null;
-      const step = press(begun, { key: event.key, command, typing, atMs: event.timeStamp });
-      begun = step.begun;
+      const step = matchKeystroke(begun, { key: event.key, command, typing, atMs: event.timeStamp });
+      begun = step.pending;
       if (step.action !== null && act(step.action)) event.preventDefault();
     };
     const readNew = (event: KeyboardEvent): void => {
@@ -184,18 +184,18 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
     };
   }, [pressed, onRead]);
 
-  return dialog?.shown;
+  return dialog?.element;
 }
 
 /** Clicks the link that matches `selector`. Returns false if there is none. */
-function follow(selector: string): boolean {
+function clickLink(selector: string): boolean {
   const link = document.querySelector<HTMLElement>(selector);
   link?.click();
   return link !== null;
 }
 
 /** Returns false if the browser does not support full screen. */
-function switchFullScreen(): boolean {
+function toggleFullScreen(): boolean {
   if (!document.fullscreenEnabled) return false;
   if (document.fullscreenElement === null) void document.documentElement.requestFullscreen().catch(() => {});
   else void document.exitFullscreen().catch(() => {});

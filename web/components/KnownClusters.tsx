@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { clustersQuery } from '../api/queries.ts';
 import { usePaths } from '../url/paths.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 
 /** Links to all configured clusters. */
 export function KnownClusters() {
@@ -23,7 +23,7 @@ export function KnownClusters() {
         {clusters.map((cluster) => (
           <li key={cluster.key} className="min-w-0">
             <Link to={paths.cluster(cluster.key)}>
-              <Foreign text={cluster.name} />
+              <UntrustedText text={cluster.name} />
             </Link>
           </li>
         ))}

@@ -9,6 +9,6 @@ const ClusterActions = lazy(async () => ({ default: (await load()).ClusterAction
  * The actions menu for a member's row, or for the cluster if `member` is omitted. Lazy-loaded to keep it out
  * of the initial bundle.
  */
-export const LateActions = ({ member }: { member?: string }) => (
+export const LazyActions = ({ member }: { member?: string }) => (
   <Suspense>{member === undefined ? <ClusterActions /> : <MemberActions member={member} inRow />}</Suspense>
 );

@@ -2,7 +2,7 @@ import { describeChange } from '~domain/change.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance.ts';
 import { type NearbyInstances, actorOf } from '../lib/event-words.ts';
 import { type InstanceStep, type MaintenanceGroup, instanceSteps } from '../lib/maintenance-activity.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
 const MAX_VISIBLE_STEPS = 8;
@@ -29,16 +29,16 @@ export function MaintenanceEntry({ group: { first, last, events }, nearby, membe
             <MemberLink name={last.member} className="font-medium" />{' '}
           </>
         )}
-        <Foreign text={describeChange(last)} />
+        <UntrustedText text={describeChange(last)} />
       </p>
       {startedBy !== null && (
         <p className="text-sm text-faint">
-          <Foreign text={startedBy} />
+          <UntrustedText text={startedBy} />
         </p>
       )}
       {isMaintenanceFailure(last) && (
         <p className="text-sm break-words">
-          <Foreign text={last.note} whole />
+          <UntrustedText text={last.note} full />
         </p>
       )}
       <Steps steps={steps.slice(0, MAX_VISIBLE_STEPS)} />
@@ -55,7 +55,7 @@ export function MaintenanceEntry({ group: { first, last, events }, nearby, membe
 function Steps({ steps }: { steps: readonly InstanceStep[] }) {
   return steps.map(({ key, label, outcome }) => (
     <p key={key} className="border-l border-edge pl-2.5 text-sm break-words text-soft">
-      <Foreign text={label} className="font-medium" /> <Foreign text={outcome} />
+      <UntrustedText text={label} className="font-medium" /> <UntrustedText text={outcome} />
     </p>
   ));
 }

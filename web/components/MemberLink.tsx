@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** `cluster` defaults to the cluster of the current page. */
@@ -10,7 +10,7 @@ export function MemberLink({ name, cluster, className = '' }: MemberLinkProps) {
   const path = usePaths().member(cluster ?? own, name);
   return (
     <Link to={path} className={`hover:text-accent hover:underline ${className}`}>
-      <Foreign text={name} />
+      <UntrustedText text={name} />
     </Link>
   );
 }

@@ -1,13 +1,13 @@
 import { formatDuration } from '~domain/duration.ts';
-import type { Dated } from '~domain/assess.ts';
+import type { ReasonStart } from '~domain/assess.ts';
 import type { Since } from '~wire/snapshot.ts';
 import { formatInstant } from '../lib/instant.ts';
 import { useZone } from '../url/display.tsx';
 
-type MomentProps = { atMs: number; nowMs: number };
+type TimestampProps = { atMs: number; nowMs: number };
 
 /** An absolute time with its time zone. The tooltip shows the relative time. */
-export function Moment({ atMs, nowMs }: MomentProps) {
+export function Timestamp({ atMs, nowMs }: TimestampProps) {
   const zone = useZone();
   return (
     <time dateTime={new Date(atMs).toISOString()} title={`${formatDuration(nowMs - atMs)} ago`}>
@@ -17,20 +17,20 @@ export function Moment({ atMs, nowMs }: MomentProps) {
 }
 
 /** The start time of a reason or verdict. Renders nothing if the start is unknown. */
-export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: Dated; nowMs: number }) {
+export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: ReasonStart; nowMs: number }) {
   if (sinceMs === null || sinceMs > nowMs) return null;
   return (
     <>
       {witnessed === false ? 'since before ' : 'since '}
-      <Moment atMs={sinceMs} nowMs={nowMs} />
+      <Timestamp atMs={sinceMs} nowMs={nowMs} />
     </>
   );
 }
 
 /** The duration of a state. If the state predates the proxy's start, the duration is a lower bound. */
-export function Lasting({ since, nowMs }: { since: Since; nowMs: number }) {
+export function ElapsedTime({ since, nowMs }: { since: Since; nowMs: number }) {
   const zone = useZone();
-  const lasting = formatDuration(nowMs - since.atMs);
+  const duration = formatDuration(nowMs - since.atMs);
   const exact = formatInstant(since.atMs, zone, nowMs);
   return (
     <time
@@ -38,7 +38,7 @@ export function Lasting({ since, nowMs }: { since: Since; nowMs: number }) {
       title={since.witnessed ? `since ${exact}` : `since before ${exact}, when recording started`}
     >
       {!since.witnessed && <span className="sr-only">at least </span>}
-      {lasting}
+      {duration}
       {!since.witnessed && <span aria-hidden="true">+</span>}
     </time>
   );

@@ -1,14 +1,14 @@
 import { formatDuration } from '~domain/duration.ts';
 import type { Operation } from '~wire/operation.ts';
-import { isFinal, movesTo } from '~domain/operation.ts';
+import { isFinal, moveTarget } from '~domain/operation.ts';
 import { progressShare, subjectLabels } from '../lib/progress.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { Meter } from '../ui/Meter.tsx';
 import { ActionButton } from './actions/ActionButton.tsx';
 import { cancelOffer } from './actions/offers.ts';
-import { useMayAct } from './actions/useMayAct.ts';
+import { useCanAct } from './actions/useMayAct.ts';
 import { MemberLink } from './MemberLink.tsx';
-import { Moment } from './Moment.tsx';
+import { Timestamp } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 type OperationListProps = {
@@ -21,39 +21,39 @@ type OperationListProps = {
 
 /** Running and recently finished operations. */
 export function OperationList({ operations, cluster, nowMs, member }: OperationListProps) {
-  const mayAct = useMayAct(cluster);
+  const mayAct = useCanAct(cluster);
   return (
     <ul aria-label="Operations">
       {operations.map((operation) => {
         const { id, description, status, location, progress, err, may_cancel } = operation;
         const share = isFinal(operation) ? null : progressShare(progress);
-        const target = movesTo(operation, operations);
+        const target = moveTarget(operation, operations);
         return (
           <li key={id} className="flex flex-col gap-1 border-t border-line px-5 py-2.5 first:border-t-0">
             <p className="flex flex-wrap items-center gap-x-2.5">
               <span className="flex min-w-0 items-baseline gap-x-2.5">
                 <OperationShape operation={operation} />
-                <Foreign text={description} className="min-w-0 font-medium" />
+                <UntrustedText text={description} className="min-w-0 font-medium" />
               </span>
-              <Foreign text={subjectLabels(operation).join(', ')} className="min-w-0" />
+              <UntrustedText text={subjectLabels(operation).join(', ')} className="min-w-0" />
               {target !== null && (
                 <span>
                   to <MemberLink name={target} />
                 </span>
               )}
               <span className="ml-auto text-sm text-soft">
-                <Foreign text={status} />
+                <UntrustedText text={status} />
               </span>
             </p>
             {progress !== null && !isFinal(operation) && (
               <p className="flex flex-wrap items-center gap-x-3 pl-[1.375rem] text-sm">
                 {share !== null && <Meter share={share} className="w-40 max-w-full" />}
-                <Foreign text={progress} />
+                <UntrustedText text={progress} />
               </p>
             )}
             {err !== '' && (
               <p className="line-clamp-3 pl-[1.375rem]">
-                <Foreign text={err} />
+                <UntrustedText text={err} />
               </p>
             )}
             <p className="flex flex-wrap gap-x-3 pl-[1.375rem] text-sm text-faint">
@@ -65,7 +65,7 @@ export function OperationList({ operations, cluster, nowMs, member }: OperationL
               )}
               {operation.requestor !== null && (
                 <span>
-                  by <Foreign text={operation.requestor} />
+                  by <UntrustedText text={operation.requestor} />
                 </span>
               )}
               {!isFinal(operation) &&
@@ -110,14 +110,14 @@ function Times({ operation, nowMs }: { operation: Operation; nowMs: number }) {
   if (isFinal(operation) && updatedAtMs !== null) {
     return (
       <span>
-        ended at <Moment atMs={updatedAtMs} nowMs={nowMs} />
+        ended at <Timestamp atMs={updatedAtMs} nowMs={nowMs} />
       </span>
     );
   }
   if (createdAtMs === null) return null;
   return (
     <span>
-      for {formatDuration(nowMs - createdAtMs)}, since <Moment atMs={createdAtMs} nowMs={nowMs} />
+      for {formatDuration(nowMs - createdAtMs)}, since <Timestamp atMs={createdAtMs} nowMs={nowMs} />
     </span>
   );
 }

@@ -4,7 +4,7 @@ import { type Param, withParam } from '../url/param.ts';
 type ParamLinksProps<T> = {
   label: string;
   param: Param<T>;
-  choices: readonly { value: T; word: string; title: string }[];
+  choices: readonly { value: T; text: string; title: string }[];
 };
 
 /**
@@ -14,20 +14,20 @@ export function ParamLinks<T>({ label, param, choices }: ParamLinksProps<T>) {
   const [params] = useSearchParams();
   const { pathname } = useLocation();
   const searchOf = (value: T): string => withParam(params, param, value).toString();
-  const chosen = searchOf(param.read(params));
+  const selected = searchOf(param.read(params));
   return (
     <nav aria-label={label} className="flex h-7 shrink-0 rounded-sm border border-line text-sm">
-      {choices.map(({ value, word, title }) => (
+      {choices.map(({ value, text, title }) => (
         <Link
-          key={word}
+          key={text}
           to={{ pathname, search: searchOf(value) }}
           replace
           preventScrollReset
           title={title}
-          aria-current={searchOf(value) === chosen || undefined}
+          aria-current={searchOf(value) === selected || undefined}
           className="flex items-center px-2 whitespace-nowrap text-soft hover:bg-hover aria-[current]:bg-accent-tint aria-[current]:text-ink max-sm:px-1.5"
         >
-          {word}
+          {text}
         </Link>
       ))}
     </nav>

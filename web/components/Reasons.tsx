@@ -1,5 +1,5 @@
 import type { Reason } from '~wire/verdict.ts';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { SinceWhen } from './Moment.tsx';
 import { Sentence } from './Sentence.tsx';
 import { StatusShape } from './StatusShape.tsx';
@@ -30,7 +30,7 @@ export function Reasons({ reasons, nowMs, ofMember = false, className }: Reasons
               className="mt-[0.55rem] ml-1 size-1 shrink-0 rounded-full bg-faint mr-1.5"
             />
           ) : (
-            <StatusShape shape={LEVEL_LOOKS[reason.level].shape} className="mt-[3px] size-3.5" />
+            <StatusShape shape={LEVEL_STYLES[reason.level].shape} className="mt-[3px] size-3.5" />
           )}
           <p className={`min-w-0 ${ofMember ? '' : 'line-clamp-3'}`}>
             <Sentence text={reason.text} members={reason.members} unlinked={ofMember} />

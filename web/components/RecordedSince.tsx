@@ -1,5 +1,5 @@
 import type { SnapshotFrame } from '~wire/snapshot.ts';
-import { Moment } from './Moment.tsx';
+import { Timestamp } from './Moment.tsx';
 
 type RecordedSinceProps = { snapshot: Pick<SnapshotFrame, 'recording' | 'watchedSinceMs'>; nowMs: number };
 
@@ -9,7 +9,7 @@ export function RecordedSince({ snapshot, nowMs }: RecordedSinceProps) {
   return (
     <>
       {recording.firstMs === null ? 'Monitoring since ' : 'Recorded since '}
-      <Moment atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />
+      <Timestamp atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import type { Recording } from '~wire/moment.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { SinceWhen } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
@@ -14,7 +14,7 @@ export function RecordingNote({ recording, nowMs }: { recording: Recording; nowM
       <StatusShape shape="attention" className="size-4" />
       <p className="font-semibold">
         History is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
-        <Foreign after=": " text={reason} whole />
+        <UntrustedText prefix=": " text={reason} full />
       </p>
       <p className="text-soft">Live data is not affected. Recording resumes automatically.</p>
     </section>

@@ -2,7 +2,7 @@ import { type UseMutationOptions, useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Button } from '../ui/Button.tsx';
 import { Failure } from '../ui/Failure.tsx';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { Modal } from '../ui/Modal.tsx';
 
 type RevokeDialogProps<T> = {
@@ -20,7 +20,7 @@ export function RevokeDialog<T>({ of, revoke, onClose, children }: RevokeDialogP
     <Modal label={`Revoke ${of.name}`} onClose={onClose}>
       <div className="flex flex-col gap-4 px-5 py-4">
         <p className="text-lg font-semibold">
-          Revoke <Foreign text={of.name} />?
+          Revoke <UntrustedText text={of.name} />?
         </p>
         <p className="text-soft">{children}</p>
         <Failure of={revoking.error} />

@@ -1,35 +1,35 @@
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import { type Topic, ringWords } from '../lib/ring-words.ts';
-import { Moment } from './Moment.tsx';
+import { type PollTopic, pollStatusMessage } from '../lib/ring-words.ts';
+import { Timestamp } from './Moment.tsx';
 
-type RingNoteProps = {
-  topic: Topic;
+type PollStatusNoteProps = {
+  topic: PollTopic;
   part: PartState;
   cluster: ClusterIdentity;
   nowMs: number;
   /** Overrides the topic's default noun in the message, for example "load". */
-  what?: string;
+  subject?: string;
   className?: string;
 };
 
 /** Explains why polled data is missing or stale, and how to fix it. Renders nothing if the poll succeeded. */
-export function RingNote({
+export function PollStatusNote({
   topic,
   part,
   cluster,
   nowMs,
-  what,
+  subject,
   className = 'text-sm text-soft',
-}: RingNoteProps) {
-  const words = ringWords(topic, part, cluster, what);
-  if (words === null) return null;
+}: PollStatusNoteProps) {
+  const message = pollStatusMessage(topic, part, cluster, subject);
+  if (message === null) return null;
   return (
     <p className={className}>
-      {words}
+      {message}
       {part.status === 'failed' && part.observedAtMs !== null && (
         <>
           {' '}
-          Last updated at <Moment atMs={part.observedAtMs} nowMs={nowMs} />.
+          Last updated at <Timestamp atMs={part.observedAtMs} nowMs={nowMs} />.
         </>
       )}
     </p>

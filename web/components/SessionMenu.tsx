@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import type { SessionViewer } from '~wire/session.ts';
 import { canLogOut } from '../lib/can-log-out.ts';
 import { logOut } from '../api/log-in.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { Icon } from '../ui/Icon.tsx';
 import { usePaths } from '../url/paths.ts';
 
@@ -13,7 +13,7 @@ export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
   const [problem, setProblem] = useState<string | null>(null);
   const paths = usePaths();
   const menu = useRef<HTMLDivElement>(null);
-  const leave = (which: 'here' | 'everywhere'): void => {
+  const endSession = (which: 'here' | 'everywhere'): void => {
     setProblem(null);
     logOut(which).catch((error: unknown) =>
       setProblem(error instanceof Error ? error.message : String(error)),
@@ -27,7 +27,7 @@ export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
         className="flex h-7 min-w-0 items-center gap-1 rounded-sm border border-line px-1.5 text-sm text-soft hover:bg-hover hover:text-ink"
       >
         <span className="sr-only">Logged in: </span>
-        <Foreign text={viewer.name ?? viewer.by} className="one-line" />
+        <UntrustedText text={viewer.name ?? viewer.by} className="one-line" />
         <Icon name="chevron" className="size-3.5 text-faint" />
       </button>
       <div
@@ -39,7 +39,7 @@ export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
         className="popover-menu popover-menu-left min-w-64"
       >
         <p className="border-b border-line px-2.5 py-1.5">
-          <Foreign text={viewer.name ?? viewer.by} className="font-semibold" />
+          <UntrustedText text={viewer.name ?? viewer.by} className="font-semibold" />
           <span className="block text-sm text-faint">
             {viewer.role === 'operator'
               ? 'operator: can view, write notes and run allowed actions'
@@ -53,10 +53,10 @@ export function SessionMenu({ viewer }: { viewer: SessionViewer }) {
         )}
         {canLogOut(viewer) && (
           <div>
-            <button type="button" onClick={() => leave('here')} className={item}>
+            <button type="button" onClick={() => endSession('here')} className={item}>
               Log out
             </button>
-            <button type="button" onClick={() => leave('everywhere')} className={item}>
+            <button type="button" onClick={() => endSession('everywhere')} className={item}>
               Log out everywhere
               <span className="block text-sm text-faint">ends your sessions in all browsers</span>
             </button>

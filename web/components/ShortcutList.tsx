@@ -7,9 +7,9 @@ export const ShortcutList = () => (
       <section key={title} aria-label={title} className="break-inside-avoid pb-5">
         <h3 className="pb-1 text-sm text-faint">{title}</h3>
         <dl>
-          {shortcuts.map(({ keys, words }) => (
+          {shortcuts.map(({ keys, description }) => (
             <div key={keys} className="flex items-center justify-between gap-4 py-1">
-              <dt>{words}</dt>
+              <dt>{description}</dt>
               <dd>
                 <Keys keys={keys} />
               </dd>

@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 
 /** Long enough that the download does not compete with the initial page load. */
-const AFTER_MS = 3000;
+const LOAD_DELAY_MS = 3000;
 /** Events that suggest that the user may press a key soon. */
-const SIGNS_OF_LIFE = ['pointermove', 'pointerdown', 'keydown'] as const;
+const INPUT_EVENTS = ['pointermove', 'pointerdown', 'keydown'] as const;
 
 /** Lazy-loads `Keyboard` to keep it out of the initial bundle, and buffers key presses until it is ready. */
 export function Shortcuts() {
@@ -26,16 +26,17 @@ export function Shortcuts() {
         console.warn(error);
       }
     };
-    const timer = setTimeout(() => void load(), AFTER_MS);
-    const keep = (event: Event): void => {
+    const timer = setTimeout(() => void load(), LOAD_DELAY_MS);
+    const bufferEvent = (event: Event): void => {
       if (event.defaultPrevented) return;
       pressed.push(event);
       // Ctrl+K would focus the browser's own search bar, which would then receive the following keystrokes.
       if (event instanceof KeyboardEvent && (event.ctrlKey || event.metaKey) && event.key === 'k')
         event.preventDefault();
     };
-    for (const sign of ['keydown', 'click']) document.addEventListener(sign, keep, { signal });
-    for (const sign of SIGNS_OF_LIFE) document.addEventListener(sign, () => void load(), { signal });
+    for (const eventType of ['keydown', 'click'])
+      document.addEventListener(eventType, bufferEvent, { signal });
+    for (const eventType of INPUT_EVENTS) document.addEventListener(eventType, () => void load(), { signal });
     return () => {
       clearTimeout(timer);
       waiting.abort();

@@ -13,7 +13,7 @@ const HEIGHT = 20;
 
 /** A small inline line chart. It is hidden from screen readers, so it needs a text label next to it. */
 export function Sparkline({ values, atLeast, className = '' }: SparklineProps) {
-  const { lines, dots } = useMemo(() => strokesOf(values, atLeast), [values, atLeast]);
+  const { lines, dots } = useMemo(() => buildPaths(values, atLeast), [values, atLeast]);
   return (
     <svg
       aria-hidden="true"
@@ -35,17 +35,17 @@ export function Sparkline({ values, atLeast, className = '' }: SparklineProps) {
 }
 
 /** Builds SVG paths: lines for consecutive values and dots for isolated ones. */
-function strokesOf(values: readonly (number | null)[], atLeast: number): { lines: string; dots: string } {
+function buildPaths(values: readonly (number | null)[], atLeast: number): { lines: string; dots: string } {
   const known = values.filter((value) => value !== null);
   const top = Math.max(atLeast, ...known) || 1;
   let lines = '';
   let dots = '';
   for (const [index, value] of values.entries()) {
     if (value === null) continue;
-    const place = `${index} ${(HEIGHT - (value / top) * (HEIGHT - 1)).toFixed(2)}`;
-    const [follows, goesOn] = [isKnown(values[index - 1]), isKnown(values[index + 1])];
-    if (follows || goesOn) lines += `${follows ? 'L' : 'M'}${place}`;
-    else dots += `M${place}h0.01`;
+    const point = `${index} ${(HEIGHT - (value / top) * (HEIGHT - 1)).toFixed(2)}`;
+    const [hasPrevious, hasNext] = [isKnown(values[index - 1]), isKnown(values[index + 1])];
+    if (hasPrevious || hasNext) lines += `${hasPrevious ? 'L' : 'M'}${point}`;
+    else dots += `M${point}h0.01`;
   }
   return { lines, dots };
 }

@@ -1,17 +1,21 @@
 import type { ReasonCode } from '~wire/verdict.ts';
 import { useConnection } from '../api/live-context.tsx';
-import { Moment } from './Moment.tsx';
+import { Timestamp } from './Moment.tsx';
 import { StatusShape } from './StatusShape.tsx';
-import type { Board } from './useBoard.ts';
+import type { ClusterDashboard } from './useBoard.ts';
 
 /** With these reasons there is no data yet, so it cannot be stale. */
-const NOTHING_YET: ReadonlySet<ReasonCode> = new Set(['waiting', 'not-clustered']);
+const NO_DATA_YET_CODES: ReadonlySet<ReasonCode> = new Set(['waiting', 'not-clustered']);
 
 /** Warns that the data is stale, with the time of the last update and the connection that failed. */
-export function StaleBanner({ board: { view, verdict, stale, nowMs, proxyLost } }: { board: Board }) {
+export function StaleBanner({
+  board: { view, verdict, stale, nowMs, proxyLost },
+}: {
+  board: ClusterDashboard;
+}) {
   const connection = useConnection();
   const code = verdict.reasons[0]?.code;
-  if (!stale || (code !== undefined && NOTHING_YET.has(code))) return null;
+  if (!stale || (code !== undefined && NO_DATA_YET_CODES.has(code))) return null;
   const sinceMs = view.snapshot.parts.members.observedAtMs;
   return (
     <section
@@ -21,7 +25,7 @@ export function StaleBanner({ board: { view, verdict, stale, nowMs, proxyLost } 
       <StatusShape shape="unknown" className="size-4" />
       <p className="font-semibold">
         {sinceMs === null ? 'No data from this cluster yet' : 'Stale data: last update '}
-        {sinceMs !== null && <Moment atMs={sinceMs} nowMs={nowMs} />}
+        {sinceMs !== null && <Timestamp atMs={sinceMs} nowMs={nowMs} />}
       </p>
       <p className="text-soft">
         {proxyLost

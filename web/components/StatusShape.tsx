@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import type { OurWord, Shape } from '~domain/witness.ts';
+import type { ProbeStatus, StatusShapeKind } from '~domain/witness.ts';
 
 /** Each status has its own shape, so that color is never the only cue. */
-const FORMS: Readonly<Record<Shape, ReactNode>> = {
+const ICONS: Readonly<Record<StatusShapeKind, ReactNode>> = {
   online: <circle cx="8" cy="8" r="5" fill="currentColor" />,
   offline: (
     <path d="m3.6 3.6 8.8 8.8m0-8.8-8.8 8.8" stroke="currentColor" strokeWidth="2.6" strokeLinecap="round" />
@@ -33,7 +33,7 @@ const FORMS: Readonly<Record<Shape, ReactNode>> = {
   ),
 };
 
-export const TONES: Readonly<Record<Shape, string>> = {
+export const TONES: Readonly<Record<StatusShapeKind, string>> = {
   online: 'tone-online',
   offline: 'tone-offline',
   evacuated: 'tone-evacuated',
@@ -41,7 +41,7 @@ export const TONES: Readonly<Record<Shape, string>> = {
   unknown: 'tone-unknown',
 };
 
-const OUR_SHAPES: Readonly<Record<OurWord['state'], Shape>> = {
+const PROBE_SHAPES: Readonly<Record<ProbeStatus['state'], StatusShapeKind>> = {
   answering: 'online',
   silent: 'offline',
   wrong: 'attention',
@@ -49,17 +49,17 @@ const OUR_SHAPES: Readonly<Record<OurWord['state'], Shape>> = {
   unknown: 'unknown',
 };
 
-export const ourShape = ({ state, slow }: OurWord): Shape =>
-  slow === true ? 'attention' : OUR_SHAPES[state];
+export const probeShape = ({ state, slow }: ProbeStatus): StatusShapeKind =>
+  slow === true ? 'attention' : PROBE_SHAPES[state];
 
-type StatusShapeProps = { shape: Shape; past?: boolean; className?: string };
+type StatusShapeProps = { shape: StatusShapeKind; past?: boolean; className?: string };
 
 /** A status icon, gray if `past` is set. It needs a text label next to it. */
 export function StatusShape({ shape, past = false, className = 'size-3.5' }: StatusShapeProps) {
   const tone = TONES[past ? 'unknown' : shape];
   return (
     <svg aria-hidden="true" viewBox="0 0 16 16" className={`${tone} shrink-0 text-mark ${className}`}>
-      {FORMS[shape]}
+      {ICONS[shape]}
     </svg>
   );
 }

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { DAY, MINUTE, NOW_MS, snapshotOf } from '~domain/testing/scenes.ts';
 import type { Uptime } from '~wire/uptime.ts';
 import { uptimeQuery } from '../api/uptime.ts';
-import { UptimeWords } from './UptimeWords.tsx';
+import { UptimeSummary } from './UptimeWords.tsx';
 
 /**
  * Renders the summary for `recordedMs` of history with a data gap of `missedMs`. node-1 was always up, and
  * the cluster 99.5% of the time.
  */
-function told(recordedMs: number, missedMs = 0, member?: string): string {
+function renderSummary(recordedMs: number, missedMs = 0, member?: string): string {
   const recording = { ...snapshotOf().recording, firstMs: NOW_MS - recordedMs };
   const snapshot = snapshotOf({ recording });
   const ranges = [1, 30, 90].map((days): Uptime['ranges'][number] => {
@@ -21,7 +21,7 @@ function told(recordedMs: number, missedMs = 0, member?: string): string {
   client.setQueryData(uptimeQuery('prod', 'live').queryKey, { nowMs: NOW_MS, ranges });
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
-      <UptimeWords snapshot={snapshot} {...(member === undefined ? {} : { member })} />
+      <UptimeSummary snapshot={snapshot} {...(member === undefined ? {} : { member })} />
     </QueryClientProvider>,
   );
 }
@@ -40,10 +40,10 @@ test.each([
   ['of a month', 30 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days'],
   ['of a year', 365 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days'],
 ])('a record %s', (_what, recordedMs, missedMs, words) => {
-  expect(told(recordedMs, missedMs)).toBe(words);
+  expect(renderSummary(recordedMs, missedMs)).toBe(words);
 });
 
 test('of a member it says for how long it was reachable', () => {
-  expect(told(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording began');
-  expect(told(MINUTE, 0, 'node-9')).toBe('');
+  expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording began');
+  expect(renderSummary(MINUTE, 0, 'node-9')).toBe('');
 });

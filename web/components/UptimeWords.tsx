@@ -6,34 +6,34 @@ import { uptimeQuery } from '../api/uptime.ts';
 import { useAt } from '../url/at.tsx';
 
 /** The precision of the displayed percentages. Smaller data gaps are not mentioned. */
-const EXACT = 0.0001;
+const MIN_GAP_SHARE = 0.0001;
 /**
  * A range is omitted unless the history exceeds the previous range by this factor, because its value would be
  * almost the same.
  */
-const ALIKE = 1.05;
+const MIN_RANGE_FACTOR = 1.05;
 
-type UptimeWordsProps = { snapshot: Pick<ClusterSnapshot, 'cluster' | 'recording'>; member?: string };
+type UptimeSummaryProps = { snapshot: Pick<ClusterSnapshot, 'cluster' | 'recording'>; member?: string };
 
 /**
  * Cluster availability or member reachability over the last 1, 30 and 90 days, limited to the recorded
  * history.
  */
-export function UptimeWords({ snapshot: { cluster, recording }, member }: UptimeWordsProps) {
+export function UptimeSummary({ snapshot: { cluster, recording }, member }: UptimeSummaryProps) {
   const { data } = useQuery(uptimeQuery(cluster.key, useAt()));
   if (data === undefined) return null;
   const recordedDays = (data.nowMs - (recording.firstMs ?? data.nowMs)) / DAY_MS;
-  const told = data.ranges.flatMap(({ days, cluster: whole, members }, index) => {
+  const summaries = data.ranges.flatMap(({ days, cluster: whole, members }, index) => {
     const share = member === undefined ? whole : members[member];
     const daysBefore = data.ranges[index - 1]?.days ?? 0;
-    if (share === undefined || share.up === null || recordedDays < daysBefore * ALIKE) return [];
-    const isAll = recordedDays < days;
+    if (share === undefined || share.up === null || recordedDays < daysBefore * MIN_RANGE_FACTOR) return [];
+    const coversAllHistory = recordedDays < days;
     // If the history is shorter than the range, the time before a member joined does not count as a data gap.
-    const recorded = isAll ? ((whole.recorded ?? 0) * days) / recordedDays : (share.recorded ?? 0);
-    const missing = 1 - recorded < EXACT ? '' : ` (no data for ${formatShare(1 - recorded)})`;
-    const range = isAll ? 'since recording began' : days === 1 ? 'over 24 h' : `over ${days} days`;
+    const recorded = coversAllHistory ? ((whole.recorded ?? 0) * days) / recordedDays : (share.recorded ?? 0);
+    const missing = 1 - recorded < MIN_GAP_SHARE ? '' : ` (no data for ${formatShare(1 - recorded)})`;
+    const range = coversAllHistory ? 'since recording began' : days === 1 ? 'over 24 h' : `over ${days} days`;
     return `${formatShare(share.up)} ${range}${missing}`;
   });
-  if (told.length === 0) return null;
-  return `${member === undefined ? 'Available' : 'Reachable'} ${told.join(', ')}`;
+  if (summaries.length === 0) return null;
+  return `${member === undefined ? 'Available' : 'Reachable'} ${summaries.join(', ')}`;
 }

@@ -1,13 +1,13 @@
 import type { Warning } from '~wire/warning.ts';
 import { subjectName } from '../lib/progress.ts';
 import { formatCount } from '../lib/units.ts';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { ActionButton } from './actions/ActionButton.tsx';
 import { warningOffers } from './actions/offers.ts';
-import { useMayAct } from './actions/useMayAct.ts';
+import { useCanAct } from './actions/useMayAct.ts';
 import { MemberLink } from './MemberLink.tsx';
-import { Moment } from './Moment.tsx';
-import { memberWarnedOf } from '~domain/warning.ts';
+import { Timestamp } from './Moment.tsx';
+import { memberOfWarning } from '~domain/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 type WarningListProps = {
@@ -37,42 +37,42 @@ function SeverityShape({ severity }: { severity: string }) {
 
 /** The cluster's unresolved warnings. */
 export function WarningList({ warnings, members, cluster, nowMs, member }: WarningListProps) {
-  const mayAct = useMayAct(cluster);
+  const mayAct = useCanAct(cluster);
   return (
     <ul aria-label="Warnings">
       {warnings.map((warning) => {
         const { uuid, type, severity, status, count, last_message, location, entity_url, project } = warning;
-        const about = memberWarnedOf(warning, members);
+        const about = memberOfWarning(warning, members);
         const subject = subjectName(entity_url) || (about === location ? '' : (about ?? ''));
         return (
           <li key={uuid} className="flex flex-col gap-1 border-t border-line px-5 py-2.5 first:border-t-0">
             <p className="flex items-baseline gap-x-2.5">
               <SeverityShape severity={severity} />
               <span className="flex min-w-0 flex-1 flex-wrap gap-x-2.5">
-                <Foreign text={type} className="min-w-0 font-medium" />
-                {subject !== '' && subject !== member && <Foreign text={subject} className="min-w-0" />}
+                <UntrustedText text={type} className="min-w-0 font-medium" />
+                {subject !== '' && subject !== member && <UntrustedText text={subject} className="min-w-0" />}
               </span>
               <span className="min-w-0 text-sm text-soft">
-                <Foreign text={severity} />
-                {status !== 'new' && <Foreign after=", " text={status} />}
+                <UntrustedText text={severity} />
+                {status !== 'new' && <UntrustedText prefix=", " text={status} />}
               </span>
             </p>
             {last_message !== '' && (
               <p className="line-clamp-3 pl-[1.375rem] text-soft">
-                <Foreign text={last_message} />
+                <UntrustedText text={last_message} />
               </p>
             )}
             <p className="flex flex-wrap gap-x-3 pl-[1.375rem] text-sm text-faint">
               <span>{count === 1 ? 'once' : `${formatCount(count)} times`}</span>
               {warning.firstSeenAtMs !== null && count > 1 && (
                 <span>
-                  first seen <Moment atMs={warning.firstSeenAtMs} nowMs={nowMs} />
+                  first seen <Timestamp atMs={warning.firstSeenAtMs} nowMs={nowMs} />
                 </span>
               )}
               {warning.lastSeenAtMs !== null && (
                 <span>
                   {count > 1 ? 'last seen ' : 'at '}
-                  <Moment atMs={warning.lastSeenAtMs} nowMs={nowMs} />
+                  <Timestamp atMs={warning.lastSeenAtMs} nowMs={nowMs} />
                 </span>
               )}
               {location !== '' && location !== member && (
@@ -82,11 +82,11 @@ export function WarningList({ warnings, members, cluster, nowMs, member }: Warni
               )}
               {project !== '' && (
                 <span>
-                  project <Foreign text={project} />
+                  project <UntrustedText text={project} />
                 </span>
               )}
               {mayAct &&
-                warningOffers(warning).map((offer) => <ActionButton key={offer.word} offer={offer} />)}
+                warningOffers(warning).map((offer) => <ActionButton key={offer.label} offer={offer} />)}
             </p>
           </li>
         );

@@ -8,19 +8,19 @@ import { formatCount } from '../lib/units.ts';
 import { useDisplay } from '../url/display.tsx';
 import { pagePaths } from '../url/paths.ts';
 
-type WentDownProps = { cluster: string; member: Member; who: ReactNode };
+type DownInstancesProps = { cluster: string; member: Member; memberLabel: ReactNode };
 
 /**
  * Counts the instances that were running when a member went offline. Uses history, because the cluster soon
  * reports all of them as Error.
  */
-export function WentDown({ cluster, member, who }: WentDownProps) {
+export function DownInstances({ cluster, member, memberLabel }: DownInstancesProps) {
   const display = useDisplay();
   const { server_name: name } = member;
   const upAtMs = lastUpMs(member);
   const { data } = useQuery({ ...instancesQuery(cluster, name, upAtMs ?? 0), enabled: upAtMs !== null });
   const running = data?.value?.filter(({ status }) => status === 'Running').length ?? 0;
-  if (running === 0) return <>{who} is down.</>;
+  if (running === 0) return <>{memberLabel} is down.</>;
   return (
     <>
       <Link
@@ -29,7 +29,7 @@ export function WentDown({ cluster, member, who }: WentDownProps) {
       >
         {formatCount(running)} running {running === 1 ? 'instance' : 'instances'}
       </Link>{' '}
-      went down with {who}.
+      went down with {memberLabel}.
     </>
   );
 }

@@ -19,9 +19,10 @@ export function ClusterProvider({ children }: { children: ReactNode }) {
   const { cluster } = useParams();
   const { data: list } = useQuery({ ...clustersQuery(), enabled: false });
   const [last, setLast] = useState(cluster);
-  const known = list?.clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
-  const isThere = (key?: string): boolean => known === undefined || known.some((each) => each.key === key);
-  const here = [cluster, last].find(isThere) ?? known?.[0]?.key;
-  if (here !== last) setLast(here);
-  return <ClusterContext value={here}>{children}</ClusterContext>;
+  const worstFirst = list?.clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
+  const exists = (key?: string): boolean =>
+    worstFirst === undefined || worstFirst.some((each) => each.key === key);
+  const current = [cluster, last].find(exists) ?? worstFirst?.[0]?.key;
+  if (current !== last) setLast(current);
+  return <ClusterContext value={current}>{children}</ClusterContext>;
 }

@@ -4,7 +4,7 @@ import critical from '../ui/mark-critical.svg';
 import degraded from '../ui/mark-degraded.svg';
 import ok from '../ui/mark.svg';
 import unknown from '../ui/mark-unknown.svg';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { TitleContext, usePageTitle } from '../ui/usePageTitle.ts';
 
 const ICONS: Readonly<Record<Level, string>> = { ok, degraded, critical, unknown };
@@ -13,7 +13,7 @@ const ICONS: Readonly<Record<Level, string>> = { ok, degraded, critical, unknown
  * Loads the favicons into the browser cache, because the "unknown" icon is needed when the proxy is
  * unreachable.
  */
-export function keepIcons(): void {
+export function preloadIcons(): void {
   // If this fails, the browser requests the icon again when it is shown.
   for (const icon of Object.values(ICONS)) fetch(icon).catch(() => {});
 }
@@ -33,7 +33,7 @@ export function useLevelIcon(level: Level): void {
 
 /** Shows the status level in the document title and the favicon. */
 export function useLevelTitle(level: Level, ...parts: readonly string[]): void {
-  const { glyph, word } = LEVEL_LOOKS[level];
-  usePageTitle(`${glyph} ${word}`, ...parts);
+  const { glyph, label } = LEVEL_STYLES[level];
+  usePageTitle(`${glyph} ${label}`, ...parts);
   useLevelIcon(level);
 }

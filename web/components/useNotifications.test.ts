@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Alert } from '~wire/alerts.ts';
-import { newsOf } from './useNotifications.ts';
+import { changedAlerts } from './useNotifications.ts';
 
 const alert = (id: string, endedAtMs: number | null): Alert => ({
   id,
@@ -18,6 +18,6 @@ it('tells of each beginning and each end once', () => {
   const begun = alert('begins', null);
   const missed = alert('came and went', 3000);
   const now = [missed, begun, alert('goes on', null), ended, alert('was over', 2000)];
-  expect(newsOf(before, now)).toEqual([missed, begun, ended]);
-  expect(newsOf(now, now)).toEqual([]);
+  expect(changedAlerts(before, now)).toEqual([missed, begun, ended]);
+  expect(changedAlerts(now, now)).toEqual([]);
 });

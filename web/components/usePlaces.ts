@@ -4,41 +4,41 @@ import type { IconName } from '../ui/Icon.tsx';
 import { usePaths } from '../url/paths.ts';
 import { useCluster } from './useCluster.tsx';
 
-export type PlaceName = 'overview' | 'instances' | 'timeline' | 'wall' | 'add' | 'settings' | 'help';
+export type NavItemName = 'overview' | 'instances' | 'timeline' | 'wall' | 'add' | 'settings' | 'help';
 
-export type Place = { name: PlaceName; word: string; icon: IconName; to: string };
+export type NavItem = { name: NavItemName; label: string; icon: IconName; to: string };
 
 /** The navigation items: pages of the current cluster and global pages. */
-export function usePlaces(): { ofCluster: Place[]; ofRollcall: Place[] } {
+export function useNavItems(): { clusterItems: NavItem[]; globalItems: NavItem[] } {
   const paths = usePaths();
   const key = useCluster();
   const viewer = useViewer();
-  const isOfAll = /^\/(timeline|wall)?$/.test(useLocation().pathname);
-  const place = (name: PlaceName, word: string, icon: IconName, to: string): Place => ({
+  const isAllClustersPage = /^\/(timeline|wall)?$/.test(useLocation().pathname);
+  const navItem = (name: NavItemName, label: string, icon: IconName, to: string): NavItem => ({
     name,
-    word,
+    label,
     icon,
     to,
   });
   return {
-    ofCluster: [
+    clusterItems: [
       ...(key === undefined
         ? []
         : [
-            place('overview', 'Overview', 'overview', paths.cluster(key)),
-            place('instances', 'Instances', 'instances', paths.instances(key)),
-            place('timeline', 'Timeline', 'timeline', paths.timeline(isOfAll ? undefined : key)),
+            navItem('overview', 'Overview', 'overview', paths.cluster(key)),
+            navItem('instances', 'Instances', 'instances', paths.instances(key)),
+            navItem('timeline', 'Timeline', 'timeline', paths.timeline(isAllClustersPage ? undefined : key)),
           ]),
-      place('wall', 'Wall', 'system', paths.wall(isOfAll ? undefined : key)),
+      navItem('wall', 'Wall', 'system', paths.wall(isAllClustersPage ? undefined : key)),
     ],
-    ofRollcall: [
+    globalItems: [
       ...(viewer?.role === 'viewer'
         ? []
         : [
-            place('add', 'Add cluster', 'add', paths.enrol),
-            place('settings', 'Settings', 'settings', paths.settings),
+            navItem('add', 'Add cluster', 'add', paths.enrol),
+            navItem('settings', 'Settings', 'settings', paths.settings),
           ]),
-      place('help', 'Help', 'help', paths.help),
+      navItem('help', 'Help', 'help', paths.help),
     ],
   };
 }

@@ -2,16 +2,16 @@
 import { describeAction, partsOfAction } from '~domain/action.ts';
 import { instanceLabel } from '~domain/instance.ts';
 import type { ActionRun } from '~wire/action.ts';
-import { type Piece, splitAtNames } from './foreign.ts';
+import { type SentencePart, splitAtNames } from './foreign.ts';
 
 /** Splits a sentence such as `ana is evacuating node-3` into plain text and untrusted names. */
-export function runPieces(run: ActionRun): Piece[] {
+export function runPieces(run: ActionRun): SentencePart[] {
   const parts = partsOfAction(run.action);
   return splitAtNames(describeAction({ ...run, ...parts }), [run.by ?? '', parts.what]);
 }
 
 /** The progress suffix of a running action: `, 3 of 7; db-1 moves to node-2`. */
-export function progressPieces({ state, progress, moving }: ActionRun): Piece[] {
+export function progressPieces({ state, progress, moving }: ActionRun): SentencePart[] {
   if (state !== 'running') return [];
   const count = progress === null || progress.total === 0 ? '' : `, ${progress.done} of ${progress.total}`;
   // The cluster can keep reporting the last move briefly after it has finished.

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { MINUTE, NOW_MS, SECOND, lifecycle } from '~domain/testing/scenes.ts';
-import { type Activity, FOLDED_WITHIN_MS, mergeActivity, readsTheSame } from './activity.ts';
+import { type Activity, FOLD_WINDOW_MS, mergeActivity, rendersSame } from './activity.ts';
 
 const change = (id: number, atMs: number): RecordedChange => ({
   id,
@@ -90,7 +90,7 @@ describe('of any changes and events', () => {
         for (const line of lines) {
           if (line.kind === 'changes') continue;
           const those = line.events.map((each) => each.atMs);
-          expect(Math.max(...those) - Math.min(...those)).toBeLessThanOrEqual(FOLDED_WITHIN_MS);
+          expect(Math.max(...those) - Math.min(...those)).toBeLessThanOrEqual(FOLD_WINDOW_MS);
           expect(line.atMs).toBe(Math.max(...those));
           expect(new Set(line.events.map(({ action, location }) => action + location)).size).toBe(1);
         }
@@ -103,7 +103,7 @@ describe('of any changes and events', () => {
       fc.property(events, (told) => {
         const [newest, ...older] = told.toSorted((a, b) => b.atMs - a.atMs || b.id - a.id);
         if (newest === undefined) return;
-        const before = mergeActivity([], older).filter(({ atMs }) => newest.atMs - atMs > FOLDED_WITHIN_MS);
+        const before = mergeActivity([], older).filter(({ atMs }) => newest.atMs - atMs > FOLD_WINDOW_MS);
         expect(mergeActivity([], told)).toEqual(expect.arrayContaining(before));
       }),
     );
@@ -126,14 +126,14 @@ describe('a line reads the same', () => {
   ])('%s', (_when, ageMs, laterMs, isSame) => {
     const nowMs = MIDNIGHT_MS - 15 * SECOND;
     const changes = [change(1, nowMs - ageMs)];
-    expect(readsTheSame(shown(changes, [], nowMs), shown(changes, [], nowMs + laterMs))).toBe(isSame);
+    expect(rendersSame(shown(changes, [], nowMs), shown(changes, [], nowMs + laterMs))).toBe(isSame);
   });
 
   it('until another event is folded into it, or another change has its id', () => {
     const [first, second] = [event(1, 5 * MINUTE), event(2, 5 * MINUTE)];
-    expect(readsTheSame(shown([], [first], NOW_MS), shown([], [first], NOW_MS))).toBe(true);
-    expect(readsTheSame(shown([], [first], NOW_MS), shown([], [second, first], NOW_MS))).toBe(false);
+    expect(rendersSame(shown([], [first], NOW_MS), shown([], [first], NOW_MS))).toBe(true);
+    expect(rendersSame(shown([], [first], NOW_MS), shown([], [second, first], NOW_MS))).toBe(false);
     const other = { ...change(1, 0), member: 'node-2' };
-    expect(readsTheSame(shown([change(1, 0)], [], NOW_MS), shown([other], [], NOW_MS))).toBe(false);
+    expect(rendersSame(shown([change(1, 0)], [], NOW_MS), shown([other], [], NOW_MS))).toBe(false);
   });
 });

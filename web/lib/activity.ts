@@ -13,7 +13,7 @@ export type Activity =
   | { kind: 'events'; key: string; atMs: number; events: readonly [RecordedEvent, ...RecordedEvent[]] };
 
 /** Events with the same action, actor and member within this window share a line. */
-export const FOLDED_WITHIN_MS = 60_000;
+export const FOLD_WINDOW_MS = 60_000;
 
 /** A line shows one actor, member and project, so its events must share them. Each move has its own line. */
 const foldKey = ({ id, action, requestor, location, project }: RecordedEvent): string =>
@@ -35,13 +35,13 @@ function fold(newestFirst: readonly RecordedEvent[]): Fold[] {
   for (const event of newestFirst.toSorted((a, b) => a.atMs - b.atMs || a.id - b.id)) {
     const key = foldKey(event);
     const current = open.get(key);
-    if (current !== undefined && event.atMs - current.firstAtMs <= FOLDED_WITHIN_MS) {
+    if (current !== undefined && event.atMs - current.firstAtMs <= FOLD_WINDOW_MS) {
       current.events.unshift(event);
       continue;
     }
-    const begun: Fold = { firstAtMs: event.atMs, events: [event] };
-    open.set(key, begun);
-    folds.push(begun);
+    const newFold: Fold = { firstAtMs: event.atMs, events: [event] };
+    open.set(key, newFold);
+    folds.push(newFold);
   }
   return folds;
 }
@@ -66,26 +66,26 @@ export function mergeActivity(
       atMs: change.atMs,
       change,
     }));
-  const told = fold(ungrouped)
+  const previous = fold(ungrouped)
     .toReversed()
-    .map(({ events: those }): Activity => {
-      const oldest = those.at(-1) ?? those[0];
-      return { kind: 'events', key: `event-${oldest.id}`, atMs: those[0].atMs, events: those };
+    .map(({ events: grouped }): Activity => {
+      const oldest = grouped.at(-1) ?? grouped[0];
+      return { kind: 'events', key: `event-${oldest.id}`, atMs: grouped[0].atMs, events: grouped };
     });
-  return [...maintenance, ...changed, ...told].toSorted((a, b) => b.atMs - a.atMs);
+  return [...maintenance, ...changed, ...previous].toSorted((a, b) => b.atMs - a.atMs);
 }
 
-type Shown = { line: Activity; nowMs: number };
+type RenderedLine = { line: Activity; nowMs: number };
 
 /** Whether a line can skip re-rendering because its content, relative time and date are unchanged. */
-export function readsTheSame(before: Shown, after: Shown): boolean {
-  const [told, toTell] = [sourcesOf(before.line), sourcesOf(after.line)];
-  const ago = ({ line, nowMs }: Shown): string => formatDuration(nowMs - line.atMs);
+export function rendersSame(before: RenderedLine, after: RenderedLine): boolean {
+  const [previous, next] = [sourcesOf(before.line), sourcesOf(after.line)];
+  const ago = ({ line, nowMs }: RenderedLine): string => formatDuration(nowMs - line.atMs);
   // In every time zone, the date changes only on a minute boundary.
-  const minute = ({ nowMs }: Shown): number => Math.floor(nowMs / MINUTE_MS);
+  const minute = ({ nowMs }: RenderedLine): number => Math.floor(nowMs / MINUTE_MS);
   return (
-    told.length === toTell.length &&
-    told.every((source, index) => source === toTell[index]) &&
+    previous.length === next.length &&
+    previous.every((source, index) => source === next[index]) &&
     ago(before) === ago(after) &&
     minute(before) === minute(after)
   );

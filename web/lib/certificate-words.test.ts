@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endingTold, grantTold } from './certificate-words.ts';
+import { expiryWarning, describeGrant } from './certificate-words.ts';
 
 test.each([
   [null, 'permissions unknown', false],
@@ -11,7 +11,7 @@ test.each([
 ] as const)('%j is %s', (grant, word, asks) => {
   const given =
     grant === null ? null : { ...grant, projects: [...grant.projects], groups: [...grant.groups] };
-  expect(grantTold(given)).toEqual({ word, asks });
+  expect(describeGrant(given)).toEqual({ word, asks });
 });
 
 const NOW_MS = Date.UTC(2026, 10, 26);
@@ -22,5 +22,5 @@ test.each([
   [NOW_MS + 12 * DAY_MS, 'expires in 12 d'],
   [NOW_MS - 2 * DAY_MS, 'expired 2 d ago'],
 ])('an end at %s is told as %s', (endMs, told) => {
-  expect(endingTold(endMs, NOW_MS)).toBe(told);
+  expect(expiryWarning(endMs, NOW_MS)).toBe(told);
 });

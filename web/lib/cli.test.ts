@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Action } from '~wire/action.ts';
-import { commandFor, commandsOf, shellWord } from './cli.ts';
+import { commandFor, commandsOf, shellQuote } from './cli.ts';
 
 /** Parses quotes and substitutions like a POSIX shell. Throws on any other shell syntax. */
 function readAsShell(line: string): string[] {
@@ -25,7 +25,7 @@ const names = fc.oneof(
   fc.string({ unit: 'grapheme', minLength: 1 }),
   fc.string({ unit: fc.constantFrom(...'\'"$`\\!#~*?[](){}<>|&;:, =-%ab'.split('')), minLength: 1 }),
 );
-const typable = names.filter((name) => shellWord(name) !== null);
+const typable = names.filter((name) => shellQuote(name) !== null);
 
 describe('a word', () => {
   it.each([
@@ -38,7 +38,7 @@ describe('a word', () => {
     ['~', "'~'"],
     ['nœud', "'nœud'"],
   ])('%s is typed as %s', (text, typed) => {
-    expect(shellWord(text)).toBe(typed);
+    expect(shellQuote(text)).toBe(typed);
   });
 
   it.each([
@@ -52,13 +52,13 @@ describe('a word', () => {
     'a\u2028b',
     'a\ud800',
   ])('%j is not typed at all', (text) => {
-    expect(shellWord(text)).toBeNull();
+    expect(shellQuote(text)).toBeNull();
   });
 
   it('comes out of a shell as it went in', () => {
     fc.assert(
       fc.property(fc.array(typable, { minLength: 1 }), (words) => {
-        expect(readAsShell(words.map(shellWord).join(' '))).toEqual(words);
+        expect(readAsShell(words.map(shellQuote).join(' '))).toEqual(words);
       }),
     );
   });

@@ -14,14 +14,14 @@ const SINGLE_QUOTE = String.raw`'\''`;
  * Quotes an argument for a POSIX shell: `node-3`, `'it'\''s'`. Returns null if it cannot be entered in a
  * terminal.
  */
-export function shellWord(text: string): string | null {
+export function shellQuote(text: string): string | null {
   if (UNTYPABLE.test(text) || !text.isWellFormed()) return null;
   return PLAIN.test(text) ? text : `'${text.replaceAll("'", SINGLE_QUOTE)}'`;
 }
 
 /** Returns null if any argument cannot be entered in a terminal. */
-function joinWords(words: readonly string[]): string | null {
-  const typed = words.map(shellWord);
+function joinArgs(args: readonly string[]): string | null {
+  const typed = args.map(shellQuote);
   return typed.includes(null) ? null : typed.join(' ');
 }
 
@@ -29,10 +29,10 @@ function joinWords(words: readonly string[]): string | null {
  * The client parses text before a colon as a remote, so a name with a colon is prefixed with the default
  * remote.
  */
-function named(client: string, before: readonly string[], name: string): string | null {
+function commandWithName(client: string, before: readonly string[], name: string): string | null {
   if (!name.includes(':'))
-    return joinWords([client, ...before, ...(name.startsWith('-') ? ['--'] : []), name]);
-  const [command, word] = [joinWords([client, ...before]), shellWord(name)];
+    return joinArgs([client, ...before, ...(name.startsWith('-') ? ['--'] : []), name]);
+  const [command, word] = [joinArgs([client, ...before]), shellQuote(name)];
   return command === null || word === null ? null : `${command} "$(${client} remote get-default)":${word}`;
 }
 
@@ -56,27 +56,32 @@ function isSince521(version: string | null): boolean {
 export function commandsOf(product: Product, serverVersion: string | null = null) {
   const client = product === 'incus' ? 'incus' : 'lxc';
   const unit = product === 'incus' ? 'incus' : 'snap.lxd.daemon';
-  const operationsOfAll = product === 'incus' || isSince521(serverVersion) ? ['--all-projects'] : [];
+  const allProjectsFlag = product === 'incus' || isSince521(serverVersion) ? ['--all-projects'] : [];
   return {
     /** The daemon commands must be run on the member's host. */
     daemonStatus: () => `systemctl status ${unit}`,
     daemonLog: () => `journalctl -u ${unit} -n 50`,
     daemonRestart: () => `sudo systemctl restart ${unit}`,
-    members: () => joinWords([client, 'cluster', 'list']),
-    member: (member: string) => named(client, ['cluster', 'show'], member),
+    members: () => joinArgs([client, 'cluster', 'list']),
+    member: (member: string) => commandWithName(client, ['cluster', 'show'], member),
     /**
      * Evacuate and restore prompt for confirmation. `--force` is omitted because since LXD 6.9 it overrides
      * the quorum check instead of skipping the prompt. Mode `auto` follows each instance's own setting.
      */
     evacuate: (member: string, mode = 'auto') =>
-      named(client, ['cluster', 'evacuate', ...(mode === 'auto' ? [] : [`--action=${mode}`])], member),
+      commandWithName(
+        client,
+        ['cluster', 'evacuate', ...(mode === 'auto' ? [] : [`--action=${mode}`])],
+        member,
+      ),
     restore: (member: string, moveBack = true) =>
-      named(client, ['cluster', 'restore', ...(moveBack ? [] : ['--action=skip'])], member),
-    instances: (member: string) => joinWords([client, 'list', locationFilter(member), '--all-projects']),
-    operations: () => joinWords([client, 'operation', 'list', ...operationsOfAll]),
-    warnings: () => joinWords([client, 'warning', 'list']),
-    resources: (member: string) => joinWords([client, 'info', '--resources', '--target', member]),
-    pool: (pool: string, member: string) => named(client, ['storage', 'info', '--target', member], pool),
+      commandWithName(client, ['cluster', 'restore', ...(moveBack ? [] : ['--action=skip'])], member),
+    instances: (member: string) => joinArgs([client, 'list', locationFilter(member), '--all-projects']),
+    operations: () => joinArgs([client, 'operation', 'list', ...allProjectsFlag]),
+    warnings: () => joinArgs([client, 'warning', 'list']),
+    resources: (member: string) => joinArgs([client, 'info', '--resources', '--target', member]),
+    pool: (pool: string, member: string) =>
+      commandWithName(client, ['storage', 'info', '--target', member], pool),
   };
 }
 
@@ -94,7 +99,8 @@ const INSTANCE_COMMANDS = {
  */
 export function commandFor(action: Action, product: Product): string | null | undefined {
   const client = product === 'incus' ? 'incus' : 'lxc';
-  const ofCluster = (name: string, ...words: string[]) => named(client, ['cluster', ...words], name);
+  const clusterCommand = (name: string, ...args: string[]) =>
+    commandWithName(client, ['cluster', ...args], name);
   switch (action.kind) {
     case 'evacuate':
       // A retry may have to restore the member first.
@@ -104,25 +110,25 @@ export function commandFor(action: Action, product: Product): string | null | un
     case 'restore':
       return commandsOf(product).restore(action.member, action.moveBack);
     case 'edit-member':
-      return ofCluster(action.member, 'edit');
+      return clusterCommand(action.member, 'edit');
     case 'rename-member':
-      return joinWords([client, 'cluster', 'rename', action.member, action.to]);
+      return joinArgs([client, 'cluster', 'rename', action.member, action.to]);
     case 'remove-member':
-      return ofCluster(action.member, 'remove', ...(action.force ? ['--force'] : []));
+      return clusterCommand(action.member, 'remove', ...(action.force ? ['--force'] : []));
     case 'add-member':
-      return ofCluster(action.member, 'add');
+      return clusterCommand(action.member, 'add');
     case 'create-group':
-      return ofCluster(action.group, 'group', 'create');
+      return clusterCommand(action.group, 'group', 'create');
     case 'edit-group':
-      return ofCluster(action.group, 'group', 'edit');
+      return clusterCommand(action.group, 'group', 'edit');
     case 'remove-group':
-      return ofCluster(action.group, 'group', 'delete');
+      return clusterCommand(action.group, 'group', 'delete');
     case 'cancel-operation':
-      return joinWords([client, 'operation', 'delete', action.operation]);
+      return joinArgs([client, 'operation', 'delete', action.operation]);
     case 'acknowledge-warning':
-      return joinWords([client, 'warning', 'acknowledge', action.warning]);
+      return joinArgs([client, 'warning', 'acknowledge', action.warning]);
     case 'delete-warning':
-      return joinWords([client, 'warning', 'delete', action.warning]);
+      return joinArgs([client, 'warning', 'delete', action.warning]);
     case 'change-instances': {
       const projects = new Set(action.instances.map(({ project }) => project));
       const [project = ''] = projects;
@@ -132,12 +138,12 @@ export function commandFor(action: Action, product: Product): string | null | un
         product === 'incus' && action.change === 'unfreeze' ? 'resume' : INSTANCE_COMMANDS[action.change];
       const force = action.force && (command === 'stop' || command === 'restart') ? ['--force'] : [];
       const names = action.instances.map(({ name }) => name);
-      return joinWords([client, command, '--project', project, ...force, ...names]);
+      return joinArgs([client, command, '--project', project, ...force, ...names]);
     }
     case 'move-instances': {
       const [only, ...others] = action.instances;
       if (only === undefined || others.length > 0) return undefined;
-      return joinWords([client, 'move', '--project', only.project, '--target', action.to, only.name]);
+      return joinArgs([client, 'move', '--project', only.project, '--target', action.to, only.name]);
     }
   }
 }

@@ -4,12 +4,12 @@ export async function copyText(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    return copyTheOldWay(text);
+    return copyWithExecCommand(text);
   }
 }
 
 /** The Clipboard API requires HTTPS or localhost. `execCommand` also works over plain HTTP. */
-function copyTheOldWay(text: string): boolean {
+function copyWithExecCommand(text: string): boolean {
   let copied = false;
   const fill = (event: ClipboardEvent): void => {
     event.clipboardData?.setData('text/plain', text);

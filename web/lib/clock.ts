@@ -7,13 +7,13 @@
 export type ClockReading = { monotonicMs: number; wallMs: number };
 
 /** A timestamp from the proxy, and the browser's clocks when it arrived. */
-export type Mark = { proxyMs: number; reading: ClockReading };
+export type SyncPoint = { proxyMs: number; reading: ClockReading };
 
 /**
  * Estimates the proxy's time at `reading`. Uses the browser clock that advanced further, so data may look too
  * old after a clock change but never too fresh after a sleep.
  */
-export function estimateMs({ proxyMs, reading: then }: Mark, reading: ClockReading): number {
+export function estimateMs({ proxyMs, reading: then }: SyncPoint, reading: ClockReading): number {
   const elapsedMs = Math.max(reading.monotonicMs - then.monotonicMs, reading.wallMs - then.wallMs, 0);
   return Math.round(proxyMs + elapsedMs);
 }
@@ -38,12 +38,12 @@ const TICK_MS = 1000;
 
 /** Creates the page's shared clock. Its single timer is aligned to whole seconds of the proxy's time. */
 export function createProxyClock(read: () => ClockReading): ProxyClock {
-  let mark: Mark | null = null;
+  let syncPoint: SyncPoint | null = null;
   const listeners = new Set<() => void>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const nowMs = (): number => {
     const reading = read();
-    return mark === null ? Math.round(reading.wallMs) : estimateMs(mark, reading);
+    return syncPoint === null ? Math.round(reading.wallMs) : estimateMs(syncPoint, reading);
   };
   let tickMs = nowMs();
 
@@ -56,7 +56,7 @@ export function createProxyClock(read: () => ClockReading): ProxyClock {
   };
 
   /** Skips the initial tick if the second has not changed, to avoid a redundant render. */
-  const begin = (): void => {
+  const startTimer = (): void => {
     const now = nowMs();
     if (Math.floor(now / TICK_MS) !== Math.floor(tickMs / TICK_MS)) tick();
     else timer = setTimeout(tick, TICK_MS - (now % TICK_MS));
@@ -64,8 +64,8 @@ export function createProxyClock(read: () => ClockReading): ProxyClock {
 
   return {
     sync(proxyMs) {
-      const first = mark === null;
-      mark = { proxyMs, reading: read() };
+      const first = syncPoint === null;
+      syncPoint = { proxyMs, reading: read() };
       if (first) tick();
     },
     nowMs,
@@ -73,7 +73,7 @@ export function createProxyClock(read: () => ClockReading): ProxyClock {
     tick,
     subscribe(listener) {
       listeners.add(listener);
-      if (timer === undefined) begin();
+      if (timer === undefined) startTimer();
       return () => {
         listeners.delete(listener);
         if (listeners.size > 0) return;

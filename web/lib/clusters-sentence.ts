@@ -5,14 +5,16 @@ import type { Level } from '~wire/verdict.ts';
 export function clustersSentence(levels: readonly Level[], proxyLost: boolean): string {
   if (proxyLost && levels.every((level) => level === 'unknown'))
     return 'No data: this page cannot reach Rollcall.';
-  const troubled = levels.filter((level) => level !== 'ok').toSorted((a, b) => LEVEL_RANK[b] - LEVEL_RANK[a]);
-  if (troubled.length === 0) {
+  const unhealthy = levels
+    .filter((level) => level !== 'ok')
+    .toSorted((a, b) => LEVEL_RANK[b] - LEVEL_RANK[a]);
+  if (unhealthy.length === 0) {
     if (levels.length === 1) return 'The cluster is fine.';
     return `${levels.length === 2 ? 'Both' : `All ${levels.length}`} clusters are fine.`;
   }
-  const counts = [...Map.groupBy(troubled, (level) => level)].map(([level, those], index) => {
-    const what = index > 0 ? '' : those.length === 1 ? ' cluster' : ' clusters';
-    return `${those.length}${what} ${level}`;
+  const counts = [...Map.groupBy(unhealthy, (level) => level)].map(([level, group], index) => {
+    const noun = index > 0 ? '' : group.length === 1 ? ' cluster' : ' clusters';
+    return `${group.length}${noun} ${level}`;
   });
   return `${counts.join(', ')}.`;
 }

@@ -3,10 +3,10 @@ import type { LifecycleEvent } from '~wire/event.ts';
 import { instanceLabel } from '~domain/instance.ts';
 import { MIGRATED, describeMove } from '~domain/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
-import { decoded } from './foreign.ts';
+import { decodePathSegment } from './foreign.ts';
 
 /** `name` is untrusted text from the cluster and may be empty. `before` and `after` surround it. */
-export type EventWords = { before: string; name: string; after: string };
+export type EventDescription = { before: string; name: string; after: string };
 
 /** The instances that are listed nearby. A name that several of them share is shown with its project. */
 export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
@@ -42,7 +42,7 @@ const NOUNS: ReadonlyMap<string, string> = new Map([
   ['storage-volume-snapshot', 'volume snapshot'],
 ]);
 
-function manyOf(noun: string): string {
+function pluralOf(noun: string): string {
   if (noun === '') return 'instances';
   return noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}${noun.endsWith('s') ? 'es' : 's'}`;
 }
@@ -64,7 +64,7 @@ const PHRASES: ReadonlyMap<string, readonly [one: string, many: string]> = new M
 ]);
 
 /** Actions inside an instance. The instance name follows the phrase. */
-const INSIDE: ReadonlyMap<string, string> = new Map([
+const IN_INSTANCE_PHRASES: ReadonlyMap<string, string> = new Map([
   ['instance-console', 'opened the console of'],
   ['instance-console-reset', 'cleared the console log of'],
   ['instance-console-retrieved', 'read the console log of'],
@@ -76,13 +76,13 @@ const INSIDE: ReadonlyMap<string, string> = new Map([
 ]);
 
 const FINGERPRINT = /^[0-9a-f]{64}$/;
-const FINGERPRINT_SHOWN = 12;
+const SHORT_FINGERPRINT_LENGTH = 12;
 
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
 const shortName = (name: string): string =>
-  FINGERPRINT.test(name) ? name.slice(0, FINGERPRINT_SHOWN) : name;
+  FINGERPRINT.test(name) ? name.slice(0, SHORT_FINGERPRINT_LENGTH) : name;
 
-function parsed(action: string): { verb: string; noun: string } | null {
+function parseAction(action: string): { verb: string; noun: string } | null {
   const cut = action.lastIndexOf('-');
   const verb = VERBS.get(action.slice(cut + 1));
   const noun = NOUNS.get(action.slice(0, Math.max(cut, 0)));
@@ -96,8 +96,9 @@ export function nameOf(
 ): string {
   const [, , collection, name = '', part] = source.split('/');
   if (collection !== 'instances' || name === '') return shortName(subject);
-  const ofPart = part !== undefined && !INSIDE.has(action) && subject !== decoded(name);
-  const label = instanceLabel({ project: project ?? 'default', name: decoded(name) }, nearby);
+  const ofPart =
+    part !== undefined && !IN_INSTANCE_PHRASES.has(action) && subject !== decodePathSegment(name);
+  const label = instanceLabel({ project: project ?? 'default', name: decodePathSegment(name) }, nearby);
   return ofPart ? `${label}/${subject}` : label;
 }
 
@@ -105,15 +106,15 @@ export function nameOf(
 export function describeEvents(
   events: readonly [LifecycleEvent, ...LifecycleEvent[]],
   nearby: NearbyInstances = [],
-): EventWords {
+): EventDescription {
   const [{ action }] = events;
   const count = events.length;
   if (action === MIGRATED && count === 1)
     return { before: '', name: nameOf(events[0], nearby), after: describeMove(events[0]) };
   const phrase = PHRASES.get(action);
   if (phrase !== undefined) return { before: phrase[count === 1 ? 0 : 1], name: '', after: times(count) };
-  const inside = INSIDE.get(action);
-  const known = inside === undefined ? parsed(action) : { verb: inside, noun: '' };
+  const inside = IN_INSTANCE_PHRASES.get(action);
+  const known = inside === undefined ? parseAction(action) : { verb: inside, noun: '' };
   if (known === null) {
     return {
       before: '',
@@ -126,7 +127,7 @@ export function describeEvents(
   const names = new Map(
     events.map((event) => [inside === undefined ? `${event.project} ${event.source}` : nameOf(event), event]),
   );
-  if (names.size > 1) return { before: `${verb} ${names.size} ${manyOf(noun)}`, name: '', after: '' };
+  if (names.size > 1) return { before: `${verb} ${names.size} ${pluralOf(noun)}`, name: '', after: '' };
   return {
     before: noun === '' ? verb : `${verb} ${noun}`,
     name: nameOf(events[0], nearby),

@@ -9,7 +9,7 @@ export function clip(text: string, max: number): string {
 }
 
 /** Decodes a URL path segment. Returns it unchanged if the encoding is invalid. */
-export function decoded(part: string): string {
+export function decodePathSegment(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
@@ -18,7 +18,7 @@ export function decoded(part: string): string {
 }
 
 /** A part of a sentence: plain text or a name. */
-export type Piece = { text: string; name: boolean };
+export type SentencePart = { text: string; name: boolean };
 
 const INSIDE_NAME = /[\p{L}\p{N}_-]/u;
 
@@ -26,14 +26,14 @@ const INSIDE_NAME = /[\p{L}\p{N}_-]/u;
  * Splits a sentence at whole-word occurrences of `names`, so that each name can be linked and bidi-isolated.
  * The parts concatenate to the original sentence.
  */
-export function splitAtNames(sentence: string, names: readonly string[]): Piece[] {
+export function splitAtNames(sentence: string, names: readonly string[]): SentencePart[] {
   const longestFirst = names
     .filter((name) => name !== '' && sentence.includes(name))
     .toSorted((a, b) => b.length - a.length);
-  const pieces: Piece[] = [];
+  const pieces: SentencePart[] = [];
   let plain = '';
   for (let at = 0; at < sentence.length;) {
-    const name = longestFirst.find((candidate) => standsAt(sentence, candidate, at));
+    const name = longestFirst.find((candidate) => isWholeWordAt(sentence, candidate, at));
     if (name === undefined) {
       plain += sentence.charAt(at);
       at += 1;
@@ -48,7 +48,7 @@ export function splitAtNames(sentence: string, names: readonly string[]): Piece[
   return pieces;
 }
 
-function standsAt(sentence: string, name: string, at: number): boolean {
+function isWholeWordAt(sentence: string, name: string, at: number): boolean {
   if (!sentence.startsWith(name, at)) return false;
   return !INSIDE_NAME.test(sentence.charAt(at - 1)) && !INSIDE_NAME.test(sentence.charAt(at + name.length));
 }
@@ -56,5 +56,5 @@ function standsAt(sentence: string, name: string, at: number): boolean {
 /**
  * Removes control and bidi characters, for places where `<bdi>` is not available, such as the document title.
  */
-export const undirected = (text: string): string =>
+export const stripBidiControls = (text: string): string =>
   text.replaceAll(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, '');

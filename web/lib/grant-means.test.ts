@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Grant } from '~wire/grant.ts';
-import { grantMeans } from './grant-means.ts';
+import { explainGrant } from './grant-means.ts';
 
 const older = { product: 'lxd' } as const;
 const newer = { product: 'lxd', hasIdentities: true } as const;
@@ -11,17 +11,17 @@ test.each([
   ['unrestricted', [], 'can change anything'],
   ['identity', [], 'the permissions of its groups'],
 ] satisfies [Grant['kind'], string[], string][])('%s, projects %j: %s', (kind, projects, words) => {
-  expect(grantMeans({ kind, projects, groups: [] }, older)).toContain(words);
+  expect(explainGrant({ kind, projects, groups: [] }, older)).toContain(words);
 });
 
 test('recommends only a view-only identity if the server supports identities', () => {
   for (const kind of ['restricted', 'unrestricted'] as const) {
-    const words = grantMeans({ kind, projects: [], groups: [] }, newer);
+    const words = explainGrant({ kind, projects: [], groups: [] }, newer);
     expect(words).toMatch(/A view-only identity has full read access and no write access\.$/);
-    expect(grantMeans({ kind, projects: [], groups: [] }, older)).not.toContain('identity');
+    expect(explainGrant({ kind, projects: [], groups: [] }, older)).not.toContain('identity');
   }
 });
 
 test('nothing that was not said', () => {
-  expect(grantMeans(null, older)).toContain('unknown');
+  expect(explainGrant(null, older)).toContain('unknown');
 });

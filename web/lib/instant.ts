@@ -43,36 +43,36 @@ const OPTIONS: Intl.DateTimeFormatOptions = {
 /** Creating an `Intl.DateTimeFormat` is expensive, so cache one per zone. */
 function cached(options: Intl.DateTimeFormatOptions): (zone: Zone) => Intl.DateTimeFormat {
   const formats = new Map<Zone, Intl.DateTimeFormat>();
-  return (chosen) => {
-    const zone = chosen === 'local' ? (localZone ?? chosen) : chosen;
-    const known = formats.get(zone);
-    if (known !== undefined) return known;
-    const made = new Intl.DateTimeFormat(
+  return (requested) => {
+    const zone = requested === 'local' ? (localZone ?? requested) : requested;
+    const cache = formats.get(zone);
+    if (cache !== undefined) return cache;
+    const format = new Intl.DateTimeFormat(
       'en-GB',
       zone === 'local' ? options : { ...options, timeZone: zone },
     );
-    formats.set(zone, made);
-    return made;
+    formats.set(zone, format);
+    return format;
   };
 }
 
-const inWords = cached(OPTIONS);
-const offsetOnly = cached({ timeZoneName: 'longOffset' });
+const dateTimeFormat = cached(OPTIONS);
+const offsetFormat = cached({ timeZoneName: 'longOffset' });
 
 /** Table rows format the same few timestamps every second. */
-const known = new Map<string, Parts>();
-const MOST_KNOWN = 500;
+const cache = new Map<string, Parts>();
+const MAX_CACHE_SIZE = 500;
 
 function partsOf(atMs: number, zone: Zone): Parts {
   const key = `${atMs} ${zone} ${localZone}`;
-  const parts = known.get(key) ?? readParts(atMs, zone);
-  if (known.size > MOST_KNOWN) known.clear();
-  known.set(key, parts);
+  const parts = cache.get(key) ?? readParts(atMs, zone);
+  if (cache.size > MAX_CACHE_SIZE) cache.clear();
+  cache.set(key, parts);
   return parts;
 }
 
 function readParts(atMs: number, zone: Zone): Parts {
-  const found = inWords(zone).formatToParts(atMs);
+  const found = dateTimeFormat(zone).formatToParts(atMs);
   const part = (wanted: Intl.DateTimeFormatPartTypes): string =>
     found.find(({ type }) => type === wanted)?.value ?? '';
   return {
@@ -126,7 +126,7 @@ const OFFSET = /([+-])(\d\d):(\d\d)(?::(\d\d))?$/;
 /** Positive for zones ahead of UTC. */
 export function zoneOffsetMs(atMs: number, zone: Zone): number {
   if (zone === 'utc') return 0;
-  const [, sign, hours, minutes, seconds = 0] = OFFSET.exec(offsetOnly(zone).format(atMs)) ?? [];
+  const [, sign, hours, minutes, seconds = 0] = OFFSET.exec(offsetFormat(zone).format(atMs)) ?? [];
   if (sign === undefined) return 0;
   const ms = (Number(hours) * 3600 + Number(minutes) * 60 + Number(seconds)) * 1000;
   return sign === '-' ? -ms : ms;

@@ -1,10 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Action, type Begun, SEQUENCE_MS, SHORTCUTS, type Stroke, press } from './keys.ts';
+import {
+  type ShortcutAction,
+  type PendingSequence,
+  SEQUENCE_TIMEOUT_MS,
+  SHORTCUTS,
+  type Keystroke,
+  matchKeystroke,
+} from './keys.ts';
 
 const ALL = SHORTCUTS.flatMap(({ shortcuts }) => shortcuts);
 
-const stroke = (key: string, change: Partial<Stroke> = {}): Stroke => ({
+const stroke = (key: string, change: Partial<Keystroke> = {}): Keystroke => ({
   key,
   command: false,
   typing: false,
@@ -13,19 +20,19 @@ const stroke = (key: string, change: Partial<Stroke> = {}): Stroke => ({
 });
 
 /** Returns the actions that a series of keystrokes triggers. */
-function play(...strokes: Stroke[]): Action[] {
-  let begun: Begun = null;
-  const actions: Action[] = [];
+function play(...strokes: Keystroke[]): ShortcutAction[] {
+  let begun: PendingSequence = null;
+  const actions: ShortcutAction[] = [];
   for (const each of strokes) {
-    const step = press(begun, each);
-    begun = step.begun;
+    const step = matchKeystroke(begun, each);
+    begun = step.pending;
     if (step.action !== null) actions.push(step.action);
   }
   return actions;
 }
 
 /** Converts a shortcut from the table to keystrokes. */
-const strokesOf = (keys: string): Stroke[] =>
+const strokesOf = (keys: string): Keystroke[] =>
   keys
     .split(' ')
     .map((key) => (key.startsWith('Mod+') ? stroke(key.slice(4), { command: true }) : stroke(key)));
@@ -50,8 +57,8 @@ describe('the table', () => {
 
 describe('a sequence', () => {
   it('may take its time, but no longer', () => {
-    expect(play(stroke('g'), stroke('o', { atMs: SEQUENCE_MS }))).toEqual(['overview']);
-    expect(play(stroke('g'), stroke('o', { atMs: SEQUENCE_MS + 1 }))).toEqual([]);
+    expect(play(stroke('g'), stroke('o', { atMs: SEQUENCE_TIMEOUT_MS }))).toEqual(['overview']);
+    expect(play(stroke('g'), stroke('o', { atMs: SEQUENCE_TIMEOUT_MS + 1 }))).toEqual([]);
   });
 
   it('that does not go on counts its last key by itself', () => {
@@ -101,9 +108,9 @@ it('never remembers more than a beginning', () => {
   });
   fc.assert(
     fc.property(fc.array(strokes), (row) => {
-      let begun: Begun = null;
-      for (const each of row) ({ begun } = press(begun, each));
-      expect([undefined, 'g']).toContain(begun?.keys);
+      let pending: PendingSequence = null;
+      for (const each of row) ({ pending } = matchKeystroke(pending, each));
+      expect([undefined, 'g']).toContain(pending?.keys);
     }),
   );
 });

@@ -1,12 +1,12 @@
-import type { Shape } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
 import type { Level } from '~wire/verdict.ts';
 
-type LevelLook = { word: string; shape: Shape; glyph: string };
+type LevelStyle = { label: string; shape: StatusShapeKind; glyph: string };
 
 /** `glyph` is the text form of the shape, for the document title. */
-export const LEVEL_LOOKS: Readonly<Record<Level, LevelLook>> = {
-  ok: { word: 'OK', shape: 'online', glyph: '●' },
-  degraded: { word: 'Degraded', shape: 'attention', glyph: '▲' },
-  critical: { word: 'Critical', shape: 'offline', glyph: '✕' },
-  unknown: { word: 'Unknown', shape: 'unknown', glyph: '?' },
+export const LEVEL_STYLES: Readonly<Record<Level, LevelStyle>> = {
+  ok: { label: 'OK', shape: 'online', glyph: '●' },
+  degraded: { label: 'Degraded', shape: 'attention', glyph: '▲' },
+  critical: { label: 'Critical', shape: 'offline', glyph: '✕' },
+  unknown: { label: 'Unknown', shape: 'unknown', glyph: '?' },
 };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { stepsToNarrower } from './narrower.ts';
+import { readOnlyCertificateSteps } from './narrower.ts';
 
-const commands = (...given: Parameters<typeof stepsToNarrower>) =>
-  stepsToNarrower(...given).map(({ command }) => command);
+const commands = (...given: Parameters<typeof readOnlyCertificateSteps>) =>
+  readOnlyCertificateSteps(...given).map(({ command }) => command);
 
 it('renews a cluster of the file with a restricted token, by the client of its product', () => {
   expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, ' --config /etc/r.yaml')).toEqual([
@@ -24,9 +24,9 @@ it('makes an identity that may only view, where the server has them', () => {
 });
 
 it('enrolls a cluster again if it is configured through environment variables', () => {
-  const [, second] = stepsToNarrower({ name: 'lxd', product: null, from: 'environment' }, '');
+  const [, second] = readOnlyCertificateSteps({ name: 'lxd', product: null, from: 'environment' }, '');
   expect(second?.command).toBe('npx rollcall enroll --name lxd TOKEN');
-  expect(second?.what).toContain('unset the LXD_* variables');
+  expect(second?.description).toContain('unset the LXD_* variables');
 });
 
 it('gives no command that cannot be typed', () => {

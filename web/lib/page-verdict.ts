@@ -4,39 +4,37 @@ import { formatDuration } from '~domain/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { unwitnessedSentence } from '~domain/recording-gap.ts';
+import { dataGapSentence } from '~domain/recording-gap.ts';
 import type { Verdict } from '~wire/verdict.ts';
 
 /**
  * Why data is missing: `proxy` if the page cannot reach the proxy, `witness` if Rollcall was not monitoring
  * at the selected time.
  */
-export type Missing = 'proxy' | 'witness' | null;
+export type MissingDataCause = 'proxy' | 'witness' | null;
 
-type Judged = { nowMs: number; missing: Missing; verdict: Verdict };
+type CachedVerdict = { nowMs: number; missing: MissingDataCause; verdict: Verdict };
 
 /** Several components request the same verdict on each clock tick. */
-const judged = new WeakMap<ClusterSnapshot, Judged>();
+const verdictCache = new WeakMap<ClusterSnapshot, CachedVerdict>();
 
 /**
  * Assesses a snapshot at `nowMs`. If it is stale for one of the `MissingDataCause` reasons, the verdict has
  * no reasons, because the cluster itself may be healthy.
  */
-export function pageVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: Missing): Verdict {
-  const before = judged.get(snapshot);
+export function pageVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: MissingDataCause): Verdict {
+  const before = verdictCache.get(snapshot);
   if (before?.nowMs === nowMs && before.missing === missing) return before.verdict;
-  const verdict = judge(snapshot, nowMs, missing);
-  judged.set(snapshot, { nowMs, missing, verdict });
+  const verdict = computeVerdict(snapshot, nowMs, missing);
+  verdictCache.set(snapshot, { nowMs, missing, verdict });
   return verdict;
 }
 
-function judge(snapshot: ClusterSnapshot, nowMs: number, missing: Missing): Verdict {
+function computeVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: MissingDataCause): Verdict {
   const verdict = assess(snapshot, nowMs);
   if (missing === null || verdict.level !== 'unknown') return verdict;
   const sentence =
-    missing === 'witness'
-      ? unwitnessedSentence(snapshot, nowMs)
-      : lostSentence(nowMs - snapshot.observedAtMs);
+    missing === 'witness' ? dataGapSentence(snapshot, nowMs) : lostSentence(nowMs - snapshot.observedAtMs);
   return { ...verdict, sentence, reasons: [] };
 }
 

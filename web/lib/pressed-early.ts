@@ -14,7 +14,7 @@ declare global {
  * Replays the events in order and lets React update between them. Links and popovers are skipped because they
  * work without JavaScript.
  */
-export async function pressAgain(): Promise<void> {
+export async function replayEarlyEvents(): Promise<void> {
   const events = window.pressedEarly ?? [];
   window.pressedEarly = null;
   for (const event of events) {

@@ -2,7 +2,7 @@
 import { instanceLabel } from '~domain/instance.ts';
 import { isMoveCopy } from '~domain/instance-events.ts';
 import type { Operation } from '~wire/operation.ts';
-import { decoded } from './foreign.ts';
+import { decodePathSegment } from './foreign.ts';
 
 const PERCENT = /(\d{1,3}(?:\.\d+)?)\s?%/;
 
@@ -19,7 +19,7 @@ export function progressShare(progress: string | null): number | null {
  * path.
  */
 export const subjectName = (path: string): string =>
-  decoded(path.split('?', 1)[0]?.split('/').at(-1) ?? '') || path;
+  decodePathSegment(path.split('?', 1)[0]?.split('/').at(-1) ?? '') || path;
 
 /** The names of an operation's subjects. Instances are formatted with `instanceLabel`. */
 export function subjectLabels({ subjects, project = 'default' }: Operation): string[] {

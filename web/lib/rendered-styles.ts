@@ -10,9 +10,9 @@ const UNSAFE = /[&<>{}@\\]/;
  * Replaces each style attribute with the index of a CSS rule. React escapes quotes in text, so the pattern
  * matches only attributes.
  */
-export function takeStyles(html: string): { html: string; css: string } {
+export function extractInlineStyles(html: string): { html: string; css: string } {
   const numbers = new Map<string, number>();
-  const bare = html.replaceAll(/ style="([^"]*)"/g, (_attribute, style: string) => {
+  const strippedHtml = html.replaceAll(/ style="([^"]*)"/g, (_attribute, style: string) => {
     const number = numbers.get(style) ?? numbers.size;
     numbers.set(style, number);
     return ` data-style="${number}"`;
@@ -20,11 +20,11 @@ export function takeStyles(html: string): { html: string; css: string } {
   const rules = [...numbers].map(
     ([style, number]) => `[data-style="${number}"]{${UNSAFE.test(style) ? '' : style}}`,
   );
-  return { html: bare, css: rules.join('') };
+  return { html: strippedHtml, css: rules.join('') };
 }
 
 /** Copies the rules back to their elements and removes the style sheet. */
-export function giveStylesBack(sheet: HTMLStyleElement): void {
+export function restoreInlineStyles(sheet: HTMLStyleElement): void {
   const rules = [...(sheet.sheet?.cssRules ?? [])];
   for (const element of document.querySelectorAll<HTMLElement>('[data-style]')) {
     const rule = rules[Number(element.dataset['style'])];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
 import { failed, ok, pendingPart, snapshotOf } from '~domain/testing/scenes.ts';
-import { type Topic, ringWords } from './ring-words.ts';
+import { type PollTopic, pollStatusMessage } from './ring-words.ts';
 
 const { cluster } = snapshotOf();
 const lxd5: ClusterIdentity = { ...cluster, serverVersion: '5.0.2' };
@@ -12,7 +12,7 @@ const refused: PartState = { ...failed('forbidden', null), status: 'refused' };
 const untrusted: PartState = { ...failed('untrusted', null), status: 'refused' };
 
 describe('poll status messages', () => {
-  it.each<[Topic, PartState, ClusterIdentity, string | undefined, string]>([
+  it.each<[PollTopic, PartState, ClusterIdentity, string | undefined, string]>([
     [
       'state',
       lacking,
@@ -59,28 +59,28 @@ describe('poll status messages', () => {
     ['pools', pendingPart, lxd5, undefined, 'Storage pools: not loaded yet.'],
     ['pools', failed('timeout', 1000), lxd5, undefined, 'Storage pools could not be read: no response.'],
   ])('%s, %j', (topic, part, identity, what, words) => {
-    expect(ringWords(topic, part, identity, what)).toBe(words);
+    expect(pollStatusMessage(topic, part, identity, what)).toBe(words);
   });
 
   it.each(['6', '6.1', 'strange'])('names a server of version %s', (serverVersion) => {
-    const words = ringWords('state', lacking, { ...cluster, serverVersion }, 'load');
+    const words = pollStatusMessage('state', lacking, { ...cluster, serverVersion }, 'load');
     expect(words).toMatch(/^LXD( 6(\.1)?)? does not report load: /);
   });
 
   it('is what the server says itself of its error', () => {
     const message = 'GET /1.0/x: 500 Failed getting storage pool "remote"';
     const part: PartState = { ...failed('lxd-error', null), failure: { kind: 'lxd-error', message } };
-    expect(ringWords('pools', part, cluster)).toContain(message);
+    expect(pollStatusMessage('pools', part, cluster)).toContain(message);
   });
 
   it('is also of what is well, where something of it was left out', () => {
     const part: PartState = { ...ok(), failure: { kind: 'garbage', message: 'metadata.3.name: odd' } };
-    expect(ringWords('instances', part, cluster)).toBe(
+    expect(pollStatusMessage('instances', part, cluster)).toBe(
       'Not all instances could be read (metadata.3.name: odd).',
     );
   });
 
   it('is nothing where all is well', () => {
-    expect(ringWords('state', ok(), cluster)).toBeNull();
+    expect(pollStatusMessage('state', ok(), cluster)).toBeNull();
   });
 });

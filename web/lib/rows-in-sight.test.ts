@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rowsInSight, topsOf, withMoreWhole } from './rows-in-sight.ts';
+import { visibleRows, rowOffsets, extendFullRows } from './rows-in-sight.ts';
 
 const lists = fc.array(fc.integer({ min: 1, max: 120 }), { minLength: 1, maxLength: 200 });
 const windows = fc.record({
@@ -12,8 +12,8 @@ describe('rows in sight', () => {
   it('are all that touch the window, and as many more as are wanted', () => {
     fc.assert(
       fc.property(lists, windows, fc.nat(10), (heights, window, more) => {
-        const tops = topsOf(heights.length, (index) => heights[index] ?? 0);
-        const { first, end } = rowsInSight(tops, window, more);
+        const tops = rowOffsets(heights.length, (index) => heights[index] ?? 0);
+        const { first, end } = visibleRows(tops, window, more);
         const touching = heights.flatMap((height, index) => {
           const top = tops[index] ?? 0;
           return top < window.topPx + window.heightPx && top + height > window.topPx ? [index] : [];
@@ -32,8 +32,8 @@ describe('rows in sight', () => {
 
   it('are none where there are none', () => {
     expect(
-      rowsInSight(
-        topsOf(0, () => 1),
+      visibleRows(
+        rowOffsets(0, () => 1),
         { topPx: 0, heightPx: 100 },
         8,
       ),
@@ -53,7 +53,7 @@ describe('rows that are drawn whole', () => {
         let whole = before;
         for (let step = 0; step < Math.ceil(count / most); step += 1) {
           const kept = Math.max(0, Math.min(whole.end, drawn.end) - Math.max(whole.first, drawn.first));
-          whole = withMoreWhole(whole, drawn, drawn.first + (place % count), most);
+          whole = extendFullRows(whole, drawn, drawn.first + (place % count), most);
           expect(whole.end - whole.first).toBe(Math.min(count, kept + most));
         }
         expect(whole).toEqual(drawn);
@@ -62,7 +62,7 @@ describe('rows that are drawn whole', () => {
   });
 
   it('begin with those in sight after a leap', () => {
-    expect(withMoreWhole({ first: 0, end: 30 }, { first: 492, end: 530 }, 500, 4)).toEqual({
+    expect(extendFullRows({ first: 0, end: 30 }, { first: 492, end: 530 }, 500, 4)).toEqual({
       first: 500,
       end: 504,
     });

@@ -1,13 +1,13 @@
 /** Computes the visible rows of a virtualized list. */
 
 /** The scroll offset and height of the list's scroll container. */
-export type Window = { topPx: number; heightPx: number };
+export type ListViewport = { topPx: number; heightPx: number };
 
 /** Row indexes. `end` is exclusive. */
 export type RowRange = { first: number; end: number };
 
 /** Returns each row's top offset in pixels, followed by the total height. */
-export function topsOf(count: number, heightPx: (index: number) => number): Float64Array {
+export function rowOffsets(count: number, heightPx: (index: number) => number): Float64Array {
   const tops = new Float64Array(count + 1);
   for (let index = 0; index < count; index += 1) tops[index + 1] = (tops[index] ?? 0) + heightPx(index);
   return tops;
@@ -28,13 +28,17 @@ function firstBeyond(tops: Float64Array, px: number): number {
  * The visible rows plus `overscan` rows on each side, so that short scrolls reach rows that are already
  * rendered.
  */
-export function rowsInSight(tops: Float64Array, { topPx, heightPx }: Window, more: number): RowRange {
+export function visibleRows(
+  tops: Float64Array,
+  { topPx, heightPx }: ListViewport,
+  overscan: number,
+): RowRange {
   const count = tops.length - 1;
   const first = firstBeyond(tops, topPx) - 1;
   const end = firstBeyond(tops, topPx + heightPx);
   return {
-    first: Math.max(0, Math.min(first, count) - more),
-    end: Math.min(count, Math.max(end, 0) + more),
+    first: Math.max(0, Math.min(first, count) - overscan),
+    end: Math.min(count, Math.max(end, 0) + overscan),
   };
 }
 
@@ -42,15 +46,15 @@ export function rowsInSight(tops: Float64Array, { topPx, heightPx }: Window, mor
  * Extends the range of fully rendered rows by up to `limit` rows, within the mounted range. If the two ranges
  * do not overlap, it restarts at the first visible row.
  */
-export function withMoreWhole(
-  whole: RowRange,
-  drawn: RowRange,
-  firstInSight: number,
-  most: number,
+export function extendFullRows(
+  full: RowRange,
+  mounted: RowRange,
+  firstVisible: number,
+  limit: number,
 ): RowRange {
-  const kept = { first: Math.max(whole.first, drawn.first), end: Math.min(whole.end, drawn.end) };
-  const { first, end } = kept.first < kept.end ? kept : { first: firstInSight, end: firstInSight };
-  const above = Math.min(most, Math.max(0, first - firstInSight));
-  const below = Math.min(most - above, drawn.end - end);
-  return { first: Math.max(drawn.first, first - (most - below)), end: end + below };
+  const overlap = { first: Math.max(full.first, mounted.first), end: Math.min(full.end, mounted.end) };
+  const { first, end } = overlap.first < overlap.end ? overlap : { first: firstVisible, end: firstVisible };
+  const above = Math.min(limit, Math.max(0, first - firstVisible));
+  const below = Math.min(limit - above, mounted.end - end);
+  return { first: Math.max(mounted.first, first - (limit - below)), end: end + below };
 }

@@ -31,12 +31,12 @@ export const filterRows = <Row>(
   rows: readonly Row[],
   { text, statuses }: Filter,
   statusesOf: (row: Row) => readonly string[],
-  wordsOf: (row: Row) => readonly string[],
+  searchableFields: (row: Row) => readonly string[],
 ): Row[] =>
   rows.filter(
     (row) =>
       (statuses.length === 0 || statusesOf(row).some((status) => statuses.includes(status))) &&
-      (text.trim() === '' || hasWords(wordsOf(row).join('\n'), text)),
+      (text.trim() === '' || hasWords(searchableFields(row).join('\n'), text)),
   );
 
 /** Case-insensitive. `words` is separated by whitespace. */

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  type Stretch,
-  clustersOf,
+  type ValueInterval,
+  groupByPixel,
   endedAt,
   indexAt,
-  piecesOf,
-  stretchesOf,
+  toSegments,
+  toIntervals,
   toMs,
   toPx,
   within,
@@ -25,9 +25,9 @@ const begun = fc
   .map((items) => items.toSorted((a, b) => a.fromMs - b.fromMs));
 
 const NOW_MS = 120_000;
-const allOf = (items: { fromMs: number; word: Word }[]): Stretch<Word>[] =>
+const allOf = (items: { fromMs: number; word: Word }[]): ValueInterval<Word>[] =>
   endedAt(
-    stretchesOf(items, ({ word }) => word),
+    toIntervals(items, ({ word }) => word),
     'dark',
     NOW_MS,
     NOW_MS,
@@ -36,7 +36,7 @@ const allOf = (items: { fromMs: number; word: Word }[]): Stretch<Word>[] =>
 describe('stretches', () => {
   it('join what did not change', () => {
     expect(
-      stretchesOf(
+      toIntervals(
         [
           { fromMs: 1, word: 'up' },
           { fromMs: 2, word: 'up' },
@@ -98,7 +98,7 @@ describe('pieces', () => {
   it('of one kind lie apart, in order, on the line', () => {
     fc.assert(
       fc.property(lines, ([items, widthPx]) => {
-        for (const pieces of piecesOf(allOf(items), (word) => word, leastPx, bounds, widthPx).values()) {
+        for (const pieces of toSegments(allOf(items), (word) => word, leastPx, bounds, widthPx).values()) {
           let last = -1;
           for (const { x, end } of pieces) {
             expect(x).toBeGreaterThan(last);
@@ -115,7 +115,7 @@ describe('pieces', () => {
     fc.assert(
       fc.property(lines, ([items, widthPx]) => {
         const stretches = allOf(items);
-        const down = piecesOf(stretches, (word) => word, leastPx, bounds, widthPx).get('down') ?? [];
+        const down = toSegments(stretches, (word) => word, leastPx, bounds, widthPx).get('down') ?? [];
         for (const { fromMs, value } of within(stretches, bounds)) {
           if (value !== 'down') continue;
           const x = Math.min(Math.max(toPx(fromMs, bounds, widthPx), 0), widthPx);
@@ -127,12 +127,12 @@ describe('pieces', () => {
   });
 
   it('cover what they stand for', () => {
-    const stretches: Stretch<Word>[] = [
+    const stretches: ValueInterval<Word>[] = [
       { fromMs: 0, toMs: 40, value: 'up' },
       { fromMs: 40, toMs: 41, value: 'down' },
       { fromMs: 41, toMs: 100, value: 'up' },
     ];
-    const pieces = piecesOf(stretches, (word) => word, leastPx, { fromMs: 0, toMs: 100 }, 50);
+    const pieces = toSegments(stretches, (word) => word, leastPx, { fromMs: 0, toMs: 100 }, 50);
     expect(pieces.get('up')).toEqual([
       { x: 0, end: 20 },
       { x: 21, end: 50 },
@@ -150,7 +150,7 @@ describe('moments', () => {
 
   it('too close to each other are one cluster; none is lost', () => {
     const moments = [900, 1000, 1001, 1010, 1500, 2000, 2001].map((atMs) => ({ atMs }));
-    expect(clustersOf(moments, bounds, 1000, 4)).toEqual([
+    expect(groupByPixel(moments, bounds, 1000, 4)).toEqual([
       { x: 0, items: [{ atMs: 1000 }, { atMs: 1001 }] },
       { x: 10, items: [{ atMs: 1010 }] },
       { x: 500, items: [{ atMs: 1500 }] },

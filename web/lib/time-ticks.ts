@@ -21,12 +21,12 @@ export type Ticks = { stepMs: number; ticks: Tick[] };
  * Returns at most `maxTicks` (2 or more) ticks within `bounds`. They stay at round times across daylight
  * saving changes.
  */
-export function timeTicks(bounds: Bounds, most: number, zone: Zone): Ticks {
+export function timeTicks(bounds: Bounds, maxTicks: number, zone: Zone): Ticks {
   const lengthMs = bounds.toMs - bounds.fromMs;
   const longest = STEPS_MS.at(-1) ?? DAY_MS;
   const stepMs =
-    STEPS_MS.find((step) => Math.floor(lengthMs / step) < most) ??
-    Math.ceil(lengthMs / (most - 1) / longest) * longest;
+    STEPS_MS.find((step) => Math.floor(lengthMs / step) < maxTicks) ??
+    Math.ceil(lengthMs / (maxTicks - 1) / longest) * longest;
   const ticks: Tick[] = [];
   // Scan one extra step on each side, because the UTC offset at the bounds can differ from the offset at the
   // ticks.

@@ -1,8 +1,8 @@
-const TURNED = '\\u0590-\\u08ff\\u200f\\u202a-\\u202e\\u2066-\\u2069\\ufb1d-\\ufdff\\ufe70-\\ufefc';
-const TURNED_WORD = new RegExp(`[^\\s,:]*[${TURNED}][^\\s,:]*(?<!\\.)`, 'gu');
+const RTL_CHARACTERS = '\\u0590-\\u08ff\\u200f\\u202a-\\u202e\\u2066-\\u2069\\ufb1d-\\ufdff\\ufe70-\\ufefc';
+const RTL_WORD = new RegExp(`[^\\s,:]*[${RTL_CHARACTERS}][^\\s,:]*(?<!\\.)`, 'gu');
 
 /**
  * Finds words with right-to-left or bidi control characters. Use it to isolate them in a sentence whose names
  * are unknown.
  */
-export const turnedWords = (sentence: string): string[] => sentence.match(TURNED_WORD) ?? [];
+export const findRtlTokens = (sentence: string): string[] => sentence.match(RTL_WORD) ?? [];

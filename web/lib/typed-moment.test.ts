@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { zoneOffsetMs } from './instant.ts';
-import { parseTyped, toTyped } from './typed-moment.ts';
+import { parseTimeInput, formatTimeInput } from './typed-moment.ts';
 import { instantsOf } from './zone-clock.ts';
 
 const zones = fc.constantFrom('utc', ...Intl.supportedValuesOf('timeZone'));
@@ -41,7 +41,7 @@ describe('what is typed', () => {
   it('is read as what was written out', () => {
     fc.assert(
       fc.property(moments, zones, (atMs, zone) => {
-        const read = parseTyped(toTyped(atMs, zone), zone, NOW_MS);
+        const read = parseTimeInput(formatTimeInput(atMs, zone), zone, NOW_MS);
         expect(read.kind === 'twice' ? read.atMs : 'atMs' in read && [read.atMs]).toContain(atMs);
       }),
       { numRuns: 500 },
@@ -61,25 +61,25 @@ describe('what is typed', () => {
     ['03:12:07', '2026-11-25T02:12:07.000Z'],
     ['23:30', '2026-11-24T22:30:00.000Z'],
   ])('in Berlin: %s', (typed, expected) => {
-    const read = parseTyped(typed, 'Europe/Berlin', Date.UTC(2026, 10, 25, 18));
+    const read = parseTimeInput(typed, 'Europe/Berlin', Date.UTC(2026, 10, 25, 18));
     expect(read.kind === 'at' && iso(read.atMs)).toBe(expected);
   });
 
   it('may have been twice, or never', () => {
-    expect(parseTyped('2026-10-25 02:30', 'Europe/Berlin', NOW_MS)).toEqual({
+    expect(parseTimeInput('2026-10-25 02:30', 'Europe/Berlin', NOW_MS)).toEqual({
       kind: 'twice',
       atMs: [Date.UTC(2026, 9, 25, 0, 30), Date.UTC(2026, 9, 25, 1, 30)],
     });
-    expect(parseTyped('2026-03-29 02:30', 'Europe/Berlin', NOW_MS)).toEqual({ kind: 'never' });
+    expect(parseTimeInput('2026-03-29 02:30', 'Europe/Berlin', NOW_MS)).toEqual({ kind: 'never' });
     // During the first of the two repeated hours, the second is still in the future.
-    expect(parseTyped('02:30', 'Europe/Berlin', Date.UTC(2026, 9, 25, 0, 45))).toEqual({
+    expect(parseTimeInput('02:30', 'Europe/Berlin', Date.UTC(2026, 9, 25, 0, 45))).toEqual({
       kind: 'at',
       atMs: Date.UTC(2026, 9, 25, 0, 30),
     });
   });
 
   it('may not have come yet', () => {
-    expect(parseTyped('2026-11-25 19:01', 'Europe/Berlin', Date.UTC(2026, 10, 25, 18))).toEqual({
+    expect(parseTimeInput('2026-11-25 19:01', 'Europe/Berlin', Date.UTC(2026, 10, 25, 18))).toEqual({
       kind: 'future',
     });
   });
@@ -95,13 +95,15 @@ describe('what is typed', () => {
     '2026-11-20 x',
     '1:2:3:4',
   ])('may make no sense: %s', (typed) => {
-    expect(parseTyped(typed, 'utc', NOW_MS)).toEqual({ kind: 'senseless' });
+    expect(parseTimeInput(typed, 'utc', NOW_MS)).toEqual({ kind: 'senseless' });
   });
 
   it('never fails, whatever it is', () => {
     fc.assert(
       fc.property(fc.string(), zones, (typed, zone) => {
-        expect(['at', 'twice', 'never', 'future', 'senseless']).toContain(parseTyped(typed, zone, HOUR).kind);
+        expect(['at', 'twice', 'never', 'future', 'senseless']).toContain(
+          parseTimeInput(typed, zone, HOUR).kind,
+        );
       }),
     );
   });

@@ -8,7 +8,7 @@ import { DAY_MS } from '~domain/time.ts';
  * A daylight saving change can repeat a time (`twice`, with both instants in order) or skip it (`never`).
  * `senseless` means that the input is invalid.
  */
-export type Typed =
+export type ParsedTime =
   | { kind: 'at'; atMs: number }
   | { kind: 'twice'; atMs: readonly [number, number] }
   | { kind: 'never' | 'future' | 'senseless' };
@@ -19,15 +19,15 @@ const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 
 /** Returns midnight of that date in UTC, or null if the date is invalid. */
 function dayOf(text: string): number | null {
-  const [, year, month, day, dayToo, word, yearToo] = DATE.exec(text) ?? [];
+  const [, year, month, day, altDay, monthName, altYear] = DATE.exec(text) ?? [];
   const [y, m, d] = [
-    Number(year ?? yearToo),
-    month === undefined ? MONTHS.indexOf((word ?? '').toLowerCase()) : Number(month) - 1,
-    Number(day ?? dayToo),
+    Number(year ?? altYear),
+    month === undefined ? MONTHS.indexOf((monthName ?? '').toLowerCase()) : Number(month) - 1,
+    Number(day ?? altDay),
   ];
   const midnightMs = Date.UTC(y, m, d);
-  const made = new Date(midnightMs);
-  return made.getUTCFullYear() === y && made.getUTCMonth() === m && made.getUTCDate() === d
+  const date = new Date(midnightMs);
+  return date.getUTCFullYear() === y && date.getUTCMonth() === m && date.getUTCDate() === d
     ? midnightMs
     : null;
 }
@@ -44,35 +44,35 @@ function timeOfDay(text: string): number | null {
  * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, a date without a time, `03:12` (its most recent
  * occurrence), and times with an explicit zone: `2026-11-20T03:12:07Z`, `2026-11-20 03:12 UTC`.
  */
-export function parseTyped(typed: string, zone: Zone, nowMs: number): Typed {
-  const text = typed.trim().replace(/\s+/g, ' ');
+export function parseTimeInput(input: string, zone: Zone, nowMs: number): ParsedTime {
+  const text = input.trim().replace(/\s+/g, ' ');
   const exactMs = parseRfc3339(text.replace(/^(\d{4}-\d\d-\d\d) /, '$1T').replace(/ ?(?:utc|z)$/i, 'Z'));
-  if (exactMs !== null) return settled([exactMs], nowMs);
+  if (exactMs !== null) return classify([exactMs], nowMs);
   const [, first = '', , second] = /^(.*?)(?:(T|,? )(\d{1,2}:.*))?$/i.exec(text) ?? [];
   if (second === undefined && first.includes(':')) return lastTime(timeOfDay(first), zone, nowMs);
   const [dayMs, timeMs] = [dayOf(first), timeOfDay(second ?? '00:00')];
   if (dayMs === null || timeMs === null) return { kind: 'senseless' };
-  return settled(instantsOf(dayMs + timeMs, zone), nowMs);
+  return classify(instantsOf(dayMs + timeMs, zone), nowMs);
 }
 
 /** Uses today if that time has passed, otherwise yesterday. */
-function lastTime(timeMs: number | null, zone: Zone, nowMs: number): Typed {
+function lastTime(timeMs: number | null, zone: Zone, nowMs: number): ParsedTime {
   if (timeMs === null) return { kind: 'senseless' };
   const clockMs = nowMs + zoneOffsetMs(nowMs, zone);
-  const today = settled(instantsOf(clockMs - (clockMs % DAY_MS) + timeMs, zone), nowMs);
+  const today = classify(instantsOf(clockMs - (clockMs % DAY_MS) + timeMs, zone), nowMs);
   if (today.kind !== 'future') return today;
-  return settled(instantsOf(clockMs - (clockMs % DAY_MS) - DAY_MS + timeMs, zone), nowMs);
+  return classify(instantsOf(clockMs - (clockMs % DAY_MS) - DAY_MS + timeMs, zone), nowMs);
 }
 
-function settled(moments: readonly number[], nowMs: number): Typed {
-  const [first, second] = moments.filter((atMs) => atMs <= nowMs);
+function classify(candidates: readonly number[], nowMs: number): ParsedTime {
+  const [first, second] = candidates.filter((atMs) => atMs <= nowMs);
   if (first !== undefined && second !== undefined) return { kind: 'twice', atMs: [first, second] };
   if (first !== undefined) return { kind: 'at', atMs: first };
-  return { kind: moments.length === 0 ? 'never' : 'future' };
+  return { kind: candidates.length === 0 ? 'never' : 'future' };
 }
 
 /** Formats a time so that `parseTimeInput` accepts it: `2026-11-20 03:12:07`. */
-export const toTyped = (atMs: number, zone: Zone): string =>
+export const formatTimeInput = (atMs: number, zone: Zone): string =>
   new Date(atMs + zoneOffsetMs(atMs, zone))
     .toISOString()
     .replace('T', ' ')

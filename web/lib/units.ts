@@ -16,9 +16,9 @@ const threeDigits = (value: number): string => value.toPrecision(3);
  * values are exact: `512 B`. Negative values are shown as zero.
  */
 export function formatBytes(bytes: number): string {
-  const most = Math.max(0, bytes);
-  if (Math.round(most) < 1000) return `${Math.round(most)}${SPACE}B`;
-  let value = most;
+  const clamped = Math.max(0, bytes);
+  if (Math.round(clamped) < 1000) return `${Math.round(clamped)}${SPACE}B`;
+  let value = clamped;
   let unit = 0;
   while (value >= THREE_DIGITS && unit < BYTE_UNITS.length - 1) {
     value /= 1024;

@@ -1,7 +1,7 @@
 import type { Zone } from './instant.ts';
 
 /** `UTC`, `local`, `Berlin`. */
-export const zoneWord = (zone: Zone): string =>
+export const zoneLabel = (zone: Zone): string =>
   zone === 'utc' ? 'UTC' : (zone.split('/').at(-1) ?? zone).replaceAll('_', ' ');
 
 export const zoneTitle = (zone: Zone): string =>

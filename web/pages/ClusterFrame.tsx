@@ -1,9 +1,9 @@
 import { lazy } from 'react';
 import { Outlet, useParams } from 'react-router';
 import { useFollow } from '../api/live-context.tsx';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { StaleBanner } from '../components/StaleBanner.tsx';
-import { useBoard } from '../components/useBoard.ts';
+import { useDashboard } from '../components/useBoard.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import { useAt } from '../url/at.tsx';
 
@@ -23,27 +23,27 @@ export function ClusterFrame() {
   const { cluster = '' } = useParams();
   useFollow(cluster);
   const live = useAt() === 'live';
-  const board = useBoard(cluster);
-  const { snapshot } = board.view;
+  const dashboard = useDashboard(cluster);
+  const { snapshot } = dashboard.view;
   const { recording, cluster: identity, actions = [] } = snapshot;
   return (
     <div
-      data-stale={board.stale || undefined}
+      data-stale={dashboard.stale || undefined}
       className="cluster-frame flex w-full flex-1 flex-col gap-4 px-3 py-4 md:px-6 md:py-5"
     >
       <p role="status" className="sr-only">
-        {`Cluster ${identity.name}: ${LEVEL_LOOKS[board.verdict.level].word}`}
+        {`Cluster ${identity.name}: ${LEVEL_STYLES[dashboard.verdict.level].label}`}
       </p>
-      {live && <StaleBanner board={board} />}
+      {live && <StaleBanner board={dashboard} />}
       {live && recording.state === 'failing' && (
         <Suspense>
-          <RecordingNote recording={recording} nowMs={board.nowMs} />
+          <RecordingNote recording={recording} nowMs={dashboard.nowMs} />
         </Suspense>
       )}
       <Outlet />
       {live && actions.length > 0 && (
         <Suspense>
-          <ActionRuns snapshot={snapshot} nowMs={board.nowMs} />
+          <ActionRuns snapshot={snapshot} nowMs={dashboard.nowMs} />
         </Suspense>
       )}
     </div>

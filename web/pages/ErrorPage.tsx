@@ -1,6 +1,6 @@
 import { Suspense, lazy, useEffect } from 'react';
 import { useRevalidator } from 'react-router';
-import { askToLogIn, isNotLoggedIn } from '../api/session.ts';
+import { redirectToLogin, isNotLoggedIn } from '../api/session.ts';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageFailure } from './usePageFailure.ts';
 
@@ -10,19 +10,19 @@ const KnownClusters = lazy(async () => ({
 }));
 
 export function ErrorPage() {
-  const { error, title, unknownCluster, why, remedy, thrown } = usePageFailure();
+  const { error, title, unknownCluster, message, remedy, thrown } = usePageFailure();
   const revalidator = useRevalidator();
   const loggedOut = isNotLoggedIn(error);
 
   useEffect(() => {
-    if (loggedOut) askToLogIn();
+    if (loggedOut) redirectToLogin();
   }, [loggedOut]);
   if (loggedOut) return null;
 
   return (
     <Prose title={title}>
       <p>
-        <bdi>{why}</bdi>
+        <bdi>{message}</bdi>
       </p>
       {remedy !== null && <p>{remedy}</p>}
       {thrown !== null && <pre className="text-sm">{thrown}</pre>}

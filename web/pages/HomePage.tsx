@@ -1,5 +1,5 @@
 import { formatCount } from '../lib/units.ts';
-import { LEVEL_LOOKS } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/levels.ts';
 import { clustersSentence } from '../lib/clusters-sentence.ts';
 import { Icon } from '../ui/Icon.tsx';
 import { Prose } from '../ui/Prose.tsx';
@@ -14,12 +14,12 @@ import { useClusters } from './fleet/useClusters.ts';
 /** Lists all clusters, most severe status first. */
 export function HomePage() {
   const { clusters, proxyLost, nowMs } = useClusters(useAt());
-  const [wanted, group] = useGrouping();
+  const [requestedLabel, setGrouping] = useGrouping();
   const labels = labelNames(clusters);
-  const label = labels.includes(wanted) ? wanted : '';
+  const label = labels.includes(requestedLabel) ? requestedLabel : '';
   const worst = clusters[0];
-  const look = LEVEL_LOOKS[worst?.level ?? 'unknown'];
-  usePageTitle(...(worst === undefined ? [] : [`${look.glyph} ${look.word}`]), 'Clusters');
+  const levelStyle = LEVEL_STYLES[worst?.level ?? 'unknown'];
+  usePageTitle(...(worst === undefined ? [] : [`${levelStyle.glyph} ${levelStyle.label}`]), 'Clusters');
   useLevelIcon(worst?.level ?? 'ok');
 
   if (worst === undefined) {
@@ -57,7 +57,7 @@ export function HomePage() {
             Group by
             <select
               value={label}
-              onChange={({ target }) => group(target.value)}
+              onChange={({ target }) => setGrouping(target.value)}
               className="h-9 max-w-40 rounded-sm border border-control bg-surface px-1.5 text-base text-ink"
             >
               <option value="">None</option>

@@ -1,6 +1,6 @@
 import { useLocation } from 'react-router';
 import { KnownClusters } from '../components/KnownClusters.tsx';
-import { Foreign } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/Foreign.tsx';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 
@@ -10,7 +10,7 @@ export function NotFoundPage() {
   return (
     <Prose title="Page not found">
       <p>
-        There is no page at <Foreign text={pathname} className="font-mono text-base" />.
+        There is no page at <UntrustedText text={pathname} className="font-mono text-base" />.
       </p>
       <KnownClusters />
     </Prose>

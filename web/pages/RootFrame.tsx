@@ -14,7 +14,7 @@ import { DisplayProvider, useDisplay } from '../url/display.tsx';
 
 /** Loaded lazily because live pages do not need it. */
 const MomentBanner = lazy(async () => ({
-  default: (await import('../components/moment/MomentBanner.tsx')).MomentBanner,
+  default: (await import('../components/moment/MomentBanner.tsx')).HistoryBanner,
 }));
 
 /** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */
@@ -42,7 +42,7 @@ function Page() {
     <TitleContext value={title}>
       <div data-past={at === 'live' ? undefined : ''} className="flex min-h-dvh flex-col">
         <SkipLink />
-        <OnItsWay />
+        <NavigationIndicator />
         <AppHeader />
         <Menu />
         {params.has('at') && (
@@ -60,7 +60,7 @@ function Page() {
 /**
  * A separate component, so that typing in a filter, which navigates on each key, does not re-render the page.
  */
-const OnItsWay = () => useNavigation().state === 'loading' && <Loading />;
+const NavigationIndicator = () => useNavigation().state === 'loading' && <Loading />;
 
 /** Applies the theme to the root element. */
 function Theme() {

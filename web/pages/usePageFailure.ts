@@ -11,7 +11,7 @@ export type PageFailure = {
   error: unknown;
   title: string;
   unknownCluster: boolean;
-  why: string;
+  message: string;
   remedy: string | null;
   thrown: string | null;
 };
@@ -31,14 +31,14 @@ export function usePageFailure(): PageFailure {
 
   // Retry without user input, because the screen may be unattended. Browsers cache a failed module import for
   // the life of the document, so that case needs a full reload.
-  const comeBack = useEffectEvent(() => {
+  const retry = useEffectEvent(() => {
     if (unreachable) void revalidator.revalidate();
     else if (failure === null) location.reload();
   });
   const wasLost = useRef(false);
   useEffect(() => {
     if (state === 'lost') wasLost.current = true;
-    if (state === 'live' && (wasLost.current || unreachable)) comeBack();
+    if (state === 'live' && (wasLost.current || unreachable)) retry();
   }, [state, unreachable]);
 
   const lost = state === 'lost';
@@ -46,10 +46,10 @@ export function usePageFailure(): PageFailure {
     error,
     title,
     unknownCluster,
-    why: failure?.message ?? (lost ? AWAY : 'An unexpected error occurred.'),
+    message: failure?.message ?? (lost ? UNREACHABLE_MESSAGE : 'An unexpected error occurred.'),
     remedy: unknownCluster ? null : (failure?.remedy ?? null),
     thrown: failure === null && !lost ? String(error) : null,
   };
 }
 
-const AWAY = 'Cannot reach Rollcall. This page will reconnect automatically.';
+const UNREACHABLE_MESSAGE = 'Cannot reach Rollcall. This page will reconnect automatically.';

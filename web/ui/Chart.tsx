@@ -10,7 +10,7 @@ export type ChartLine = {
   /** Null draws a gap. Undefined means that there is no new sample, and the line continues. */
   values: readonly ChartValue[];
   /** A color token, such as `--color-accent`. */
-  colour: string;
+  color: string;
   /** Dash and gap lengths in pixels. The default is a solid line. */
   dash?: readonly number[];
   /** Fills the area below the line. */
@@ -43,15 +43,15 @@ const FONT = '12px "IBM Plex Sans Variable", sans-serif';
  * A time series chart on a canvas. It is hidden from screen readers, so it needs a text summary and a table.
  */
 export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, onMove }: ChartProps) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(null);
   const shape = lines.map(({ label }) => label).join('\n');
 
-  const make = useEffectEvent((root: HTMLElement): uPlot => {
-    const colour =
-      (token: string, strength = '100%'): (() => string) =>
+  const createPlot = useEffectEvent((root: HTMLElement): uPlot => {
+    const color =
+      (token: string, opacity = '100%'): (() => string) =>
       () =>
-        resolveColour(root, token, strength);
+        resolveColor(root, token, opacity);
     let last: MouseEvent | undefined;
     /**
      * uPlot also calls this hook when the data changes, which must not move a crosshair that was placed with
@@ -62,8 +62,8 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
       last = cursor.event;
       onMove(cursor.idx ?? null);
     };
-    const grid = { stroke: colour('--color-line'), width: 1 };
-    const axis = { stroke: colour('--color-faint'), font: FONT, grid, ticks: { show: false } };
+    const grid = { stroke: color('--color-line'), width: 1 };
+    const axis = { stroke: color('--color-faint'), font: FONT, grid, ticks: { show: false } };
     return new uPlot(
       {
         width: Math.max(root.clientWidth, 1),
@@ -74,19 +74,19 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
         cursor: {
           y: false,
           drag: { setScale: false, x: false, y: false },
-          points: { size: 7, fill: (_plot, index) => resolveColour(root, lines[index - 1]?.colour ?? '') },
+          points: { size: 7, fill: (_plot, index) => resolveColor(root, lines[index - 1]?.color ?? '') },
         },
         scales: {
           x: { time: true },
-          y: { range: (_plot, _least, most) => [0, Math.max(most ?? 0, atLeast) * 1.04] },
+          y: { range: (_plot, _min, max) => [0, Math.max(max ?? 0, atLeast) * 1.04] },
         },
         axes: [
           {
             ...axis,
             size: 26,
             splits: ({ width }, _axis, fromMs, toMs) => {
-              const most = Math.max(2, Math.floor((width - AXIS_PX) / TICK_PX));
-              const { ticks } = timeTicks({ fromMs, toMs }, most, zone);
+              const max = Math.max(2, Math.floor((width - AXIS_PX) / TICK_PX));
+              const { ticks } = timeTicks({ fromMs, toMs }, max, zone);
               return ticks.map(({ atMs }) => atMs);
             },
             values: (_plot, splits) => timeLabels(splits, zone),
@@ -103,10 +103,10 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
           {},
           ...lines.map((line) => ({
             label: line.label,
-            stroke: colour(line.colour),
+            stroke: color(line.color),
             width: 1.5,
             ...(line.dash !== undefined && { dash: [...line.dash] }),
-            ...(line.filled === true && { fill: colour(line.colour, FILL) }),
+            ...(line.filled === true && { fill: color(line.color, FILL) }),
             // A value between two gaps has no line segment, so draw it as a point.
             points: { show: true, size: 4, filter: loneIndices },
           })),
@@ -119,13 +119,15 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
   });
 
   useEffect(() => {
-    const root = place.current;
+    const root = container.current;
     if (root === null) return undefined;
-    const made = make(root);
-    plot.current = made;
-    const resized = new ResizeObserver(() => made.setSize({ width: root.clientWidth, height: HEIGHT_PX }));
+    const instance = createPlot(root);
+    plot.current = instance;
+    const resized = new ResizeObserver(() =>
+      instance.setSize({ width: root.clientWidth, height: HEIGHT_PX }),
+    );
     resized.observe(root);
-    const redraw = (): void => made.redraw(false);
+    const redraw = (): void => instance.redraw(false);
     // Printing always uses the light theme.
     const themes = [matchMedia('(prefers-color-scheme: dark)'), matchMedia('print')];
     for (const theme of themes) theme.addEventListener('change', redraw);
@@ -135,7 +137,7 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
       resized.disconnect();
       themed.disconnect();
       for (const theme of themes) theme.removeEventListener('change', redraw);
-      made.destroy();
+      instance.destroy();
       plot.current = null;
     };
   }, [shape, zone]);
@@ -145,14 +147,14 @@ export function Chart({ timesMs, lines, zone, atLeast, increments, format, at, o
   }, [timesMs, lines]);
 
   useEffect(() => {
-    const made = plot.current;
-    if (made === null) return;
+    const instance = plot.current;
+    if (instance === null) return;
     const timeMs = at === null ? undefined : timesMs[at];
-    const left = timeMs === undefined ? -10 : made.valToPos(timeMs, 'x');
-    made.setCursor({ left, top: timeMs === undefined ? -10 : 0 }, false);
+    const left = timeMs === undefined ? -10 : instance.valToPos(timeMs, 'x');
+    instance.setCursor({ left, top: timeMs === undefined ? -10 : 0 }, false);
   }, [at, timesMs]);
 
-  return <div ref={place} aria-hidden="true" className="chart min-w-0" style={{ height: HEIGHT_PX }} />;
+  return <div ref={container} aria-hidden="true" className="chart min-w-0" style={{ height: HEIGHT_PX }} />;
 }
 
 const dataOf = (timesMs: readonly number[], lines: readonly ChartLine[]): uPlot.AlignedData => [
@@ -181,8 +183,8 @@ function loneIndices(plot: uPlot, series: number): number[] {
 }
 
 /** Resolves a color token for the current theme, because a canvas cannot use CSS variables. */
-function resolveColour(root: HTMLElement, token: string, strength = '100%'): string {
-  root.style.color = `color-mix(in srgb, var(${token}) ${strength}, transparent)`;
+function resolveColor(root: HTMLElement, token: string, opacity = '100%'): string {
+  root.style.color = `color-mix(in srgb, var(${token}) ${opacity}, transparent)`;
   const { color } = getComputedStyle(root);
   root.style.color = '';
   return color;

@@ -9,16 +9,16 @@ type CopyButtonProps = {
   /** The accessible name and tooltip, such as "Copy name". */
   label: string;
   /** Visible text next to the icon. */
-  word?: string;
+  caption?: string;
 };
 
-const TOLD_FOR_MS = 2500;
+const FEEDBACK_DURATION_MS = 2500;
 
-export function CopyButton({ text, label, word }: CopyButtonProps) {
+export function CopyButton({ text, label, caption }: CopyButtonProps) {
   const [outcome, setOutcome] = useState<'copied' | 'refused' | null>(null);
   useEffect(() => {
     if (outcome === null) return undefined;
-    const timer = setTimeout(() => setOutcome(null), TOLD_FOR_MS);
+    const timer = setTimeout(() => setOutcome(null), FEEDBACK_DURATION_MS);
     return () => clearTimeout(timer);
   }, [outcome]);
   const copy = async (): Promise<void> =>
@@ -33,7 +33,7 @@ export function CopyButton({ text, label, word }: CopyButtonProps) {
         className="gap-1.5 bg-surface"
       >
         <Icon name={outcome === 'copied' ? 'check' : 'copy'} className="size-3.5" />
-        {word}
+        {caption}
       </Button>
       {/* The live region must exist before its text changes, or screen readers do not announce it. */}
       <span role="status" className="text-sm text-soft not-empty:ml-2">

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../lib/units.ts';
 import { Button } from './Button.tsx';
-import { Foreign } from './Foreign.tsx';
+import { UntrustedText } from './Foreign.tsx';
 
 type DataTableProps<Row> = {
   label: string;
@@ -10,7 +10,7 @@ type DataTableProps<Row> = {
   rows: readonly Row[];
   keyOf(row: Row, index: number): string;
   /** The number of rows shown before the user clicks "Show all". */
-  first?: number;
+  initialRows?: number;
   className?: string;
 };
 
@@ -26,11 +26,11 @@ export function DataTable<Row>({
   columns,
   rows,
   keyOf,
-  first = Infinity,
+  initialRows = Infinity,
   className = '',
 }: DataTableProps<Row>) {
   const [all, setAll] = useState(false);
-  const shown = all ? rows : rows.slice(0, first);
+  const shown = all ? rows : rows.slice(0, initialRows);
   return (
     <div className={`relative overflow-x-auto ${className}`} tabIndex={0} role="group" aria-label={label}>
       <table className="w-full text-left wrap-break-word">
@@ -42,7 +42,7 @@ export function DataTable<Row>({
                 scope="col"
                 className={`px-3 py-1 font-normal whitespace-nowrap first:pl-5 last:pr-5 ${numeric === true ? 'text-right' : ''}`}
               >
-                <Foreign text={head} />
+                <UntrustedText text={head} />
               </th>
             ))}
           </tr>
@@ -51,13 +51,13 @@ export function DataTable<Row>({
           {shown.map((row, index) => (
             <tr key={keyOf(row, index)} className="border-t border-line align-top">
               {columns.map(({ head, numeric, cell }, column) => {
-                const place = `px-3 py-1.5 first:pl-5 last:pr-5 ${numeric === true ? 'text-right whitespace-nowrap' : 'max-w-72'}`;
+                const cellClass = `px-3 py-1.5 first:pl-5 last:pr-5 ${numeric === true ? 'text-right whitespace-nowrap' : 'max-w-72'}`;
                 return column === 0 ? (
-                  <th key={head} scope="row" className={`${place} font-medium`}>
+                  <th key={head} scope="row" className={`${cellClass} font-medium`}>
                     {cell(row)}
                   </th>
                 ) : (
-                  <td key={head} className={place}>
+                  <td key={head} className={cellClass}>
                     {cell(row)}
                   </td>
                 );

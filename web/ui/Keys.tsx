@@ -9,13 +9,13 @@ const NAMES: Readonly<Record<string, string>> = {
 const MODIFIER = /Mac|iP/.test(navigator.platform) ? '⌘' : 'Ctrl';
 
 /** Splits at spaces and at `+`, unless `+` is the key itself. */
-const BETWEEN = / |(?<=.)\+/;
+const SEPARATOR = / |(?<=.)\+/;
 
 /** Renders a shortcut as keycaps. */
 export function Keys({ keys }: { keys: string }) {
   return (
     <span className="inline-flex gap-1">
-      {keys.split(BETWEEN).map((key, index) => (
+      {keys.split(SEPARATOR).map((key, index) => (
         <kbd
           key={index}
           className="min-w-5 rounded-sm border border-line px-1 text-center font-sans text-xs leading-4.5 text-soft"

@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, lazy, useDeferredValue, useMemo, us
 import type { Sort } from '../lib/rows.ts';
 import { Icon } from './Icon.tsx';
 import { Suspense, useHydrating } from './Suspense.tsx';
-import { type RowLook, type TableColumn, TableRow } from './TableRow.tsx';
+import { type RowConfig, type TableColumn, TableRow } from './TableRow.tsx';
 
 type LongTableProps<Row, Name extends string> = {
   label: string;
@@ -10,33 +10,33 @@ type LongTableProps<Row, Name extends string> = {
   keyOf(row: Row): string;
   /** The visible columns, in order. */
   columns: readonly Name[];
-  looks: Readonly<Record<Name, TableColumn<Row>>>;
+  columnDefs: Readonly<Record<Name, TableColumn<Row>>>;
   /** The column that provides the row headers. */
   head: Name;
   /** Omit it if no cell shows a relative time. */
   nowMs?: number;
-  markOf?: (row: Row) => string;
-  besides?: (row: Row, columns: number) => ReactNode;
+  rowClassName?: (row: Row) => string;
+  extraCells?: (row: Row, columns: number) => ReactNode;
   /** Omit it if the table is not sortable. */
   sort?: Sort<Name | null>;
   onSort?: (column: Name) => void;
   /** The estimated row height, used until the row is measured. `stacked` is true on narrow screens. */
-  guessPx(row: Row, stacked: boolean): number;
+  estimateHeightPx(row: Row, stacked: boolean): number;
   /**
    * Set if each row contains a link, so that shortcuts move the focus between rows. Otherwise the scroll
    * container is focusable.
    */
   linked?: boolean;
   /** Shows the column headers on narrow screens too, for tables with no other sort control. */
-  headed?: boolean;
+  alwaysShowHeader?: boolean;
   className?: string;
 };
 
 /** Longer tables are virtualized. */
-const MOST_DRAWN = 60;
+const MAX_STATIC_ROWS = 60;
 
 /** The virtualization code is loaded only for long tables. */
-const RowsInSight = lazy(async () => ({ default: (await import('./RowsInSight.tsx')).RowsInSight }));
+const VirtualRows = lazy(async () => ({ default: (await import('./RowsInSight.tsx')).VirtualRows }));
 
 /**
  * A ref for the initial rows. When the virtualized rows replace them, it moves the focus to the new row at
@@ -55,15 +55,15 @@ const keepFocus = (body: HTMLElement | null) => (): void => {
  * Leaves the server-rendered rows of a long table untouched during hydration, because virtualized rows
  * replace them right afterwards. Their links work without React.
  */
-const AS_RENDERED = (
+const SERVER_RENDERED_BODY = (
   <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block" suppressHydrationWarning>
     {''}
   </tbody>
 );
 const inBrowser = typeof document === 'object';
 
-const unmarked = (): string => '';
-const nothing = (): null => null;
+const noClassName = (): string => '';
+const noExtraCells = (): null => null;
 
 /** A table for any number of rows. Each row is a CSS grid, and its cells stack on narrow screens. */
 export function LongTable<Row, Name extends string>({
@@ -71,37 +71,37 @@ export function LongTable<Row, Name extends string>({
   rows,
   keyOf,
   columns,
-  looks,
+  columnDefs,
   head,
   nowMs = 0,
-  markOf = unmarked,
-  besides = nothing,
+  rowClassName = noClassName,
+  extraCells = noExtraCells,
   sort,
   onSort,
-  guessPx,
+  estimateHeightPx,
   linked = false,
-  headed = false,
+  alwaysShowHeader = false,
   className = '',
 }: LongTableProps<Row, Name>) {
   const scroller = useRef<HTMLDivElement>(null);
   // Deferred, so that the initial rows stay until the virtualized rows are ready.
   const hydrating = useDeferredValue(useHydrating());
   // Memoized, because a new object would re-render every row during scrolling.
-  const look = useMemo(
-    (): RowLook<Row> => ({
-      columns: columns.map((name) => ({ ...looks[name], name, isHead: name === head })),
+  const rowConfig = useMemo(
+    (): RowConfig<Row> => ({
+      columns: columns.map((name) => ({ ...columnDefs[name], name, isHead: name === head })),
       nowMs,
-      markOf,
-      besides,
+      rowClassName,
+      extraCells,
     }),
-    [columns, looks, head, nowMs, markOf, besides],
+    [columns, columnDefs, head, nowMs, rowClassName, extraCells],
   );
-  const tracks = columns.map((name) => looks[name].track).join(' ');
+  const tracks = columns.map((name) => columnDefs[name].track).join(' ');
   const style: CSSProperties & { '--tracks': string } = { '--tracks': tracks };
   const first = (
     <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block">
-      {rows.slice(0, MOST_DRAWN).map((row, index) => (
-        <TableRow key={keyOf(row)} row={row} look={look} index={index} />
+      {rows.slice(0, MAX_STATIC_ROWS).map((row, index) => (
+        <TableRow key={keyOf(row)} row={row} rowConfig={rowConfig} index={index} />
       ))}
     </tbody>
   );
@@ -118,18 +118,21 @@ export function LongTable<Row, Name extends string>({
         style={style}
         className="block w-full md:min-w-min"
       >
-        <thead role="rowgroup" className={`sticky top-0 z-10 block ${headed ? '' : 'max-md:sr-only'}`}>
+        <thead
+          role="rowgroup"
+          className={`sticky top-0 z-10 block ${alwaysShowHeader ? '' : 'max-md:sr-only'}`}
+        >
           <tr
             role="row"
             aria-rowindex={1}
-            className={`member-head ${headed ? 'max-md:flex! max-md:flex-wrap' : ''}`}
+            className={`member-head ${alwaysShowHeader ? 'max-md:flex! max-md:flex-wrap' : ''}`}
           >
             {columns.map((name) => {
               const order = sort?.column === name ? sort : null;
               return (
-                <Head
+                <ColumnHeader
                   key={name}
-                  label={looks[name].label}
+                  label={columnDefs[name].label}
                   order={order && (order.descending ? 'descending' : 'ascending')}
                   onPress={onSort && (() => onSort(name))}
                 />
@@ -137,35 +140,35 @@ export function LongTable<Row, Name extends string>({
             })}
           </tr>
         </thead>
-        {rows.length <= MOST_DRAWN ? (
+        {rows.length <= MAX_STATIC_ROWS ? (
           first
         ) : (
           <Suspense fallback={first}>
             {!hydrating ? (
-              <RowsInSight {...{ rows, keyOf, look, guessPx, scroller }} />
+              <VirtualRows {...{ rows, keyOf, rowConfig, estimateHeightPx, scroller }} />
             ) : inBrowser ? (
-              AS_RENDERED
+              SERVER_RENDERED_BODY
             ) : (
               first
             )}
           </Suspense>
         )}
       </table>
-      {rows.length > MOST_DRAWN && (
-        <noscript>{`Showing ${MOST_DRAWN} of ${rows.length} ${label.toLowerCase()}.`}</noscript>
+      {rows.length > MAX_STATIC_ROWS && (
+        <noscript>{`Showing ${MAX_STATIC_ROWS} of ${rows.length} ${label.toLowerCase()}.`}</noscript>
       )}
     </div>
   );
 }
 
-type HeadProps = {
+type ColumnHeaderProps = {
   label: string;
   /** Null if the table is not sorted by this column. */
   order: 'ascending' | 'descending' | null;
   onPress: (() => void) | undefined;
 };
 
-function Head({ label, order, onPress }: HeadProps) {
+function ColumnHeader({ label, order, onPress }: ColumnHeaderProps) {
   return (
     <th
       role="columnheader"

@@ -13,18 +13,18 @@ export type TableColumn<Row> = {
 };
 
 /** The configuration shared by all rows of a table. */
-export type RowLook<Row> = {
+export type RowConfig<Row> = {
   /** `isHead` marks the row header column. */
   columns: readonly (TableColumn<Row> & { name: string; isHead: boolean })[];
   nowMs: number;
-  markOf(row: Row): string;
+  rowClassName(row: Row): string;
   /** Additional cells below or on top of the regular ones. `columns` is the number of regular cells. */
-  besides(row: Row, columns: number): ReactNode;
+  extraCells(row: Row, columns: number): ReactNode;
 };
 
 export type TableRowProps<Row> = {
   row: Row;
-  look: RowLook<Row>;
+  rowConfig: RowConfig<Row>;
   /** Zero-based, among all rows. */
   index: number;
   /** The row's offset in a virtualized table. Omit it for normal flow. */
@@ -35,7 +35,7 @@ export type TableRowProps<Row> = {
 /** Memoized, so that scrolling does not re-render it. */
 export const TableRow = memo(function TableRow<Row>({
   row,
-  look: { columns, nowMs, markOf, besides },
+  rowConfig: { columns, nowMs, rowClassName, extraCells },
   index,
   topPx,
   measure,
@@ -48,7 +48,7 @@ export const TableRow = memo(function TableRow<Row>({
       // ARIA row indexes start at 1, and the header is row 1.
       aria-rowindex={index + 2}
       style={topPx === undefined ? undefined : { transform: `translateY(${topPx}px)` }}
-      className={`member-row hover:bg-hover ${markOf(row)}`}
+      className={`member-row hover:bg-hover ${rowClassName(row)}`}
     >
       {columns.map(({ name, isHead, narrow = 'max-md:hidden', cell }) =>
         isHead ? (
@@ -61,7 +61,7 @@ export const TableRow = memo(function TableRow<Row>({
           </td>
         ),
       )}
-      {besides(row, columns.length)}
+      {extraCells(row, columns.length)}
     </tr>
   );
 });

@@ -1,5 +1,5 @@
 import { createContext, use, useEffect } from 'react';
-import { undirected } from '../lib/foreign.ts';
+import { stripBidiControls } from '../lib/foreign.ts';
 
 /**
  * The prefix of the document title. Null prevents descendants from setting the title, as in an embedded
@@ -10,7 +10,7 @@ export const TitleContext = createContext<readonly string[] | null>([]);
 /** Sets the document title. Pass the most specific part first. The app name is appended. */
 export function usePageTitle(...parts: readonly string[]): void {
   const first = use(TitleContext);
-  const title = first === null ? null : [...first, ...parts, 'Rollcall'].map(undirected).join(' · ');
+  const title = first === null ? null : [...first, ...parts, 'Rollcall'].map(stripBidiControls).join(' · ');
   useEffect(() => {
     if (title !== null) document.title = title;
   }, [title]);

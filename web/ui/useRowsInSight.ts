@@ -9,22 +9,22 @@ import {
   useState,
 } from 'react';
 import { flushSync } from 'react-dom';
-import { type Window, rowsInSight, topsOf } from '../lib/rows-in-sight.ts';
+import { type ListViewport, visibleRows, rowOffsets } from '../lib/rows-in-sight.ts';
 
-type Rows = {
+type VirtualRowsOptions = {
   count: number;
   scroller: RefObject<HTMLElement | null>;
   /** A stable row key, used to cache measured heights. The function must be memoized. */
   keyOf(index: number): string;
   /** The estimated row height. The function must be memoized. */
-  guessPx(index: number): number;
+  estimateHeightPx(index: number): number;
 };
 
-type RowsInSight = {
+type VirtualRowsState = {
   heightPx: number;
   rows: readonly { index: number; topPx: number }[];
   /** The index of the first visible row. */
-  firstInSight: number;
+  firstVisible: number;
   /** The ref callback for each row. The row must have a `data-index` attribute. */
   measure(row: HTMLElement | null): (() => void) | undefined;
   /** Scrolls the minimum distance that shows the whole row. `headPx` is the height of the sticky header. */
@@ -32,29 +32,34 @@ type RowsInSight = {
 };
 
 /** Extra rows rendered on each side of the viewport. */
-const MORE = 8;
+const OVERSCAN = 8;
 /** Smaller height differences are rounding errors. */
-const SAME_PX = 0.5;
+const TOLERANCE_PX = 0.5;
 
 /**
  * Virtualizes a list: returns the rows to render and their offsets. Rows are measured once they are mounted.
  */
-export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsInSight {
+export function useVirtualRows({
+  count,
+  scroller,
+  keyOf,
+  estimateHeightPx,
+}: VirtualRowsOptions): VirtualRowsState {
   const [heights] = useState(() => new Map<string, number>());
   const [measured, remeasured] = useReducer((times: number) => times + 1, 0);
-  const [view, setView] = useState<Window>({ topPx: 0, heightPx: 0 });
+  const [view, setView] = useState<ListViewport>({ topPx: 0, heightPx: 0 });
   const heightOf = useCallback(
-    (index: number) => heights.get(keyOf(index)) ?? guessPx(index),
-    [heights, keyOf, guessPx],
+    (index: number) => heights.get(keyOf(index)) ?? estimateHeightPx(index),
+    [heights, keyOf, estimateHeightPx],
   );
   // oxlint-disable-next-line react/exhaustive-deps -- `measured` changes whenever `heights` is mutated
-  const tops = useMemo(() => topsOf(count, heightOf), [count, heightOf, measured]);
-  const { first, end } = rowsInSight(tops, view, MORE);
+  const tops = useMemo(() => rowOffsets(count, heightOf), [count, heightOf, measured]);
+  const { first, end } = visibleRows(tops, view, OVERSCAN);
 
   // Gives event listeners and observers the values of the latest render.
-  const drawn = useRef({ tops, first, end, keyOf, heightOf });
+  const latest = useRef({ tops, first, end, keyOf, heightOf });
   useLayoutEffect(() => {
-    drawn.current = { tops, first, end, keyOf, heightOf };
+    latest.current = { tops, first, end, keyOf, heightOf };
   });
 
   const [element, setElement] = useState<HTMLElement | null>(null);
@@ -63,15 +68,15 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
   useEffect(() => setElement(scroller.current), [scroller]);
   useLayoutEffect(() => {
     if (element === null) return undefined;
-    const look = (): Window => ({ topPx: element.scrollTop, heightPx: element.clientHeight });
+    const readViewport = (): ListViewport => ({ topPx: element.scrollTop, heightPx: element.clientHeight });
     const update = (): void => {
-      const now = look();
-      const wanted = rowsInSight(drawn.current.tops, now, MORE);
-      if (wanted.first === drawn.current.first && wanted.end === drawn.current.end) return;
+      const now = readViewport();
+      const wanted = visibleRows(latest.current.tops, now, OVERSCAN);
+      if (wanted.first === latest.current.first && wanted.end === latest.current.end) return;
       // Render synchronously, or the next frame would be blank at the new scroll position.
       flushSync(() => setView(now));
     };
-    setView(look());
+    setView(readViewport());
     const resized = new ResizeObserver(update);
     resized.observe(element);
     element.addEventListener('scroll', update, { passive: true });
@@ -93,12 +98,12 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
         for (const { target } of entries) {
           const index = target instanceof HTMLElement ? Number(target.dataset['index']) : NaN;
           const { height } = target.getBoundingClientRect();
-          if (!target.isConnected || !(index < drawn.current.tops.length - 1)) continue;
-          const grewPx = height - drawn.current.heightOf(index);
-          if (Math.abs(grewPx) < SAME_PX) continue;
-          heights.set(drawn.current.keyOf(index), height);
+          if (!target.isConnected || !(index < latest.current.tops.length - 1)) continue;
+          const grewPx = height - latest.current.heightOf(index);
+          if (Math.abs(grewPx) < TOLERANCE_PX) continue;
+          heights.set(latest.current.keyOf(index), height);
           changed = true;
-          if ((drawn.current.tops[index] ?? 0) < scrolledPx) aboveGrewPx += grewPx;
+          if ((latest.current.tops[index] ?? 0) < scrolledPx) aboveGrewPx += grewPx;
         }
         if (!changed) return;
         flushSync(remeasured);
@@ -117,18 +122,18 @@ export function useRowsInSight({ count, scroller, keyOf, guessPx }: Rows): RowsI
 
   return {
     heightPx: tops[count] ?? 0,
-    rows: Array.from({ length: end - first }, (_, place) => ({
-      index: first + place,
-      topPx: tops[first + place] ?? 0,
+    rows: Array.from({ length: end - first }, (_, offset) => ({
+      index: first + offset,
+      topPx: tops[first + offset] ?? 0,
     })),
-    firstInSight: rowsInSight(tops, view, 0).first,
+    firstVisible: visibleRows(tops, view, 0).first,
     measure,
     scrollTo(index, headPx) {
       const list = scroller.current;
       const [topPx = 0, endPx = 0] = tops.subarray(index, index + 2);
       if (list === null) return;
-      const leastPx = endPx + headPx - list.clientHeight;
-      list.scrollTop = Math.min(topPx, Math.max(list.scrollTop, leastPx));
+      const minScrollPx = endPx + headPx - list.clientHeight;
+      list.scrollTop = Math.min(topPx, Math.max(list.scrollTop, minScrollPx));
     },
   };
 }

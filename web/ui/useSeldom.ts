@@ -1,10 +1,10 @@
 import { useState } from 'react';
 
 /** Throttles a frequently changing value to at most one update per `intervalMs`. */
-export function useSeldom<T extends string | number>(value: T, nowMs: number, everyMs: number): T {
-  const [taken, take] = useState({ value, atMs: nowMs });
+export function useThrottledValue<T extends string | number>(value: T, nowMs: number, intervalMs: number): T {
+  const [current, setCurrent] = useState({ value, atMs: nowMs });
   // `Math.abs` prevents a clock that was set backwards from delaying the update.
-  if (taken.value === value || Math.abs(nowMs - taken.atMs) < everyMs) return taken.value;
-  take({ value, atMs: nowMs });
+  if (current.value === value || Math.abs(nowMs - current.atMs) < intervalMs) return current.value;
+  setCurrent({ value, atMs: nowMs });
   return value;
 }

@@ -10,7 +10,9 @@ export function useSize(): { ref: (element: Element | null) => (() => void) | un
     if (element === null) return undefined;
     const measure = (): void => {
       const { clientWidth: widthPx, clientHeight: heightPx } = element;
-      setSize((was) => (was?.widthPx === widthPx && was.heightPx === heightPx ? was : { widthPx, heightPx }));
+      setSize((previous) =>
+        previous?.widthPx === widthPx && previous.heightPx === heightPx ? previous : { widthPx, heightPx },
+      );
     };
     const observer = new ResizeObserver(measure);
     observer.observe(element);

@@ -18,7 +18,7 @@ export const AT: Param<At> = {
 export const parseAt = AT.read;
 
 /** Returns the `at` parameter if it is present but invalid, otherwise null. */
-export function senselessAt(params: URLSearchParams): string | null {
+export function invalidAt(params: URLSearchParams): string | null {
   const text = params.get('at');
   return parseRfc3339(text) === null ? text : null;
 }

@@ -4,9 +4,9 @@ import type { At } from './at.tsx';
 import type { Param } from './param.ts';
 
 /** In chronological order. `before` is null if the URL contains no valid time. */
-export type Compared = { before: number | null; after: At };
+export type ComparedTimes = { before: number | null; after: At };
 
-export const COMPARED: Param<Compared> = {
+export const COMPARED: Param<ComparedTimes> = {
   /** If only one time is valid, it is compared with live data. */
   read(params) {
     const [from, to] = [parseRfc3339(params.get('from')), parseRfc3339(params.get('to'))];

@@ -5,7 +5,7 @@
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
 import { type Zone, toZone } from '../lib/instant.ts';
 import { type Param, withParam } from './param.ts';
-import { ROOT, pagePath } from './root.ts';
+import { BASE_PATH, pagePath } from './root.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Appearance = { zone: Zone; theme: Theme };
@@ -14,14 +14,14 @@ export const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 /** The zones that are offered without searching. */
 export const ZONES: readonly Zone[] = ['utc', 'local'];
 
-const USUAL: Appearance = { zone: 'utc', theme: 'system' };
+const DEFAULT_APPEARANCE: Appearance = { zone: 'utc', theme: 'system' };
 
 /** Missing or invalid values are taken from `fallback`. */
-export function parseDisplay(params: URLSearchParams, otherwise = USUAL): Appearance {
+export function parseDisplay(params: URLSearchParams, fallback = DEFAULT_APPEARANCE): Appearance {
   const theme = params.get('theme');
   return {
-    zone: toZone(params.get('zone') ?? '') ?? otherwise.zone,
-    theme: THEMES.find((known) => known === theme) ?? otherwise.theme,
+    zone: toZone(params.get('zone') ?? '') ?? fallback.zone,
+    theme: THEMES.find((candidate) => candidate === theme) ?? fallback.theme,
   };
 }
 
@@ -32,29 +32,29 @@ export const withDisplay = (params: URLSearchParams, display: Appearance): URLSe
 const DISPLAY: Param<Appearance> = {
   read: parseDisplay,
   write: ({ zone, theme }) => ({
-    zone: zone === USUAL.zone ? '' : zone,
-    theme: theme === USUAL.theme ? '' : theme,
+    zone: zone === DEFAULT_APPEARANCE.zone ? '' : zone,
+    theme: theme === DEFAULT_APPEARANCE.theme ? '' : theme,
   }),
 };
 
-const KEPT_AS = 'rollcall appearance';
+const STORAGE_KEY = 'rollcall appearance';
 
 /** Reads this tab's preferences, falling back to the ones last saved by any tab. */
-function readKept(): Appearance {
+function loadAppearance(): Appearance {
   try {
-    return parseDisplay(new URLSearchParams(sessionStorage[KEPT_AS] ?? localStorage[KEPT_AS]));
+    return parseDisplay(new URLSearchParams(sessionStorage[STORAGE_KEY] ?? localStorage[STORAGE_KEY]));
   } catch {
-    return USUAL;
+    return DEFAULT_APPEARANCE;
   }
 }
 
-function keep(display: Appearance, inAllTabs: boolean): void {
+function saveAppearance(display: Appearance, inAllTabs: boolean): void {
   try {
     const text = String(new URLSearchParams(display));
-    sessionStorage[KEPT_AS] = text;
+    sessionStorage[STORAGE_KEY] = text;
     if (!inAllTabs) return;
-    localStorage[KEPT_AS] = text;
-    tellProxy();
+    localStorage[STORAGE_KEY] = text;
+    syncAppearanceCookie();
   } catch {
     // If storage is unavailable, the preference still applies to the current page.
   }
@@ -64,15 +64,15 @@ function keep(display: Appearance, inAllTabs: boolean): void {
  * Writes the saved appearance to a cookie for server-side rendering. Deletes the cookie if the defaults
  * apply.
  */
-export function tellProxy(): void {
+export function syncAppearanceCookie(): void {
   try {
     const params = withDisplay(
       new URLSearchParams(),
-      parseDisplay(new URLSearchParams(localStorage[KEPT_AS])),
+      parseDisplay(new URLSearchParams(localStorage[STORAGE_KEY])),
     );
-    const forS = params.size === 0 ? 0 : 31_536_000;
+    const maxAgeS = params.size === 0 ? 0 : 31_536_000;
     params.set('here', new Intl.DateTimeFormat().resolvedOptions().timeZone);
-    document.cookie = `rollcall-appearance=${params}; path=${ROOT || '/'}; samesite=strict; max-age=${forS}`;
+    document.cookie = `rollcall-appearance=${params}; path=${BASE_PATH || '/'}; samesite=strict; max-age=${maxAgeS}`;
   } catch {
     // Without the cookie, the server renders the defaults and the client corrects them.
   }
@@ -81,11 +81,11 @@ export function tellProxy(): void {
 /**
  * Moves the zone and theme of an older link from the URL to this tab's storage. Wall URLs are left unchanged.
  */
-export function takeAskedDisplay(): void {
+export function importAppearanceFromUrl(): void {
   const url = new URL(location.href);
   if (!/[?&](zone|theme)=/.test(url.search) || /^(\/help)?\/wall/.test(pagePath())) return;
-  keep(parseDisplay(url.searchParams, readKept()), false);
-  url.search = String(withDisplay(url.searchParams, USUAL));
+  saveAppearance(parseDisplay(url.searchParams, loadAppearance()), false);
+  url.search = String(withDisplay(url.searchParams, DEFAULT_APPEARANCE));
   history.replaceState(null, '', url);
 }
 
@@ -94,16 +94,16 @@ type Display = Appearance & {
   choose(change: Partial<Appearance>): void;
 };
 
-const DisplayContext = createContext<Display>({ ...USUAL, choose() {} });
+const DisplayContext = createContext<Display>({ ...DEFAULT_APPEARANCE, choose() {} });
 
 /** Null until first read from storage. */
-let chosen: Appearance | null = null;
-const getChosen = (): Appearance => (chosen ??= readKept());
+let current: Appearance | null = null;
+const getCurrent = (): Appearance => (current ??= loadAppearance());
 const listeners = new Set<() => void>();
 
 function choose(change: Partial<Appearance>): void {
-  chosen = { ...getChosen(), ...change };
-  keep(chosen, true);
+  current = { ...getCurrent(), ...change };
+  saveAppearance(current, true);
   for (const listener of listeners) listener();
 }
 
@@ -118,13 +118,13 @@ function subscribe(listener: () => void): () => void {
  */
 export function DisplayProvider({ children }: { children: ReactNode }) {
   const rendered = useDisplay();
-  const { zone, theme } = useSyncExternalStore(subscribe, getChosen, () => rendered);
+  const { zone, theme } = useSyncExternalStore(subscribe, getCurrent, () => rendered);
   const display = useMemo(() => ({ zone, theme, choose }), [zone, theme]);
   return <DisplayContext value={display}>{children}</DisplayContext>;
 }
 
 /** Overrides the appearance for a subtree. */
-export function OtherDisplay({ display, children }: { display: Appearance; children: ReactNode }) {
+export function DisplayOverride({ display, children }: { display: Appearance; children: ReactNode }) {
   return <DisplayContext value={{ ...display, choose() {} }}>{children}</DisplayContext>;
 }
 

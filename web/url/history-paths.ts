@@ -1,7 +1,7 @@
 /** History API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 import { formatRfc3339 } from '../lib/rfc3339.ts';
 import { apiPaths } from './paths.ts';
-import { onHost } from './root.ts';
+import { withBasePath } from './root.ts';
 
 const segment = encodeURIComponent;
 
@@ -17,19 +17,21 @@ const pageQuery = (range: TimeRange, limit: number, cursor: string | null): stri
 export const historyApiPaths = {
   /** Status history. Defaults to all members and the last 24 hours. */
   trails: (cluster: string, member?: string, range?: TimeRange): string => {
-    const asked = [
+    const query = [
       ...(member === undefined ? [] : [`member=${segment(member)}`]),
       ...(range === undefined ? [] : [rangeQuery(range)]),
     ];
-    return `${apiPaths.cluster(cluster)}/trails${asked.length === 0 ? '' : `?${asked.join('&')}`}`;
+    return `${apiPaths.cluster(cluster)}/trails${query.length === 0 ? '' : `?${query.join('&')}`}`;
   },
   /** Pass a null cursor for the first page. */
   changes: (cluster: string, range: TimeRange, limit: number, cursor: string | null): string =>
     `${apiPaths.cluster(cluster)}/changes?${pageQuery(range, limit, cursor)}`,
   /** Changes in all clusters. Non-empty `filter` entries become query parameters. */
   allChanges: (range: TimeRange, limit: number, filter: Readonly<Record<string, string>>): string => {
-    const given = Object.entries(filter).filter(([, value]) => value !== '');
-    return onHost(`/api/changes?${pageQuery(range, limit, null)}&${new URLSearchParams(given).toString()}`);
+    const entries = Object.entries(filter).filter(([, value]) => value !== '');
+    return withBasePath(
+      `/api/changes?${pageQuery(range, limit, null)}&${new URLSearchParams(entries).toString()}`,
+    );
   },
   events: (cluster: string, range: TimeRange, limit: number, cursor: string | null): string =>
     `${apiPaths.cluster(cluster)}/events?${pageQuery(range, limit, cursor)}`,

@@ -2,7 +2,7 @@
  * Columns and sort order of instance lists, such as `?sort=status` or `?sort=-name`. Sorts by name by
  * default.
  */
-import { sortOf } from './param.ts';
+import { sortParam } from './param.ts';
 
 /** In display order. */
 export const INSTANCE_COLUMNS = [
@@ -20,4 +20,4 @@ export const INSTANCE_COLUMNS = [
 ] as const;
 export type InstanceColumn = (typeof INSTANCE_COLUMNS)[number];
 
-export const INSTANCE_SORT = sortOf('sort', INSTANCE_COLUMNS, { column: 'name', descending: false });
+export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: 'name', descending: false });

@@ -1,4 +1,4 @@
-import { nextIn } from '~domain/next.ts';
+import { safeRedirectPath } from '~domain/next.ts';
 
 export const LOG_IN_PATH = '/login';
 
@@ -9,4 +9,4 @@ export const logInPath = (from: string): string => `${LOG_IN_PATH}?next=${encode
  * Returns the path and query to open after login. Falls back to the home page if `next` is missing or points
  * to another site.
  */
-export const nextOf = (params: URLSearchParams): string => nextIn(params.get('next'));
+export const nextOf = (params: URLSearchParams): string => safeRedirectPath(params.get('next'));

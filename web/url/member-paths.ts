@@ -2,7 +2,7 @@
 import type { SeriesRange } from '~wire/series.ts';
 import { type At, withAt } from './at.tsx';
 import { apiPaths, atSuffix, suffixOf } from './paths.ts';
-import { onHost } from './root.ts';
+import { withBasePath } from './root.ts';
 
 const segment = encodeURIComponent;
 
@@ -10,7 +10,7 @@ const memberPath = (cluster: string, member: string): string =>
   `${apiPaths.cluster(cluster)}/members/${segment(member)}`;
 
 const lxdMember = (cluster: string, member: string): string =>
-  onHost(`/lxd/${segment(cluster)}/1.0/cluster/members/${segment(member)}`);
+  withBasePath(`/lxd/${segment(cluster)}/1.0/cluster/members/${segment(member)}`);
 
 export const memberApiPaths = {
   member: (cluster: string, member: string, at: At = 'live'): string =>
@@ -27,5 +27,5 @@ export const memberApiPaths = {
   lxdMember,
   lxdState: (cluster: string, member: string): string => `${lxdMember(cluster, member)}/state`,
   lxdResources: (cluster: string, member: string): string =>
-    onHost(`/lxd/${segment(cluster)}/1.0/resources?target=${segment(member)}`),
+    withBasePath(`/lxd/${segment(cluster)}/1.0/resources?target=${segment(member)}`),
 };

@@ -1,6 +1,6 @@
 /** URL state of the cluster overview: columns, sort order, member view and activity filter. */
 import { formatList, parseList } from './lists.ts';
-import { type Param, choiceOf, sortOf } from './param.ts';
+import { type Param, enumParam, sortParam } from './param.ts';
 
 /** In display order. */
 export const COLUMNS = [
@@ -30,7 +30,7 @@ const withName = (columns: readonly string[]): Column[] =>
   COLUMNS.filter((column) => column === 'name' || columns.includes(column));
 
 /** `?columns=name,status` */
-export const SHOWN_COLUMNS: Param<readonly Column[]> = {
+export const VISIBLE_COLUMNS: Param<readonly Column[]> = {
   read(params) {
     const text = params.get('columns');
     return text === null ? DEFAULT_COLUMNS : withName(parseList(text));
@@ -42,7 +42,7 @@ export const SHOWN_COLUMNS: Param<readonly Column[]> = {
 };
 
 /** `?sort=name` or `?sort=-name`. The default is by severity, then by name. */
-export const SORT = sortOf('sort', COLUMNS, { column: null, descending: false }, [
+export const SORT = sortParam('sort', COLUMNS, { column: null, descending: false }, [
   'load',
   'memory',
   'storage',
@@ -53,8 +53,8 @@ export const SORT = sortOf('sort', COLUMNS, { column: null, descending: false },
 /** `?view=domains`, `?view=groups` */
 export const ARRANGEMENTS = ['table', 'domains', 'groups'] as const;
 export type Arrangement = (typeof ARRANGEMENTS)[number];
-export const ARRANGEMENT = choiceOf('view', ARRANGEMENTS);
+export const ARRANGEMENT = enumParam('view', ARRANGEMENTS);
 
 /** `?activity=changes`, `?activity=events` */
 export const ACTIVITY_KINDS = ['all', 'changes', 'events'] as const;
-export const ACTIVITY = choiceOf('activity', ACTIVITY_KINDS);
+export const ACTIVITY = enumParam('activity', ACTIVITY_KINDS);

@@ -27,12 +27,12 @@ export function withParam<T>(params: URLSearchParams | string, param: Param<T>, 
  * View changes do not add browser history entries. They render synchronously, so that a quick second click
  * sees the updated state.
  */
-const STEP: NavigateOptions = { replace: true, preventScrollReset: true, flushSync: true };
+const REPLACE_OPTIONS: NavigateOptions = { replace: true, preventScrollReset: true, flushSync: true };
 
 /** Reads and writes a value in the URL. The value keeps its identity until the query string changes. */
 export function useParam<T>(
   param: Param<T>,
-  options: NavigateOptions = STEP,
+  options: NavigateOptions = REPLACE_OPTIONS,
 ): [value: T, set: (value: T) => void] {
   const [params, setParams] = useSearchParams();
   const value = useMemo(() => param.read(params), [param, params]);
@@ -45,16 +45,16 @@ export function useParam<T>(
  * An enum parameter that defaults to the first choice. `aliases` maps choices to different spellings in the
  * URL.
  */
-export function choiceOf<T extends string>(
+export function enumParam<T extends string>(
   name: string,
   choices: readonly [T, ...T[]],
-  words?: Readonly<Record<T, string>>,
+  aliases?: Readonly<Record<T, string>>,
 ): Param<T> {
-  const [usual] = choices;
-  const wordOf = (choice: T): string => words?.[choice] ?? choice;
+  const [defaultValue] = choices;
+  const aliasOf = (choice: T): string => aliases?.[choice] ?? choice;
   return {
-    read: (params) => choices.find((choice) => wordOf(choice) === params.get(name)) ?? usual,
-    write: (choice) => ({ [name]: choice === usual ? '' : wordOf(choice) }),
+    read: (params) => choices.find((choice) => aliasOf(choice) === params.get(name)) ?? defaultValue,
+    write: (choice) => ({ [name]: choice === defaultValue ? '' : aliasOf(choice) }),
   };
 }
 
@@ -69,25 +69,25 @@ type SortParam<Column extends string, Any extends string | null> = Param<Sort<An
  * A sort parameter: `name`, or `-name` for descending. Columns in `descendingFirst` start in descending
  * order.
  */
-export function sortOf<Column extends string, Usual extends Column | null>(
+export function sortParam<Column extends string, DefaultColumn extends Column | null>(
   name: string,
   columns: readonly Column[],
-  usual: Sort<Usual>,
-  mostFirst: readonly Column[] = [],
-): SortParam<Column, Column | Usual> {
-  const first = (column: Column): Sort<Column | Usual> => ({
+  defaultValue: Sort<DefaultColumn>,
+  descendingFirst: readonly Column[] = [],
+): SortParam<Column, Column | DefaultColumn> {
+  const first = (column: Column): Sort<Column | DefaultColumn> => ({
     column,
-    descending: mostFirst.includes(column),
+    descending: descendingFirst.includes(column),
   });
   return {
     read(params) {
       const text = params.get(name) ?? '';
-      const column = columns.find((known) => known === text.replace(/^-/, ''));
-      return column === undefined ? usual : { column, descending: text.startsWith('-') };
+      const column = columns.find((candidate) => candidate === text.replace(/^-/, ''));
+      return column === undefined ? defaultValue : { column, descending: text.startsWith('-') };
     },
     write({ column, descending }) {
-      const isUsual = column === usual.column && descending === usual.descending;
-      return { [name]: isUsual ? '' : `${descending ? '-' : ''}${column}` };
+      const isDefault = column === defaultValue.column && descending === defaultValue.descending;
+      return { [name]: isDefault ? '' : `${descending ? '-' : ''}${column}` };
     },
     first,
     next(sort, column) {
@@ -96,7 +96,7 @@ export function sortOf<Column extends string, Usual extends Column | null>(
       if (sort.descending === descending) return { column, descending: !descending };
       // If the default order is itself a column, toggle between the two directions instead of returning to
       // it.
-      return usual.column === null ? usual : { column, descending };
+      return defaultValue.column === null ? defaultValue : { column, descending };
     },
   };
 }

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { type At, useAt, withAt } from './at.tsx';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';
-import { onHost } from './root.ts';
+import { withBasePath } from './root.ts';
 
 const segment = encodeURIComponent;
 
@@ -12,12 +12,12 @@ export const suffixOf = (params: URLSearchParams): string =>
 export const atSuffix = (at: At): string => suffixOf(withAt(new URLSearchParams(), at));
 
 export const apiPaths = {
-  clusters: (at: At = 'live'): string => onHost(`/api/clusters${atSuffix(at)}`),
+  clusters: (at: At = 'live'): string => withBasePath(`/api/clusters${atSuffix(at)}`),
   cluster: (cluster: string, at: At = 'live'): string =>
-    onHost(`/api/clusters/${segment(cluster)}${atSuffix(at)}`),
+    withBasePath(`/api/clusters/${segment(cluster)}${atSuffix(at)}`),
   stream: (clusters: readonly string[]): string => {
     const query = clusters.map((cluster) => `cluster=${segment(cluster)}&`).join('');
-    return onHost(`/api/stream?${query}compress=1`);
+    return withBasePath(`/api/stream?${query}compress=1`);
   },
 };
 
@@ -26,8 +26,8 @@ export type MemberTab = (typeof MEMBER_TABS)[number];
 
 /** Returns the member tab for a path, defaulting to the overview. */
 export function memberTabOf(pathname: string): MemberTab {
-  const place = pathname.split('/')[5];
-  return MEMBER_TABS.find((tab) => tab === place) ?? 'overview';
+  const tabSegment = pathname.split('/')[5];
+  return MEMBER_TABS.find((tab) => tab === tabSegment) ?? 'overview';
 }
 
 /**
@@ -59,8 +59,8 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
     home: `/${suffix}`,
     cluster: (cluster) => `/clusters/${segment(cluster)}${suffix}`,
     member: (cluster, member, tab = 'overview') => {
-      const place = tab === 'overview' ? '' : `/${tab}`;
-      return `/clusters/${segment(cluster)}/members/${segment(member)}${place}${suffix}`;
+      const tabSegment = tab === 'overview' ? '' : `/${tab}`;
+      return `/clusters/${segment(cluster)}/members/${segment(member)}${tabSegment}${suffix}`;
     },
     timeline: (cluster) =>
       `${cluster === undefined ? '' : `/clusters/${segment(cluster)}`}/timeline${suffix}`,

@@ -1,7 +1,7 @@
 /** URL state of the timeline: time range, selection and view. */
 import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
 import { AT, type At } from './at.tsx';
-import { type Param, choiceOf, useParam } from './param.ts';
+import { type Param, enumParam, useParam } from './param.ts';
 import { TIMELINE_FILTER, type TimelineFilter } from './timeline-filter.ts';
 
 /** Relative ranges that end at the current time. */
@@ -19,7 +19,7 @@ export const PERIOD: Param<Period> = {
     const [fromMs, toMs] = [parseRfc3339(params.get('from')), parseRfc3339(params.get('to'))];
     if (fromMs !== null && toMs !== null && fromMs < toMs) return { kind: 'between', fromMs, toMs };
     const range = params.get('range');
-    return { kind: 'last', range: RANGES.find((known) => known === range) ?? DEFAULT_RANGE };
+    return { kind: 'last', range: RANGES.find((candidate) => candidate === range) ?? DEFAULT_RANGE };
   },
   write: (period) =>
     period.kind === 'between'
@@ -44,11 +44,11 @@ export const SELECTION: Param<Selection> = {
 
 /** `?as=table` */
 export const FORMS = ['lanes', 'table'] as const;
-export const FORM = choiceOf('as', FORMS);
+export const FORM = enumParam('as', FORMS);
 
 /** `?lanes=changed` shows only the members with activity in the range. */
 export const LANE_CHOICES = ['all', 'changed'] as const;
-export const LANES = choiceOf('lanes', LANE_CHOICES);
+export const LANES = enumParam('lanes', LANE_CHOICES);
 
 export type TimelineView = {
   period: Period;
@@ -65,15 +65,15 @@ export type TimelineView = {
 };
 
 /** No `flushSync`, because the lanes are slow to render and should not block input. */
-const STEP = { replace: true, preventScrollReset: true };
+const REPLACE_OPTIONS = { replace: true, preventScrollReset: true };
 
 export function useTimelineView(): TimelineView {
-  const [period, setPeriod] = useParam(PERIOD, STEP);
-  const [selection, setSelection] = useParam(SELECTION, STEP);
-  const [form, setForm] = useParam(FORM, STEP);
-  const [lanes, setLanes] = useParam(LANES, STEP);
-  const [filter, setFilter] = useParam(TIMELINE_FILTER, STEP);
-  const [, setAt] = useParam(AT, STEP);
+  const [period, setPeriod] = useParam(PERIOD, REPLACE_OPTIONS);
+  const [selection, setSelection] = useParam(SELECTION, REPLACE_OPTIONS);
+  const [form, setForm] = useParam(FORM, REPLACE_OPTIONS);
+  const [lanes, setLanes] = useParam(LANES, REPLACE_OPTIONS);
+  const [filter, setFilter] = useParam(TIMELINE_FILTER, REPLACE_OPTIONS);
+  const [, setAt] = useParam(AT, REPLACE_OPTIONS);
   return {
     period,
     selection,

@@ -6,7 +6,7 @@ import {
   TIMELINE_KINDS,
   type TimelineFilter,
   toggleKind,
-  wants,
+  includesKind,
 } from './timeline-filter.ts';
 
 const filters: fc.Arbitrary<TimelineFilter> = fc.record({
@@ -36,7 +36,7 @@ it('takes kinds out one by one, and puts them back', () => {
   const all: TimelineFilter = { member: '', text: '', kinds: [] };
   const less = toggleKind(all, 'events');
   expect(less.kinds).toHaveLength(TIMELINE_KINDS.length - 1);
-  expect(wants(less, 'events')).toBe(false);
+  expect(includesKind(less, 'events')).toBe(false);
   expect(toggleKind(less, 'events')).toEqual(all);
   expect(toggleKind({ ...all, kinds: ['roles'] }, 'roles')).toEqual(all);
 });

@@ -33,11 +33,13 @@ export const TIMELINE_FILTER: Param<TimelineFilter> = {
   write: ({ member, text, kinds }) => ({ member, q: text, kind: formatList(kinds) }),
 };
 
-export const wants = ({ kinds }: TimelineFilter, kind: TimelineKind): boolean =>
+export const includesKind = ({ kinds }: TimelineFilter, kind: TimelineKind): boolean =>
   kinds.length === 0 || kinds.includes(kind);
 
 /** Shows or hides a kind. Hiding the last visible kind shows all of them again. */
 export function toggleKind(filter: TimelineFilter, kind: TimelineKind): TimelineFilter {
-  const kinds = TIMELINE_KINDS.filter((known) => wants(filter, known) !== (known === kind));
+  const kinds = TIMELINE_KINDS.filter(
+    (candidate) => includesKind(filter, candidate) !== (candidate === kind),
+  );
   return { ...filter, kinds: kinds.length === TIMELINE_KINDS.length ? [] : kinds };
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CHART_RANGE, CHART_RANGES } from './chart-range.ts';
 import { THEMES, ZONES, parseDisplay, withDisplay } from './display.tsx';
-import { parseAt, senselessAt, withAt } from './at.tsx';
+import { parseAt, invalidAt, withAt } from './at.tsx';
 import { FILTER, toggleStatus } from './filters.ts';
 import { INSTANCE_COLUMNS, INSTANCE_SORT } from './instances.ts';
 import { formatList, parseList } from './lists.ts';
@@ -13,7 +13,7 @@ import {
   ARRANGEMENTS,
   COLUMNS,
   DEFAULT_COLUMNS,
-  SHOWN_COLUMNS,
+  VISIBLE_COLUMNS,
   SORT,
 } from './overview.ts';
 import { type Param, withParam } from './param.ts';
@@ -69,7 +69,7 @@ describe('round trips through the URL', () => {
     fc.assert(
       fc.property(someParams, fc.shuffledSubarray([...COLUMNS]), (params, columns) => {
         const expected = COLUMNS.filter((column) => column === 'name' || columns.includes(column));
-        expect(through(params, SHOWN_COLUMNS, columns)).toEqual(expected);
+        expect(through(params, VISIBLE_COLUMNS, columns)).toEqual(expected);
       }),
     );
   });
@@ -104,7 +104,7 @@ describe('round trips through the URL', () => {
       fc.property(someParams, moments, (params, at) => {
         const asked = throughAddressBar(withAt(params, at));
         expect(parseAt(asked)).toBe(at);
-        expect(senselessAt(asked)).toBeNull();
+        expect(invalidAt(asked)).toBeNull();
         expect(asked.get('zone')).toBe(params.get('zone'));
       }),
     );
@@ -125,7 +125,7 @@ describe('round trips through the URL', () => {
       fc.property(fc.string(), (value) => {
         const params = new URLSearchParams({ else: value, sort: 'name' });
         const filtered = withParam(params, FILTER, { text: 'a', statuses: ['Online'] });
-        const changed = withParam(withDisplay(filtered, parseDisplay(params)), SHOWN_COLUMNS, ['url']);
+        const changed = withParam(withDisplay(filtered, parseDisplay(params)), VISIBLE_COLUMNS, ['url']);
         expect(changed.get('else')).toBe(value);
         expect(changed.get('sort')).toBe('name');
       }),
@@ -137,7 +137,7 @@ describe('defaults', () => {
   it('leave no trace', () => {
     const dirty = new URLSearchParams('sort=-name&q=a&status=Offline&columns=url&zone=local&theme=dark&at=1');
     const all = withParam(withParam(dirty, SORT, WORST_FIRST), FILTER, { text: '', statuses: [] });
-    const live = withAt(withParam(all, SHOWN_COLUMNS, DEFAULT_COLUMNS), 'live');
+    const live = withAt(withParam(all, VISIBLE_COLUMNS, DEFAULT_COLUMNS), 'live');
     expect(withDisplay(live, { zone: 'utc', theme: 'system' }).toString()).toBe('');
   });
 
@@ -157,12 +157,12 @@ describe('defaults', () => {
     (query) => {
       const params = new URLSearchParams(query);
       expect(parseAt(params)).toBe('live');
-      expect(senselessAt(params)).toBe(query.slice('at='.length));
+      expect(invalidAt(params)).toBe(query.slice('at='.length));
     },
   );
 
   it('ignore columns that there are not', () => {
-    expect(SHOWN_COLUMNS.read(new URLSearchParams('columns=moon,url,url'))).toEqual(['name', 'url']);
+    expect(VISIBLE_COLUMNS.read(new URLSearchParams('columns=moon,url,url'))).toEqual(['name', 'url']);
   });
 });
 

@@ -12,7 +12,7 @@ export type WallPart = (typeof WALL_PARTS)[number];
  * Minutes since midnight in the display's time zone. The range spans midnight if `toMin` is less than
  * `fromMin`.
  */
-export type Night = { fromMin: number; toMin: number };
+export type NightHours = { fromMin: number; toMin: number };
 
 export type WallSettings = {
   theme: Theme;
@@ -24,7 +24,7 @@ export type WallSettings = {
   scale: number;
   show: readonly WallPart[];
   /** The hours when the screen is dimmed. Null disables dimming. */
-  night: Night | null;
+  night: NightHours | null;
   /** Plays a chime when the level changes. */
   sound: boolean;
   /** Periodically shifts the image slightly to prevent burn-in. */
@@ -44,16 +44,16 @@ export const WALL_DEFAULTS: WallSettings = {
 };
 
 /** Valid ranges for `scale` and `rotateMs`. */
-export const SCALES = { least: 0.5, most: 3 } as const;
-const ROTATIONS_MS = { least: 5000, most: 3_600_000 } as const;
+export const SCALES = { min: 0.5, max: 3 } as const;
+const ROTATIONS_MS = { min: 5000, max: 3_600_000 } as const;
 
 /** An unknown setting, or one with an invalid value that was replaced by the default. */
 export type SettingProblem = { name: string; value: string; remedy: string };
 
-type Reading<T> = { value: T } | { remedy: string };
+type ParseResult<T> = { value: T } | { remedy: string };
 
 /** Parses and serializes one setting. `write` returns null for the default, which is omitted from the URL. */
-type Setting<T> = { read(text: string): Reading<T>; write(value: T): string | null };
+type Setting<T> = { read(text: string): ParseResult<T>; write(value: T): string | null };
 
 const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { name: string } } = {
   theme: { name: 'theme', ...oneOf(THEMES, WALL_DEFAULTS.theme) },
@@ -71,9 +71,9 @@ const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { 
     name: 'scale',
     read(text) {
       const scale = /^\d*\.?\d+$/.test(text) ? Number(text) : Number.NaN;
-      return scale >= SCALES.least && scale <= SCALES.most
+      return scale >= SCALES.min && scale <= SCALES.max
         ? { value: scale }
-        : { remedy: `use a number from ${SCALES.least} to ${SCALES.most}, such as 1.2` };
+        : { remedy: `use a number from ${SCALES.min} to ${SCALES.max}, such as 1.2` };
     },
     write: (scale) => (scale === WALL_DEFAULTS.scale ? null : String(scale)),
   },
@@ -101,7 +101,7 @@ const KEYS = ['theme', 'contrast', 'zone', 'rotateMs', 'scale', 'show', 'night',
 const NAMES: readonly string[] = Object.values(SETTINGS).map(({ name }) => name);
 
 /** Parameters that links from other pages may carry over. The wall ignores them without a warning. */
-const OF_OTHERS: readonly string[] = ['at'];
+const IGNORED_PARAMS: readonly string[] = ['at'];
 
 /** Parses the settings in a URL, using the default for missing and invalid values. */
 export function parseWallSettings(params: URLSearchParams): {
@@ -120,15 +120,15 @@ export function parseWallSettings(params: URLSearchParams): {
   };
   for (const key of KEYS) read(key, settings);
   for (const name of new Set(params.keys())) {
-    if (!NAMES.includes(name) && !OF_OTHERS.includes(name))
+    if (!NAMES.includes(name) && !IGNORED_PARAMS.includes(name))
       problems.push(unknownSetting(name, params.get(name)));
   }
   return { settings, problems };
 }
 
 function unknownSetting(name: string, value: string | null): SettingProblem {
-  const meant = suggest(name, NAMES);
-  const remedy = meant === undefined ? 'unknown setting' : `unknown setting, try ${meant}`;
+  const suggestion = suggest(name, NAMES);
+  const remedy = suggestion === undefined ? 'unknown setting' : `unknown setting, try ${suggestion}`;
   return { name, value: value ?? '', remedy };
 }
 
@@ -143,30 +143,30 @@ export function wallParams(settings: WallSettings): URLSearchParams {
   return params;
 }
 
-function oneOf<T extends string>(known: readonly T[], usual: T): Setting<T> {
+function oneOf<T extends string>(choices: readonly T[], defaultValue: T): Setting<T> {
   return {
     read(text) {
-      const value = known.find((each) => each === text);
-      return value === undefined ? { remedy: `use one of ${known.join(', ')}` } : { value };
+      const value = choices.find((each) => each === text);
+      return value === undefined ? { remedy: `use one of ${choices.join(', ')}` } : { value };
     },
-    write: (value) => (value === usual ? null : value),
+    write: (value) => (value === defaultValue ? null : value),
   };
 }
 
-function onOff(usual: boolean): Setting<boolean> {
+function onOff(defaultValue: boolean): Setting<boolean> {
   return {
     read: (text) =>
       text === 'on' || text === 'off' ? { value: text === 'on' } : { remedy: 'use on or off' },
-    write: (value) => (value === usual ? null : value ? 'on' : 'off'),
+    write: (value) => (value === defaultValue ? null : value ? 'on' : 'off'),
   };
 }
 
 const UNITS_MS: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
 
-function readRotation(text: string): Reading<number | null> {
+function readRotation(text: string): ParseResult<number | null> {
   const [, digits = '', unit = ''] = /^(\d{1,6})([smh])$/.exec(text) ?? [];
   const ms = Number(digits) * (UNITS_MS[unit] ?? Number.NaN);
-  return ms >= ROTATIONS_MS.least && ms <= ROTATIONS_MS.most
+  return ms >= ROTATIONS_MS.min && ms <= ROTATIONS_MS.max
     ? { value: ms }
     : { remedy: 'use a duration from 5s to 1h, such as 30s' };
 }
@@ -178,7 +178,7 @@ function formatRotation(ms: number): string {
 
 const NIGHT = /^([01]\d|2[0-3]):([0-5]\d)-([01]\d|2[0-3]):([0-5]\d)$/;
 
-function readNight(text: string): Reading<Night | null> {
+function readNight(text: string): ParseResult<NightHours | null> {
   const [all, fromHour, fromMinute, toHour, toMinute] = NIGHT.exec(text) ?? [];
   const night = {
     fromMin: Number(fromHour) * 60 + Number(fromMinute),
@@ -192,4 +192,5 @@ function readNight(text: string): Reading<Night | null> {
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 const formatMinute = (min: number): string => `${twoDigits(Math.floor(min / 60))}:${twoDigits(min % 60)}`;
 
-const formatNight = ({ fromMin, toMin }: Night): string => `${formatMinute(fromMin)}-${formatMinute(toMin)}`;
+const formatNight = ({ fromMin, toMin }: NightHours): string =>
+  `${formatMinute(fromMin)}-${formatMinute(toMin)}`;

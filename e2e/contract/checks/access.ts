@@ -21,7 +21,7 @@ const UntrustedServer = z.object({
 });
 
 /** Checks the permissions of clients with no certificate, an untrusted one or a restricted one. */
-export function accessChecks(subject: () => Subject): void {
+export function permissionChecks(subject: () => Subject): void {
   describe.each(['nobody', 'stranger'] as const)('%s', (caller) => {
     it('gets 200 at /1.0, with the word untrusted and nothing about the machine', async () => {
       const { cluster, as, has } = subject();

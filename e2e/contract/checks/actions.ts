@@ -12,12 +12,12 @@ const Placed = z.object({ location: z.string(), status: z.string() });
 
 export function actionChecks(subject: () => Subject): void {
   describe('by an action of Rollcall', () => {
-    const { restart, ask, previewOf, ended, carryOut, done, answerOf } = useActingRollcall(subject);
+    const { restart, ask, previewOf, ended, runAction, done, getText } = useActingRollcall(subject);
     const instanceNow = async (name: string): Promise<z.infer<typeof Placed>> => {
-      const answer = await subject().as('admin').ask(`/1.0/instances/${name}`);
-      return Placed.parse(Success.parse(answer.body).metadata);
+      const response = await subject().as('admin').ask(`/1.0/instances/${name}`);
+      return Placed.parse(Success.parse(response.body).metadata);
     };
-    const placeOf = async (name: string): Promise<string> => (await instanceNow(name)).location;
+    const locationOf = async (name: string): Promise<string> => (await instanceNow(name)).location;
     const changeOf = (
       name: string,
       change: Extract<Action, { kind: 'change-instances' }>['change'],
@@ -39,23 +39,23 @@ export function actionChecks(subject: () => Subject): void {
       const isToMove = instances.some(
         ({ name, outcome }) => name === 'acted-on' && outcome === 'moves-stopped',
       );
-      expect(await carryOut(evacuate)).toMatchObject({
+      expect(await runAction(evacuate)).toMatchObject({
         state: 'done',
         instances: isToMove ? { moved: 1, stopped: 0, started: 0 } : null,
       });
       expect(rowOf(await list(), member).status).toBe('Evacuated');
-      expect((await placeOf('acted-on')) !== member).toBe(isToMove);
+      expect((await locationOf('acted-on')) !== member).toBe(isToMove);
       expect((await previewOf(evacuate)).refusal).toBe(`${member} is already evacuated.`);
       const back = (await previewOf(restore)).instances;
       expect(back.some(({ name, target }) => name === 'acted-on' && target === member)).toBe(isToMove);
 
-      const { state, message } = await carryOut(evacuate);
+      const { state, message } = await runAction(evacuate);
       expect([state, message]).toEqual(
         subject().has('evacuated-again') ? ['done', null] : ['failed', 'Cluster member is already evacuated'],
       );
       await done(restore);
       await eventually(async () => expect(rowOf(await list(), member).status).toBe('Online'));
-      expect(await placeOf('acted-on')).toBe(member);
+      expect(await locationOf('acted-on')).toBe(member);
       await cluster.deleteInstance({ name: 'acted-on' });
     });
 
@@ -72,19 +72,19 @@ export function actionChecks(subject: () => Subject): void {
         const { refusal } = await previewOf(evacuate);
         if (refusal === null) {
           await done(evacuate);
-          expect((await placeOf('moded')) !== member).toBe(mode !== 'stop');
+          expect((await locationOf('moded')) !== member).toBe(mode !== 'stop');
           await restored(true);
-          expect(await placeOf('moded')).toBe(member);
+          expect(await locationOf('moded')).toBe(member);
         } else {
           expect(refusal).toContain("can't be told how to evacuate");
           expect((await ask(evacuate)).body).toMatchObject({ code: 'not-offered' });
         }
       }
       await done({ kind: 'evacuate', member, mode: 'auto' });
-      const place = await placeOf('moded');
+      const place = await locationOf('moded');
       const { refusal } = await previewOf({ kind: 'restore', member, moveBack: false });
       await restored(refusal !== null);
-      expect(await placeOf('moded')).toBe(refusal === null ? place : member);
+      expect(await locationOf('moded')).toBe(refusal === null ? place : member);
       await cluster.deleteInstance({ name: 'moded' });
     });
 
@@ -114,13 +114,13 @@ export function actionChecks(subject: () => Subject): void {
       expect(['restarts', 'stops']).toContain(outcome);
       const isToMove = outcome === 'restarts';
       const [moved, stopped] = isToMove ? [1, 0] : [0, 1];
-      expect(await carryOut(evacuate)).toMatchObject({
+      expect(await runAction(evacuate)).toMatchObject({
         state: 'done',
         instances: { moved, stopped, started: 0 },
       });
       const { location, status } = await instanceNow('busy');
       expect([location !== member, status]).toEqual([isToMove, isToMove ? 'Running' : 'Stopped']);
-      expect(await carryOut({ kind: 'restore', member, moveBack: true })).toMatchObject({
+      expect(await runAction({ kind: 'restore', member, moveBack: true })).toMatchObject({
         state: 'done',
         instances: { moved, stopped: 0, started: stopped },
       });
@@ -154,7 +154,7 @@ export function actionChecks(subject: () => Subject): void {
       await done({ kind: 'edit-member', member, groups: ['default', 'acted'], roles: [] });
       expect(rowOf(await list(), member).roles).toEqual(before.roles);
       expect((await previewOf({ kind: 'remove-group', group: 'acted' })).refusal).toContain(member);
-      expect((await carryOut({ kind: 'remove-group', group: 'acted' })).state).toBe('failed');
+      expect((await runAction({ kind: 'remove-group', group: 'acted' })).state).toBe('failed');
       await done({ kind: 'edit-group', group: 'acted', members: [] });
       await done({ kind: 'remove-group', group: 'acted' });
       await done({
@@ -205,11 +205,11 @@ export function actionChecks(subject: () => Subject): void {
         instances: [{ project: 'default', name: 'moved' }],
         to: to ?? '',
       });
-      expect(await placeOf('moved')).toBe(to);
+      expect(await locationOf('moved')).toBe(to);
       await cluster.deleteInstance({ name: 'moved' });
-      const added = await carryOut({ kind: 'add-member', member: 'newcomer' });
+      const added = await runAction({ kind: 'add-member', member: 'newcomer' });
       expect(added.state).toBe('done');
-      const { tokens } = JoinTokens.parse(JSON.parse(await answerOf('actions/join-tokens')));
+      const { tokens } = JoinTokens.parse(JSON.parse(await getText('actions/join-tokens')));
       expect(tokens).toContainEqual(
         expect.objectContaining({ member: 'newcomer', operation: added.operation }),
       );
@@ -245,7 +245,7 @@ export function actionChecks(subject: () => Subject): void {
       const evacuate: Action = { kind: 'evacuate', member, mode: 'auto' };
       const { refusal } = await previewOf(evacuate);
       expect(refusal).toContain(refusalOf(cluster.product));
-      expect(await carryOut(evacuate)).toMatchObject({ state: 'failed', message: refusal });
+      expect(await runAction(evacuate)).toMatchObject({ state: 'failed', message: refusal });
       expect(rowOf(await list(), member).status).toBe('Online');
       await restart(cluster.admin);
     });

@@ -34,10 +34,10 @@ function failing(subject: () => Subject): void {
   const others = () => subject().cluster.memberNames.filter((each) => each !== JOINED);
   /** The members that remain after each leader failure. */
   let survivors: string[] = [];
-  const asked = () => survivors[0] ?? firstOf(others());
-  const admin = () => subject().as('admin', asked());
+  const queriedMember = () => survivors[0] ?? firstOf(others());
+  const admin = () => subject().as('admin', queriedMember());
 
-  const leaderOf = async () => firstOf((await subject().list(asked())).filter(isLeader)).server_name;
+  const leaderOf = async () => firstOf((await subject().list(queriedMember())).filter(isLeader)).server_name;
   const instances = async () =>
     Instances.parse(await read(admin(), INSTANCES)).filter(({ name }) => name === NAME);
   const instance = async () => firstOf(await instances());
@@ -130,7 +130,7 @@ function failing(subject: () => Subject): void {
       const { cluster, list, offlineThresholdMs } = subject();
       expect(await shakeHands(cluster.endpointOf(JOINED))).toEqual({ outcome: 'refused' });
       const message = await eventually(async () => {
-        const members = await list(asked());
+        const members = await list(queriedMember());
         expect(rowOf(members, JOINED).status).toBe('Offline');
         // All members are briefly Offline after an election.
         for (const name of survivors) expect(rowOf(members, name).status).toBe('Online');
@@ -141,7 +141,7 @@ function failing(subject: () => Subject): void {
       // Only the numbers in the message change between reads, so a real change can be told apart by its
       // words.
       const again = await eventually(async () => {
-        const next = rowOf(await list(asked()), JOINED).message;
+        const next = rowOf(await list(queriedMember()), JOINED).message;
         expect(next).not.toBe(message);
         return next;
       });
@@ -191,7 +191,7 @@ function failing(subject: () => Subject): void {
       const { cluster, as, has, list } = subject();
       const next = await leaderOf();
       survivors = survivors.filter((each) => each !== next);
-      const client = as('restricted', asked());
+      const client = as('restricted', queriedMember());
       await cluster.kill(next);
       await eventually(async () => expect([500, 503]).toContain((await client.ask(MEMBERS)).status));
       expect((await client.ask('/1.0')).status).toBe(200);

@@ -6,7 +6,7 @@ import { firstOf, refusalOf, type Subject } from '../subject.ts';
  * Checks the write access of a restricted certificate. Runs only on real clusters, because the simulator does
  * not accept these edits.
  */
-export function realityChecks(subject: () => Subject): void {
+export function writeAccessChecks(subject: () => Subject): void {
   describe('a restricted certificate without projects, at a real cluster', () => {
     it('changes no member', async () => {
       const { cluster, as } = subject();

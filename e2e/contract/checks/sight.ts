@@ -7,20 +7,23 @@ import type { Product } from '../../clusters/cluster.ts';
 import { firstOf, type Caller, type Subject } from '../subject.ts';
 
 /** The expected result per certificate: `200` with the listed names, or the error. */
-type Sight = { path: string } & Record<Product, { restricted: string; restrictedWithProjects: string }>;
+type VisibilityCase = { path: string } & Record<
+  Product,
+  { restricted: string; restrictedWithProjects: string }
+>;
 
 const REFUSED = { restricted: '403 not authorized', restrictedWithProjects: '403 not authorized' };
 const NO_PROJECT = (project: string) => `403 User does not have permission for project "${project}"`;
 /** Incus reports a denied list request as a server error. */
 const REFUSED_LIST = '500 User does not have permissions for project';
 const NO_PROJECTS = (project: string) => `${REFUSED_LIST} "${project}"`;
-const both = (gist: string) => ({ restricted: gist, restrictedWithProjects: gist });
+const both = (summary: string) => ({ restricted: summary, restrictedWithProjects: summary });
 
 /**
  * The instance `ours` is in the project `default`. `theirs` is in `web`, which no restricted certificate can
  * access.
  */
-const TABLE: readonly Sight[] = [
+const TABLE: readonly VisibilityCase[] = [
   ...['/1.0/instances?recursion=1&all-projects=true', '/1.0/instances?all-projects=true'].map((path) => ({
     path,
     lxd: { restricted: '403 not authorized', restrictedWithProjects: '200 ours' },
@@ -59,8 +62,8 @@ const TABLE: readonly Sight[] = [
 const Named = z.object({ name: z.string() });
 
 /** Checks which resources each kind of certificate can see. */
-export function sightChecks(subject: () => Subject): void {
-  const gistOf = async (caller: Caller, path: string) => {
+export function visibilityChecks(subject: () => Subject): void {
+  const summaryOf = async (caller: Caller, path: string) => {
     const client = subject().as(caller);
     const outcome = await outcomeOf(client, path);
     if (outcome !== '200') return outcome;
@@ -90,8 +93,8 @@ export function sightChecks(subject: () => Subject): void {
         const expectedOf = (outcome: string) =>
           has('lists-cut') && outcome.startsWith(REFUSED_LIST) ? '200' : outcome;
         expect({
-          restricted: await gistOf('restricted', path),
-          restrictedWithProjects: await gistOf('restrictedWithProjects', path),
+          restricted: await summaryOf('restricted', path),
+          restrictedWithProjects: await summaryOf('restrictedWithProjects', path),
         }).toEqual({
           restricted: expectedOf(restricted),
           restrictedWithProjects: expectedOf(restrictedWithProjects),
@@ -100,7 +103,9 @@ export function sightChecks(subject: () => Subject): void {
     );
 
     it('are all shown to an administrator', async () => {
-      expect(await gistOf('admin', '/1.0/instances?recursion=1&all-projects=true')).toBe('200 ours theirs');
+      expect(await summaryOf('admin', '/1.0/instances?recursion=1&all-projects=true')).toBe(
+        '200 ours theirs',
+      );
       const { body } = await subject().as('admin').ask('/1.0/projects?recursion=1');
       const projects = z.array(Project).parse(Success.parse(body).metadata);
       expect(projects.map(({ name }) => name)).toEqual(expect.arrayContaining(['default', 'web']));
@@ -109,7 +114,7 @@ export function sightChecks(subject: () => Subject): void {
     });
 
     it('are not shown to an unknown certificate', async () => {
-      for (const { path } of TABLE) expect(await gistOf('stranger', path)).toBe('403 not authorized');
+      for (const { path } of TABLE) expect(await summaryOf('stranger', path)).toBe('403 not authorized');
     });
   });
 }

@@ -1,9 +1,9 @@
 /** Previews and runs actions through Rollcall's API. */
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
-import { type Action, ActionPreview, ActionsAnswer } from '../../../proxy/wire/action.ts';
+import { type Action, ActionPreview, ActionsResponse } from '../../../proxy/wire/action.ts';
 import { eventually } from '../../contract/eventually.ts';
-import type { ActingDesk } from '../acting-desk.ts';
+import type { ActionsFixture } from '../acting-desk.ts';
 
 /** The keys of the risks that report unreadable inputs. */
 const DATA_GAP = /^(?:visibility|limit )/;
@@ -17,8 +17,8 @@ export type Operator = {
   run(action: Action): Promise<string | null>;
 };
 
-export async function connectToRollcall(desk: ActingDesk): Promise<Operator> {
-  const token = (await desk.type('cat rollcall.token')).trim();
+export async function connectToRollcall(desk: ActionsFixture): Promise<Operator> {
+  const token = (await desk.shell('cat rollcall.token')).trim();
   const post = (path: string, body: object): Promise<Response> =>
     fetch(`${desk.url}/api/clusters/prod${path}`, {
       method: 'POST',
@@ -48,7 +48,7 @@ export async function connectToRollcall(desk: ActingDesk): Promise<Operator> {
       }, RETRY);
       const { state, message } = await eventually(
         async () => {
-          const { runs } = ActionsAnswer.parse(JSON.parse(await desk.read('/actions')));
+          const { runs } = ActionsResponse.parse(JSON.parse(await desk.read('/actions')));
           const run = runs.find((each) => each.id === id);
           if (run === undefined || run.state === 'running')
             throw new Error(`${action.kind} is still running`);

@@ -17,7 +17,7 @@ export function connectToServer(cluster: TestCluster, member: string): ServerApi
     serverCertPem: cluster.serverCertPem,
     endpoint: () => cluster.endpointOf(member),
   });
-  const request: ServerApi['request'] = (method, path, json) => administrator.ask({ method, path, json });
+  const request: ServerApi['request'] = (method, path, json) => administrator.request({ method, path, json });
   return {
     request,
     async operate(method, path, json) {

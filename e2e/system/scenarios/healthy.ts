@@ -1,19 +1,19 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { ClusterAnswer, ClustersAnswer } from '../../../proxy/wire/api.ts';
+import { ClusterResponse, ClustersResponse } from '../../../proxy/wire/api.ts';
 import { connectTo } from '../../contract/https.ts';
 import { getJson, getText } from '../http.ts';
-import { KEY, type Scene } from '../scene.ts';
+import { KEY, type ClusterFixture } from '../scene.ts';
 
 const Server = z.object({ metadata: z.looseObject({ environment: z.looseObject({}) }) });
 const Total = z.looseObject({ total: z.number() });
 const Resources = z.object({ metadata: z.looseObject({ cpu: Total, memory: Total }) });
 
-export function healthyScenario(scene: () => Scene): void {
+export function healthyScenario(fixture: () => ClusterFixture): void {
   /** Queries LXD directly with the proxy's certificate. */
-  const askLxd = async (path: string): Promise<{ status: number; body: unknown }> => {
-    const { cluster } = scene();
+  const queryLxd = async (path: string): Promise<{ status: number; body: unknown }> => {
+    const { cluster } = fixture();
     const client = connectTo(cluster.endpoints[0] ?? '', cluster.restricted);
     try {
       const { status, body } = await client.ask(path);
@@ -25,11 +25,11 @@ export function healthyScenario(scene: () => Scene): void {
 
   describe('a healthy cluster', () => {
     it('is shown with its members as LXD has them, each answering us with its version', async () => {
-      const { proxy, settled, cluster } = scene();
+      const { proxy, settled, cluster } = fixture();
       await settled();
-      const answer = ClusterAnswer.parse((await getJson(`${proxy.url}/api/clusters/${KEY}`)).body);
-      const listed = await askLxd('/1.0/cluster/members?recursion=1');
-      const { cluster: identity, members, parts, leadership } = answer.snapshot;
+      const response = ClusterResponse.parse((await getJson(`${proxy.url}/api/clusters/${KEY}`)).body);
+      const listed = await queryLxd('/1.0/cluster/members?recursion=1');
+      const { cluster: identity, members, parts, leadership } = response.snapshot;
       expect(listed.body).toMatchObject({
         metadata: members.map(({ probe: _probe, statusSince: _since, vitals: _vitals, ...member }) => member),
       });
@@ -42,7 +42,7 @@ export function healthyScenario(scene: () => Scene): void {
         expect(probe.latencyMs).toBeGreaterThan(0);
       }
       expect(parts).toMatchObject({ server: OK, cluster: OK, members: OK, groups: OK });
-      expect(answer.verdict).toMatchObject({
+      expect(response.verdict).toMatchObject({
         level: 'ok',
         sentence: 'All 3 members are online and reachable.',
         quorum: { state: 'holds', voters: 3, present: 3, needed: 2, headroom: 1 },
@@ -50,15 +50,15 @@ export function healthyScenario(scene: () => Scene): void {
     });
 
     it('is ready, and listed with its verdict', async () => {
-      const { proxy } = scene();
+      const { proxy } = fixture();
       expect(await getJson(`${proxy.url}/readyz`)).toEqual({ status: 200, body: { status: 'ok' } });
       expect(await getJson(`${proxy.url}/healthz`)).toEqual({ status: 200, body: { status: 'ok' } });
-      const { clusters } = ClustersAnswer.parse((await getJson(`${proxy.url}/api/clusters`)).body);
+      const { clusters } = ClustersResponse.parse((await getJson(`${proxy.url}/api/clusters`)).body);
       expect(clusters).toMatchObject([{ key: KEY, level: 'ok', memberCount: 3, statuses: { Online: 3 } }]);
     });
 
     it('answers forwarded reads as LXD does, errors too', async () => {
-      const { proxy, cluster } = scene();
+      const { proxy, cluster } = fixture();
       const [name] = cluster.memberNames;
       for (const path of [
         '/1.0/cluster/members',
@@ -78,7 +78,7 @@ export function healthyScenario(scene: () => Scene): void {
         '/1.0/operations/31ad97bf-92b0-432f-b5cb-88faada719fb',
       ]) {
         const forwarded = await getJson(proxy.url + path);
-        expect(forwarded, path).toEqual(await askLxd(path));
+        expect(forwarded, path).toEqual(await queryLxd(path));
         expect(await getJson(`${proxy.url}/lxd/${KEY}${path}`), path).toEqual(forwarded);
       }
       // The response names the member that the proxy chose, so it cannot be compared in full.
@@ -87,11 +87,11 @@ export function healthyScenario(scene: () => Scene): void {
     });
 
     it('forwards the hardware of each member, as it says itself', async () => {
-      const { proxy, cluster } = scene();
+      const { proxy, cluster } = fixture();
       for (const name of cluster.memberNames) {
         const path = `/1.0/resources?target=${name}`;
         const forwarded = Resources.parse((await getJson(proxy.url + path)).body).metadata;
-        const { cpu, memory, ...rest } = Resources.parse((await askLxd(path)).body).metadata;
+        const { cpu, memory, ...rest } = Resources.parse((await queryLxd(path)).body).metadata;
         // Usage figures change between requests.
         expect(forwarded).toMatchObject({
           ...rest,
@@ -102,21 +102,21 @@ export function healthyScenario(scene: () => Scene): void {
     });
 
     it('forwards /1.0 without what is no business of a viewer', async () => {
-      const { proxy } = scene();
+      const { proxy } = fixture();
       const forwarded = Server.parse((await getJson(`${proxy.url}/1.0`)).body).metadata;
-      const { config, environment, ...rest } = Server.parse((await askLxd('/1.0')).body).metadata;
+      const { config, environment, ...rest } = Server.parse((await queryLxd('/1.0')).body).metadata;
       expect(forwarded).toMatchObject(rest);
       expect(Object.keys(forwarded.environment)).toEqual(Object.keys(environment));
       expect(forwarded['config'], `instead of ${JSON.stringify(config)}`).toEqual({});
     });
 
     it('lets no key material out, neither by the API nor into the log', async () => {
-      const { proxy, cluster } = scene();
+      const { proxy, cluster } = fixture();
       const key = await readFile(cluster.files.clientKey, 'utf8');
       const secrets = key.split('\n').filter((line) => line !== '' && !line.startsWith('-----'));
       const paths = ['/api/clusters', `/api/clusters/${KEY}`, '/api/openapi.json', '/readyz', '/1.0/cluster'];
-      const answers = await Promise.all(paths.map((path) => getText(proxy.url + path)));
-      for (const text of [...answers, proxy.output()]) {
+      const responses = await Promise.all(paths.map((path) => getText(proxy.url + path)));
+      for (const text of [...responses, proxy.output()]) {
         expect(text.length).toBeGreaterThan(0);
         expect(text).not.toMatch(/-----BEGIN|PRIVATE KEY/);
         for (const secret of secrets) expect(text).not.toContain(secret);

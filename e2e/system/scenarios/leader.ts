@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isGood, statusIn } from '../lxd-truth.ts';
-import type { Scene } from '../scene.ts';
+import { isReliable, statusIn } from '../lxd-truth.ts';
+import type { ClusterFixture } from '../scene.ts';
 import {
   expectNoMassOutage,
   expectSurvivorsLive,
@@ -12,10 +12,10 @@ import {
 } from '../sightings.ts';
 
 /** incident.system.ts covers the timing, and the failures of a crashed leader and a follower. */
-export function leaderScenario(scene: () => Scene): void {
+export function leaderScenario(fixture: () => ClusterFixture): void {
   describe('a frozen leader', () => {
     it('is told as silent and as an election, then as Offline, while the others stay live, and is back by itself', async () => {
-      const { cluster, live, truth, settled } = scene();
+      const { cluster, live, truth, settled } = fixture();
       await settled();
       const gone = await cluster.leader();
       const survivors = cluster.memberNames.filter((name) => name !== gone);
@@ -27,21 +27,21 @@ export function leaderScenario(scene: () => Scene): void {
         expect(silent.verdict.level).toBe('degraded');
         expect(reasonIn(silent, 'silent')?.members).toEqual([gone]);
 
-        const electing = await live.until((sighting) => reasonIn(sighting, 'electing') !== undefined, {
+        const electing = await live.until((sample) => reasonIn(sample, 'electing') !== undefined, {
           what: 'an election',
           sinceMs,
         });
         expect(electing.verdict).toMatchObject({ level: 'degraded', quorum: { state: 'electing' } });
-        const said = await truth.until((word) => isGood(word, gone), {
+        const reported = await truth.until((word) => isReliable(word, gone), {
           what: 'a list with another leader',
           sinceMs,
         });
         expect(electing.atMs, 'the election is reported while LXD requests are still blocked').toBeLessThan(
-          said.atMs,
+          reported.atMs,
         );
 
         const back = await live.until(
-          (sighting) => isListed(sighting) && sighting.view.snapshot.leadership?.member !== gone,
+          (sample) => isListed(sample) && sample.view.snapshot.leadership?.member !== gone,
           { what: 'a list with another leader', sinceMs },
         );
         expect(survivors).toContain(back.view.snapshot.cluster.answeringMember);
@@ -51,7 +51,7 @@ export function leaderScenario(scene: () => Scene): void {
           expect.objectContaining({ kind: 'leader', before: gone, after }),
         );
 
-        await truth.until((word) => isGood(word, gone) && statusIn(word, gone) === 'Offline', {
+        await truth.until((word) => isReliable(word, gone) && statusIn(word, gone) === 'Offline', {
           what: `${gone} is Offline`,
           sinceMs,
         });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../contract/eventually.ts';
-import type { Scene } from '../scene.ts';
+import type { ClusterFixture } from '../scene.ts';
 import { memberIn, reasonIn } from '../sightings.ts';
 
-export function maintenanceScenario(scene: () => Scene): void {
+export function maintenanceScenario(fixture: () => ClusterFixture): void {
   describe('a member in maintenance', () => {
     it('is Evacuated, stays in maintenance when powered off, and is restored', async () => {
-      const { cluster, live, settled, followers } = scene();
+      const { cluster, live, settled, followers } = fixture();
       await settled();
       const [name = ''] = await followers();
-      const askedAtMs = Date.now();
+      const requestedAtMs = Date.now();
       await cluster.evacuate(name);
       try {
-        const evacuated = await live.until((sighting) => reasonIn(sighting, 'evacuated') !== undefined, {
+        const evacuated = await live.until((sample) => reasonIn(sample, 'evacuated') !== undefined, {
           what: `${name} Evacuated`,
-          sinceMs: askedAtMs,
+          sinceMs: requestedAtMs,
         });
         expect(evacuated.verdict.level).toBe('ok');
         expect(reasonIn(evacuated, 'evacuated')).toMatchObject({ level: 'notice', members: [name] });
@@ -22,13 +22,10 @@ export function maintenanceScenario(scene: () => Scene): void {
 
         const killedAtMs = Date.now();
         await cluster.kill(name);
-        const dead = await live.until(
-          (sighting) => reasonIn(sighting, 'down-for-maintenance') !== undefined,
-          {
-            what: `${name} evacuated and silent`,
-            sinceMs: killedAtMs,
-          },
-        );
+        const dead = await live.until((sample) => reasonIn(sample, 'down-for-maintenance') !== undefined, {
+          what: `${name} evacuated and silent`,
+          sinceMs: killedAtMs,
+        });
         expect(dead.verdict.level).toBe('ok');
         expect(reasonIn(dead, 'down-for-maintenance')?.members).toEqual([name]);
         expect(memberIn(dead, name)?.status).toBe('Evacuated');

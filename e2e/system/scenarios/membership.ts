@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { followCluster } from '../live-view.ts';
 import { startProxy } from '../../proxy-process.ts';
-import { KEY, type Scene } from '../scene.ts';
-import { isWell, memberIn, reasonIn } from '../sightings.ts';
+import { KEY, type ClusterFixture } from '../scene.ts';
+import { isHealthy, memberIn, reasonIn } from '../sightings.ts';
 
 const JOINED = 'newcomer';
 const RENAMED = 'renamed';
 
-export function membershipScenario(scene: () => Scene): void {
+export function membershipScenario(fixture: () => ClusterFixture): void {
   describe('a member that comes and goes', () => {
     it('is shown as it joins, is renamed and leaves, with the changes', async () => {
-      const { cluster, live, settled } = scene();
+      const { cluster, live, settled } = fixture();
       await settled();
       const before = cluster.memberNames;
       const [seen] = live.latest().view.changes;
@@ -19,11 +19,11 @@ export function membershipScenario(scene: () => Scene): void {
 
       await cluster.add(JOINED);
       const endpoint = cluster.endpointOf(JOINED);
-      await live.until(isWell([...before, JOINED]), { ...awaited, what: `${JOINED} among the members` });
+      await live.until(isHealthy([...before, JOINED]), { ...awaited, what: `${JOINED} among the members` });
       await cluster.rename(JOINED, RENAMED);
-      await live.until(isWell([...before, RENAMED]), { ...awaited, what: `${JOINED} as ${RENAMED}` });
+      await live.until(isHealthy([...before, RENAMED]), { ...awaited, what: `${JOINED} as ${RENAMED}` });
       await cluster.remove(RENAMED);
-      const { view } = await live.until(isWell(before), {
+      const { view } = await live.until(isHealthy(before), {
         what: `${RENAMED} gone`,
         sinceMs: Date.now(),
       });
@@ -37,12 +37,12 @@ export function membershipScenario(scene: () => Scene): void {
     });
 
     it('never speaks for the cluster again, although its daemon still answers', async () => {
-      const { cluster, settings, newDir } = scene();
+      const { cluster, settings, newDir } = fixture();
       const removed = cluster.endpointOf(RENAMED);
       const proxy = await startProxy({ cwd: await newDir(), env: settings([removed, ...cluster.endpoints]) });
       const view = await followCluster(proxy.url, KEY);
       try {
-        const well = await view.until(isWell(cluster.memberNames), {
+        const well = await view.until(isHealthy(cluster.memberNames), {
           what: 'the cluster without it',
           sinceMs: 0,
         });
@@ -50,12 +50,12 @@ export function membershipScenario(scene: () => Scene): void {
         await view.until(({ view: { seq } }) => seq > well.view.seq + 4, {
           what: 'more beats',
         });
-        for (const sighting of view.since(0)) {
-          const { cluster: identity } = sighting.view.snapshot;
+        for (const sample of view.since(0)) {
+          const { cluster: identity } = sample.view.snapshot;
           expect(identity.clustered).not.toBe(false);
           expect([null, ...cluster.memberNames]).toContain(identity.answeringMember);
-          expect(memberIn(sighting, RENAMED)).toBeUndefined();
-          expect(reasonIn(sighting, 'not-clustered')).toBeUndefined();
+          expect(memberIn(sample, RENAMED)).toBeUndefined();
+          expect(reasonIn(sample, 'not-clustered')).toBeUndefined();
         }
       } finally {
         await view.close();
@@ -64,11 +64,11 @@ export function membershipScenario(scene: () => Scene): void {
     });
 
     it('is not taken for a cluster when it is all that is left to ask', async () => {
-      const { cluster, settings, newDir } = scene();
+      const { cluster, settings, newDir } = fixture();
       const proxy = await startProxy({ cwd: await newDir(), env: settings([cluster.endpointOf(RENAMED)]) });
       const view = await followCluster(proxy.url, KEY);
       try {
-        const { verdict } = await view.until((sighting) => reasonIn(sighting, 'waiting') === undefined, {
+        const { verdict } = await view.until((sample) => reasonIn(sample, 'waiting') === undefined, {
           what: 'a verdict',
           sinceMs: 0,
         });

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { connectTo } from '../../contract/https.ts';
 import { Cluster, Members } from '../../contract/shapes/cluster.ts';
 import { Success } from '../../contract/shapes/envelope.ts';
-import type { Scene } from '../scene.ts';
+import type { ClusterFixture } from '../scene.ts';
 
 /** Only Debian's Python can import the python3-pylxd package. */
 const PYTHON = '/usr/bin/python3';
@@ -14,7 +14,7 @@ const CLIENT = join(import.meta.dirname, '../pylxd_client.py');
 const LISTENER = join(import.meta.dirname, '../pylxd_events.py');
 
 const Attributes = z.record(z.string(), z.unknown());
-const Seen = z.object({
+const PylxdOutput = z.object({
   cluster: Attributes,
   all: z.array(Attributes),
   get: z.record(z.string(), Attributes),
@@ -24,12 +24,12 @@ const Seen = z.object({
 const MEMBER_ATTRIBUTES = ['url', 'database', 'server_name', 'status', 'message'];
 
 const run = promisify(execFile);
-const HANGS = { timeout: 240_000 };
+const TIMEOUT_OPTIONS = { timeout: 240_000 };
 
 /** The reason to skip pylxd tests, or undefined if it is available. */
 export async function whyNoPylxd(): Promise<string | undefined> {
-  const told = process.env['ROLLCALL_SKIP_PYLXD'];
-  if (told !== undefined && told !== '') return told;
+  const reason = process.env['ROLLCALL_SKIP_PYLXD'];
+  if (reason !== undefined && reason !== '') return reason;
   try {
     await run(PYTHON, ['-c', 'import pylxd']);
     return undefined;
@@ -38,7 +38,7 @@ export async function whyNoPylxd(): Promise<string | undefined> {
   }
 }
 
-export function pylxdScenario(scene: () => Scene, missing: string | undefined): void {
+export function pylxdScenario(fixture: () => ClusterFixture, missing: string | undefined): void {
   describe('the real pylxd, pointed at the proxy', () => {
     if (missing !== undefined) {
       it.skip(`not here: ${missing}`);
@@ -46,15 +46,15 @@ export function pylxdScenario(scene: () => Scene, missing: string | undefined): 
     }
 
     it('lists the cluster and its members with every attribute as LXD has it', async () => {
-      const { cluster, proxy, settled } = scene();
+      const { cluster, proxy, settled } = fixture();
       await settled();
-      const { stdout } = await run(PYTHON, [CLIENT, proxy.url], HANGS);
-      const seen = Seen.parse(JSON.parse(stdout.trim().split('\n').at(-1) ?? ''));
+      const { stdout } = await run(PYTHON, [CLIENT, proxy.url], TIMEOUT_OPTIONS);
+      const seen = PylxdOutput.parse(JSON.parse(stdout.trim().split('\n').at(-1) ?? ''));
 
       const client = connectTo(cluster.endpointOf(String(seen.cluster['server_name'])), cluster.restricted);
-      const ask = async (path: string) => Success.parse((await client.ask(path)).body).metadata;
-      const list = Members.parse(await ask('/1.0/cluster/members?recursion=1'));
-      const own = Cluster.parse(await ask('/1.0/cluster'));
+      const get = async (path: string) => Success.parse((await client.ask(path)).body).metadata;
+      const list = Members.parse(await get('/1.0/cluster/members?recursion=1'));
+      const own = Cluster.parse(await get('/1.0/cluster'));
       await client.close();
 
       expect(seen.cluster).toEqual(own);
@@ -68,16 +68,16 @@ export function pylxdScenario(scene: () => Scene, missing: string | undefined): 
     });
 
     it('hears events, as LXD sends them', async () => {
-      const { cluster, proxy, settled } = scene();
+      const { cluster, proxy, settled } = fixture();
       await settled();
       const [name = ''] = cluster.memberNames;
       const action = 'cluster-member-updated';
-      const listening = run(PYTHON, [LISTENER, proxy.url, action], HANGS);
-      let said = '';
+      const listening = run(PYTHON, [LISTENER, proxy.url, action], TIMEOUT_OPTIONS);
+      let output = '';
       listening.child.stdout?.on('data', (text: Buffer) => {
-        said += text.toString();
+        output += text.toString();
       });
-      await expect.poll(() => said, HANGS).toContain('open');
+      await expect.poll(() => output, TIMEOUT_OPTIONS).toContain('open');
       await cluster.setDescription(name, 'heard by pylxd');
       const { stdout } = await listening;
       await cluster.setDescription(name, '');

@@ -3,14 +3,14 @@ import { getJson } from '../http.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { startProxy } from '../../proxy-process.ts';
 import { followCluster } from '../live-view.ts';
-import { describeSightings } from '../timeline.ts';
-import { KEY, type Scene } from '../scene.ts';
+import { describeViews } from '../timeline.ts';
+import { KEY, type ClusterFixture } from '../scene.ts';
 import { expectNoMassOutage, expectSurvivorsLive, isSilent, memberIn, reasonIn } from '../sightings.ts';
 
-export function quorumScenario(scene: () => Scene): void {
+export function quorumScenario(fixture: () => ClusterFixture): void {
   describe('a lost quorum', () => {
     it('is told with each member by our own word, and is over by itself', async () => {
-      const { cluster, live, proxy, settled, settings, newDir } = scene();
+      const { cluster, live, proxy, settled, settings, newDir } = fixture();
       await settled();
       const leader = await cluster.leader();
       const [survivor = '', ...others] = cluster.memberNames.filter((name) => name !== leader);
@@ -20,7 +20,7 @@ export function quorumScenario(scene: () => Scene): void {
       const sinceMs = Date.now();
       await Promise.all(killed.map((name) => cluster.kill(name)));
       try {
-        const lost = await live.until((sighting) => reasonIn(sighting, 'quorum-lost') !== undefined, {
+        const lost = await live.until((sample) => reasonIn(sample, 'quorum-lost') !== undefined, {
           what: 'a lost quorum',
           sinceMs,
         });
@@ -32,9 +32,9 @@ export function quorumScenario(scene: () => Scene): void {
         expect(memberIn(lost, survivor)?.probe.state).toBe('answering');
 
         const readyz = await eventually(async () => {
-          const answer = await getJson(`${proxy.url}/readyz`);
-          expect(answer.status).toBe(503);
-          return answer;
+          const response = await getJson(`${proxy.url}/readyz`);
+          expect(response.status).toBe(503);
+          return response;
         });
         expect(readyz.body).toEqual({
           status: 'unready',
@@ -60,7 +60,7 @@ export function quorumScenario(scene: () => Scene): void {
         const { code } = await stopped.stop();
         expect(code).toBe(0);
         await open.ended;
-        const story = describeSightings(live.since(sinceMs), sinceMs);
+        const story = describeViews(live.since(sinceMs), sinceMs);
         const levels = live.since(lost.atMs).map(({ verdict }) => verdict.level);
         expect(new Set(levels), `critical all the time\n${story}`).toEqual(new Set(['critical']));
         expectSurvivorsLive(live, [survivor], sinceMs);

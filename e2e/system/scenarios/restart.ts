@@ -4,16 +4,16 @@ import { describe, expect, it } from 'vitest';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { followCluster } from '../live-view.ts';
 import { startProxy } from '../../proxy-process.ts';
-import type { Scene } from '../scene.ts';
-import { isListed, isSilent, isWell } from '../sightings.ts';
+import type { ClusterFixture } from '../scene.ts';
+import { isListed, isSilent, isHealthy } from '../sightings.ts';
 
 const NAME = 'prod-eu';
 
 /** Must run last: it leaves a member stopped. */
-export function restartScenario(scene: () => Scene): void {
+export function restartScenario(fixture: () => ClusterFixture): void {
   describe('a restarted proxy', () => {
     it('finds the cluster by the addresses it learned, when the configured one is gone for good', async () => {
-      const { cluster, settled, newDir, followers } = scene();
+      const { cluster, settled, newDir, followers } = fixture();
       await settled();
       const [only = ''] = await followers();
       const cwd = await newDir();
@@ -21,10 +21,10 @@ export function restartScenario(scene: () => Scene): void {
       const options = { cwd, env: { ROLLCALL_DATA: await newDir() } };
       const before = await startProxy(options);
       const view = await followCluster(before.url, NAME);
-      await view.until(isWell(cluster.memberNames), { what: 'the cluster', sinceMs: 0 });
+      await view.until(isHealthy(cluster.memberNames), { what: 'the cluster', sinceMs: 0 });
       await cluster.stop(only);
       const stoppedAtMs = Date.now();
-      await view.until((sighting) => isSilent(only)(sighting) && isListed(sighting), {
+      await view.until((sample) => isSilent(only)(sample) && isListed(sample), {
         what: 'a member list from another member',
         sinceMs: stoppedAtMs,
       });

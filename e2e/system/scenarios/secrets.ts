@@ -4,33 +4,33 @@ import { listen, type Listener } from '../../contract/events.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { connectTo, type Client } from '../../contract/https.ts';
 import { apiPaths, readAll, recordSocket, recordStream, type Recording } from '../everything.ts';
-import { KEY, type Scene } from '../scene.ts';
+import { KEY, type ClusterFixture } from '../scene.ts';
 
-const Begun = z.object({
+const TokenOperation = z.object({
   metadata: z.object({ id: z.string(), metadata: z.object({ secret: z.string().check(z.minLength(32)) }) }),
 });
 
 /** A token is valid as long as its operation exists. */
 type Token = { what: string; id: string; secret: string };
 
-const PATIENCE = { timeout: 240_000 };
+const POLL_OPTIONS = { timeout: 240_000 };
 const QUERY = 'type=lifecycle,operation&all-projects=true';
 
-export function secretsScenario(scene: () => Scene): void {
+export function secretsScenario(fixture: () => ClusterFixture): void {
   describe('the secrets of join and trust tokens', () => {
     const clients: Client[] = [];
     const recordings: Recording[] = [];
     let upstream: Listener;
     let tokens: Token[] = [];
     const as = (who: 'admin' | 'restricted'): Client => {
-      const { cluster } = scene();
+      const { cluster } = fixture();
       const client = connectTo(cluster.endpoints[0] ?? '', cluster[who]);
       clients.push(client);
       return client;
     };
 
     beforeAll(async () => {
-      const { proxy, cluster, settled } = scene();
+      const { proxy, cluster, settled } = fixture();
       await settled();
       const [admin, restricted] = [as('admin'), as('restricted')];
       upstream = await listen(restricted, QUERY);
@@ -48,7 +48,7 @@ export function secretsScenario(scene: () => Scene): void {
       await cluster.setDescription(name, '');
 
       const make = async (what: string, path: string, json: object): Promise<Token> => {
-        const { metadata } = Begun.parse((await admin.ask(path, { method: 'POST', json })).body);
+        const { metadata } = TokenOperation.parse((await admin.ask(path, { method: 'POST', json })).body);
         return { what, id: metadata.id, secret: metadata.metadata.secret };
       };
       const trust = { name: 'nobody', type: 'client', token: true, restricted: true, projects: [] };
@@ -73,29 +73,29 @@ export function secretsScenario(scene: () => Scene): void {
       for (const { what, secret } of tokens)
         expect(text.includes(secret), `${where} has the secret of a ${what} token`).toBe(false);
     };
-    const tellsOfAll = (text: string): boolean => tokens.every(({ id }) => text.includes(id));
+    const mentionsAllTokens = (text: string): boolean => tokens.every(({ id }) => text.includes(id));
 
     it('are shown by LXD to the certificate of the proxy, in its operations and in its events', async () => {
       const { body } = await as('restricted').ask('/1.0/operations?recursion=1');
       for (const { secret } of tokens) expect(JSON.stringify(body)).toContain(secret);
       const heard = (): string => JSON.stringify(upstream.events);
-      await expect.poll(heard, PATIENCE).toContain(tokens[0]?.secret);
-      await expect.poll(heard, PATIENCE).toContain(tokens[1]?.secret);
+      await expect.poll(heard, POLL_OPTIONS).toContain(tokens[0]?.secret);
+      await expect.poll(heard, POLL_OPTIONS).toContain(tokens[1]?.secret);
     });
 
     it('are in nothing that the proxy tells as it happens', async () => {
       for (const { text } of recordings) {
-        await expect.poll(() => tellsOfAll(text()), PATIENCE).toBe(true);
+        await expect.poll(() => mentionsAllTokens(text()), POLL_OPTIONS).toBe(true);
         expectNoSecret('a stream', text());
       }
     });
 
     it('are in nothing that the proxy answers', async () => {
-      const { proxy, cluster } = scene();
+      const { proxy, cluster } = fixture();
       const operations = ['/1.0/operations?recursion=1', '/1.0/operations?recursion=1&all-projects=true'];
       for (const path of operations) {
-        const [answer] = await readAll(proxy.url, [path]);
-        expect(tellsOfAll(answer?.text ?? ''), path).toBe(true);
+        const [response] = await readAll(proxy.url, [path]);
+        expect(mentionsAllTokens(response?.text ?? ''), path).toBe(true);
       }
       const names = cluster.memberNames;
       const members = names.flatMap((name) => [
@@ -136,15 +136,15 @@ export function secretsScenario(scene: () => Scene): void {
           .slice(before)
           .map((event) => JSON.stringify(event))
           .join('\n');
-      await expect.poll(() => cancelled(heard()), PATIENCE).toBe(true);
+      await expect.poll(() => cancelled(heard()), POLL_OPTIONS).toBe(true);
       for (const { secret } of tokens) expect(heard()).toContain(secret);
       for (const { text } of recordings.slice(1))
-        await expect.poll(() => cancelled(text()), PATIENCE).toBe(true);
-      const { proxy } = scene();
-      const [answer] = await readAll(proxy.url, ['/1.0/operations?recursion=1']);
+        await expect.poll(() => cancelled(text()), POLL_OPTIONS).toBe(true);
+      const { proxy } = fixture();
+      const [response] = await readAll(proxy.url, ['/1.0/operations?recursion=1']);
       for (const text of [
         ...recordings.map((recording) => recording.text()),
-        answer?.text ?? '',
+        response?.text ?? '',
         proxy.output(),
       ])
         expectNoSecret('after that', text);

@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { followCluster } from '../live-view.ts';
 import { getJson } from '../http.ts';
 import { startProxy } from '../../proxy-process.ts';
-import { KEY, type Scene } from '../scene.ts';
+import { KEY, type ClusterFixture } from '../scene.ts';
 import { reasonIn } from '../sightings.ts';
 
-export function wrongPinScenario(scene: () => Scene): void {
+export function wrongPinScenario(fixture: () => ClusterFixture): void {
   describe('a pin that is not the cluster certificate', () => {
     it('is told as a certificate mismatch, and keeps everything unknown', async () => {
-      const { cluster, settings, newDir } = scene();
+      const { cluster, settings, newDir } = fixture();
       const { LXD_SERVER_CERT: _pinned, ...others } = settings();
       const env = { ...others, LXD_SERVER_FINGERPRINT: 'ab'.repeat(32) };
       const proxy = await startProxy({ cwd: await newDir(), env });
       const view = await followCluster(proxy.url, KEY);
       try {
-        const seen = await view.until((sighting) => reasonIn(sighting, 'waiting') === undefined, {
+        const seen = await view.until((sample) => reasonIn(sample, 'waiting') === undefined, {
           what: 'a verdict',
           sinceMs: 0,
         });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { claimIn } from './claim.ts';
+import { getClaim } from './claim.ts';
 
 const CLAIMS = {
   sub: '7',
@@ -20,7 +20,7 @@ describe('a claim', () => {
     ['realm_access.shadowed', 'whole'],
     ['none', null],
   ])('%s is found', (name, value) => {
-    expect(claimIn(CLAIMS, name)).toEqual(value);
+    expect(getClaim(CLAIMS, name)).toEqual(value);
   });
 
   it.each([
@@ -37,6 +37,6 @@ describe('a claim', () => {
     'realm_access.constructor.name',
     '__proto__.toString',
   ])('%j is none', (name) => {
-    expect(claimIn(CLAIMS, name)).toBeUndefined();
+    expect(getClaim(CLAIMS, name)).toBeUndefined();
   });
 });

@@ -1,10 +1,10 @@
-import type { PersonClaims } from './user.ts';
+import type { UserClaims } from './user.ts';
 
 /**
  * Looks up a claim by its full name first, because names can be URLs that contain dots. Otherwise treats the
  * name as a dotted path, such as Keycloak's `realm_access.roles`. Returns undefined if the claim is missing.
  */
-export function claimIn(claims: PersonClaims, name: string): unknown {
+export function getClaim(claims: UserClaims, name: string): unknown {
   if (Object.hasOwn(claims, name)) return claims[name];
   let found: unknown = claims;
   for (const step of name.split('.')) {

@@ -1,10 +1,10 @@
 import { AuthorizationResponseError, ResponseBodyError, WWWAuthenticateChallengeError } from 'openid-client';
-import type { LogInProblem } from '../../wire/log-in.ts';
+import type { LoginProblem } from '../../wire/log-in.ts';
 
 /**
  * `reason` is logged, so it contains only fixed text and error codes. Provider responses may contain secrets.
  */
-export type Trouble = { problem: LogInProblem; reason: string };
+export type OidcFailure = { problem: LoginProblem; reason: string };
 
 /** The request to the provider failed or its response was unreadable. `reason` is an error code. */
 export class Unreachable extends Error {
@@ -17,14 +17,14 @@ export class Unreachable extends Error {
   }
 }
 
-export class OtherIssuer extends Error {}
+export class IssuerMismatchError extends Error {}
 
 /** Error codes from RFC 6749 and OpenID Connect that mean the user did not complete the login. */
 const CANCELLED = ['access_denied', 'login_required', 'interaction_required', 'consent_required'];
-const AWAY = ['server_error', 'temporarily_unavailable'];
+const UNAVAILABLE = ['server_error', 'temporarily_unavailable'];
 
 /** Keyed by the error codes of openid-client and the underlying oauth4webapi. */
-const TROUBLES: Readonly<Record<string, Trouble>> = {
+const FAILURES_BY_CODE: Readonly<Record<string, OidcFailure>> = {
   OAUTH_RESPONSE_IS_NOT_CONFORM: { problem: 'provider-away', reason: 'an unexpected HTTP status' },
   OAUTH_RESPONSE_IS_NOT_JSON: { problem: 'provider-away', reason: 'the response is not JSON' },
   OAUTH_PARSE_ERROR: { problem: 'provider-away', reason: 'the response is not JSON' },
@@ -44,35 +44,35 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
 };
 
 /** Classifies an error thrown by openid-client. */
-export function troubleOf(error: unknown): Trouble {
+export function toOidcFailure(error: unknown): OidcFailure {
   const unreachable = [error, causeOf(error)].find((each) => each instanceof Unreachable);
   if (unreachable instanceof Unreachable) return { problem: 'provider-away', reason: unreachable.reason };
   if (error instanceof AuthorizationResponseError) {
     const problem = CANCELLED.includes(error.error)
       ? 'cancelled'
-      : AWAY.includes(error.error)
+      : UNAVAILABLE.includes(error.error)
         ? 'provider-away'
         : 'not-set-up';
-    return { problem, reason: codeIn(error.error) };
+    return { problem, reason: sanitizeErrorCode(error.error) };
   }
   if (error instanceof ResponseBodyError) {
     const problem =
-      error.status >= 500 || AWAY.includes(error.error)
+      error.status >= 500 || UNAVAILABLE.includes(error.error)
         ? 'provider-away'
         : error.error === 'invalid_grant'
           ? 'wrong-answer'
           : 'not-set-up';
-    return { problem, reason: codeIn(error.error) };
+    return { problem, reason: sanitizeErrorCode(error.error) };
   }
   if (error instanceof WWWAuthenticateChallengeError)
     return { problem: 'not-set-up', reason: 'the client ID or secret was rejected' };
-  if (error instanceof OtherIssuer)
+  if (error instanceof IssuerMismatchError)
     return { problem: 'not-set-up', reason: 'the reported issuer differs from the configured issuer' };
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-  return TROUBLES[code] ?? { problem: 'wrong-answer', reason: code === '' ? 'unknown' : code };
+  return FAILURES_BY_CODE[code] ?? { problem: 'wrong-answer', reason: code === '' ? 'unknown' : code };
 }
 
 const causeOf = (error: unknown): unknown => (error instanceof Error ? error.cause : undefined);
 
 /** The provider controls this text, so accept it only if it looks like an OAuth error code. */
-const codeIn = (text: string): string => (/^[a-z_]{1,40}$/.test(text) ? text : 'an unknown error');
+const sanitizeErrorCode = (text: string): string => (/^[a-z_]{1,40}$/.test(text) ? text : 'an unknown error');

@@ -7,7 +7,7 @@ const MAX_BYTES = 1024 * 1024;
 /**
  * A fetch with a response size limit and one deadline shared by all its requests. Throws only `Unreachable`.
  */
-export function carefulFetch(deadline: AbortSignal): CustomFetch {
+export function createLimitedFetch(deadline: AbortSignal): CustomFetch {
   return async (url, { body, method, headers, redirect }) => {
     try {
       const response = await fetch(url, {

@@ -4,16 +4,16 @@ import * as z from 'zod/mini';
 import { type Result, err, ok } from '../../result.ts';
 import type { Role } from '../../wire/session.ts';
 import type { SessionLimits } from '../session.ts';
-import { open, seal } from '../seal.ts';
+import { unseal, seal } from '../seal.ts';
 import type { SessionKeys } from '../session-keys.ts';
-import type { Claims, Identity, Standing } from '../session.ts';
-import { personIn } from './user.ts';
+import type { SessionClaims, Identity, SessionGrant } from '../session.ts';
+import { userFromClaims } from './user.ts';
 import { createProvider } from './provider.ts';
 import { OIDC_CALLBACK_PATH, type OidcSettings, PENDING_MS } from './settings.ts';
-import type { Trouble } from './errors.ts';
+import type { OidcFailure } from './errors.ts';
 
 /** `name` is the user who was denied access, or null if the provider did not identify a user. */
-export type Refusal = Trouble & { name: string | null };
+export type OidcRejection = OidcFailure & { name: string | null };
 
 export type Oidc = {
   label: string;
@@ -24,16 +24,16 @@ export type Oidc = {
    * the page to open after login. `forceLogin` makes the provider prompt even if the user is already logged
    * in there.
    */
-  begin(next: string, anew: boolean): Promise<Result<{ url: string; sealed: string }, Trouble>>;
+  begin(next: string, forceLogin: boolean): Promise<Result<{ url: string; sealed: string }, OidcFailure>>;
   /** Returns the page to open after login, or null if the login state is missing or expired. */
   nextOf(sealed: string | null): string | null;
   /** Completes a login from the state cookie and the query parameters of the provider's callback. */
-  finish(sealed: string | null, answer: URLSearchParams): Promise<Result<Identity, Refusal>>;
+  finish(sealed: string | null, callbackParams: URLSearchParams): Promise<Result<Identity, OidcRejection>>;
   /**
    * Returns the session's current permissions, or null if the configuration that granted its role has
    * changed.
    */
-  standing(claims: Claims): Standing | null;
+  standing(claims: SessionClaims): SessionGrant | null;
 };
 
 export type OidcDeps = {
@@ -47,9 +47,9 @@ export type OidcDeps = {
 
 const DEADLINE_MS = 10_000;
 /** Maximum number of callbacks processed concurrently. */
-const MOST_AT_ONCE = 16;
+const MAX_CONCURRENT = 16;
 /** Limits the replay cache. Adding an entry requires a callback with a state that we issued. */
-const MOST_USED = 10_000;
+const MAX_USED_STATES = 10_000;
 
 /**
  * Contents of the state cookie. It shares keys with session cookies, but neither schema accepts the other's
@@ -68,47 +68,48 @@ type Pending = z.infer<typeof Pending>;
 export function createOidc({ settings, limits, keys, deadlineMs = DEADLINE_MS, now }: OidcDeps): Oidc {
   const provider = createProvider({ settings, deadlineMs, now });
   const used = new Map<string, number>();
-  let atOnce = 0;
+  let inFlight = 0;
 
-  const pendingIn = (sealed: string | null): Pending | null => {
-    const parsed = Pending.safeParse(sealed === null ? undefined : open(sealed, keys.all()));
+  const readPending = (sealed: string | null): Pending | null => {
+    const parsed = Pending.safeParse(sealed === null ? undefined : unseal(sealed, keys.all()));
     return parsed.success && now() < parsed.data.untilMs ? parsed.data : null;
   };
   /** Marks the state as used. Returns false on a replay. */
-  const use = ({ state, untilMs }: Pending): boolean => {
-    for (const [each, endsMs] of used) if (endsMs <= now() || used.size >= MOST_USED) used.delete(each);
+  const markUsed = ({ state, untilMs }: Pending): boolean => {
+    for (const [each, endsMs] of used) if (endsMs <= now() || used.size >= MAX_USED_STATES) used.delete(each);
     if (used.has(state)) return false;
     used.set(state, untilMs);
     return true;
   };
-  const refuse = (trouble: Trouble, name: string | null = null) => err({ ...trouble, name });
+  const reject = (failure: OidcFailure, name: string | null = null) => err({ ...failure, name });
 
   return {
     label: settings.label,
     home: settings.redirectUri.slice(0, -OIDC_CALLBACK_PATH.length),
-    async begin(next, anew) {
+    async begin(next, forceLogin) {
       const binding = { state: randomState(), nonce: randomNonce(), verifier: randomPKCECodeVerifier() };
-      const url = await provider.urlFor(binding, anew);
+      const url = await provider.urlFor(binding, forceLogin);
       if (!url.ok) return url;
       const pending: Pending = { kind: 'log-in', ...binding, next, untilMs: now() + PENDING_MS };
       return ok({ url: url.value, sealed: seal(pending, keys.current(now())) });
     },
-    nextOf: (sealed) => pendingIn(sealed)?.next ?? null,
-    async finish(sealed, answer) {
-      const pending = pendingIn(sealed);
-      if (pending === null) return refuse({ problem: 'expired', reason: 'no login is in progress' });
+    nextOf: (sealed) => readPending(sealed)?.next ?? null,
+    async finish(sealed, callbackParams) {
+      const pending = readPending(sealed);
+      if (pending === null) return reject({ problem: 'expired', reason: 'no login is in progress' });
       // Check the state before contacting the provider.
-      if (answer.getAll('state').join() !== pending.state)
-        return refuse({ problem: 'expired', reason: 'the state belongs to a different login' });
-      if (atOnce >= MOST_AT_ONCE) return refuse({ problem: 'busy', reason: 'too many concurrent logins' });
-      if (!use(pending)) return refuse({ problem: 'expired', reason: 'the callback was already used' });
-      atOnce += 1;
-      const claims = await provider.claimsOf(answer, pending).finally(() => (atOnce -= 1));
-      if (!claims.ok) return refuse(claims.error);
-      const person = personIn(claims.value, settings);
+      if (callbackParams.getAll('state').join() !== pending.state)
+        return reject({ problem: 'expired', reason: 'the state belongs to a different login' });
+      if (inFlight >= MAX_CONCURRENT)
+        return reject({ problem: 'busy', reason: 'too many concurrent logins' });
+      if (!markUsed(pending)) return reject({ problem: 'expired', reason: 'the callback was already used' });
+      inFlight += 1;
+      const claims = await provider.claimsOf(callbackParams, pending).finally(() => (inFlight -= 1));
+      if (!claims.ok) return reject(claims.error);
+      const person = userFromClaims(claims.value, settings);
       if (!person.ok) {
-        const { name, ...trouble } = person.error;
-        return refuse(trouble, name);
+        const { name, ...failure } = person.error;
+        return reject(failure, name);
       }
       const { name, role } = person.value;
       return ok({ by: 'oidc', name, role, clusters: 'all', mark: markOf(settings, role) });

@@ -16,26 +16,26 @@ import {
   fetchUserInfo,
 } from 'openid-client';
 import { type Result, err, ok } from '../../result.ts';
-import { carefulFetch } from './limited-fetch.ts';
-import { type PersonClaims, joined, tellsEnough } from './user.ts';
+import { createLimitedFetch } from './limited-fetch.ts';
+import { type UserClaims, mergeClaims, hasRequiredClaims } from './user.ts';
 import type { OidcSettings } from './settings.ts';
-import { OtherIssuer, type Trouble, troubleOf } from './errors.ts';
+import { IssuerMismatchError, type OidcFailure, toOidcFailure } from './errors.ts';
 
 /** Random values that bind a callback to the login and browser that started it. */
-export type Binding = { state: string; nonce: string; verifier: string };
+export type LoginBinding = { state: string; nonce: string; verifier: string };
 
 export type Provider = {
   /**
    * Fetches the discovery document as a login would. Only its issuer is verified, so treat the rest as
    * untrusted.
    */
-  describe(): Promise<Result<Readonly<Record<string, unknown>>, Trouble>>;
+  describe(): Promise<Result<Readonly<Record<string, unknown>>, OidcFailure>>;
   /**
    * Returns the authorization URL. `forceLogin` makes the provider prompt a user who is already logged in.
    */
-  urlFor(binding: Binding, anew: boolean): Promise<Result<string, Trouble>>;
+  urlFor(binding: LoginBinding, forceLogin: boolean): Promise<Result<string, OidcFailure>>;
   /** Exchanges the authorization code from the callback for the user's claims. */
-  claimsOf(answer: URLSearchParams, binding: Binding): Promise<Result<PersonClaims, Trouble>>;
+  claimsOf(callbackParams: URLSearchParams, binding: LoginBinding): Promise<Result<UserClaims, OidcFailure>>;
 };
 
 export type ProviderOptions = {
@@ -45,63 +45,65 @@ export type ProviderOptions = {
   now(): number;
 };
 
-const KNOWN_FOR_MS = 3_600_000;
+const METADATA_TTL_MS = 3_600_000;
 /** Allowed clock skew between the provider and Rollcall. */
-const TOLERANCE_S = 60;
+const CLOCK_TOLERANCE_S = 60;
 
 export function createProvider({ settings, deadlineMs, now }: ProviderOptions): Provider {
   const { issuer, clientId, clientSecret, scopes, redirectUri } = settings;
   const isPlain = issuer.startsWith('http:');
-  const client = { [clockTolerance]: TOLERANCE_S };
-  let known: { metadata: Promise<ServerMetadata>; atMs: number } | null = null;
+  const client = { [clockTolerance]: CLOCK_TOLERANCE_S };
+  let cached: { metadata: Promise<ServerMetadata>; atMs: number } | null = null;
 
   const discover = async (): Promise<ServerMetadata> => {
     const config = await discovery(new URL(issuer), clientId, client, None(), {
-      [customFetch]: carefulFetch(AbortSignal.timeout(deadlineMs)),
+      [customFetch]: createLimitedFetch(AbortSignal.timeout(deadlineMs)),
       execute: isPlain ? [allowInsecureRequests] : [],
     }).catch((error: unknown) => {
-      throw isOtherIssuer(error) ? new OtherIssuer() : error;
+      throw isIssuerMismatch(error) ? new IssuerMismatchError() : error;
     });
     const server = config.serverMetadata();
     // The library allows an issuer mismatch for some multi-tenant providers, which would admit users of any
     // tenant.
-    if (new URL(server.issuer).href !== new URL(issuer).href) throw new OtherIssuer();
+    if (new URL(server.issuer).href !== new URL(issuer).href) throw new IssuerMismatchError();
     return server;
   };
   /** Concurrent callers share one request. Failures are not cached. */
   const metadata = (): Promise<ServerMetadata> => {
-    if (known !== null && Math.abs(now() - known.atMs) < KNOWN_FOR_MS) return known.metadata;
-    const asked = { metadata: discover(), atMs: now() };
-    known = asked;
-    void asked.metadata.catch(() => {
-      if (known === asked) known = null;
+    if (cached !== null && Math.abs(now() - cached.atMs) < METADATA_TTL_MS) return cached.metadata;
+    const entry = { metadata: discover(), atMs: now() };
+    cached = entry;
+    void entry.metadata.catch(() => {
+      if (cached === entry) cached = null;
     });
-    return asked.metadata;
+    return entry.metadata;
   };
   /** Each login gets a new configuration and so refetches the signing keys, which makes key rotation safe. */
   const connect = async (deadline: AbortSignal): Promise<Configuration> => {
     const server = await metadata();
     const config = new Configuration(server, clientId, client, authentication(server, clientSecret));
-    config[customFetch] = carefulFetch(deadline);
+    config[customFetch] = createLimitedFetch(deadline);
     if (isPlain) allowInsecureRequests(config);
     // Verify the ID token's signature instead of relying only on TLS.
     enableNonRepudiationChecks(config);
     return config;
   };
-  const attempt = async <T>(what: (config: Configuration) => Promise<T>): Promise<Result<T, Trouble>> => {
+  const attempt = async <T>(
+    operation: (config: Configuration) => Promise<T>,
+  ): Promise<Result<T, OidcFailure>> => {
     try {
-      return ok(await what(await connect(AbortSignal.timeout(deadlineMs))));
+      return ok(await operation(await connect(AbortSignal.timeout(deadlineMs))));
     } catch (error) {
-      const trouble = troubleOf(error);
+      const failure = toOidcFailure(error);
       // Clear the cached metadata, because the provider's endpoints may have changed.
-      if (trouble.problem !== 'cancelled') known = null;
-      return err(trouble);
+      if (failure.problem !== 'cancelled') cached = null;
+      return err(failure);
     }
   };
 
   return {
     describe: () => attempt(async (config) => config.serverMetadata()),
-    urlFor: ({ state, nonce, verifier }, anew) =>
+    urlFor: ({ state, nonce, verifier }, forceLogin) =>
       attempt(async (config) => {
         const url = buildAuthorizationUrl(config, {
           redirect_uri: redirectUri,
@@ -110,14 +112,14 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
           nonce,
           code_challenge: await calculatePKCECodeChallenge(verifier),
           code_challenge_method: 'S256',
-          ...(anew && { prompt: 'login' }),
+          ...(forceLogin && { prompt: 'login' }),
         });
         return url.href;
       }),
-    claimsOf: (answer, { state, nonce, verifier }) =>
+    claimsOf: (callbackParams, { state, nonce, verifier }) =>
       attempt(async (config) => {
         const url = new URL(redirectUri);
-        url.search = answer.toString();
+        url.search = callbackParams.toString();
         const tokens = await authorizationCodeGrant(config, url, {
           expectedState: state,
           expectedNonce: nonce,
@@ -126,16 +128,16 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
         });
         const claims = tokens.claims();
         if (claims === undefined) throw new Error('openid-client accepted a response without an ID token');
-        if (tellsEnough(claims, settings) || config.serverMetadata().userinfo_endpoint === undefined)
+        if (hasRequiredClaims(claims, settings) || config.serverMetadata().userinfo_endpoint === undefined)
           return claims;
         // Many providers omit claims from the ID token and return them only from the UserInfo endpoint.
-        return joined(claims, await fetchUserInfo(config, tokens.access_token, claims.sub), settings);
+        return mergeClaims(claims, await fetchUserInfo(config, tokens.access_token, claims.sub), settings);
       }),
   };
 }
 
 /** The issuer is the only attribute that the library compares during discovery. */
-const isOtherIssuer = (error: unknown): boolean =>
+const isIssuerMismatch = (error: unknown): boolean =>
   error instanceof ClientError && error.code === 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED';
 
 /**

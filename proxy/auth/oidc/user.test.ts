@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { personIn } from './user.ts';
+import { userFromClaims } from './user.ts';
 import { OIDC_DEFAULTS, type OidcSettings } from './settings.ts';
 
 const SETTINGS: OidcSettings = {
@@ -11,7 +11,7 @@ const SETTINGS: OidcSettings = {
   redirectUri: 'https://rollcall.example.org/api/login/oidc/callback',
 };
 const reasonOf = (claims: Record<string, unknown>): string | null => {
-  const person = personIn({ sub: 'ana', ...claims }, SETTINGS);
+  const person = userFromClaims({ sub: 'ana', ...claims }, SETTINGS);
   return person.ok ? null : person.error.reason;
 };
 

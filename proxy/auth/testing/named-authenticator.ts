@@ -1,18 +1,18 @@
 /** A test authenticator that selects the viewer by a request header and can end any viewer's session. */
-import { type Access, openAccess } from '../authenticator.ts';
+import { type Authenticator, createOpenAuthenticator } from '../authenticator.ts';
 import type { Viewer } from '../viewer.ts';
 
 export const VIEWER_HEADER = 'x-test-viewer';
 
 export function namedAccess(viewers: Readonly<Record<string, Viewer>>) {
   const watched: { viewer: Viewer; listener: () => void }[] = [];
-  const access: Access = {
-    ...openAccess(),
+  const access: Authenticator = {
+    ...createOpenAuthenticator(),
     viewerOf({ headers }) {
       const name = headers[VIEWER_HEADER];
       return typeof name === 'string' ? (viewers[name] ?? null) : null;
     },
-    whenEnded(viewer, listener) {
+    onSessionEnd(viewer, listener) {
       const entry = { viewer, listener };
       watched.push(entry);
       return () => {

@@ -1,16 +1,16 @@
 import { stat } from 'node:fs/promises';
 import { backUp } from '../../history/backup.ts';
-import { type Place, nameOfPlace } from '../../history/place.ts';
-import { type Output, done, failed } from '../output.ts';
+import { type StoreLocation, formatLocation } from '../../history/place.ts';
+import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatBytes } from '../../config/values.ts';
-import { writeWhole } from './whole-file.ts';
+import { writeFileAtomically } from './whole-file.ts';
 
 /** Runs `rollcall history backup FILE`. */
-export function backupTo(to: string, place: Place, force: boolean): Promise<Output> {
-  return writeWhole(to, force, async (scratch) => {
+export function backupTo(to: string, place: StoreLocation, force: boolean): Promise<Output> {
+  return writeFileAtomically(to, force, async (scratch) => {
     const backedUp = await backUp(place, scratch);
-    if (!backedUp.ok) return failed(`${nameOfPlace(place)} could not be backed up`, backedUp.error);
+    if (!backedUp.ok) return failureOutput(`${formatLocation(place)} could not be backed up`, backedUp.error);
     const { size } = await stat(scratch);
-    return done(`${to}: ${formatBytes(size)}\n`);
+    return successOutput(`${to}: ${formatBytes(size)}\n`);
   });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatBytes } from '../../config/values.ts';
-import { formatCount, formatMoment, toColumns } from './columns.ts';
+import { formatCount, formatUtcTimestamp, toColumns } from './columns.ts';
 
 test.each([
   [0, '0 B'],
@@ -15,7 +15,7 @@ test.each([
 
 test('counts and moments', () => {
   expect(formatCount(1_234_567)).toBe('1,234,567');
-  expect(formatMoment(Date.UTC(2026, 10, 25, 18, 4, 9, 999))).toBe('2026-11-25 18:04:09 UTC');
+  expect(formatUtcTimestamp(Date.UTC(2026, 10, 25, 18, 4, 9, 999))).toBe('2026-11-25 18:04:09 UTC');
 });
 
 test('figures stand below each other', () => {

@@ -4,14 +4,14 @@ import type { Writable } from 'node:stream';
 import { quote } from '../../config/problems.ts';
 import { suggest } from '../../domain/suggest.ts';
 import { exportHistory } from '../../history/export.ts';
-import { type Place, nameOfPlace } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/place.ts';
 import { readSize } from '../../history/size.ts';
-import { EXIT, type Output, done, failed, refused } from '../output.ts';
+import { EXIT, type Output, successOutput, failureOutput, errorOutput } from '../output.ts';
 import { formatCount } from './columns.ts';
-import { writeWhole } from './whole-file.ts';
+import { writeFileAtomically } from './whole-file.ts';
 
-type Export = {
-  place: Place;
+type ExportOptions = {
+  place: StoreLocation;
   /** Output file, or null to write to `out`. */
   to: string | null;
   force: boolean;
@@ -20,11 +20,11 @@ type Export = {
   out: Writable;
 };
 
-export async function exportTo({ place, to, force, cluster, out }: Export): Promise<Output> {
-  const unknown = cluster === undefined ? null : await findUnknown(cluster, place);
+export async function exportTo({ place, to, force, cluster, out }: ExportOptions): Promise<Output> {
+  const unknown = cluster === undefined ? null : await checkClusterExists(cluster, place);
   if (unknown !== null) return unknown;
   if (to === null) return writeInto(out, place, cluster, () => '');
-  return writeWhole(to, force, async (scratch) => {
+  return writeFileAtomically(to, force, async (scratch) => {
     const stream = createWriteStream(scratch, { mode: 0o600 });
     const output = await writeInto(stream, place, cluster, (rows) => `${to}: ${formatCount(rows)} rows\n`);
     if (output.exitCode === EXIT.ok) await finished(stream.end());
@@ -34,21 +34,22 @@ export async function exportTo({ place, to, force, cluster, out }: Export): Prom
 }
 
 /** Returns an error if the history has no cluster with this name, otherwise null. */
-async function findUnknown(cluster: string, place: Place): Promise<Output | null> {
+async function checkClusterExists(cluster: string, place: StoreLocation): Promise<Output | null> {
   const size = await readSize(place);
-  if (!size.ok) return failed(`${nameOfPlace(place)} could not be read`, size.error);
+  if (!size.ok) return failureOutput(`${formatLocation(place)} could not be read`, size.error);
   const names = size.value.clusters.map((each) => each.cluster);
   if (names.includes(cluster)) return null;
-  const meant = suggest(cluster, names);
-  const hint = meant === undefined ? `it has ${names.join(', ') || 'none'}` : `did you mean ${meant}?`;
-  return refused(`--cluster: the history has no cluster ${quote(cluster)}; ${hint}`);
+  const suggestion = suggest(cluster, names);
+  const hint =
+    suggestion === undefined ? `it has ${names.join(', ') || 'none'}` : `did you mean ${suggestion}?`;
+  return errorOutput(`--cluster: the history has no cluster ${quote(cluster)}; ${hint}`);
 }
 
 async function writeInto(
   stream: Writable,
-  place: Place,
+  place: StoreLocation,
   cluster: string | undefined,
-  told: (rows: number) => string,
+  formatSummary: (rows: number) => string,
 ): Promise<Output> {
   // Errors are handled in the write callback below.
   stream.on('error', () => {});
@@ -57,5 +58,7 @@ async function writeInto(
       stream.write(lines, (error) => (error ? reject(error) : resolve()));
     });
   const rows = await exportHistory(place, write, cluster);
-  return rows.ok ? done(told(rows.value)) : failed(`${nameOfPlace(place)} could not be exported`, rows.error);
+  return rows.ok
+    ? successOutput(formatSummary(rows.value))
+    : failureOutput(`${formatLocation(place)} could not be exported`, rows.error);
 }

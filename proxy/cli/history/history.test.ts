@@ -7,14 +7,14 @@ import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_ALERTS } from '../../config/alerts.ts';
 import type { Config } from '../../config/config.ts';
-import { takeLock } from '../../history/lock.ts';
+import { acquireLock } from '../../history/lock.ts';
 import { historyFile } from '../../history/place.ts';
 import { DEFAULT_RETENTION } from '../../history/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { Batch } from '../../history/store.ts';
 import { EXIT, type Output } from '../output.ts';
 import { parseCommandLine } from '../command-line.ts';
-import { history, isOfHistory } from './history.ts';
+import { history, isHistoryCommand } from './history.ts';
 
 const PID = 4711;
 const NOW_MS = Date.UTC(2026, 10, 25, 18);
@@ -51,7 +51,7 @@ const configOf = (data: string): Config => ({
 async function run(args: string[], data = 'data'): Promise<Output> {
   const line = parseCommandLine(['history', ...args], '1.2.3');
   if (line.kind === 'print') return line.output;
-  if (!isOfHistory(line.command)) throw new Error('no command of the history');
+  if (!isHistoryCommand(line.command)) throw new Error('no command of the history');
   const out = new PassThrough();
   const written = text(out);
   const output = await history(line.command, {
@@ -174,7 +174,7 @@ describe('of a history', () => {
     const refused = await run(['import', inside('all.ndjson')]);
     expect(refused).toMatchObject({ exitCode: EXIT.failed });
     expect(refused.stderr).toContain('the database already contains history');
-    const lock = takeLock(inside('other'), 12);
+    const lock = acquireLock(inside('other'), 12);
     expect(await run(['import', inside('all.ndjson')], 'other')).toEqual({
       exitCode: EXIT.wrongSettings,
       stdout: '',

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linesOf } from './lines.ts';
+import { readLines } from './lines.ts';
 
 test.each([
   ['with an end to each', 'a\nb\n', ['a', 'b']],
@@ -16,7 +16,7 @@ test.each([
   try {
     await writeFile(join(dir, 'file'), text);
     const read: string[] = [];
-    for await (const line of linesOf(join(dir, 'file'))) read.push(line);
+    for await (const line of readLines(join(dir, 'file'))) read.push(line);
     expect(read).toEqual(lines);
   } finally {
     await rm(dir, { recursive: true });

@@ -5,7 +5,7 @@ import { createReadStream } from 'node:fs';
  * U+2028, which is valid inside JSON.
  * @throws File system errors, such as ENOENT.
  */
-export async function* linesOf(file: string): AsyncGenerator<string> {
+export async function* readLines(file: string): AsyncGenerator<string> {
   let rest = '';
   for await (const chunk of createReadStream(file, 'utf8')) {
     const lines = `${rest}${String(chunk)}`.split('\n');

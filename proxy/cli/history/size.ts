@@ -1,10 +1,10 @@
 import { formatBytes, formatSize } from '../../config/values.ts';
 import { type Forecast, forecast } from '../../history/forecast.ts';
-import { type Place, nameOfPlace } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/place.ts';
 import { readSize } from '../../history/size.ts';
 import type { Retention, StoreSize } from '../../history/store.ts';
-import { type Output, done, failed } from '../output.ts';
-import { formatCount, formatMoment, toColumns } from './columns.ts';
+import { type Output, successOutput, failureOutput } from '../output.ts';
+import { formatCount, formatUtcTimestamp, toColumns } from './columns.ts';
 
 export type SizeReport = {
   file: string;
@@ -15,12 +15,16 @@ export type SizeReport = {
 };
 
 /** Runs `rollcall history --size`. */
-export async function tellSize(place: Place, retention: Retention, json: boolean): Promise<Output> {
+export async function sizeCommand(
+  place: StoreLocation,
+  retention: Retention,
+  json: boolean,
+): Promise<Output> {
   const size = await readSize(place);
-  const file = nameOfPlace(place);
-  if (!size.ok) return failed(`${file} could not be read`, size.error);
+  const file = formatLocation(place);
+  if (!size.ok) return failureOutput(`${file} could not be read`, size.error);
   const report = reportSize(file, size.value, retention);
-  return done(json ? sizeAsJson(report) : sizeAsText(report));
+  return successOutput(json ? sizeAsJson(report) : sizeAsText(report));
 }
 
 export function reportSize(file: string, size: StoreSize, retention: Retention): SizeReport {
@@ -34,8 +38,8 @@ export function sizeAsText({ file, size, forecast: full, maxBytes }: SizeReport)
     cluster,
     formatCount(members),
     formatCount(series),
-    formatMoment(firstMs),
-    formatMoment(lastMs),
+    formatUtcTimestamp(firstMs),
+    formatUtcTimestamp(lastMs),
   ]);
   const names = [...new Set([...Object.keys(full.tables), ...Object.keys(size.rows)])];
   const tables = names.map((name) => [name, formatCount(size.rows[name] ?? 0), inBytes(full.tables[name])]);

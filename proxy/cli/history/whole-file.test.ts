@@ -2,8 +2,8 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { EXIT, type Output, done, failed } from '../output.ts';
-import { writeWhole } from './whole-file.ts';
+import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
+import { writeFileAtomically } from './whole-file.ts';
 
 let dir: string;
 let file: string;
@@ -21,7 +21,9 @@ const writing =
   };
 
 test('what is written appears under its name, for its owner alone', async () => {
-  expect(await writeWhole(file, false, writing('whole', done('said\n')))).toEqual(done('said\n'));
+  expect(await writeFileAtomically(file, false, writing('whole', successOutput('said\n')))).toEqual(
+    successOutput('said\n'),
+  );
   expect(await readFile(file, 'utf8')).toBe('whole');
   expect((await stat(file)).mode & 0o777).toBe(0o600);
   expect(await readdir(dir)).toEqual(['backup.db']);
@@ -29,25 +31,25 @@ test('what is written appears under its name, for its owner alone', async () => 
 
 test('a file that is there is replaced by force alone', async () => {
   await writeFile(file, 'old');
-  expect(await writeWhole(file, false, writing('new', done('')))).toMatchObject({
+  expect(await writeFileAtomically(file, false, writing('new', successOutput('')))).toMatchObject({
     exitCode: EXIT.wrongSettings,
     stderr: `rollcall: ${file} already exists; choose another name, or replace it with --force\n`,
   });
   expect(await readFile(file, 'utf8')).toBe('old');
-  await writeWhole(file, true, writing('new', done('')));
+  await writeFileAtomically(file, true, writing('new', successOutput('')));
   expect(await readFile(file, 'utf8')).toBe('new');
 });
 
 test('what was cut short leaves no trace, and what was there before stays', async () => {
   await writeFile(file, 'old');
-  const output = failed('backup', { message: 'the disk is full' });
-  expect(await writeWhole(file, true, writing('ha', output))).toEqual(output);
+  const output = failureOutput('backup', { message: 'the disk is full' });
+  expect(await writeFileAtomically(file, true, writing('ha', output))).toEqual(output);
   const breaking = async (scratch: string): Promise<Output> => {
     await writeFile(scratch, 'ha');
     throw Object.assign(new Error('ENOSPC: no space left on device'), { code: 'ENOSPC' });
   };
-  expect(await writeWhole(file, true, breaking)).toEqual(
-    failed(`${file} could not be written`, { message: 'ENOSPC: no space left on device' }),
+  expect(await writeFileAtomically(file, true, breaking)).toEqual(
+    failureOutput(`${file} could not be written`, { message: 'ENOSPC: no space left on device' }),
   );
   expect(await readFile(file, 'utf8')).toBe('old');
   expect(await readdir(dir)).toEqual(['backup.db']);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { whyNot } from './service.ts';
-import { unitOf } from './unit.ts';
+import { checkPreconditions } from './service.ts';
+import { formatUnit } from './unit.ts';
 
 const installed = { node: '/usr/local/bin/node', program: '/usr/local/lib/rollcall/rollcall.mjs', uid: 0 };
 
@@ -15,17 +15,19 @@ test.each([
   ],
   ['with the Node of one user', { node: '/root/.nvm/node' }, true, '/root/.nvm/node is in a home directory'],
 ])('refuses to install the service %s', (_case, overrides, hasSystemd, why) => {
-  expect(whyNot('service install', { ...installed, ...overrides }, hasSystemd)).toContain(why);
+  expect(checkPreconditions('service install', { ...installed, ...overrides }, hasSystemd)).toContain(why);
 });
 
 test('root can install the service, and can remove it even from a home directory', () => {
-  expect(whyNot('service install', installed, true)).toBeNull();
-  expect(whyNot('service remove', { ...installed, program: '/root/rollcall.mjs' }, true)).toBeNull();
+  expect(checkPreconditions('service install', installed, true)).toBeNull();
+  expect(
+    checkPreconditions('service remove', { ...installed, program: '/root/rollcall.mjs' }, true),
+  ).toBeNull();
 });
 
 test('escapes special characters in paths', () => {
   const program = String.raw`/opt/100% "mine"/$HOME\rollcall.mjs`;
-  expect(unitOf({ ...installed, program })).toContain(
+  expect(formatUnit({ ...installed, program })).toContain(
     String.raw`ExecStart="/usr/local/bin/node" "/opt/100%% \"mine\"/$$HOME\\rollcall.mjs" start`,
   );
 });

@@ -8,19 +8,19 @@ import { hedge } from '../../lxd/hedge.ts';
 import { fetchAllInstances, fetchInstance } from '../../lxd/read/instances.ts';
 import { fetchAllOperations } from '../../lxd/read/operations.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
-import type { Heard, ReadResult } from '../../lxd/read/read.ts';
+import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
 import { type Result, err } from '../../result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot, Failure, Rings } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Failure, SlowPolls } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
 import { createInstanceFollower } from './instance-follower.ts';
 import type { Operations } from '../state/operations.ts';
-import { failedAt, heardAt, lacking } from '../state/part.ts';
+import { failedAt, succeededAt, missingExtension } from '../state/part.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
-import { withRing } from '../state/snapshot.ts';
+import { withSlowPollState } from '../state/snapshot.ts';
 
 /** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;
@@ -33,13 +33,13 @@ const RECHECK_MOVE_MS = 1000;
  * in between. Short lists can be expensive: with 5,000 instances, a real LXD takes a second to list them and
  * nearly as long to list its pools, which include their users.
  */
-const PACES = {
+const SCHEDULES = {
   instances: { everyMs: 60_000, costShare: 0.002 },
   operations: { everyMs: 20_000, costShare: 0.001 },
   warnings: { everyMs: 30_000, costShare: 0.0005 },
   pools: { everyMs: 300_000, costShare: 0.0005 },
 } as const;
-type RingName = keyof typeof PACES;
+type SlowPollName = keyof typeof SCHEDULES;
 
 export type ClusterPollsDeps = {
   client: LxdClient;
@@ -60,12 +60,12 @@ export type ClusterPollsDeps = {
 
 export type ClusterPolls = {
   /** Refreshes the lists that the event may have made stale. */
-  heard(event: LifecycleEvent): void;
+  onEvent(event: LifecycleEvent): void;
   /**
    * Call when membership or a member's status changes. LXD lists the instances of an Offline member as Error
    * but sends no event.
    */
-  membersTurned(): void;
+  refreshInstances(): void;
   /** Refreshes instances, operations and warnings, for use after events may have been missed. */
   refreshSoon(): void;
   refreshOperations(): void;
@@ -81,10 +81,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const options = { deadlineMs: DEADLINE_MS, signal };
   let poolNames: readonly string[] = [];
   let instancesRequestedAtMs: number | null = null;
-  const offers = (extension: string): boolean => extensions()?.has(extension) === true;
+  const supports = (extension: string): boolean => extensions()?.has(extension) === true;
 
   /** Tries the next server only after a failure, so that a slow response is never computed twice. */
-  const ask = <T>(fetch: (origin: string) => ReadResult<T>): Promise<Result<Heard<T>, Failure>> =>
+  const request = <T>(fetch: (origin: string) => ReadResult<T>): Promise<Result<Fetched<T>, Failure>> =>
     hedge(candidates().slice(0, 3), fetch, {
       // Disables hedging. A value equal to the deadline would start one more, useless request.
       hedgeAfterMs: 2 * DEADLINE_MS,
@@ -95,53 +95,58 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     });
 
   const start = <T>(
-    name: RingName,
+    name: SlowPollName,
     extension: string,
     fetch: (origin: string) => ReadResult<T>,
-    take: (value: T, askedAtMs: number) => (before: ClusterSnapshot) => ClusterSnapshot,
+    apply: (value: T, requestedAtMs: number) => (before: ClusterSnapshot) => ClusterSnapshot,
   ): SlowPoll =>
     startSlowPoll({
-      everyMs: () => PACES[name].everyMs,
-      costShare: PACES[name].costShare,
+      everyMs: () => SCHEDULES[name].everyMs,
+      costShare: SCHEDULES[name].costShare,
       ready: () => extensions() !== null,
       spacing: deps.spacing,
-      async ask(isRoutine) {
-        const askedAtMs = now();
-        const answer = offers(extension) ? await ask(fetch) : err(lacking(extension));
+      async run(isRoutine) {
+        const requestedAtMs = now();
+        const response = supports(extension) ? await request(fetch) : err(missingExtension(extension));
         if (signal.aborted) return null;
-        const step = answer.ok ? take(answer.value.value, askedAtMs) : undefined;
+        const step = response.ok ? apply(response.value.value, requestedAtMs) : undefined;
         update((before) => {
           const was = before.rings[name];
-          const part = answer.ok ? heardAt(now(), answer.value.leftOut) : failedAt(was, answer.error, now());
-          const noted = withRing(before, name, { ...part, everyMs: was.everyMs });
+          const part = response.ok
+            ? succeededAt(now(), response.value.leftOut)
+            : failedAt(was, response.error, now());
+          const noted = withSlowPollState(before, name, { ...part, everyMs: was.everyMs });
           return step === undefined ? noted : step(noted);
         }, isRoutine);
-        return answer.ok ? answer.value.ms : null;
+        return response.ok ? response.value.ms : null;
       },
-      onPause: (ms) =>
-        update((before) => withRing(before, name, { ...before.rings[name], everyMs: Math.round(ms) }), true),
+      onInterval: (ms) =>
+        update(
+          (before) => withSlowPollState(before, name, { ...before.rings[name], everyMs: Math.round(ms) }),
+          true,
+        ),
       clock,
       random,
       signal,
     });
 
-  const rings = {
+  const polls = {
     instances: start(
       'instances',
       'instances',
       (origin) => fetchAllInstances(client, origin, options),
-      (list, askedAtMs) => {
+      (list, requestedAtMs) => {
         details.instances.replace(list);
-        instancesRequestedAtMs = askedAtMs;
+        instancesRequestedAtMs = requestedAtMs;
         return (before) => before;
       },
     ),
     operations: start(
       'operations',
       'operation_description',
-      (origin) => fetchAllOperations(client, origin, offers(LISTS_BY_PROJECT), options),
-      (list, askedAtMs) => {
-        operations.replace(list, askedAtMs, now());
+      (origin) => fetchAllOperations(client, origin, supports(LISTS_BY_PROJECT), options),
+      (list, requestedAtMs) => {
+        operations.replace(list, requestedAtMs, now());
         return (before) => ({ ...before, operations: operations.list(now()) });
       },
     ),
@@ -149,7 +154,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       'warnings',
       'warnings',
       (origin) => fetchWarnings(client, origin, options),
-      (list) => (before) => ({ ...before, warnings: open(list, before.warnings) }),
+      (list) => (before) => ({ ...before, warnings: unresolvedWarnings(list, before.warnings) }),
     ),
     pools: start(
       'pools',
@@ -165,34 +170,36 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 
   const follower = createInstanceFollower({
     instances: details.instances,
-    fetch: (instance) => ask((origin) => fetchInstance(client, origin, instance, options)),
-    onTooMuch: () => rings.instances.refreshSoon(),
-    onFollowed: () =>
-      update((before) => withRing(before, 'instances', { ...before.rings.instances, observedAtMs: now() })),
+    fetch: (instance) => request((origin) => fetchInstance(client, origin, instance, options)),
+    onReloadNeeded: () => polls.instances.refreshSoon(),
+    onUpdated: () =>
+      update((before) =>
+        withSlowPollState(before, 'instances', { ...before.rings.instances, observedAtMs: now() }),
+      ),
     signal,
   });
 
   return {
     poolNames: () => poolNames,
-    heard(event) {
+    onEvent(event) {
       const { action } = event;
-      if (action.startsWith('storage-pool-')) rings.pools.refreshSoon();
-      if (action.startsWith('warning-')) rings.warnings.refreshSoon();
-      if (MOVES_INSTANCES.test(action)) rings.instances.refreshSoon();
+      if (action.startsWith('storage-pool-')) polls.pools.refreshSoon();
+      if (action.startsWith('warning-')) polls.warnings.refreshSoon();
+      if (MOVES_INSTANCES.test(action)) polls.instances.refreshSoon();
       // Events cannot update a list that has not been loaded.
       if (snapshot().rings.instances.status !== 'ok') return;
-      follower.heard(event);
+      follower.onEvent(event);
       if (action !== 'instance-migrated') return;
       clock.setTimeout(() => {
-        if (!signal.aborted) follower.heard(event);
+        if (!signal.aborted) follower.onEvent(event);
       }, RECHECK_MOVE_MS);
     },
-    refreshOperations: () => rings.operations.refreshSoon(),
+    refreshOperations: () => polls.operations.refreshSoon(),
     instancesRequestedAtMs: () => instancesRequestedAtMs,
-    membersTurned: () => rings.instances.refreshSoon(),
+    refreshInstances: () => polls.instances.refreshSoon(),
     refreshSoon() {
-      for (const name of ['instances', 'operations', 'warnings'] satisfies (keyof Rings)[])
-        rings[name].refreshSoon();
+      for (const name of ['instances', 'operations', 'warnings'] satisfies (keyof SlowPolls)[])
+        polls[name].refreshSoon();
     },
   };
 }
@@ -207,7 +214,7 @@ const LISTS_BY_PROJECT = 'operations_get_query_all_projects';
  * Marks operations and events as denied when they are only empty because the certificate has access to no
  * project.
  */
-export function withRefusals(
+export function withDeniedLists(
   snapshot: ClusterSnapshot,
   extensions: ReadonlySet<string> | null,
   nowMs: number,
@@ -217,7 +224,7 @@ export function withRefusals(
   const refused = (before: ClusterSnapshot, name: 'operations' | 'events'): ClusterSnapshot => {
     const ring = before.rings[name];
     if (ring.status !== 'ok') return before;
-    return withRing(before, name, { ...failedAt(ring, failure, nowMs), everyMs: ring.everyMs });
+    return withSlowPollState(before, name, { ...failedAt(ring, failure, nowMs), everyMs: ring.everyMs });
   };
   return extensions?.has(LISTS_BY_PROJECT) === true
     ? refused(refused(snapshot, 'operations'), 'events')
@@ -234,7 +241,7 @@ const SEVERITIES: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Returns the unresolved warnings by severity, then recency. Returns `before` if they are unchanged. */
-function open(list: readonly Warning[], before: Warning[]): Warning[] {
+function unresolvedWarnings(list: readonly Warning[], before: Warning[]): Warning[] {
   const now = list
     .filter(({ status }) => status !== 'resolved')
     .toSorted(

@@ -1,6 +1,6 @@
 /** Polling during leader elections and quorum loss, with the timings of real clusters. */
 import { expect, it } from 'vitest';
-import { everyoneOffline } from '../../domain/quorum.ts';
+import { allReportedOffline } from '../../domain/quorum.ts';
 import type { ClusterSnapshot, PartState } from '../../wire/snapshot.ts';
 import { startCluster } from '../../testing/watch.ts';
 
@@ -34,7 +34,7 @@ it('a leader that is killed is followed by another, and by our own probes all th
   // Every list with all members Offline was rejected.
   const kinds = watching.snapshots.flatMap(({ parts }) => parts.members.failure?.kind ?? []);
   for (const kind of new Set(kinds)) expect(['blocked', 'stale-view', 'refused']).toContain(kind);
-  expect(watching.snapshots.filter(({ members }) => everyoneOffline(members))).toEqual([]);
+  expect(watching.snapshots.filter(({ members }) => allReportedOffline(members))).toEqual([]);
   expect(watching.latest().leadership).toMatchObject({ previous: 'node-1', since: { witnessed: true } });
   expect(watching.latest().cluster.answeringMember).not.toBe('node-1');
 });
@@ -48,7 +48,7 @@ it('a view in which everybody is Offline is not shown while it lasts no longer t
   expect(failing.members.map(({ status }) => status)).toEqual(members.map(({ status }) => status));
   expect(failing.parts.members.observedAtMs).toBeLessThanOrEqual(failing.parts.members.failingSinceMs ?? 0);
   await until(() => expect(list().status).toBe('ok'), 15_000);
-  expect(watching.snapshots.filter((snapshot) => everyoneOffline(snapshot.members))).toEqual([]);
+  expect(watching.snapshots.filter((snapshot) => allReportedOffline(snapshot.members))).toEqual([]);
 });
 
 it('a quorum that is lost leaves the server answering and the list failing, until it is back', async () => {
@@ -67,5 +67,5 @@ it('a quorum that is lost leaves the server answering and the list failing, unti
   await during(sim.control.mend());
   await until(() => expect(list().status).toBe('ok'), 30_000);
   await until(() => expect(watching.latest().members.map(answers)).toEqual([true, true, true]), 5000);
-  expect(watching.snapshots.filter((snapshot) => everyoneOffline(snapshot.members))).toEqual([]);
+  expect(watching.snapshots.filter((snapshot) => allReportedOffline(snapshot.members))).toEqual([]);
 });

@@ -3,18 +3,18 @@ import type { Clock } from '../../clock.ts';
 import { isFinal, maintenanceOf } from '../../domain/operation.ts';
 import { shapeOf } from '../../domain/witness.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import type { Listed } from '../../lxd/endpoints.ts';
+import type { ListedMember } from '../../lxd/endpoints.ts';
 import { toEvent } from '../../lxd/read/events.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { Operations } from '../state/operations.ts';
-import { failedAt, heardAt } from '../state/part.ts';
-import { withHealed, withRing } from '../state/snapshot.ts';
+import { failedAt, succeededAt } from '../state/part.ts';
+import { withHealed, withSlowPollState } from '../state/snapshot.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import type { PollEach } from './poll-each.ts';
-import type { MemberPoll } from './poll-members.ts';
+import type { MemberListPoll } from './poll-members.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { TrustWatch } from './trust-watch.ts';
@@ -27,9 +27,9 @@ export type EventDispatcherDeps = {
   operations: Operations;
   publisher: SnapshotPublisher;
   scheduler: PollScheduler;
-  listPoll: MemberPoll;
+  listPoll: MemberListPoll;
   clusterPolls: ClusterPolls;
-  memberPolls: PollEach<Listed>;
+  memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
   /** Receives each frame before it is validated. */
   onFrame(frame: unknown): void;
@@ -48,21 +48,21 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
     publisher.addEvent(event);
     if (action === 'cluster-member-healed') publisher.update((before) => withHealed(before, subject));
     if (action.startsWith('cluster-')) {
-      listPoll.expectNews();
+      listPoll.invalidateDetails();
       scheduler.refreshSoon();
     }
     if (/^cluster-member-(?:evacuated|restored)$/.test(action)) memberPolls.refreshSoon();
-    clusterPolls.heard(event);
-    trustWatch.heard(event);
+    clusterPolls.onEvent(event);
+    trustWatch.onEvent(event);
   };
 
   const onOperation = (operation: Operation): void => {
-    operations.hear(operation, now());
+    operations.update(operation, now());
     // An operation that ends on an evacuated member may have moved instances. Older servers send no event for that.
     const member = snapshot().members.find(({ server_name }) => server_name === operation.location);
     const isUntracked = maintenanceOf(operation) === null && member !== undefined;
     if (isFinal(operation) && isUntracked && shapeOf(member.status) === 'evacuated')
-      clusterPolls.membersTurned();
+      clusterPolls.refreshInstances();
   };
 
   return listenToEvents({
@@ -80,8 +80,8 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       // Missed events are not replayed, so reload the lists that they keep current.
       if (isOpen) clusterPolls.refreshSoon();
       publisher.update((before) => {
-        const part = isOpen ? heardAt(now()) : failedAt(before.rings.events, SOCKET_CLOSED, now());
-        return withRing(before, 'events', { ...part, everyMs: 0 });
+        const part = isOpen ? succeededAt(now()) : failedAt(before.rings.events, SOCKET_CLOSED, now());
+        return withSlowPollState(before, 'events', { ...part, everyMs: 0 });
       });
     },
     clock,

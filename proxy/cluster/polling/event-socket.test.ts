@@ -2,12 +2,12 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { LxdClient } from '../../lxd/client.ts';
 import { toEvent } from '../../lxd/read/events.ts';
 import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
-import { startDeafServer, startTlsServer } from '../../lxd/testing/servers.ts';
+import { startSilentServer, startTlsServer } from '../../lxd/testing/servers.ts';
 import { type CertifiedKey, selfSigned } from '../../self-signed.ts';
 import { startSim } from '../../sim/sim.ts';
 import { startTime } from '../../testing/time.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
-import { frame, upgradeAnswer } from './testing/websocket.ts';
+import { frame, upgradeResponse } from './testing/websocket.ts';
 
 /** Starts a three-member cluster and a listener that connects to `target`, or to no server if it is null. */
 async function begin() {
@@ -94,10 +94,10 @@ describe('events', () => {
     await expectHearing();
     await sim.control.freeze('node-1');
     target.origin = sim.endpoints[1] ?? null;
-    events.distrust(sim.endpoints[2] ?? '');
+    events.disconnectFrom(sim.endpoints[2] ?? '');
     await pass(10_000);
     expect(await listenedTo()).toEqual(['node-1']);
-    events.distrust(sim.endpoints[0] ?? '');
+    events.disconnectFrom(sim.endpoints[0] ?? '');
     await lost();
     await expectHearing();
     expect(await listenedTo()).toEqual(['node-1', 'node-2']);
@@ -144,7 +144,7 @@ describe('events', () => {
 
   it('are heard after a server that never finished TLS', async () => {
     const { sim, target, include, listen, expectHearing } = await begin();
-    const deaf = await startDeafServer();
+    const deaf = await startSilentServer();
     include({ unanswered: (origin) => (origin === deaf ? 1 : 0) });
     target.origin = deaf;
     listen();
@@ -194,7 +194,7 @@ describe('a server of our own', () => {
     ].map((text) => frame('text', text));
     const event = '{"type":"lifecycle","metadata":{"action":"cluster-member-added"},"more":[1]}';
     const server = await startTlsServer(certificate, (socket, number) => {
-      socket.write(upgradeAnswer(server.received[number - 1] ?? ''));
+      socket.write(upgradeResponse(server.received[number - 1] ?? ''));
       socket.write(Buffer.concat([...nonsense, frame('binary', event), frame('text', event)]));
     });
     target.origin = server.origin;
@@ -208,7 +208,7 @@ describe('a server of our own', () => {
     const server = await startTlsServer(certificate, (socket, number) => {
       // The second chunk is the end of the first connection.
       if (number > 2) return;
-      socket.write(upgradeAnswer(server.received[0] ?? ''));
+      socket.write(upgradeResponse(server.received[0] ?? ''));
       const endless = Buffer.alloc(10);
       endless.writeUInt8(0x81, 0);
       endless.writeUInt8(127, 1);

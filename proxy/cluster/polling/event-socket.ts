@@ -8,15 +8,15 @@ import type { LxdClient } from '../../lxd/client.ts';
 import type { EventSocket } from '../../lxd/event-socket.ts';
 
 /** A frozen member finishes neither the handshake nor the upgrade. */
-const OPEN_WITHIN_MS = 5000;
+const OPEN_TIMEOUT_MS = 5000;
 /**
  * The server pings every 10 s. A silently dropped connection (for example by a firewall) never closes, so the
  * socket is closed after `MAX_IDLE_CHECKS` checks without data.
  */
-const LOOK_EVERY_MS = 5000;
-const SILENT_LOOKS = 5;
+const IDLE_CHECK_INTERVAL_MS = 5000;
+const MAX_IDLE_CHECKS = 5;
 const RETRY_FIRST_MS = 1000;
-const RETRY_CEILING_MS = 30_000;
+const MAX_RETRY_MS = 30_000;
 
 /**
  * Incus rejects a restricted certificate without projects unless it requests `all-projects`, and later
@@ -45,7 +45,7 @@ export type EventStream = {
    * Reconnects to another server if the socket is connected to `origin`. The socket of an unresponsive server
    * may never close.
    */
-  distrust(origin: string): void;
+  disconnectFrom(origin: string): void;
 };
 
 /** Listens until `signal` aborts, and reconnects with exponential backoff. */
@@ -61,11 +61,11 @@ export function listenToEvents({
   let current: (EventSocket & { origin: string }) | null = null;
   let cancelRetry = (): void => {};
   let failures = 0;
-  let way: 0 | 1 = 0;
+  let pathIndex: 0 | 1 = 0;
 
   const retry = (): void => {
     if (signal.aborted) return;
-    const pauseMs = Math.min(RETRY_CEILING_MS, RETRY_FIRST_MS * 2 ** Math.min(failures, 8));
+    const pauseMs = Math.min(MAX_RETRY_MS, RETRY_FIRST_MS * 2 ** Math.min(failures, 8));
     cancelRetry = clock.setTimeout(open, pauseMs * (0.5 + random() / 2));
   };
 
@@ -75,18 +75,18 @@ export function listenToEvents({
       retry();
       return;
     }
-    const stream = client.openEvents(origin, PATHS[way]);
+    const stream = client.openEvents(origin, PATHS[pathIndex]);
     let opened = false;
     const { socket } = stream;
     current = { ...stream, origin };
-    let cancelWatch = clock.setTimeout(stream.end, OPEN_WITHIN_MS);
-    const watch = (bytesBefore: number, silentLooks: number): void => {
+    let cancelWatch = clock.setTimeout(stream.end, OPEN_TIMEOUT_MS);
+    const watch = (bytesBefore: number, idleChecks: number): void => {
       cancelWatch = clock.setTimeout(() => {
         const bytes = stream.bytesRead();
-        const silent = bytes === bytesBefore ? silentLooks + 1 : 0;
-        if (silent < SILENT_LOOKS) watch(bytes, silent);
+        const silent = bytes === bytesBefore ? idleChecks + 1 : 0;
+        if (silent < MAX_IDLE_CHECKS) watch(bytes, silent);
         else stream.end();
-      }, LOOK_EVERY_MS);
+      }, IDLE_CHECK_INTERVAL_MS);
     };
     socket.addEventListener('open', () => {
       cancelWatch();
@@ -96,7 +96,7 @@ export function listenToEvents({
       if (!signal.aborted) onListening(true);
     });
     socket.addEventListener('message', ({ data }) => {
-      const frame = parsed(data);
+      const frame = parseFrame(data);
       if (frame !== undefined && !signal.aborted) onFrame(frame);
     });
     // A close event always follows, even if the socket never opened, and the error adds no information.
@@ -104,7 +104,7 @@ export function listenToEvents({
     socket.addEventListener('close', () => {
       cancelWatch();
       stream.end();
-      if (!opened) way = way === 0 ? 1 : 0;
+      if (!opened) pathIndex = pathIndex === 0 ? 1 : 0;
       if (current?.socket === socket) current = null;
       if (!signal.aborted) onListening(false);
       retry();
@@ -118,13 +118,13 @@ export function listenToEvents({
   });
   open();
   return {
-    distrust(origin) {
+    disconnectFrom(origin) {
       if (current?.origin === origin) current.end();
     },
   };
 }
 
-function parsed(data: unknown): unknown {
+function parseFrame(data: unknown): unknown {
   if (typeof data !== 'string') return undefined;
   try {
     return JSON.parse(data);

@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { err } from '../../result.ts';
-import { type Successions, findSuccessor } from './succession.ts';
+import { type RotationContext, findRotatedCertificate } from './succession.ts';
 
 const [PINNED, NEXT] = ['a'.repeat(64), 'b'.repeat(64)];
 /** No earlier connection is still open. */
-const client: Successions['client'] = {
+const client: RotationContext['client'] = {
   pin: () => PINNED,
   get: async () => err({ kind: 'pin-mismatch', message: 'another certificate' }),
-  lookVouched: async () => null,
+  fetchVerifiedFingerprint: async () => null,
 };
 const presenting = (...fingerprints: string[]) =>
   new Map(fingerprints.map((fingerprint, index) => [`https://127.0.0.1:${index + 1}`, fingerprint]));
 const found = { client, seen: presenting(NEXT, NEXT), announced: NEXT, authority: null };
 
 it('takes what was announced before the last connection ended', async () => {
-  expect(await findSuccessor(found)).toEqual({ fingerprint: NEXT, by: 'cluster' });
+  expect(await findRotatedCertificate(found)).toEqual({ fingerprint: NEXT, by: 'cluster' });
 });
 
 it.each([
@@ -23,5 +23,5 @@ it.each([
   ['not all present', { seen: presenting(NEXT, PINNED) }],
   ['nobody presents', { seen: presenting() }],
 ])('takes none that %s', async (_which, differs) => {
-  expect(await findSuccessor({ ...found, ...differs })).toBeNull();
+  expect(await findRotatedCertificate({ ...found, ...differs })).toBeNull();
 });

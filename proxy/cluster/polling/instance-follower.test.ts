@@ -16,8 +16,8 @@ function begin(upstream: Record<string, Instance | FailureKind>) {
   const instances = createInstances();
   instances.replace([instance('web', 'node-1')]);
   const asked: string[] = [];
-  const onTooMuch = vi.fn<() => void>();
-  const onFollowed = vi.fn<() => void>();
+  const onReloadNeeded = vi.fn<() => void>();
+  const onUpdated = vi.fn<() => void>();
   const stop = new AbortController();
   const follower = createInstanceFollower({
     instances,
@@ -28,12 +28,12 @@ function begin(upstream: Record<string, Instance | FailureKind>) {
         ? err({ kind: found, message: found })
         : ok({ value: found, origin: 'https://node-1', ms: 2 });
     },
-    onTooMuch,
-    onFollowed,
+    onReloadNeeded,
+    onUpdated,
     signal: stop.signal,
   });
   const statuses = () => Object.fromEntries(instances.on('node-1').map(({ name, status }) => [name, status]));
-  return { follower, asked, onTooMuch, onFollowed, statuses, stop };
+  return { follower, asked, onTooMuch: onReloadNeeded, onFollowed: onUpdated, statuses, stop };
 }
 
 describe('the list of instances', () => {
@@ -42,13 +42,13 @@ describe('the list of instances', () => {
       web: instance('web', 'node-1', { status: 'Stopped' }),
       db: instance('db', 'node-1'),
     });
-    follower.heard(started('web', 'instance-stopped'));
-    follower.heard(started('db', 'instance-created'));
+    follower.onEvent(started('web', 'instance-stopped'));
+    follower.onEvent(started('db', 'instance-created'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
     expect(statuses()).toEqual({ web: 'Stopped', db: 'Running' });
 
     const gone = begin({});
-    gone.follower.heard(started('web', 'instance-deleted'));
+    gone.follower.onEvent(started('web', 'instance-deleted'));
     await waitFor(() => expect(gone.onFollowed).toHaveBeenCalled());
     expect(gone.statuses()).toEqual({});
   });
@@ -61,20 +61,20 @@ describe('the list of instances', () => {
     'cluster-enabled',
   ])('is left as it is by %s', async (action) => {
     const { follower, asked } = begin({});
-    follower.heard(started('web', action));
+    follower.onEvent(started('web', action));
     expect(asked).toEqual([]);
   });
 
   it('is asked for as a whole where more has changed than is worth asking one by one', async () => {
     const { follower, asked, onTooMuch } = begin({});
-    for (let index = 0; index < 100; index += 1) follower.heard(started(`web-${index}`));
+    for (let index = 0; index < 100; index += 1) follower.onEvent(started(`web-${index}`));
     expect(onTooMuch).toHaveBeenCalled();
     expect(asked.length).toBeLessThan(20);
   });
 
   it('is asked for as a whole after a renaming, by which one would be there twice', () => {
     const { follower, asked, onTooMuch, statuses } = begin({ shop: instance('shop', 'node-1') });
-    follower.heard(started('shop', 'instance-renamed'));
+    follower.onEvent(started('shop', 'instance-renamed'));
     expect(onTooMuch).toHaveBeenCalledOnce();
     expect([asked, statuses()]).toEqual([[], { web: 'Running' }]);
   });
@@ -84,15 +84,15 @@ describe('the list of instances', () => {
       web: instance('web', 'node-1'),
       db: instance('db', 'node-1'),
     });
-    follower.heard(started('db'));
-    for (let times = 0; times < 5; times += 1) follower.heard(started('web'));
+    follower.onEvent(started('db'));
+    for (let times = 0; times < 5; times += 1) follower.onEvent(started('web'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
     expect(asked).toEqual(['db', 'web']);
   });
 
   it('is asked for as a whole where one of them could not be read, which then stays as it was', async () => {
     const { follower, onTooMuch, onFollowed, statuses } = begin({ web: 'timeout' });
-    follower.heard(started('web'));
+    follower.onEvent(started('web'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
     expect(onTooMuch).toHaveBeenCalled();
     expect(statuses()).toEqual({ web: 'Running' });
@@ -100,7 +100,7 @@ describe('the list of instances', () => {
 
   it('is none the worse for an instance of a project that is not ours to see', async () => {
     const { follower, onTooMuch, onFollowed } = begin({ theirs: 'forbidden' });
-    follower.heard(started('theirs'));
+    follower.onEvent(started('theirs'));
     await waitFor(() => expect(onFollowed).toHaveBeenCalled());
     expect(onTooMuch).not.toHaveBeenCalled();
   });
@@ -109,7 +109,7 @@ describe('the list of instances', () => {
     const { follower, stop, onFollowed, statuses } = begin({
       web: instance('web', 'node-1', { status: 'Stopped' }),
     });
-    follower.heard(started('web'));
+    follower.onEvent(started('web'));
     stop.abort();
     await Promise.resolve();
     expect(statuses()).toEqual({ web: 'Running' });

@@ -6,8 +6,8 @@ import { assess } from '../../domain/assess.ts';
 import { describeChange } from '../../domain/change.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { record } from '../../testing/record.ts';
-import { summarise } from '../../domain/summary.ts';
-import { stretchesOf } from '../../domain/stretches.ts';
+import { summarize } from '../../domain/summary.ts';
+import { intervalsOf } from '../../domain/stretches.ts';
 
 const SECOND = 1000;
 
@@ -29,7 +29,7 @@ type Stage = {
  * and the leaders recorded in history.
  */
 async function watchWhile(happens: (stage: Stage) => Promise<void>) {
-  const { sim, watch, pass, during, clock } = await startCluster({ guise: 'lxd-6' });
+  const { sim, watch, pass, during, clock } = await startCluster({ version: 'lxd-6' });
   const watching = watch();
   await watching.settled();
   await pass(20 * SECOND);
@@ -41,7 +41,7 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
   const found = await past.trails(fromMs, toMs, toMs);
   if (!found.ok || found.value === undefined) throw new Error('there are no trails');
   const trails = found.value;
-  const levels = stretchesOf(trails.levels, trails, fromMs, toMs);
+  const levels = intervalsOf(trails.levels, trails, fromMs, toMs);
   const said: { second: number; sentence: string }[] = [];
   for (let atMs = fromMs; atMs < toMs; atMs += SECOND) {
     const live = watching.snapshots.findLast(({ observedAtMs }) => observedAtMs <= atMs);
@@ -59,7 +59,7 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
   const reasons = watching.snapshots.flatMap((each) => assess(each, each.observedAtMs).reasons);
   return {
     notices: new Set(reasons.flatMap(({ level, text }) => (level === 'notice' ? [text] : []))),
-    summary: summarise(happenings, fromMs, toMs).map(({ text }) => text),
+    summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
     sentences: said.map(({ sentence }) => sentence),
     secondOf: (sentence: string) => said.find((each) => each.sentence === sentence)?.second,
     leaders: changes
@@ -195,7 +195,7 @@ it('a dead member that the cluster evacuates by itself is told apart from one th
 });
 
 it('so it is told also once that member answers again', async () => {
-  const { sim, watch, pass, during, until, clock } = await startCluster({ guise: 'lxd-6' });
+  const { sim, watch, pass, during, until, clock } = await startCluster({ version: 'lxd-6' });
   const watching = watch();
   await watching.settled();
   await sim.control.kill('node-3');

@@ -2,20 +2,20 @@
 import type { Clock } from '../../clock.ts';
 import { isFinal, maintenanceOf } from '../../domain/operation.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import type { Endpoints, Listed } from '../../lxd/endpoints.ts';
+import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import type { Member, Probe } from '../../wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { type ProbeFinding, stateOf } from '../state/snapshot.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import type { PollEach } from './poll-each.ts';
-import type { MemberPoll } from './poll-members.ts';
+import type { MemberListPoll } from './poll-members.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
-import { type Answering, type Prober, createProber } from './prober.ts';
+import { type RespondingServer, type Prober, createProber } from './prober.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { Spacing } from './spacing.ts';
 import type { TrustWatch } from './trust-watch.ts';
-import { createWayFinder } from './way-finder.ts';
+import { createAddressFinder } from './way-finder.ts';
 
 export type MemberMonitorDeps = {
   client: LxdClient;
@@ -24,9 +24,9 @@ export type MemberMonitorDeps = {
   details: MemberDetails;
   publisher: SnapshotPublisher;
   scheduler: PollScheduler;
-  listPoll: MemberPoll;
+  listPoll: MemberListPoll;
   clusterPolls: ClusterPolls;
-  memberPolls: PollEach<Listed>;
+  memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
   onProbeFailure(origin: string): void;
   spacing: Spacing;
@@ -36,7 +36,7 @@ export type MemberMonitorDeps = {
 
 export type MemberMonitor = {
   probeAll(): void;
-  probeResponseAt: Prober['answerAt'];
+  probeResponseAt: Prober['responseAt'];
   /** API extensions of the member at this URL. Undefined before its first response. */
   extensionsOf(url: string): ReadonlySet<string> | undefined;
   /** Handles the differences between `before` and the current member list. */
@@ -49,14 +49,14 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
   const members = (): Member[] => current.get().members;
   const extensions = new Map<string, ReadonlySet<string>>();
 
-  const recordServer = ({ url }: Listed, { origin, info }: Answering): void => {
-    listPoll.heardFrom(origin, info);
+  const recordServer = ({ url }: ListedMember, { origin, info }: RespondingServer): void => {
+    listPoll.recordServer(origin, info);
     extensions.set(url, info.apiExtensions);
     details.updateServer(url, info.facts, clock.nowMs());
-    if (info.clustered) trustWatch.told(info.facts.certificate_fingerprint);
+    if (info.clustered) trustWatch.onAnnounced(info.facts.certificate_fingerprint);
   };
 
-  const onProbeStateChange = (member: Listed, before: Probe): void => {
+  const onProbeStateChange = (member: ListedMember, before: Probe): void => {
     const after = current.member(member);
     if (after !== undefined) publisher.delayProbeChange(after, before);
     publisher.publishWithin(PUBLISH_DELAY_MS.urgent);
@@ -67,16 +67,20 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     );
     if (isInterrupted) clusterPolls.refreshOperations();
     // The status stays Evacuated, so this is the only sign that the member's instances are readable again.
-    if (after?.status === 'Evacuated' && before.state === 'silent') clusterPolls.membersTurned();
+    if (after?.status === 'Evacuated' && before.state === 'silent') clusterPolls.refreshInstances();
     // The member list shows the cause and impact of the change.
     scheduler.refreshSoon();
   };
 
-  const onProbeResult = (member: Listed, finding: ProbeFinding, server: Answering | null): void => {
+  const onProbeResult = (
+    member: ListedMember,
+    finding: ProbeFinding,
+    server: RespondingServer | null,
+  ): void => {
     if (server !== null) recordServer(member, server);
     if ('latencyMs' in finding) {
       scheduler.onResponse();
-      memberPolls.answered(member);
+      memberPolls.onProbeResponse(member);
     } else memberPolls.forget(member.url);
 
     const before = current.member(member)?.probe;
@@ -85,12 +89,12 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     if (before !== undefined && before.state !== stateOf(finding)) onProbeStateChange(member, before);
 
     if (!('failure' in finding)) return;
-    if (finding.failure.kind === 'pin-mismatch') trustWatch.suspect();
-    const origin = endpoints.wayTo(member);
+    if (finding.failure.kind === 'pin-mismatch') trustWatch.onMismatch();
+    const origin = endpoints.originFor(member);
     if (origin !== null) deps.onProbeFailure(origin);
   };
 
-  const addressFinder = createWayFinder({
+  const addressFinder = createAddressFinder({
     client,
     endpoints,
     members,
@@ -109,17 +113,17 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     signal,
     isListed: (name) => members().some(({ server_name }) => server_name === name),
     onFinding(member, finding, server) {
-      const result = addressFinder.judge(member, finding);
+      const result = addressFinder.interpret(member, finding);
       if (result !== null) onProbeResult(member, result, server);
     },
   });
 
   const probe = (targets: readonly Member[]): void =>
-    void prober.probe(targets.filter((member) => !addressFinder.isSought(member)));
+    void prober.probe(targets.filter((member) => !addressFinder.isSearching(member)));
 
   return {
     probeAll: () => probe(members()),
-    probeResponseAt: prober.answerAt,
+    probeResponseAt: prober.responseAt,
     extensionsOf: (url) => extensions.get(url),
     onListPolled(before) {
       const previousStatus = new Map(before.map(({ url, status }) => [url, status]));
@@ -129,7 +133,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       const changed = members().filter(({ url, status }) => previousStatus.get(url) !== status);
       if (changed.length === 0) return;
       if (before.length > 0) {
-        clusterPolls.membersTurned();
+        clusterPolls.refreshInstances();
         // Only the operation shows whether the evacuation is still running, and its event may have been missed.
         if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
       }

@@ -8,7 +8,7 @@ import { assess } from '../../domain/assess.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 
 async function begin(simulated: SimOptions = {}) {
-  const cluster = await startCluster({ guise: 'lxd-6', clusterNetwork: true, ...simulated });
+  const cluster = await startCluster({ version: 'lxd-6', clusterNetwork: true, ...simulated });
   /** Uses a single endpoint by default. */
   const watch = (differs: Partial<WatchOptions> = {}): Watching =>
     cluster.watch({ endpoints: [cluster.urlOf(1)], ...differs });
@@ -105,7 +105,7 @@ describe('members with a network of their own', () => {
 
 describe('a member that is there and out of reach', () => {
   it('is no fault, and that it can not be judged from here is said', async () => {
-    const { watch, until } = await begin({ outOfReach: ['node-3'] });
+    const { watch, until } = await begin({ unreachable: ['node-3'] });
     const watching = watch();
     await until(() => {
       expect(states(watching)).toEqual(TWO);
@@ -134,7 +134,7 @@ describe('a member that is there and out of reach', () => {
   });
 
   it('is offline when LXD says so', async () => {
-    const { sim, watch, until } = await begin({ outOfReach: ['node-3'] });
+    const { sim, watch, until } = await begin({ unreachable: ['node-3'] });
     const watching = watch();
     await until(() => expect(states(watching)).toEqual(TWO));
     await sim.control.kill('node-3');

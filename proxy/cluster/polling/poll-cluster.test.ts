@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startLonelyServer } from '../../lxd/testing/servers.ts';
+import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import { selfSigned } from '../../self-signed.ts';
 import { startTime } from '../../testing/time.ts';
 import { startCluster } from '../../testing/watch.ts';
@@ -53,7 +53,7 @@ describe('a cluster that is well', () => {
 
 it('tells of an address at which another certificate is presented, and asks others in its place', async () => {
   const { urlOf, watch } = await startCluster();
-  const stranger = await startLonelyServer(await certificateOf('root@test'));
+  const stranger = await startStandaloneServer(await certificateOf('root@test'));
   const watching = watch({ endpoints: [stranger.origin, urlOf(1)] });
   await watching.settled();
   expect(new Set(watching.mismatches)).toEqual(new Set([stranger.origin]));
@@ -178,7 +178,7 @@ describe('members', () => {
 it('says of a server that was never in a cluster that it is in none', async () => {
   const { identity, watch, until } = await startCluster({ members: 1 });
   const certificate = await certificateOf('root@test');
-  const { origin } = await startLonelyServer(certificate, onTestFinished);
+  const { origin } = await startStandaloneServer(certificate, onTestFinished);
   const watching = watch({
     identity: { ...identity(), serverFingerprint: certificate.fingerprint },
     endpoints: [origin],

@@ -11,20 +11,20 @@ import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createOperations } from '../state/operations.ts';
-import type { Watched } from '../state/snapshot.ts';
-import { startClusterPolls, withRefusals } from './cluster-polls.ts';
+import type { PolledClusterInfo } from '../state/snapshot.ts';
+import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
 import { createMemberMonitor } from './member-monitor.ts';
-import { createMemberPolls, withOffers } from './member-polls.ts';
-import { createMemberPoll } from './poll-members.ts';
+import { createMemberPolls, withUnsupportedPolls } from './member-polls.ts';
+import { createMemberListPoll } from './poll-members.ts';
 import { createPollScheduler } from './poll-scheduler.ts';
 import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.ts';
 import { type Spacing, createSpacing } from './spacing.ts';
-import type { Successor } from './succession.ts';
+import type { RotatedCertificate } from './succession.ts';
 import { watchTrust } from './trust-watch.ts';
 
 export type ClusterPollingDeps = {
-  cluster: Watched;
+  cluster: PolledClusterInfo;
   /** The initial snapshot. */
   first: ClusterSnapshot;
   client: LxdClient;
@@ -46,7 +46,7 @@ export type ClusterPollingDeps = {
   /** The configured CA that may issue a replacement cluster certificate. */
   authority?: () => Authority | null;
   /** Called with a new cluster certificate that the caller should persist and pin. */
-  onSuccessor?: (next: Successor) => void;
+  onSuccessor?: (next: RotatedCertificate) => void;
   /** Shared by all clusters. Omit it if there is only one. */
   spacing?: Spacing;
   /** Counts the members of all polled clusters. */
@@ -85,7 +85,11 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       operations: operations.list(now()),
       recording: deps.recording(),
     };
-    return withRefusals(withOffers(latest, monitor.extensionsOf, now()), listPoll.extensions(), now());
+    return withDeniedLists(
+      withUnsupportedPolls(latest, monitor.extensionsOf, now()),
+      listPoll.extensions(),
+      now(),
+    );
   };
 
   const publisher = createSnapshotPublisher({
@@ -93,7 +97,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     maintenance: createMaintenanceTracker({
       members: deps.first.members,
       refreshMembers: () => scheduler.refreshSoon(),
-      refreshInstances: () => clusterPolls.membersTurned(),
+      refreshInstances: () => clusterPolls.refreshInstances(),
     }),
     enrich,
     runs: () => deps.runs?.() ?? [],
@@ -107,22 +111,22 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     spacing,
     // If every request hangs, history must still record that the data has become stale.
     onTick: publisher.publishIfIdle,
-    pollMemberList: () => listPoll.call(),
+    pollMemberList: () => listPoll.run(),
     onPolled: (before) => monitor.onListPolled(before),
     probeAll: () => monitor.probeAll(),
   });
 
-  const listPoll = createMemberPoll({
+  const listPoll = createMemberListPoll({
     ...shared,
     update: publisher.update,
-    probeAnswerAt: (origin) => monitor.probeResponseAt(origin),
-    onHeard: scheduler.onResponse,
+    probeResponseAt: (origin) => monitor.probeResponseAt(origin),
+    onResponse: scheduler.onResponse,
     onWaiting: () => monitor.probeAll(),
-    onLeft: (origin) => events.distrust(origin),
+    onLeft: (origin) => events.disconnectFrom(origin),
     onLearned: deps.onLearned,
     onMismatch(origin, message) {
       deps.onMismatch(origin, message);
-      trustWatch.suspect();
+      trustWatch.onMismatch();
     },
   });
   const { candidates, extensions } = listPoll;
@@ -139,7 +143,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
 
   const memberPolls = createMemberPolls({
     ...shared,
-    onRing(name, step) {
+    onPollState(name, step) {
       current.setRing(name, step);
       publisher.publishWithin(PUBLISH_DELAY_MS.routine);
     },
@@ -151,7 +155,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
 
   const trustWatch = watchTrust({
     ...shared,
-    onNews: () => publisher.publishWithin(PUBLISH_DELAY_MS.urgent),
+    onChange: () => publisher.publishWithin(PUBLISH_DELAY_MS.urgent),
     candidates,
     extensions,
     countClusters: deps.countClusters ?? (() => 1),
@@ -161,14 +165,14 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
 
   const components = { ...shared, publisher, scheduler, listPoll, clusterPolls, memberPolls, trustWatch };
   const events = startEventDispatcher({ ...components, operations, onFrame: deps.onFrame });
-  const monitor = createMemberMonitor({ ...components, spacing, onProbeFailure: events.distrust });
+  const monitor = createMemberMonitor({ ...components, spacing, onProbeFailure: events.disconnectFrom });
 
   publisher.publish();
   scheduler.start();
 
   return {
     reconnect() {
-      trustWatch.forget();
+      trustWatch.reset();
       scheduler.retryNow();
     },
     stop() {

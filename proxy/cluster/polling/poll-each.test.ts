@@ -18,9 +18,9 @@ function begin(
   const asked: { name: string; atMs: number }[] = [];
   const startedMs = Date.now();
   const rounds = createPollEach({
-    questions: Array.from({ length: questions }, () => ({
-      isOffered: ({ url }) => url !== 'too old',
-      ask({ url: name }) {
+    queries: Array.from({ length: questions }, () => ({
+      isSupported: ({ url }) => url !== 'too old',
+      run({ url: name }) {
         asked.push({ name, atMs: Date.now() - startedMs });
         return ask(name);
       },
@@ -33,7 +33,7 @@ function begin(
     signal: stop.signal,
   });
   const probe = () => {
-    for (const url of names) rounds.answered({ url });
+    for (const url of names) rounds.onProbeResponse({ url });
   };
   probe();
   setInterval(probe, probeIntervalMs);
@@ -91,11 +91,11 @@ describe('rounds', () => {
   it('ask one that comes, or comes back, at once', async () => {
     const { of, rounds } = begin(['a']);
     await vi.advanceTimersByTimeAsync(3000);
-    rounds.answered({ url: 'b' });
+    rounds.onProbeResponse({ url: 'b' });
     await vi.advanceTimersByTimeAsync(0);
     expect(of('b')).toBe(1);
     rounds.forget('b');
-    rounds.answered({ url: 'b' });
+    rounds.onProbeResponse({ url: 'b' });
     await vi.advanceTimersByTimeAsync(0);
     expect(of('b')).toBe(2);
   });

@@ -1,47 +1,47 @@
 /** Runs one poll of the member list: chooses the servers to query and discards stale responses. */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import { type Endpoints, type Listed, originOf, silentOrigins } from '../../lxd/endpoints.ts';
+import { type Endpoints, type ListedMember, originOf, silentOrigins } from '../../lxd/endpoints.ts';
 import { type HedgeOptions, hedge } from '../../lxd/hedge.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
 import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '../../lxd/read/roll-call.ts';
-import { fetchServerOrSign } from '../../lxd/read/sign-of-life.ts';
+import { fetchServerWithLiveness } from '../../lxd/read/sign-of-life.ts';
 import { type Result, err } from '../../result.ts';
-import { GROUPS_EVERY_MS, isFresh } from '../../domain/freshness.ts';
+import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';
-import { STALE_VIEW_LIMIT_MS, UNSETTLED_MS, staleView } from './stale-view.ts';
+import { STALE_VIEW_LIMIT_MS, UNSETTLED_MS, detectStaleView } from './stale-view.ts';
 import {
   withFailure,
   withGroups,
-  withHeard,
+  withSuccess,
   withLeftOut,
   withMembers,
   withServer,
 } from '../state/snapshot.ts';
 
 /** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
-const SERVER_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
+const SERVER_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
 /** Without a leader, the request blocks for 5 to 30 s. LXD's own error arrives after 5 s at the earliest. */
-const LIST_ASK: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
+const LIST_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
 /**
  * Probes also request `/1.0`. The poll waits this long for a probe's response before it sends its own
  * request.
  */
 const PROBE_WAIT_MS = 100;
 /** If this many servers fail, the remaining ones would fail too. */
-const MAX_ASKED_FOR_LIST = 16;
+const MAX_LIST_CANDIDATES = 16;
 /** Timeout for cluster info and groups. They rarely change, and events signal when they do. */
 const DETAIL_DEADLINE_MS = 3000;
 
-export type MemberPollDeps = {
+export type MemberListPollDeps = {
   client: LxdClient;
   endpoints: Endpoints;
   snapshot(): ClusterSnapshot;
   update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
   /** Returns the pending response of the probe in flight to `origin`, if any. */
-  probeAnswerAt(origin: string): ReadResult<ServerInfo> | undefined;
+  probeResponseAt(origin: string): ReadResult<ServerInfo> | undefined;
   /** Called when any server of the cluster responds. */
-  onHeard(): void;
+  onResponse(): void;
   /** Called when a request blocks, so that the caller can probe which members are still up. */
   onWaiting(): void;
   /** Called when a member is removed from the list. Its server may still respond. */
@@ -58,34 +58,34 @@ export type MemberPollDeps = {
 };
 
 /** `doubtful` means that the response may be stale and an immediate retry may get a better one. */
-export type Outcome = 'unanswered' | 'doubtful' | 'done';
+export type PollOutcome = 'unanswered' | 'doubtful' | 'done';
 
-export type MemberPoll = {
+export type MemberListPoll = {
   /** Runs one poll. Never rejects. */
-  call(): Promise<Outcome>;
+  run(): Promise<PollOutcome>;
   /** Makes the next poll also reload cluster info and groups. */
-  expectNews(): void;
+  invalidateDetails(): void;
   /** Records the server name at an origin, to identify which member returned a list. */
-  heardFrom(origin: string, server: ServerInfo): void;
+  recordServer(origin: string, server: ServerInfo): void;
   /** Origins to query, best first. */
   candidates(): string[];
   /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
 };
 
-export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
+export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
   const { client, endpoints, snapshot, update, clock, signal } = deps;
   const now = clock.nowMs;
   const names = new Map<string, string>();
   /** Origins of removed members. Their servers may still respond, with their own certificate and data. */
-  let left: ReadonlySet<string> = new Set();
+  let removedOrigins: ReadonlySet<string> = new Set();
   let extensions: ReadonlySet<string> | null = null;
   let detailsAtMs = Number.NEGATIVE_INFINITY;
   let staleSinceMs: number | null = null;
   /** When the list request last blocked or failed. */
-  let troubledAtMs = Number.NEGATIVE_INFINITY;
+  let lastFailureAtMs = Number.NEGATIVE_INFINITY;
   /** True if the last list request blocked and a retry has already been requested. */
-  let askedAgain = false;
+  let hasRetried = false;
 
   /** Unresponsive members are included only if no member responds. Removed members come last. */
   const candidates = (): string[] => {
@@ -93,11 +93,14 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     const silent = members.filter(({ probe }) => probe.state === 'silent' || probe.state === 'wrong');
     const passedOver = silent.length === members.length ? [] : silentOrigins(members, endpoints);
     const order = endpoints.order(new Set(passedOver));
-    return [...order.filter((origin) => !left.has(origin)), ...order.filter((origin) => left.has(origin))];
+    return [
+      ...order.filter((origin) => !removedOrigins.has(origin)),
+      ...order.filter((origin) => removedOrigins.has(origin)),
+    ];
   };
 
-  const originsOf = (member: Listed): string[] =>
-    [originOf(member.url), endpoints.wayTo(member)].filter((origin) => origin !== null);
+  const originsOf = (member: ListedMember): string[] =>
+    [originOf(member.url), endpoints.originFor(member)].filter((origin) => origin !== null);
 
   /**
    * Prefers the name in the list, because a renamed LXD 5.0 server reports its old name until it restarts.
@@ -105,20 +108,20 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
   const nameAt = (origin: string, members: readonly LxdMember[]): string | null =>
     members.find((member) => originsOf(member).includes(origin))?.server_name ?? names.get(origin) ?? null;
 
-  const heardFrom = (origin: string, { serverName }: ServerInfo): void => {
+  const recordServer = (origin: string, { serverName }: ServerInfo): void => {
     names.set(origin, serverName);
-    deps.onHeard();
+    deps.onResponse();
   };
 
   /** An error from a removed member must not be reported as an error of the cluster. */
-  const byMember = <T>(origin: string, answer: Result<T, Failure>): Result<T, Failure> => {
-    if (answer.ok) return answer;
-    const { kind, message } = answer.error;
-    if (left.has(origin)) {
+  const attributeFailure = <T>(origin: string, response: Result<T, Failure>): Result<T, Failure> => {
+    if (response.ok) return response;
+    const { kind, message } = response.error;
+    if (removedOrigins.has(origin)) {
       return err({ kind: 'not-clustered', message: `${origin} has left the cluster: ${message}` });
     }
     if (kind === 'pin-mismatch') deps.onMismatch(origin, message);
-    return answer;
+    return response;
   };
 
   /**
@@ -126,8 +129,8 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
    * too.
    */
   const noteNoLeader = (origin: string): void => {
-    if (left.has(origin)) return;
-    troubledAtMs = now();
+    if (removedOrigins.has(origin)) return;
+    lastFailureAtMs = now();
     const message = 'GET /1.0 blocks with the client certificate but responds immediately without it';
     const failure: Failure = { kind: 'blocked', message };
     update((before) => withFailure(withFailure(before, 'server', failure, now()), 'members', failure, now()));
@@ -135,50 +138,50 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
   };
 
   /** Null if no probe is in flight to `origin`, or if it does not succeed quickly. */
-  const takeProbeAnswer = (origin: string): Promise<Awaited<ReadResult<ServerInfo>> | null> | null => {
-    const probe = deps.probeAnswerAt(origin);
+  const reuseProbeResponse = (origin: string): Promise<Awaited<ReadResult<ServerInfo>> | null> | null => {
+    const probe = deps.probeResponseAt(origin);
     if (probe === undefined) return null;
     return new Promise((resolve) => {
       const cancel = clock.setTimeout(() => resolve(null), PROBE_WAIT_MS);
-      void probe.then((answer) => {
+      void probe.then((response) => {
         cancel();
-        resolve(answer.ok ? answer : null);
+        resolve(response.ok ? response : null);
       });
     });
   };
 
   /** Rejects standalone servers, because a removed member continues to respond. */
-  const askServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
-    const { deadlineMs } = SERVER_ASK;
-    const onSign = (): void => noteNoLeader(origin);
-    const answer =
-      (await takeProbeAnswer(origin)) ??
-      (await fetchServerOrSign(client, origin, { deadlineMs, clock, signal: attemptSignal, onSign }));
-    if (!answer.ok || answer.value.value.clustered) return byMember(origin, answer);
-    const name = answer.value.value.serverName || origin;
+  const requestServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
+    const { deadlineMs } = SERVER_HEDGE_OPTIONS;
+    const onAlive = (): void => noteNoLeader(origin);
+    const response =
+      (await reuseProbeResponse(origin)) ??
+      (await fetchServerWithLiveness(client, origin, { deadlineMs, clock, signal: attemptSignal, onAlive }));
+    if (!response.ok || response.value.value.clustered) return attributeFailure(origin, response);
+    const name = response.value.value.serverName || origin;
     return err({ kind: 'not-clustered', message: `${name} is not in a cluster` });
   };
 
-  const askMembers = async (origin: string, attemptSignal: AbortSignal): ReadResult<LxdMember[]> => {
-    const { deadlineMs } = LIST_ASK;
-    const answer = await fetchMembers(client, origin, { deadlineMs, signal: attemptSignal });
-    if (!answer.ok) return byMember(origin, answer);
-    const stale = staleView(answer.value.value, {
-      answeringMember: nameAt(origin, answer.value.value),
+  const requestMembers = async (origin: string, attemptSignal: AbortSignal): ReadResult<LxdMember[]> => {
+    const { deadlineMs } = LIST_HEDGE_OPTIONS;
+    const response = await fetchMembers(client, origin, { deadlineMs, signal: attemptSignal });
+    if (!response.ok) return attributeFailure(origin, response);
+    const stale = detectStaleView(response.value.value, {
+      answeringMember: nameAt(origin, response.value.value),
       before: snapshot().members,
       listedAtMs: snapshot().parts.members.observedAtMs,
-      unsettled: now() - troubledAtMs < UNSETTLED_MS,
+      unsettled: now() - lastFailureAtMs < UNSETTLED_MS,
     });
     if (stale === null) {
       staleSinceMs = null;
-      return answer;
+      return response;
     }
     // Not reset when a persistent view is finally accepted, or the next poll would reject it again.
     staleSinceMs ??= now();
-    return now() - staleSinceMs < STALE_VIEW_LIMIT_MS ? err(stale) : answer;
+    return now() - staleSinceMs < STALE_VIEW_LIMIT_MS ? err(stale) : response;
   };
 
-  const askDetails = async (origin: string, { apiExtensions }: ServerInfo): Promise<void> => {
+  const requestDetails = async (origin: string, { apiExtensions }: ServerInfo): Promise<void> => {
     const options = { deadlineMs: DETAIL_DEADLINE_MS, signal };
     const [info, groups] = await Promise.all([
       fetchCluster(client, origin, options),
@@ -186,7 +189,7 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     ]);
     update((before) => {
       const after = info.ok
-        ? withHeard(before, 'cluster', now())
+        ? withSuccess(before, 'cluster', now())
         : withFailure(before, 'cluster', info.error, now());
       return groups.ok
         ? withLeftOut(withGroups(after, groups.value.value, now()), 'groups', groups.value.leftOut)
@@ -194,14 +197,16 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
     });
   };
 
-  const takeMembers = (members: LxdMember[], origin: string): void => {
+  const applyMembers = (members: LxdMember[], origin: string): void => {
     const staying = new Set(members.flatMap(originsOf));
     const gone = snapshot()
       .members.flatMap(originsOf)
       .filter((url) => !staying.has(url));
     update((before) => withMembers(before, members, nameAt(origin, members), now()));
     if (endpoints.learn([...staying])) deps.onLearned(endpoints.learned());
-    left = new Set([...left, ...endpoints.learned(), ...gone].filter((url) => !staying.has(url)));
+    removedOrigins = new Set(
+      [...removedOrigins, ...endpoints.learned(), ...gone].filter((url) => !staying.has(url)),
+    );
     for (const url of gone) {
       names.delete(url);
       deps.onLeft(url);
@@ -211,12 +216,12 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
   return {
     candidates,
     extensions: () => extensions,
-    expectNews() {
+    invalidateDetails() {
       detailsAtMs = Number.NEGATIVE_INFINITY;
     },
-    heardFrom,
-    async call() {
-      const server = await hedge(candidates(), askServer, { ...SERVER_ASK, clock, signal });
+    recordServer,
+    async run() {
+      const server = await hedge(candidates(), requestServer, { ...SERVER_HEDGE_OPTIONS, clock, signal });
       if (!server.ok) {
         const { error } = server;
         staleSinceMs = null;
@@ -226,20 +231,20 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
         }
         return 'unanswered';
       }
-      heardFrom(server.value.origin, server.value.value);
-      endpoints.answered(server.value.origin);
+      recordServer(server.value.origin, server.value.value);
+      endpoints.markResponding(server.value.origin);
       extensions = server.value.value.apiExtensions;
       update((before) => withServer(before, server.value.value, now()));
 
       let waited = false;
-      const list = await hedge(candidates().slice(0, MAX_ASKED_FOR_LIST), askMembers, {
-        ...LIST_ASK,
+      const list = await hedge(candidates().slice(0, MAX_LIST_CANDIDATES), requestMembers, {
+        ...LIST_HEDGE_OPTIONS,
         clock,
         signal,
         onWaiting() {
           waited = true;
-          troubledAtMs = now();
-          const message = `the member list request has been pending for ${LIST_ASK.hedgeAfterMs} ms`;
+          lastFailureAtMs = now();
+          const message = `the member list request has been pending for ${LIST_HEDGE_OPTIONS.hedgeAfterMs} ms`;
           update((before) => withFailure(before, 'members', { kind: 'blocked', message }, now()));
           deps.onWaiting();
         },
@@ -248,33 +253,33 @@ export function createMemberPoll(deps: MemberPollDeps): MemberPoll {
         // Heartbeats from before an election can expire right after the first good list. That list remains
         // valid.
         const { members } = snapshot().parts;
-        const isAfterpains =
+        const isElectionAftermath =
           list.error.kind === 'stale-view' &&
-          now() - troubledAtMs < UNSETTLED_MS &&
+          now() - lastFailureAtMs < UNSETTLED_MS &&
           members.status === 'ok' &&
           isFresh(members, snapshot(), now());
-        troubledAtMs = now();
-        if (!isAfterpains) update((before) => withFailure(before, 'members', list.error, now()));
+        lastFailureAtMs = now();
+        if (!isElectionAftermath) update((before) => withFailure(before, 'members', list.error, now()));
         // A correct list is only seconds away, so retry soon. Any other failure restarts the stale view
         // timer.
         if (list.error.kind === 'stale-view') return 'doubtful';
         staleSinceMs = null;
         return 'done';
       }
-      endpoints.answered(list.value.origin);
-      takeMembers(list.value.value, list.value.origin);
+      endpoints.markResponding(list.value.origin);
+      applyMembers(list.value.value, list.value.origin);
       update((before) => withLeftOut(before, 'members', list.value.leftOut));
       const detailsFail = [snapshot().parts.cluster, snapshot().parts.groups].some(
         ({ status }) => status === 'failed',
       );
-      if (detailsFail || now() - detailsAtMs >= GROUPS_EVERY_MS) {
+      if (detailsFail || now() - detailsAtMs >= GROUPS_INTERVAL_MS) {
         detailsAtMs = now();
-        await askDetails(list.value.origin, server.value.value);
+        await requestDetails(list.value.origin, server.value.value);
       }
       // A request sent before an election may return the old view afterwards, so retry. Retry only once, or a
       // consistently slow server would be polled without a pause.
-      const doubtful = waited && !askedAgain;
-      askedAgain = doubtful;
+      const doubtful = waited && !hasRetried;
+      hasRetried = doubtful;
       return doubtful ? 'doubtful' : 'done';
     },
   };

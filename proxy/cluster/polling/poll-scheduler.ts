@@ -1,10 +1,10 @@
 /** Decides when to poll the member list and probe the members, and backs off while the cluster is unreachable. */
 import { type Clock, isWithin } from '../../clock.ts';
-import { somebodyAnswers } from '../../domain/reachability.ts';
+import { anyServerResponds } from '../../domain/reachability.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { Watched } from '../state/snapshot.ts';
-import { nextPauseMs, onGrid, probePauseMs } from './next-pause.ts';
-import type { Outcome } from './poll-members.ts';
+import type { PolledClusterInfo } from '../state/snapshot.ts';
+import { pollDelayMs, alignDelay, probeDelayMs } from './next-pause.ts';
+import type { PollOutcome } from './poll-members.ts';
 import type { Spacing } from './spacing.ts';
 
 /** Keeps a burst of events, as during an evacuation, from causing a burst of polls. */
@@ -13,11 +13,11 @@ const MIN_REFRESH_GAP_MS = 500;
 const PROBE_DUE_FRACTION = 0.9;
 
 export type PollSchedulerDeps = {
-  cluster: Watched;
+  cluster: PolledClusterInfo;
   snapshot(): ClusterSnapshot;
   /** Called on every timer tick, even if the previous poll is still in flight. */
   onTick(): void;
-  pollMemberList(): Promise<Outcome>;
+  pollMemberList(): Promise<PollOutcome>;
   /** Called after each poll with the members as they were before it. */
   onPolled(before: readonly Member[]): void;
   probeAll(): void;
@@ -57,7 +57,7 @@ export function createPollScheduler(deps: PollSchedulerDeps): PollScheduler {
     const outcome = await deps.pollMemberList();
     isInFlight = false;
     if (signal.aborted) return;
-    if (outcome === 'unanswered' && !somebodyAnswers(snapshot(), now())) failedPolls += 1;
+    if (outcome === 'unanswered' && !anyServerResponds(snapshot(), now())) failedPolls += 1;
     if (outcome === 'doubtful' || isRefreshQueued) refreshSoon();
     deps.onPolled(before);
   };
@@ -69,15 +69,15 @@ export function createPollScheduler(deps: PollSchedulerDeps): PollScheduler {
     // Probes start first, so that the poll can reuse one of their responses.
     if (!isWithin(clock, probedAtMs, PROBE_DUE_FRACTION * cluster.probeIntervalMs)) probe();
     void poll();
-    const delayMs = nextPauseMs(cluster.rollCallIntervalMs, failedPolls, random());
-    cancelPoll = clock.setTimeout(tick, onGrid(delayMs, cluster.rollCallIntervalMs, now()));
+    const delayMs = pollDelayMs(cluster.rollCallIntervalMs, failedPolls, random());
+    cancelPoll = clock.setTimeout(tick, alignDelay(delayMs, cluster.rollCallIntervalMs, now()));
   };
 
   const probe = (): void => {
     cancelProbes();
     probedAtMs = now();
     deps.probeAll();
-    cancelProbes = clock.setTimeout(probe, probePauseMs(cluster.probeIntervalMs, failedPolls));
+    cancelProbes = clock.setTimeout(probe, probeDelayMs(cluster.probeIntervalMs, failedPolls));
   };
 
   const refreshSoon = (): void => {

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { LxdClient } from '../../lxd/client.ts';
 import { createEndpoints } from '../../lxd/endpoints.ts';
 import { connectAs, identityFor } from '../../lxd/testing/connect.ts';
-import { CLOSED_ORIGIN, startDeafServer, startLonelyServer } from '../../lxd/testing/servers.ts';
+import { CLOSED_ORIGIN, startSilentServer, startStandaloneServer } from '../../lxd/testing/servers.ts';
 import { selfSigned } from '../../self-signed.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
 import { type TestTime, startTime } from '../../testing/time.ts';
@@ -93,7 +93,7 @@ describe('a probe', () => {
       fromMs: Date.now(),
       years: 1,
     });
-    const { origin: url } = await startLonelyServer(certificate);
+    const { origin: url } = await startStandaloneServer(certificate);
     const own = connectAs({ ...identityFor(sim), serverFingerprint: certificate.fingerprint });
     await probing(own).probe([{ server_name: 'lonely', url }]);
     expect(failureOf('lonely')).toBe('not-clustered');
@@ -124,7 +124,7 @@ describe('a member', () => {
 
   it('that hangs keeps no other waiting', async () => {
     const prober = probing(client);
-    const url = await startDeafServer();
+    const url = await startSilentServer();
     time.include({ unanswered: (origin) => (origin === url ? Infinity : 0) });
     await Promise.all([prober.probe([{ server_name: 'frozen', url }]), prober.probe(targets())]);
     const names = found.map(({ name }) => name);

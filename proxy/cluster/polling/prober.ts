@@ -7,8 +7,8 @@ import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
 import type { ServerInfo } from '../../lxd/read/roll-call.ts';
-import { fetchServerOrSign } from '../../lxd/read/sign-of-life.ts';
-import { createTurns } from '../../lxd/turns.ts';
+import { fetchServerWithLiveness } from '../../lxd/read/sign-of-life.ts';
+import { createSemaphore } from '../../lxd/turns.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import type { Spacing } from './spacing.ts';
@@ -26,35 +26,35 @@ const MAX_PROBES = 400;
  * members), but waking up for each probe costs more than the probe. Probes therefore start in batches,
  * `GAP_MS` apart. Batches grow so that all connected members start within `SPREAD_MS`.
  */
-const TOGETHER = 10;
+const MIN_BATCH_SIZE = 10;
 const GAP_MS = 4;
 const SPREAD_MS = 500;
 
-type Target = Pick<Member, 'server_name' | 'url'>;
+type ProbeTarget = Pick<Member, 'server_name' | 'url'>;
 
-type Line = {
+type TargetState = {
   /** True while a probe is queued or in flight. */
-  isAsked: boolean;
+  isPending: boolean;
   /** True if the last probe got a response. */
   isConnected: boolean;
   /** The probe in flight, if any. */
-  sent: { origin: string; answer: ReadResult<ServerInfo> } | null;
+  sent: { origin: string; response: ReadResult<ServerInfo> } | null;
 };
 
-export type Answering = { origin: string; info: ServerInfo };
+export type RespondingServer = { origin: string; info: ServerInfo };
 
 export type Prober = {
   /** Probes the members that have no probe pending, and resolves when these probes have finished. */
-  probe(members: readonly Target[]): Promise<void>;
+  probe(members: readonly ProbeTarget[]): Promise<void>;
   /** Returns the pending response of the probe in flight to `origin`, if any. */
-  answerAt(origin: string): ReadResult<ServerInfo> | undefined;
+  responseAt(origin: string): ReadResult<ServerInfo> | undefined;
 };
 
 export type ProberDeps = {
   client: LxdClient;
-  endpoints: Pick<Endpoints, 'wayTo'>;
+  endpoints: Pick<Endpoints, 'originFor'>;
   /** `server` is null if the probe returned no server info. */
-  onFinding(member: Target, finding: ProbeFinding, server: Answering | null): void;
+  onFinding(member: ProbeTarget, finding: ProbeFinding, server: RespondingServer | null): void;
   isListed(name: string): boolean;
   spacing: Spacing;
   clock: Clock;
@@ -63,17 +63,17 @@ export type ProberDeps = {
 
 export function createProber(deps: ProberDeps): Prober {
   const { client, endpoints, onFinding, isListed, spacing, clock, signal } = deps;
-  const turns = createTurns(MAX_PROBES);
-  const lines = new Map<string, Line>();
-  const lineTo = ({ url }: Target): Line => {
-    const line = lines.get(url) ?? { isAsked: false, isConnected: false, sent: null };
-    lines.set(url, line);
-    return line;
+  const semaphore = createSemaphore(MAX_PROBES);
+  const states = new Map<string, TargetState>();
+  const stateFor = ({ url }: ProbeTarget): TargetState => {
+    const state = states.get(url) ?? { isPending: false, isConnected: false, sent: null };
+    states.set(url, state);
+    return state;
   };
 
-  const probeOne = async (member: Target, line: Line): Promise<void> => {
+  const probeOne = async (member: ProbeTarget, state: TargetState): Promise<void> => {
     if (signal.aborted) return;
-    const origin = endpoints.wayTo(member);
+    const origin = endpoints.originFor(member);
     if (origin === null) {
       const failure = {
         kind: 'unreachable',
@@ -82,74 +82,76 @@ export function createProber(deps: ProberDeps): Prober {
       onFinding(member, { failure }, null);
       return;
     }
-    let signMs: number | null = null;
-    const asked = fetchServerOrSign(client, origin, {
+    let anonymousLatencyMs: number | null = null;
+    const pending = fetchServerWithLiveness(client, origin, {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
-      turns,
+      semaphore,
       // After a one-second stall, all anonymous checks would start at once. Probes of unconnected members are
       // already spaced out.
-      spacing: line.isConnected ? spacing : undefined,
+      spacing: state.isConnected ? spacing : undefined,
       signal,
-      onSign(ms) {
-        signMs = ms;
+      onAlive(ms) {
+        anonymousLatencyMs = ms;
       },
     });
-    line.sent = { origin, answer: asked };
-    const answer = await asked;
-    line.sent = null;
+    state.sent = { origin, response: pending };
+    const response = await pending;
+    state.sent = null;
     if (signal.aborted) return;
-    line.isConnected = answer.ok;
-    if (!answer.ok) {
+    state.isConnected = response.ok;
+    if (!response.ok) {
       onFinding(
         member,
-        signMs === null ? { failure: answer.error } : { latencyMs: signMs, version: null },
+        anonymousLatencyMs === null
+          ? { failure: response.error }
+          : { latencyMs: anonymousLatencyMs, version: null },
         null,
       );
       return;
     }
-    const { value: info, ms } = answer.value;
-    onFinding(member, judge(member, info, ms, isListed), { origin, info });
+    const { value: info, ms } = response.value;
+    onFinding(member, classifyResponse(member, info, ms, isListed), { origin, info });
   };
 
-  const probeInTurn = async (member: Target): Promise<void> => {
-    if (!turns.enterNow()) await turns.enter();
-    const line = lineTo(member);
-    await probeOne(member, line);
-    turns.leave();
-    line.isAsked = false;
+  const probeWithLimit = async (member: ProbeTarget): Promise<void> => {
+    if (!semaphore.tryAcquire()) await semaphore.acquire();
+    const state = stateFor(member);
+    await probeOne(member, state);
+    semaphore.release();
+    state.isPending = false;
   };
 
-  const probeConnected = async (members: readonly Target[]): Promise<void> => {
-    const together = Math.max(TOGETHER, Math.ceil((members.length * GAP_MS) / SPREAD_MS));
+  const probeConnected = async (members: readonly ProbeTarget[]): Promise<void> => {
+    const batchSize = Math.max(MIN_BATCH_SIZE, Math.ceil((members.length * GAP_MS) / SPREAD_MS));
     const started: Promise<void>[] = [];
-    for (const [place, member] of members.entries()) {
+    for (const [index, member] of members.entries()) {
       // The sleep ends early on abort, and the remaining probes then return immediately.
-      if (place > 0 && place % together === 0) await sleep(clock, GAP_MS, signal);
-      started.push(probeInTurn(member));
+      if (index > 0 && index % batchSize === 0) await sleep(clock, GAP_MS, signal);
+      started.push(probeWithLimit(member));
     }
     await Promise.all(started);
   };
 
-  const probeUnconnected = async (members: readonly Target[]): Promise<void> => {
+  const probeUnconnected = async (members: readonly ProbeTarget[]): Promise<void> => {
     const started: Promise<void>[] = [];
     for (const member of members) {
       if (!signal.aborted) await spacing();
-      started.push(probeInTurn(member));
+      started.push(probeWithLimit(member));
     }
     await Promise.all(started);
   };
 
   return {
-    answerAt: (origin) => [...lines.values()].find(({ sent }) => sent?.origin === origin)?.sent?.answer,
+    responseAt: (origin) => [...states.values()].find(({ sent }) => sent?.origin === origin)?.sent?.response,
     async probe(members) {
-      const due = members.filter((member) => !lineTo(member).isAsked);
-      const warm: Target[] = [];
-      const cold: Target[] = [];
+      const due = members.filter((member) => !stateFor(member).isPending);
+      const warm: ProbeTarget[] = [];
+      const cold: ProbeTarget[] = [];
       for (const member of due) {
-        const line = lineTo(member);
-        line.isAsked = true;
-        (line.isConnected ? warm : cold).push(member);
+        const state = stateFor(member);
+        state.isPending = true;
+        (state.isConnected ? warm : cold).push(member);
       }
       await Promise.all([probeConnected(warm), probeUnconnected(cold)]);
     },
@@ -161,8 +163,8 @@ export function createProber(deps: ProberDeps): Prober {
  * addresses can be reassigned. An unlisted name is accepted, because a renamed LXD 5.0 server reports its old
  * name until it restarts.
  */
-function judge(
-  member: Target,
+function classifyResponse(
+  member: ProbeTarget,
   info: ServerInfo,
   latencyMs: number,
   isListed: ProberDeps['isListed'],

@@ -17,11 +17,11 @@ function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null }
     everyMs: () => EVERY_MS,
     costShare: 0.01,
     ready: () => true,
-    async ask() {
+    async run() {
       askedMs.push(Math.round(performance.now() - startedMs));
       return tookMs();
     },
-    onPause: (ms) => void pausesMs.push(ms),
+    onInterval: (ms) => void pausesMs.push(ms),
     clock: systemClock,
     random: () => 0.5,
     signal: stop.signal,
@@ -44,7 +44,7 @@ describe('a ring', () => {
     const answers = [5, 5, null, 5, 5, 5];
     const routine: boolean[] = [];
     const { ring } = begin({
-      async ask(isRoutine) {
+      async run(isRoutine) {
         routine.push(isRoutine);
         return answers.shift() ?? null;
       },
@@ -95,7 +95,7 @@ describe('a ring', () => {
   it('that is hastened while it asks asks again', async () => {
     const answers = [Promise.withResolvers<number>(), Promise.withResolvers<number>()];
     let asked = 0;
-    const { ring } = begin({ ask: () => answers[asked++]?.promise ?? Promise.resolve(1) });
+    const { ring } = begin({ run: () => answers[asked++]?.promise ?? Promise.resolve(1) });
     await vi.advanceTimersByTimeAsync(10);
     ring.refreshSoon();
     answers[0]?.resolve(5);

@@ -3,13 +3,13 @@ import type { Clock } from '../../clock.ts';
 import type { Spacing } from './spacing.ts';
 
 /** Also applies to `refreshSoon`. */
-const SHORTEST_PAUSE_MS = 1000;
+const MIN_INTERVAL_MS = 1000;
 /**
  * Number of consecutive refreshes allowed before the cost limit applies. An evacuation moves thousands of
  * instances and triggers several refreshes.
  */
-const AT_ONCE = 4;
-const LOOK_EVERY_MS = 200;
+const BURST_SIZE = 4;
+const READY_CHECK_INTERVAL_MS = 200;
 /** Retry delay after a failure, unless the regular interval is shorter. */
 const RETRY_MS = 15_000;
 
@@ -27,9 +27,9 @@ export type SlowPollDeps = {
    * Sends the request and resolves to its duration in ms, or null on failure. Must not reject. `isRoutine` is
    * true if the current data is not known to be stale.
    */
-  ask(isRoutine: boolean): Promise<number | null>;
+  run(isRoutine: boolean): Promise<number | null>;
   /** Called after each request with the current interval. */
-  onPause(pauseMs: number): void;
+  onInterval(pauseMs: number): void;
   /** Spaces out polls that are due at the same time, each of which would open its own connection. */
   spacing?: Spacing;
   clock: Clock;
@@ -44,9 +44,9 @@ export type SlowPoll = {
 
 /** Starts immediately and runs until `signal` aborts. */
 export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
-  const { everyMs, costShare, ready, ask, onPause, clock, random, signal } = deps;
+  const { everyMs, costShare, ready, run, onInterval, clock, random, signal } = deps;
   let cancel = (): void => {};
-  let asking = false;
+  let isInFlight = false;
   let isDueSoon = false;
   let endedAtMs = clock.nowMs();
   /** The time at which the requests so far are back within the cost limit. */
@@ -56,32 +56,32 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   let costMs = 0;
   let failed = false;
 
-  const leastMs = (): number => Math.max(SHORTEST_PAUSE_MS, costMs / costShare);
-  const hurriedPauseMs = (): number => {
-    const owedMs = paidAtMs - clock.nowMs() - (AT_ONCE - 1) * leastMs();
+  const minIntervalMs = (): number => Math.max(MIN_INTERVAL_MS, costMs / costShare);
+  const refreshDelayMs = (): number => {
+    const owedMs = paidAtMs - clock.nowMs() - (BURST_SIZE - 1) * minIntervalMs();
     // Clamp to 0: a clock that was set backwards must not delay the poll.
-    const restedMs = Math.max(0, clock.nowMs() - endedAtMs);
-    return Math.max(SHORTEST_PAUSE_MS - restedMs, Math.min(owedMs, leastMs()), 0);
+    const elapsedMs = Math.max(0, clock.nowMs() - endedAtMs);
+    return Math.max(MIN_INTERVAL_MS - elapsedMs, Math.min(owedMs, minIntervalMs()), 0);
   };
   const pauseMs = (): number => {
-    const usualMs = Math.max(everyMs(), leastMs());
-    return failed ? Math.max(Math.min(usualMs, RETRY_MS), leastMs()) : usualMs;
+    const usualMs = Math.max(everyMs(), minIntervalMs());
+    return failed ? Math.max(Math.min(usualMs, RETRY_MS), minIntervalMs()) : usualMs;
   };
   const schedule = (ms: number): void => {
     cancel();
-    if (!signal.aborted) cancel = clock.setTimeout(() => void turn(), ms);
+    if (!signal.aborted) cancel = clock.setTimeout(() => void poll(), ms);
   };
-  const turn = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     if (!ready()) {
-      schedule(LOOK_EVERY_MS);
+      schedule(READY_CHECK_INTERVAL_MS);
       return;
     }
-    asking = true;
+    isInFlight = true;
     await deps.spacing?.();
     const isRoutine = lastMs !== null && !failed && !isDueSoon;
     isDueSoon = false;
-    const tookMs = await ask(isRoutine);
-    asking = false;
+    const tookMs = await run(isRoutine);
+    isInFlight = false;
     failed = tookMs === null;
     // Use the faster of two consecutive requests as the cost, and ignore the first. Otherwise one delayed
     // response, as at startup, could pause the poll for an hour.
@@ -90,9 +90,9 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
       lastMs = tookMs;
     }
     endedAtMs = clock.nowMs();
-    paidAtMs = Math.max(paidAtMs, endedAtMs) + leastMs();
-    if (!signal.aborted) onPause(pauseMs());
-    schedule(isDueSoon ? hurriedPauseMs() : pauseMs() * (0.95 + random() / 10));
+    paidAtMs = Math.max(paidAtMs, endedAtMs) + minIntervalMs();
+    if (!signal.aborted) onInterval(pauseMs());
+    schedule(isDueSoon ? refreshDelayMs() : pauseMs() * (0.95 + random() / 10));
   };
 
   schedule(0);
@@ -100,7 +100,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   return {
     refreshSoon() {
       isDueSoon = true;
-      if (!asking) schedule(hurriedPauseMs());
+      if (!isInFlight) schedule(refreshDelayMs());
     },
   };
 }

@@ -1,9 +1,9 @@
 import { Agent, request } from 'undici';
 import { describe, expect, it } from 'vitest';
 import type { PemPair, Sim } from '../../sim/sim.ts';
-import type { ClusterSnapshot, Rings } from '../../wire/snapshot.ts';
-import type { Vitals } from '../../wire/vitals.ts';
-import { movesTo } from '../../domain/operation.ts';
+import type { ClusterSnapshot, SlowPolls } from '../../wire/snapshot.ts';
+import type { MemberMetrics } from '../../wire/vitals.ts';
+import { moveTarget } from '../../domain/operation.ts';
 import { startCluster } from '../../testing/watch.ts';
 
 type Options = Parameters<typeof startCluster>[0] & { alter?: (path: string, body: string) => string };
@@ -25,7 +25,7 @@ const statusesOf = ({ rings }: ClusterSnapshot): Record<string, string> =>
   Object.fromEntries(Object.entries(rings).map(([name, { status }]) => [name, status]));
 const allAre = (
   status: string,
-  except: Partial<Record<keyof Rings, string>> = {},
+  except: Partial<Record<keyof SlowPolls, string>> = {},
 ): Record<string, string> => ({
   state: status,
   resources: status,
@@ -38,7 +38,7 @@ const allAre = (
 });
 /** True if all three members are listed and match the predicate. */
 const all =
-  (isSo: (vitals: Vitals) => boolean) =>
+  (isSo: (vitals: MemberMetrics) => boolean) =>
   ({ members }: ClusterSnapshot): boolean =>
     members.length === 3 && members.every(({ vitals }) => isSo(vitals));
 const vitalsOf = (name: string) => (snapshot: ClusterSnapshot) =>
@@ -70,7 +70,7 @@ describe('beside the roll call', () => {
   });
 
   it('a cluster without member states has its memory and its pools asked for in another way', async () => {
-    const { watching, until } = await begin({ guise: 'lxd-5.0' });
+    const { watching, until } = await begin({ version: 'lxd-5.0' });
     await until(statusesOf, allAre('ok', { state: 'unsupported', warnings: 'refused' }));
     await until(
       all((vitals) => vitals.fullestPool !== null && vitals.memory !== null),
@@ -84,7 +84,7 @@ describe('beside the roll call', () => {
   });
 
   it('what a restricted certificate may not see is refused, and an empty list is not taken for none', async () => {
-    const { watching, until, holds } = await begin({ guise: 'incus-6', who: 'restricted' });
+    const { watching, until, holds } = await begin({ version: 'incus-6', who: 'restricted' });
     await until(statusesOf, {
       ...allAre('refused'),
       state: 'ok',
@@ -102,8 +102,8 @@ describe('beside the roll call', () => {
 
   it.each(['lxd-5.21', 'lxd-6'] as const)(
     'a certificate without projects is refused the operations and events of %s, which tells it of none',
-    async (guise) => {
-      const { until } = await begin({ guise, who: 'restricted' });
+    async (version) => {
+      const { until } = await begin({ version, who: 'restricted' });
       await until(
         ({ rings }) => [rings.instances.status, rings.operations.status, rings.events.status],
         ['refused', 'refused', 'refused'],
@@ -113,8 +113,8 @@ describe('beside the roll call', () => {
 
   it.each(['lxd-5.0', 'lxd-5.21', 'incus-6', 'incus-7'] as const)(
     'the instances of the projects that a certificate names are counted on %s',
-    async (guise) => {
-      const { watching, until } = await begin({ guise });
+    async (version) => {
+      const { watching, until } = await begin({ version });
       await until(({ rings }) => rings.instances.status, 'ok');
       await until(
         all(({ instances }) => instances !== null),
@@ -153,8 +153,8 @@ describe('beside the roll call', () => {
 
   it.each(['lxd-5.0', 'lxd-6', 'incus-6'] as const)(
     'instances are counted where they are soon after an evacuation of %s, and after a member was renamed',
-    async (guise) => {
-      const { sim, watching, during, until, holds } = await begin({ who: 'admin', guise, instances: 40 });
+    async (version) => {
+      const { sim, watching, during, until, holds } = await begin({ who: 'admin', version, instances: 40 });
       await until(({ rings }) => [rings.instances.status, rings.events.status], ['ok', 'ok']);
       const counted = () =>
         watching
@@ -178,7 +178,7 @@ describe('beside the roll call', () => {
   );
 
   it('an evacuation of LXD 6 is told with each instance that moves, and where it moves to', async () => {
-    const { sim, watching, during, until } = await begin({ who: 'admin', guise: 'lxd-6', instances: 40 });
+    const { sim, watching, during, until } = await begin({ who: 'admin', version: 'lxd-6', instances: 40 });
     await until(({ rings }) => rings.events.status, 'ok');
     await sim.control.startOperation({
       member: 'node-3',
@@ -196,7 +196,7 @@ describe('beside the roll call', () => {
       watching.snapshots.flatMap(({ operations }) =>
         operations
           .filter(({ description }) => description === 'Evacuating cluster member')
-          .map((operation) => movesTo(operation, operations)),
+          .map((operation) => moveTarget(operation, operations)),
       ),
     );
     expect(targets).not.toEqual([]);
@@ -230,7 +230,7 @@ describe('beside the roll call', () => {
   });
 
   it('no secret of a token is in anything that is kept', async () => {
-    const { sim, watching, until } = await begin({ guise: 'lxd-5.0', who: 'restricted' });
+    const { sim, watching, until } = await begin({ version: 'lxd-5.0', who: 'restricted' });
     await until(({ rings }) => [rings.events.status, rings.operations.status], ['ok', 'ok']);
     const secret = await makeToken(sim);
     await until(({ operations }) => operations.some(({ class: kind }) => kind === 'token'), true);

@@ -8,7 +8,7 @@ import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MaintenanceTracker } from '../state/maintenance-tracker.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
-import { createUnexplained } from './unexplained.ts';
+import { createProbeDelay } from './unexplained.ts';
 
 /** How long each kind of update may wait for others to join its snapshot. */
 export const PUBLISH_DELAY_MS = {
@@ -55,7 +55,7 @@ export type SnapshotPublisher = {
 export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPublisher {
   const { current, details, maintenance, clock, signal } = deps;
   const now = clock.nowMs;
-  const probeDelay = createUnexplained(clock, () => publishWithin(PUBLISH_DELAY_MS.urgent));
+  const probeDelay = createProbeDelay(clock, () => publishWithin(PUBLISH_DELAY_MS.urgent));
   const moves = createMoveBuffer();
   let pendingEvents: LifecycleEvent[] = [];
   let cancelTimer = (): void => {};
@@ -70,7 +70,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     current.set(details.mergeInto(deps.enrich(current.get())));
     const instances = details.instances.list();
     const snapshot = maintenance.apply({
-      snapshot: probeDelay.shown(current.get()),
+      snapshot: probeDelay.apply(current.get()),
       runs: deps.runs(),
       instances,
       instancesRequestedAtMs: deps.instancesRequestedAtMs(),

@@ -4,7 +4,7 @@
  * them down when the process lags.
  */
 import type { Clock } from '../../clock.ts';
-import { createTurns } from '../../lxd/turns.ts';
+import { createSemaphore } from '../../lxd/turns.ts';
 
 const GAP_MS = 4;
 
@@ -12,9 +12,9 @@ const GAP_MS = 4;
 export type Spacing = () => Promise<void>;
 
 export function createSpacing(clock: Clock): Spacing {
-  const turns = createTurns(1);
+  const semaphore = createSemaphore(1);
   return async () => {
-    await turns.enter();
-    clock.setTimeout(turns.leave, GAP_MS);
+    await semaphore.acquire();
+    clock.setTimeout(semaphore.release, GAP_MS);
   };
 }

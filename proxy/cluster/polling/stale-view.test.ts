@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NOW_MS, member, offline, online, silent } from '../../domain/testing/scenes.ts';
 import type { Member } from '../../wire/snapshot.ts';
-import { staleView } from './stale-view.ts';
+import { detectStaleView } from './stale-view.ts';
 
 const LEADER = ['database-leader', 'database'];
 
@@ -67,7 +67,7 @@ describe('a view is believed', () => {
     ['nothing is known of before', [leader, down('node-3')], { ...afterTrouble, before: [] }],
     ['the list is empty', [], calm],
   ])('where %s', (_what, listed, circumstances) => {
-    expect(staleView(listed, circumstances)).toBeNull();
+    expect(detectStaleView(listed, circumstances)).toBeNull();
   });
 });
 
@@ -89,7 +89,7 @@ describe('a view is from before', () => {
       'node-3',
     ],
   ])('where %s', (_what, listed, circumstances, who) => {
-    const failure = staleView(listed, circumstances);
+    const failure = detectStaleView(listed, circumstances);
     expect(failure?.kind).toBe('stale-view');
     expect(failure?.message).toContain(who);
   });

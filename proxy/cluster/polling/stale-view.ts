@@ -2,7 +2,7 @@
  * Detects the stale member lists that servers return right after an election. They have HTTP status 200 but
  * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
-import { everyoneOffline } from '../../domain/quorum.ts';
+import { allReportedOffline } from '../../domain/quorum.ts';
 import { isLeader } from '../../domain/roles.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 
@@ -14,7 +14,7 @@ export const STALE_VIEW_LIMIT_MS = 30_000;
 /** How long a list may be stale after a blocked or failed list request. */
 export const UNSETTLED_MS = 20_000;
 
-export type Circumstances = {
+export type StaleViewContext = {
   /** The member that returned the list. Null if the address belongs to no known member. */
   answeringMember: string | null;
   /** The members of the last accepted list, with their probe results. */
@@ -32,26 +32,26 @@ export type Circumstances = {
  * any reachable member that became Offline is enough. A member that was really down does not count, because
  * it stays Offline until its first heartbeat.
  */
-export function staleView(listed: readonly LxdMember[], circumstances: Circumstances): Failure | null {
-  const { answeringMember, before, listedAtMs, unsettled } = circumstances;
+export function detectStaleView(listed: readonly LxdMember[], context: StaleViewContext): Failure | null {
+  const { answeringMember, before, listedAtMs, unsettled } = context;
   const offline = listed.filter((member) => member.status === 'Offline');
   if (offline.length === 0) return null;
   const known = new Map(before.map((member) => [member.server_name, member]));
-  const answersUs = ({ server_name }: LxdMember): boolean =>
+  const isReachable = ({ server_name }: LxdMember): boolean =>
     known.get(server_name)?.probe.state === 'answering';
   const stale = (who: string): Failure => ({
     kind: 'stale-view',
     message: `stale member list: it reports ${who} as Offline`,
   });
-  const wasThere = ({ server_name }: LxdMember): boolean => {
+  const wasUp = ({ server_name }: LxdMember): boolean => {
     const member = known.get(server_name);
     return member?.status !== 'Offline' && (member?.probe.since.atMs ?? 0) <= (listedAtMs ?? 0);
   };
-  if (everyoneOffline(listed)) return stale('every member');
-  const own = offline.find((member) => member.server_name === answeringMember && wasThere(member));
+  if (allReportedOffline(listed)) return stale('every member');
+  const own = offline.find((member) => member.server_name === answeringMember && wasUp(member));
   if (own !== undefined) return stale(`${own.server_name}, which returned it,`);
-  const leader = offline.find((member) => isLeader(member.roles) && answersUs(member));
+  const leader = offline.find((member) => isLeader(member.roles) && isReachable(member));
   if (leader !== undefined) return stale(`the leader ${leader.server_name}, which is reachable,`);
-  const fallen = offline.find((member) => answersUs(member) && wasThere(member));
+  const fallen = offline.find((member) => isReachable(member) && wasUp(member));
   return unsettled && fallen !== undefined ? stale(`${fallen.server_name}, which is reachable,`) : null;
 }

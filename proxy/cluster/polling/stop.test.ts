@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { identityFor } from '../../lxd/testing/connect.ts';
-import { startDeafServer } from '../../lxd/testing/servers.ts';
+import { startSilentServer } from '../../lxd/testing/servers.ts';
 import { startSim } from '../../sim/sim.ts';
 
 /** Shorter than every timer and deadline that could keep the process alive. */
@@ -14,7 +14,7 @@ const LONG = { timeout: 60_000 };
 it('leaves nothing behind when it is stopped, whatever hangs just then', async () => {
   const sim = await startSim({ members: 3 });
   onTestFinished(() => sim.close());
-  const watched = { identity: identityFor(sim), endpoints: [...sim.endpoints, await startDeafServer()] };
+  const watched = { identity: identityFor(sim), endpoints: [...sim.endpoints, await startSilentServer()] };
   const child = spawn(
     process.execPath,
     [fileURLToPath(new URL('testing/watch-and-stop.ts', import.meta.url))],

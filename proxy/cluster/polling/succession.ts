@@ -8,10 +8,10 @@ import type { LxdClient } from '../../lxd/client.ts';
 import { fetchServer } from '../../lxd/read/roll-call.ts';
 
 /** `by` records whether the cluster announced the certificate or the configured CA issued it. */
-export type Successor = { fingerprint: string; by: 'cluster' | 'authority' };
+export type RotatedCertificate = { fingerprint: string; by: 'cluster' | 'authority' };
 
-export type Successions = {
-  client: Pick<LxdClient, 'get' | 'pin' | 'lookVouched'>;
+export type RotationContext = {
+  client: Pick<LxdClient, 'get' | 'pin' | 'fetchVerifiedFingerprint'>;
   /** The fingerprint that each origin has just presented on a new connection. */
   seen: ReadonlyMap<string, string>;
   /**
@@ -23,20 +23,20 @@ export type Successions = {
 };
 
 /** The servers are queried in parallel, so this also bounds the whole check. */
-const ASKED_WITHIN_MS = 3000;
-const MAX_ASKED = 8;
+const TIMEOUT_MS = 3000;
+const MAX_SERVERS = 8;
 
 /** Returns the certificate to pin, or null. */
-export async function findSuccessor(found: Successions): Promise<Successor | null> {
-  const { client, seen, announced, authority } = found;
+export async function findRotatedCertificate(context: RotationContext): Promise<RotatedCertificate | null> {
+  const { client, seen, announced, authority } = context;
   const [fingerprint, ...others] = new Set(seen.values());
   if (fingerprint === undefined || others.length > 0 || fingerprint === client.pin()) return null;
-  const origins = [...seen.keys()].slice(0, MAX_ASKED);
+  const origins = [...seen.keys()].slice(0, MAX_SERVERS);
   if (announced === fingerprint || (await isAnnounced(client, origins, fingerprint)))
     return { fingerprint, by: 'cluster' };
   const [first] = origins;
   if (authority === null || first === undefined) return null;
-  return (await client.lookVouched(first, authority)) === fingerprint
+  return (await client.fetchVerifiedFingerprint(first, authority)) === fingerprint
     ? { fingerprint, by: 'authority' }
     : null;
 }
@@ -49,12 +49,12 @@ async function isAnnounced(
   origins: readonly string[],
   fingerprint: string,
 ): Promise<boolean> {
-  const answers = await Promise.all(
-    origins.map((origin) => fetchServer(client, origin, { deadlineMs: ASKED_WITHIN_MS })),
+  const responses = await Promise.all(
+    origins.map((origin) => fetchServer(client, origin, { deadlineMs: TIMEOUT_MS })),
   );
-  return answers.some((answer) => {
-    if (!answer.ok) return false;
-    const { clustered, facts } = answer.value.value;
+  return responses.some((response) => {
+    if (!response.ok) return false;
+    const { clustered, facts } = response.value.value;
     return clustered && facts.certificate_fingerprint === fingerprint;
   });
 }

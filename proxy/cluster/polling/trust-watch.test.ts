@@ -23,8 +23,8 @@ describe('what our certificate may', () => {
     ['lxd-5.0', 'restricted', { kind: 'restricted', projects: [], groups: [] }],
     ['lxd-6', 'restrictedWithProjects', { kind: 'restricted', projects: ['default'], groups: [] }],
     ['incus-6', 'admin', { kind: 'unrestricted', projects: [], groups: [] }],
-  ] as const)('is asked of %s for one that is %s', async (guise, who, grant) => {
-    const { watching, until } = await begin({ guise, who });
+  ] as const)('is asked of %s for one that is %s', async (version, who, grant) => {
+    const { watching, until } = await begin({ version, who });
     await until(() => expect(watching.latest().trust.grant).toEqual(grant), 5000);
   });
 });
@@ -32,9 +32,9 @@ describe('what our certificate may', () => {
 describe('another certificate of the cluster', () => {
   it.each(['lxd-5.21', 'incus-6'] as const)(
     'at %s is seen at all members, although connections from before go on',
-    async (guise) => {
+    async (version) => {
       // Events reveal the change immediately, and Incus sends them only to a certificate that has a project.
-      const { sim, watching, until } = await begin({ guise, who: 'restrictedWithProjects' });
+      const { sim, watching, until } = await begin({ version, who: 'restrictedWithProjects' });
       await until(() => expect(watching.latest().rings.events.status).toBe('ok'));
       const pin = sim.serverFingerprint;
       const fingerprint = await sim.control.updateCertificate();
@@ -87,11 +87,11 @@ it('looks with a connection of its own, whatever goes on over those from before'
   expect((await get()).ok).toBe(true);
   const fingerprint = await sim.control.updateCertificate();
   expect((await get()).ok).toBe(true);
-  expect(client.strangers().size).toBe(0);
-  await client.look(origin);
-  expect(client.strangers().get(origin)).toMatchObject({ fingerprint, notAfterMs: expect.any(Number) });
+  expect(client.pinMismatches().size).toBe(0);
+  await client.fetchFingerprint(origin);
+  expect(client.pinMismatches().get(origin)).toMatchObject({ fingerprint, notAfterMs: expect.any(Number) });
   client.use(identityFor(sim));
-  expect(client.strangers().size).toBe(0);
+  expect(client.pinMismatches().size).toBe(0);
   expect((await get()).ok).toBe(true);
   expect(client.serverNotAfterMs()).not.toBeNull();
 });

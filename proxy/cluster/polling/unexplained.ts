@@ -6,11 +6,11 @@ import type { Clock } from '../../clock.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 
 /** Detecting that LXD 6 is blocking takes one second. */
-const EXPLAINED_WITHIN_MS = 1600;
+const MAX_DELAY_MS = 1600;
 
-export type Unexplained = {
+export type ProbeDelay = {
   /** Returns the snapshot with delayed probe results replaced by the previous ones. */
-  shown(snapshot: ClusterSnapshot): ClusterSnapshot;
+  apply(snapshot: ClusterSnapshot): ClusterSnapshot;
   /**
    * Delays the change from `before` to the member's current probe result, but only if the member list is
    * expected to change too.
@@ -21,32 +21,32 @@ export type Unexplained = {
 };
 
 /** `onTimeout` is called when a change must be published without a new member list. */
-export function createUnexplained(clock: Clock, onTime: () => void): Unexplained {
+export function createProbeDelay(clock: Clock, onTimeout: () => void): ProbeDelay {
   const before = new Map<string, Probe>();
   const withKnownProbe = (member: Member): Member => {
     const probe = before.get(member.url);
     return probe === undefined ? member : { ...member, probe };
   };
   return {
-    shown: (snapshot) =>
+    apply: (snapshot) =>
       before.size === 0 ? snapshot : { ...snapshot, members: snapshot.members.map(withKnownProbe) },
     add(member, probe, snapshot) {
-      if (probe.state === 'pending' || !isNewsToList(member, snapshot)) {
+      if (probe.state === 'pending' || !expectsListChange(member, snapshot)) {
         before.clear();
         return;
       }
       before.set(member.url, probe);
       clock.setTimeout(() => {
-        if (before.delete(member.url)) onTime();
-      }, EXPLAINED_WITHIN_MS);
+        if (before.delete(member.url)) onTimeout();
+      }, MAX_DELAY_MS);
     },
     clear: () => before.clear(),
   };
 }
 
 /** Returns true if the member list is expected to reflect this change. That requires a responding member. */
-function isNewsToList({ status, probe }: Member, { parts, members }: ClusterSnapshot): boolean {
+function expectsListChange({ status, probe }: Member, { parts, members }: ClusterSnapshot): boolean {
   if (probe.state !== 'silent') return status === 'Blocked';
-  const isThere = status === 'Online' || status === 'Blocked';
-  return isThere && parts.members.status === 'ok' && members.some((each) => each.probe.state === 'answering');
+  const isUp = status === 'Online' || status === 'Blocked';
+  return isUp && parts.members.status === 'ok' && members.some((each) => each.probe.state === 'answering');
 }

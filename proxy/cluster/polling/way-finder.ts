@@ -4,21 +4,21 @@
  */
 import { type Clock, isWithin } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import { type Endpoints, type Listed, originOf } from '../../lxd/endpoints.ts';
+import { type Endpoints, type ListedMember, originOf } from '../../lxd/endpoints.ts';
 import { findMember } from '../../lxd/find-member.ts';
 import { fetchServer } from '../../lxd/read/roll-call.ts';
 import type { Failure, Member } from '../../wire/snapshot.ts';
-import type { Answering } from './prober.ts';
+import type { RespondingServer } from './prober.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 
 /**
  * Retry delays. An unresponsive member may recover soon, but an unroutable one stays so until the network
  * changes.
  */
-const AGAIN_MS = { silent: 10_000, outOfReach: 60_000 } as const;
+const RETRY_MS = { silent: 10_000, outOfReach: 60_000 } as const;
 const MAX_SEARCHES = 16;
 const MAX_ENDPOINTS = 64;
-const NAME_WITHIN_MS = 2000;
+const NAME_TIMEOUT_MS = 2000;
 
 /** Failures that a missing route to the member can cause. */
 const NOT_REACHED: ReadonlySet<Failure['kind']> = new Set([
@@ -30,39 +30,39 @@ const NOT_REACHED: ReadonlySet<Failure['kind']> = new Set([
   'reset',
 ]);
 
-export type WayFinderDeps = {
+export type AddressFinderDeps = {
   client: LxdClient;
   endpoints: Endpoints;
   members(): readonly Member[];
   /** Returns the current list entry with this name and URL. */
-  listed(member: Listed): Member | undefined;
+  listed(member: ListedMember): Member | undefined;
   /** Origins to query, best first. */
   candidates(): string[];
   /** Receives the result of a search, in the same form as a probe result. */
-  onOutcome(member: Listed, finding: ProbeFinding, server: Answering | null): void;
+  onOutcome(member: ListedMember, finding: ProbeFinding, server: RespondingServer | null): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
-export type WayFinder = {
+export type AddressFinder = {
   /**
    * Interprets a probe result. Returns null if the member is no longer listed or if a search will deliver the
    * result through `onOutcome`.
    */
-  judge(member: Listed, finding: ProbeFinding): ProbeFinding | null;
+  interpret(member: ListedMember, finding: ProbeFinding): ProbeFinding | null;
   /** True during a search, when probing the old address would be pointless. */
-  isSought(member: Listed): boolean;
+  isSearching(member: ListedMember): boolean;
 };
 
-export function createWayFinder(deps: WayFinderDeps): WayFinder {
+export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
   const { client, endpoints, members, listed, candidates, onOutcome, clock, signal } = deps;
   const reached = new Set<string>();
-  const sought = new Set<string>();
-  const concluded = new Map<string, { atMs: number; outOfReach: boolean }>();
+  const searching = new Set<string>();
+  const results = new Map<string, { atMs: number; outOfReach: boolean }>();
 
-  const forgetThoseGone = (): void => {
+  const pruneRemoved = (): void => {
     const present = new Set(members().map(keyOf));
-    for (const known of [reached, concluded]) {
+    for (const known of [reached, results]) {
       for (const key of known.keys()) if (!present.has(key)) known.delete(key);
     }
   };
@@ -73,83 +73,90 @@ export function createWayFinder(deps: WayFinderDeps): WayFinder {
    */
   let names: { atMs: number; found: Promise<Map<string, string>> } | null = null;
   const endpointsByName = (): Promise<Map<string, string>> => {
-    if (names === null || !isWithin(clock, names.atMs, AGAIN_MS.silent)) {
+    if (names === null || !isWithin(clock, names.atMs, RETRY_MS.silent)) {
       const origins = endpoints.configured().slice(0, MAX_ENDPOINTS);
-      const asked = origins.map(async (origin) => {
-        const answer = await fetchServer(client, origin, { deadlineMs: NAME_WITHIN_MS, signal });
-        return answer.ok ? [[answer.value.value.serverName, origin] as const] : [];
+      const requests = origins.map(async (origin) => {
+        const response = await fetchServer(client, origin, { deadlineMs: NAME_TIMEOUT_MS, signal });
+        return response.ok ? [[response.value.value.serverName, origin] as const] : [];
       });
-      names = { atMs: clock.nowMs(), found: Promise.all(asked).then((found) => new Map(found.flat())) };
+      names = { atMs: clock.nowMs(), found: Promise.all(requests).then((found) => new Map(found.flat())) };
     }
     return names.found;
   };
 
-  const search = async (member: Listed, failure: Failure): Promise<void> => {
+  const search = async (member: ListedMember, failure: Failure): Promise<void> => {
     const key = keyOf(member);
-    sought.add(key);
+    searching.add(key);
     const name = member.server_name;
     const others = async (): Promise<string[]> => {
       const origin = (await endpointsByName()).get(name);
       return origin === undefined ? [] : [origin];
     };
-    const { told, at } = await findMember(client, name, { askAt: candidates(), others }, { clock, signal });
-    sought.delete(key);
-    forgetThoseGone();
+    const { forwarded, direct } = await findMember(
+      client,
+      name,
+      { via: candidates(), others },
+      { clock, signal },
+    );
+    searching.delete(key);
+    pruneRemoved();
     if (signal.aborted || listed(member) === undefined) return;
-    if (at !== null) {
+    if (direct !== null) {
       reached.add(key);
-      endpoints.found(member, at.origin);
-      const finding = { latencyMs: at.ms, version: at.value.version, url: at.origin };
-      onOutcome(member, finding, { origin: at.origin, info: at.value });
+      endpoints.setOrigin(member, direct.origin);
+      const finding = { latencyMs: direct.ms, version: direct.value.version, url: direct.origin };
+      onOutcome(member, finding, { origin: direct.origin, info: direct.value });
       return;
     }
     // If the member itself has the pinned certificate, the mismatching server at its address is a different
     // machine.
     const isElsewhere =
       NOT_REACHED.has(failure.kind) ||
-      (failure.kind === 'pin-mismatch' && told?.facts.certificate_fingerprint === client.pin());
+      (failure.kind === 'pin-mismatch' && forwarded?.facts.certificate_fingerprint === client.pin());
     // A member that responded in an earlier run was reachable once, so losing it is a real failure.
     const answeredBefore = listed(member)?.probe.version !== null;
     // A load-balanced address can lead to a different member on each connection, which is not a failure of
     // this member.
-    const isShared = failure.kind === 'other-member' && endpoints.wayTo(member) !== originOf(member.url);
-    const outOfReach = told !== null && (isShared || (isElsewhere && !answeredBefore));
-    concluded.set(key, { atMs: clock.nowMs(), outOfReach });
+    const isShared = failure.kind === 'other-member' && endpoints.originFor(member) !== originOf(member.url);
+    const outOfReach = forwarded !== null && (isShared || (isElsewhere && !answeredBefore));
+    results.set(key, { atMs: clock.nowMs(), outOfReach });
     onOutcome(member, outOfReach ? { outOfReach: failure } : { failure }, null);
   };
 
-  const explain = (member: Listed, failure: Failure): ProbeFinding | null => {
-    if (endpoints.isSet(member)) return { failure };
+  const explain = (member: ListedMember, failure: Failure): ProbeFinding | null => {
+    if (endpoints.hasConfiguredOrigin(member)) return { failure };
     const key = keyOf(member);
     // A different member at this address is an addressing problem, even if the address used to work.
-    const isItsOwn = reached.has(key) && failure.kind !== 'other-member';
+    const isMemberFailure = reached.has(key) && failure.kind !== 'other-member';
     // Only changes to the listed address show up in the member list. Other addresses need a new search.
-    if (isItsOwn && endpoints.wayTo(member) === originOf(member.url)) return { failure };
-    const last = concluded.get(key);
+    if (isMemberFailure && endpoints.originFor(member) === originOf(member.url)) return { failure };
+    const last = results.get(key);
     if (
       last !== undefined &&
-      isWithin(clock, last.atMs, AGAIN_MS[last.outOfReach ? 'outOfReach' : 'silent'])
+      isWithin(clock, last.atMs, RETRY_MS[last.outOfReach ? 'outOfReach' : 'silent'])
     ) {
       return last.outOfReach ? { outOfReach: failure } : { failure };
     }
     // A request cannot be forwarded to an offline member.
     if (listed(member)?.status === 'Offline') return { failure };
-    if (sought.size < MAX_SEARCHES && !sought.has(key)) void search(member, failure);
-    return isItsOwn ? { failure } : null;
+    if (searching.size < MAX_SEARCHES && !searching.has(key)) void search(member, failure);
+    return isMemberFailure ? { failure } : null;
   };
 
   return {
-    isSought: (member) => sought.has(keyOf(member)),
-    judge(member, finding) {
+    isSearching: (member) => searching.has(keyOf(member)),
+    interpret(member, finding) {
       // The member was renamed or removed while the probe was in flight.
       if (listed(member) === undefined) return null;
       if ('failure' in finding) return explain(member, finding.failure);
       // From now on, a missing response counts as a failure of the member.
       reached.add(keyOf(member));
-      const way = endpoints.wayTo(member);
-      return way === null || way === originOf(member.url) ? finding : { ...finding, url: way };
+      const memberOrigin = endpoints.originFor(member);
+      return memberOrigin === null || memberOrigin === originOf(member.url)
+        ? finding
+        : { ...finding, url: memberOrigin };
     },
   };
 }
 
-const keyOf = ({ server_name, url }: Listed): string => `${server_name} ${url}`;
+const keyOf = ({ server_name, url }: ListedMember): string => `${server_name} ${url}`;

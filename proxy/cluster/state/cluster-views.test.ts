@@ -4,17 +4,17 @@ import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { applyDelta } from '../../domain/delta.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import {
-  BEAT_MS,
+  POLL_INTERVAL_MS,
   NOW_MS,
   TOO_OLD_MS,
   offline,
   online,
   pendingPart,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from '../../domain/testing/scenes.ts';
-import { type ClusterViews, type Remembered, createClusterViews } from './cluster-views.ts';
-import { withTimesMoved } from './moved-times.ts';
+import { type ClusterViews, type RestoredViewState, createClusterViews } from './cluster-views.ts';
+import { shiftTimestamps } from './moved-times.ts';
 
 const cluster = (key: string): ClusterSnapshot['cluster'] => ({ ...snapshotOf().cluster, key, name: key });
 const well = (key = 'prod'): ClusterSnapshot => snapshotOf({ cluster: cluster(key) });
@@ -125,7 +125,7 @@ describe('who flaps', () => {
   const names = Array.from({ length: 60 }, (_, index) => `node-${index}`);
   const at = (beat: number, away: boolean): ClusterSnapshot =>
     snapshotOf({
-      observedAtMs: NOW_MS + beat * BEAT_MS,
+      observedAtMs: NOW_MS + beat * POLL_INTERVAL_MS,
       members: names.map((name) => (away ? offline(name, 0) : online(name))),
     });
   const flap = (on: ClusterViews, times: number, from = 0): void => {
@@ -166,7 +166,7 @@ describe('listeners', () => {
     const stop = views.listen((key, view, delta) => heard.push({ key, view, delta }));
     let held = viewOf('test');
     views.publish(described('a', 'test'));
-    views.publish(snapshotOf({ cluster: cluster('test'), members: threeWell() }));
+    views.publish(snapshotOf({ cluster: cluster('test'), members: threeHealthy() }));
     stop();
     views.publish(described('later', 'test'));
     expect(heard.map(({ key, view }) => [key, view.seq])).toEqual([
@@ -207,7 +207,7 @@ describe('a cluster that is remembered', () => {
       after: 'a',
       note: null,
     } as const;
-    const remembered: Remembered = {
+    const remembered: RestoredViewState = {
       changes: [{ ...change, sinceMs: null }],
       events: [],
       judged: { atMs: NOW_MS - TOO_OLD_MS, level: 'critical', sentence: 'Quorum is lost.' },
@@ -227,14 +227,14 @@ describe('a cluster that is remembered', () => {
 it('says since when something has been wrong, by the clock as it was set since', () => {
   const isWrong = {
     cluster: cluster('prod'),
-    members: [online('node-1', ['database']), ...threeWell().slice(1)],
+    members: [online('node-1', ['database']), ...threeHealthy().slice(1)],
   };
   views.publish(snapshotOf({ cluster: cluster('prod') }));
-  const [wentMs, setByMs] = [NOW_MS + BEAT_MS, 3_600_000];
+  const [wentMs, setByMs] = [NOW_MS + POLL_INTERVAL_MS, 3_600_000];
   views.publish(snapshotOf({ ...isWrong, observedAtMs: wentMs }));
   expect(viewOf('prod').snapshot.began).toEqual({ 'no-leader/': { atMs: wentMs, witnessed: true } });
-  views.redate(withTimesMoved(viewOf('prod').snapshot, -setByMs, wentMs - setByMs));
-  views.publish(snapshotOf({ ...isWrong, observedAtMs: wentMs + BEAT_MS - setByMs }));
+  views.redate(shiftTimestamps(viewOf('prod').snapshot, -setByMs, wentMs - setByMs));
+  views.publish(snapshotOf({ ...isWrong, observedAtMs: wentMs + POLL_INTERVAL_MS - setByMs }));
   expect(viewOf('prod').snapshot.began).toMatchObject({ 'no-leader/': { atMs: wentMs - setByMs } });
 });
 

@@ -5,25 +5,25 @@ import { MAX_CHANGES } from '../../wire/change.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { deltaOf } from '../../domain/delta.ts';
 import { type LifecycleEvent, MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
-import { type Judged, diff, judge } from '../../domain/diff.ts';
-import { type FlapWatch, watchFlaps } from '../../domain/flapping.ts';
-import { beganAfter } from '../../domain/reasons/began.ts';
+import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/diff.ts';
+import { type FlapDetector, createFlapDetector } from '../../domain/flapping.ts';
+import { trackStartTimes } from '../../domain/reasons/began.ts';
 import { findReasons } from '../../domain/reasons/rules.ts';
-import type { Began, ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ProblemStartTimes, ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /**
  * Receives each new view and its delta. If `isContiguous` is false, the delta does not follow the previous
  * view and the listener must use the full view.
  */
-export type Listener = (key: string, view: ClusterView, delta: Delta, leads: boolean) => void;
+export type ViewListener = (key: string, view: ClusterView, delta: Delta, isContiguous: boolean) => void;
 
 export type ClusterViews = {
-  add(first: ClusterSnapshot, remembered?: Remembered): void;
+  add(first: ClusterSnapshot, restored?: RestoredViewState): void;
   /**
    * Resumes from stored history after a takeover. The other proxy's last view is served until the first
    * member list arrives.
    */
-  resume(first: ClusterSnapshot, recorded: Remembered): void;
+  resume(first: ClusterSnapshot, recorded: RestoredViewState): void;
   /** Publishes a view created by another proxy. */
   show(view: ClusterView): void;
   /**
@@ -42,72 +42,72 @@ export type ClusterViews = {
   /** Adopts the corrected timestamps of this snapshot after a clock jump. */
   redate(snapshot: ClusterSnapshot): void;
   /** Returns an unsubscribe function. */
-  listen(listener: Listener, onRemoved?: (key: string) => void): () => void;
+  listen(listener: ViewListener, onRemoved?: (key: string) => void): () => void;
 };
 
 /** State loaded from history. The lists are sorted newest first. */
-export type Remembered = Pick<ClusterView, 'changes' | 'events'> & { judged: Judged | null };
+export type RestoredViewState = Pick<ClusterView, 'changes' | 'events'> & { judged: TimedVerdict | null };
 
-const NOTHING: Remembered = { changes: [], events: [], judged: null };
+const EMPTY_STATE: RestoredViewState = { changes: [], events: [], judged: null };
 
-type Known = {
+type ViewEntry = {
   view: ClusterView;
   /** Served instead of `view` during a takeover. */
   shown?: ClusterView | undefined;
-  began: Began;
-  flaps: FlapWatch;
-  judged: Judged | null;
+  began: ProblemStartTimes;
+  flaps: FlapDetector;
+  judged: TimedVerdict | null;
 };
 
 /** Change IDs continue after `lastChangeId`, and event IDs after the highest loaded one. */
 export function createClusterViews(lastChangeId = 0): ClusterViews {
-  const clusters = new Map<string, Known>();
-  const listeners = new Map<Listener, (key: string) => void>();
+  const clusters = new Map<string, ViewEntry>();
+  const listeners = new Map<ViewListener, (key: string) => void>();
   /** The last published member count per cluster. */
   const sizes = new Map<string, number>();
   let changeId = lastChangeId;
   let eventId = 0;
 
-  const knownOf = (key: string): Known => {
+  const entryOf = (key: string): ViewEntry => {
     const known = clusters.get(key);
     if (known === undefined) throw new Error(`no such cluster: ${key}`);
     return known;
   };
 
-  const begin = (snapshot: ClusterSnapshot, { changes, events, judged }: Remembered): Known => {
+  const begin = (snapshot: ClusterSnapshot, { changes, events, judged }: RestoredViewState): ViewEntry => {
     const seq = (clusters.get(snapshot.cluster.key)?.view.seq ?? -1) + 1;
     const view = { seq, snapshot, changes, events, flapping: [] };
     eventId = Math.max(eventId, events[0]?.id ?? 0);
     const { began } = snapshot;
-    return { view, began, flaps: watchFlaps(changes), judged: judged ?? judge(snapshot) };
+    return { view, began, flaps: createFlapDetector(changes), judged: judged ?? timedVerdictOf(snapshot) };
   };
-  const tell: Listener = (...news) => {
-    for (const listener of listeners.keys()) listener(...news);
+  const notify: ViewListener = (...args) => {
+    for (const listener of listeners.keys()) listener(...args);
   };
 
   return {
     view(key) {
-      const { shown, view } = knownOf(key);
+      const { shown, view } = entryOf(key);
       return shown ?? view;
     },
-    add(snapshot, remembered = NOTHING) {
-      clusters.set(snapshot.cluster.key, begin(snapshot, remembered));
+    add(snapshot, restored = EMPTY_STATE) {
+      clusters.set(snapshot.cluster.key, begin(snapshot, restored));
     },
     resume(snapshot, recorded) {
       const { key } = snapshot.cluster;
-      const { view, shown = view } = knownOf(key);
+      const { view, shown = view } = entryOf(key);
       clusters.set(key, { ...begin(snapshot, recorded), shown });
     },
-    show(seen) {
-      const { key } = seen.snapshot.cluster;
-      const known = knownOf(key);
+    show(incoming) {
+      const { key } = incoming.snapshot.cluster;
+      const known = entryOf(key);
       const { view: before } = known;
-      const view = { ...seen, seq: before.seq + 1 };
+      const view = { ...incoming, seq: before.seq + 1 };
       changeId = Math.max(changeId, view.changes[0]?.id ?? 0);
       eventId = Math.max(eventId, view.events[0]?.id ?? 0);
-      clusters.set(key, { ...known, view, shown: undefined, began: seen.snapshot.began });
-      const goesOn = follows(before.changes, view.changes) && follows(before.events, view.events);
-      tell(key, view, deltaOf(before, view), goesOn && known.shown === undefined);
+      clusters.set(key, { ...known, view, shown: undefined, began: incoming.snapshot.began });
+      const isContinuation = follows(before.changes, view.changes) && follows(before.events, view.events);
+      notify(key, view, deltaOf(before, view), isContinuation && known.shown === undefined);
     },
     countMembers: () => [...sizes.values()].reduce((sum, size) => sum + size, 0),
     countClusters: () => sizes.size,
@@ -115,34 +115,34 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       sizes.delete(key);
       for (const onRemoved of listeners.values()) onRemoved(key);
     },
-    publish(seen, events = []) {
-      const { key } = seen.cluster;
-      const { view: before, shown, flaps, judged: was, began: known } = knownOf(key);
-      sizes.set(key, seen.members.length);
-      const reasons = findReasons(seen, seen.observedAtMs);
-      const began = beganAfter(before.snapshot, known, seen, reasons);
-      const snapshot = { ...seen, began };
-      const is = judge(snapshot, reasons);
+    publish(incoming, events = []) {
+      const { key } = incoming.cluster;
+      const { view: before, shown, flaps, judged: was, began: known } = entryOf(key);
+      sizes.set(key, incoming.members.length);
+      const reasons = findReasons(incoming, incoming.observedAtMs);
+      const began = trackStartTimes(before.snapshot, known, incoming, reasons);
+      const snapshot = { ...incoming, began };
+      const is = timedVerdictOf(snapshot, reasons);
       const found = diff(before.snapshot, snapshot, was, is).map((change) => ({ ...change, id: ++changeId }));
-      const heard = events.map((event): RecordedEvent => ({ ...event, id: ++eventId }));
+      const newEvents = events.map((event): RecordedEvent => ({ ...event, id: ++eventId }));
       flaps.take(found);
       const view: ClusterView = {
         seq: before.seq + 1,
         snapshot,
         changes: newestFirst(found, before.changes, MAX_CHANGES),
-        events: newestFirst(heard, before.events, MAX_EVENTS),
+        events: newestFirst(newEvents, before.events, MAX_EVENTS),
         flapping: flaps.flapping(snapshot.observedAtMs),
       };
       const isWaiting = shown !== undefined && snapshot.parts.members.status === 'pending';
       clusters.set(key, { view, shown: isWaiting ? shown : undefined, began, flaps, judged: is ?? was });
       const delta = deltaOf(before, view);
-      if (!isWaiting) tell(key, view, delta, shown === undefined);
+      if (!isWaiting) notify(key, view, delta, shown === undefined);
       return { view, delta };
     },
     numberFrom(last) {
       changeId = Math.max(changeId, last);
     },
-    redate: ({ cluster: { key }, began }) => void clusters.set(key, { ...knownOf(key), began }),
+    redate: ({ cluster: { key }, began }) => void clusters.set(key, { ...entryOf(key), began }),
     listen(listener, onRemoved = () => {}) {
       listeners.set(listener, onRemoved);
       return () => listeners.delete(listener);
@@ -151,8 +151,8 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
 }
 
 /** `added` is sorted oldest first. Returns the same array if `added` is empty. */
-const newestFirst = <T>(added: readonly T[], list: T[], most: number): T[] =>
-  added.length === 0 ? list : [...added.toReversed(), ...list].slice(0, most);
+const newestFirst = <T>(added: readonly T[], list: T[], limit: number): T[] =>
+  added.length === 0 ? list : [...added.toReversed(), ...list].slice(0, limit);
 
 /** Returns true if `list` continues `before`. Both are sorted newest first. */
 function follows<T extends { id: number; atMs: number }>(before: readonly T[], list: readonly T[]): boolean {

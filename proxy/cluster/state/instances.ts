@@ -19,11 +19,11 @@ export type Instances = {
   list(): readonly Instance[] | null;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;
-  forget(): void;
+  clear(): void;
 };
 
 export function createInstances(): Instances {
-  let known: Map<string, Instance> | null = null;
+  let byKey: Map<string, Instance> | null = null;
   /** Computed lazily and cached, because every member needs counts over thousands of instances. */
   let counted: Map<string, InstanceCounts> | null = null;
   let listed: readonly Instance[] | null = null;
@@ -37,29 +37,29 @@ export function createInstances(): Instances {
   return {
     replace(list) {
       if (list === given) return;
-      known = new Map(list.map((instance) => [keyOf(instance), instance]));
+      byKey = new Map(list.map((instance) => [keyOf(instance), instance]));
       changed();
       given = list;
     },
     put(instance) {
-      known?.set(keyOf(instance), instance);
+      byKey?.set(keyOf(instance), instance);
       changed();
     },
     remove(instance) {
-      known?.delete(keyOf(instance));
+      byKey?.delete(keyOf(instance));
       changed();
     },
     on: (member) =>
-      [...(known?.values() ?? [])].filter(({ location }) => location === member).toSorted(compareInstances),
-    all: () => known?.values() ?? null,
-    list: () => (listed ??= known && [...known.values()]),
+      [...(byKey?.values() ?? [])].filter(({ location }) => location === member).toSorted(compareInstances),
+    all: () => byKey?.values() ?? null,
+    list: () => (listed ??= byKey && [...byKey.values()]),
     counts(member) {
-      if (known === null) return null;
-      counted ??= countByMember(known.values());
+      if (byKey === null) return null;
+      counted ??= countByMember(byKey.values());
       return counted.get(member) ?? NO_INSTANCES;
     },
-    forget() {
-      known = null;
+    clear() {
+      byKey = null;
       changed();
     },
   };

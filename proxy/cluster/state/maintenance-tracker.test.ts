@@ -12,12 +12,12 @@ import {
   pendingPart,
   ring,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from '../../domain/testing/scenes.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
-import type { ClusterSnapshot, Member, Rings } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member, SlowPolls } from '../../wire/snapshot.ts';
 import { createMaintenanceTracker } from './maintenance-tracker.ts';
 
 const running = operation('op', {
@@ -49,7 +49,7 @@ type Step = {
   runs?: ActionRun[];
   instances?: Instance[] | null;
   instancesRequestedAtMs?: number;
-  rings?: Partial<Rings>;
+  rings?: Partial<SlowPolls>;
 };
 
 /** Each step is one publish, a second after the previous one. It returns node-3. */
@@ -74,7 +74,7 @@ function setUp(remembered: Member[] = []) {
       observedAtMs: NOW_MS + elapsedMs,
       parts: { members: ok(-elapsedMs) },
       rings: { operations: ring(-elapsedMs), ...rings },
-      members: [...threeWell().slice(0, 2), member],
+      members: [...threeHealthy().slice(0, 2), member],
       operations,
     });
     snapshots.push(tracker.apply({ snapshot, runs, instances, instancesRequestedAtMs }));

@@ -3,7 +3,7 @@
  * Rollcall show the same state as the live view did.
  */
 import { instanceKey, instanceOf } from '../../domain/instance-events.ts';
-import { same } from '../../domain/same-listing.ts';
+import { jsonEqual } from '../../domain/same-listing.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -130,7 +130,7 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     const { record } = entry;
     if (record?.state === 'running') {
       const next = advance(entry, record, member, reports, input);
-      if (!same(next, record)) entry.record = next;
+      if (!jsonEqual(next, record)) entry.record = next;
     } else if (
       member.status === 'Online' &&
       snapshot.observedAtMs - (record?.endedAtMs ?? 0) > RETENTION_MS

@@ -2,12 +2,12 @@
  * Per-member data that is not part of the snapshot and is requested by member pages. It is keyed by member
  * URL, which survives a rename.
  */
-import type { Listed } from '../../lxd/endpoints.ts';
+import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import { err } from '../../result.ts';
 import type {
-  HardwareAnswer,
-  InstancesAnswer,
+  HardwareResponse,
+  InstancesResponse,
   MemberDetail,
   MemberPool,
   MemberState,
@@ -21,11 +21,11 @@ import { poolTotals } from '../../domain/pools.ts';
 import { isSameList } from '../../domain/predecessors.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
-import type { InstanceCounts, Vitals } from '../../wire/vitals.ts';
+import type { InstanceCounts, MemberMetrics } from '../../wire/vitals.ts';
 import { type Instances, createInstances } from './instances.ts';
 import { type MemberRecord, NEW_RECORD, poolsOf, poolsPart, usedShares, vitalsOf } from './member-record.ts';
-import { type PartAnswer, STATE_EXTENSION, kept, lacking } from './part.ts';
-import { type Pace, createPace } from './pace.ts';
+import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
+import { type LatencyTracker, createLatencyTracker } from './pace.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 
 export type SharedDetail =
@@ -40,36 +40,36 @@ export type MemberDetails = {
   /** Returns the names of the pools reported by any member. */
   poolNames(): string[];
   updateServer(url: string, facts: ServerFacts, nowMs: number): void;
-  updateState(url: string, answer: PartAnswer<MemberState>, nowMs: number): void;
-  updateHardware(url: string, answer: PartAnswer<Hardware>, nowMs: number): void;
-  updatePools(url: string, answer: PartAnswer<Map<string, PoolUsage>>, nowMs: number): void;
+  updateState(url: string, response: PartResult<MemberState>, nowMs: number): void;
+  updateHardware(url: string, response: PartResult<Hardware>, nowMs: number): void;
+  updatePools(url: string, response: PartResult<Map<string, PoolUsage>>, nowMs: number): void;
   /** Adds member metrics, slow-response flags and pool totals to the snapshot. */
   mergeInto(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Samples a published snapshot and drops the data of removed members. */
   record(snapshot: ClusterSnapshot): void;
   /** Returns all data for other proxies. A part's value keeps its identity until it changes. */
   share(): Iterable<SharedDetail>;
-  take(detail: SharedDetail): void;
+  applyShared(detail: SharedDetail): void;
   /** Handles a clock jump: shifts the samples and discards other data, whose timestamps are now wrong. */
-  clockSet(byMs: number): void;
+  onClockJump(byMs: number): void;
   /** Undefined if the member does not exist. */
   detail(member: string): MemberDetail | undefined;
-  hardware(member: string): HardwareAnswer | undefined;
-  instancesOn(member: string): InstancesAnswer | undefined;
-  allInstances(): InstancesAnswer;
+  hardware(member: string): HardwareResponse | undefined;
+  instancesOn(member: string): InstancesResponse | undefined;
+  allInstances(): InstancesResponse;
   series(member: string, range: RecentRange, nowMs: number): Series | undefined;
 };
 
 export function createMemberDetails(): MemberDetails {
   const records = new Map<string, MemberRecord>();
   const samples = new Map<string, Samples>();
-  const paces = new Map<string, Pace>();
+  const latencyTrackers = new Map<string, LatencyTracker>();
   const probedAtMs = new Map<string, number>();
   const instances = createInstances();
   let pools: StoragePool[] | null = null;
   /** The member list as of the last change to a name, a URL or the membership. */
-  let listed: readonly Listed[] = [];
-  let members = new Map<string, Listed>();
+  let listed: readonly ListedMember[] = [];
+  let members = new Map<string, ListedMember>();
   let instancesPart: PartState | null = null;
 
   const views = new Map<string, MemberView>();
@@ -85,18 +85,18 @@ export function createMemberDetails(): MemberDetails {
     samples.set(url, known);
     return known;
   };
-  const withPace = ({ url, probe }: Member): Member['probe'] => {
+  const withSlowFlag = ({ url, probe }: Member): Member['probe'] => {
     // Start from the baseline of the previous run, if any.
-    const pace = paces.get(url) ?? createPace(probe.slow?.usualMs);
-    paces.set(url, pace);
-    pace.take(probe);
-    const slow = pace.slow();
+    const tracker = latencyTrackers.get(url) ?? createLatencyTracker(probe.slow?.usualMs);
+    latencyTrackers.set(url, tracker);
+    tracker.add(probe);
+    const slow = tracker.slow();
     if (slow === probe.slow) return probe;
     const { slow: _before, ...rest } = probe;
     return slow === undefined ? rest : { ...rest, slow };
   };
   /** Memoized, because every published snapshot reads this for up to 1,000 members. */
-  const viewOf = ({ url, server_name }: Listed): MemberView => {
+  const viewOf = ({ url, server_name }: ListedMember): MemberView => {
     const record = recordOf(url);
     const { state, hardware, poolUsage, server } = record;
     const counts = instances.counts(server_name);
@@ -117,15 +117,15 @@ export function createMemberDetails(): MemberDetails {
     return view;
   };
   /** Applies `make` to the named member, if it exists. */
-  const of = <T>(name: string, make: (member: Listed) => T): T | undefined => {
+  const forMember = <T>(name: string, make: (member: ListedMember) => T): T | undefined => {
     const member = members.get(name);
     return member === undefined ? undefined : make(member);
   };
-  const takeList = (list: readonly Listed[]): void => {
+  const setMembers = (list: readonly ListedMember[]): void => {
     listed = list.map(({ server_name, url }) => ({ server_name, url }));
     members = new Map(listed.map((member) => [member.server_name, member]));
     const present = new Set(listed.map(({ url }) => url));
-    for (const kind of [records, samples, paces, probedAtMs, views, sampled]) {
+    for (const kind of [records, samples, latencyTrackers, probedAtMs, views, sampled]) {
       for (const url of kind.keys()) if (!present.has(url)) kind.delete(url);
     }
   };
@@ -140,24 +140,27 @@ export function createMemberDetails(): MemberDetails {
     ],
     updateServer(url, value, nowMs) {
       const before = recordOf(url).server.value;
-      amend(url, ({ server }) => ({ server: kept(server, { ok: true, value }, nowMs) }));
+      amend(url, ({ server }) => ({ server: updatePart(server, { ok: true, value }, nowMs) }));
       if (value === before) return;
       if (value.api_extensions.includes(STATE_EXTENSION)) return;
-      amend(url, ({ state }) => ({ state: kept(state, err(lacking(STATE_EXTENSION)), nowMs) }));
+      amend(url, ({ state }) => ({
+        state: updatePart(state, err(missingExtension(STATE_EXTENSION)), nowMs),
+      }));
     },
-    updateState: (url, answer, nowMs) => amend(url, ({ state }) => ({ state: kept(state, answer, nowMs) })),
-    updateHardware: (url, answer, nowMs) =>
-      amend(url, ({ hardware }) => ({ hardware: kept(hardware, answer, nowMs) })),
-    updatePools: (url, answer, nowMs) =>
+    updateState: (url, response, nowMs) =>
+      amend(url, ({ state }) => ({ state: updatePart(state, response, nowMs) })),
+    updateHardware: (url, response, nowMs) =>
+      amend(url, ({ hardware }) => ({ hardware: updatePart(hardware, response, nowMs) })),
+    updatePools: (url, response, nowMs) =>
       amend(url, ({ poolUsage }) => {
-        const usages = answer.ok ? { ...answer, value: Object.fromEntries(answer.value) } : answer;
-        return { poolUsage: kept(poolUsage, usages, nowMs) };
+        const usages = response.ok ? { ...response, value: Object.fromEntries(response.value) } : response;
+        return { poolUsage: updatePart(poolUsage, usages, nowMs) };
       }),
     mergeInto(snapshot) {
       const known = snapshot.members.map(viewOf);
-      const filled = snapshot.members.map((member, place) => {
-        const probe = withPace(member);
-        const vitals = known[place]?.vitals ?? member.vitals;
+      const filled = snapshot.members.map((member, index) => {
+        const probe = withSlowFlag(member);
+        const vitals = known[index]?.vitals ?? member.vitals;
         // Preserve identity if unchanged, because several consumers compare members by reference.
         return probe === member.probe && vitals === member.vitals ? member : { ...member, probe, vitals };
       });
@@ -170,7 +173,7 @@ export function createMemberDetails(): MemberDetails {
     record(snapshot) {
       instancesPart = snapshot.rings.instances;
       // A late response from a removed member leaves an extra record.
-      if (!isSameList(listed, snapshot.members) || records.size > listed.length) takeList(snapshot.members);
+      if (!isSameList(listed, snapshot.members) || records.size > listed.length) setMembers(snapshot.members);
       for (const member of snapshot.members) {
         const { url, probe, vitals } = member;
         if (probe.observedAtMs !== null && probe.observedAtMs !== probedAtMs.get(url)) {
@@ -189,18 +192,18 @@ export function createMemberDetails(): MemberDetails {
       yield { kind: 'instances', value: instances.list() };
       for (const [url, value] of records) yield { kind: 'member', url, value };
     },
-    take(detail) {
+    applyShared(detail) {
       if (detail.kind === 'pools') pools = detail.value;
       else if (detail.kind === 'member') records.set(detail.url, detail.value);
-      else if (detail.value === null) instances.forget();
+      else if (detail.value === null) instances.clear();
       else instances.replace(detail.value);
     },
-    clockSet(byMs) {
-      for (const kind of [records, paces, probedAtMs, views, sampled]) kind.clear();
-      for (const each of samples.values()) each.move(byMs);
+    onClockJump(byMs) {
+      for (const kind of [records, latencyTrackers, probedAtMs, views, sampled]) kind.clear();
+      for (const each of samples.values()) each.shift(byMs);
     },
     detail: (name) =>
-      of(name, (member) => {
+      forMember(name, (member) => {
         const record = recordOf(member.url);
         return {
           server_name: member.server_name,
@@ -209,9 +212,9 @@ export function createMemberDetails(): MemberDetails {
           pools: { part: poolsPart(record), value: viewOf(member).pools },
         };
       }),
-    hardware: (name) => of(name, ({ url }) => recordOf(url).hardware),
+    hardware: (name) => forMember(name, ({ url }) => recordOf(url).hardware),
     instancesOn: (name) =>
-      of(name, ({ server_name }) => {
+      forMember(name, ({ server_name }) => {
         const part = instancesPart ?? NEW_RECORD.state.part;
         const known = instances.counts(server_name) !== null;
         return { part: partOf(part), value: known ? instances.on(server_name) : null };
@@ -223,7 +226,7 @@ export function createMemberDetails(): MemberDetails {
         value: known === null ? null : [...known].toSorted(compareInstances),
       };
     },
-    series: (name, range, nowMs) => of(name, ({ url }) => samplesOf(url).series(range, nowMs)),
+    series: (name, range, nowMs) => forMember(name, ({ url }) => samplesOf(url).series(range, nowMs)),
   };
 }
 
@@ -232,7 +235,7 @@ type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   server: ServerFacts | null;
   list: StoragePool[] | null;
   counts: InstanceCounts | null;
-  vitals: Vitals;
+  vitals: MemberMetrics;
   pools: MemberPool[] | null;
 };
 

@@ -4,27 +4,27 @@ import type { MemberPool, MemberState, ServerFacts, StoragePool } from '../../wi
 import type { Hardware } from '../../wire/hardware.ts';
 import { fullestOf } from '../../domain/pools.ts';
 import type { PartState } from '../../wire/snapshot.ts';
-import type { InstanceCounts, PoolSpace, Vitals } from '../../wire/vitals.ts';
-import { possibleUse, share } from '../../domain/vitals.ts';
-import { type Kept, NOTHING_KEPT } from './part.ts';
+import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/vitals.ts';
+import { validUsage, share } from '../../domain/vitals.ts';
+import { type CachedPart, EMPTY_PART } from './part.ts';
 
 export type MemberRecord = {
-  server: Kept<ServerFacts>;
-  state: Kept<MemberState>;
-  hardware: Kept<Hardware>;
+  server: CachedPart<ServerFacts>;
+  state: CachedPart<MemberState>;
+  hardware: CachedPart<Hardware>;
   /** By pool name. Fetched only if the member state is unavailable. */
-  poolUsage: Kept<Readonly<Record<string, PoolUsage>>>;
+  poolUsage: CachedPart<Readonly<Record<string, PoolUsage>>>;
 };
 
 export const NEW_RECORD: MemberRecord = {
-  server: NOTHING_KEPT,
-  state: NOTHING_KEPT,
-  hardware: NOTHING_KEPT,
-  poolUsage: NOTHING_KEPT,
+  server: EMPTY_PART,
+  state: EMPTY_PART,
+  hardware: EMPTY_PART,
+  poolUsage: EMPTY_PART,
 };
 
 /** `counts` is null if the instances are unknown. */
-export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): Vitals {
+export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): MemberMetrics {
   const { state, hardware } = record;
   const sysinfo = state.value?.sysinfo;
   const { cpu, memory } = hardware.value ?? {};
@@ -41,8 +41,8 @@ export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): V
         ? null
         : {
             totalBytes,
-            usedBytes: possibleUse(memory?.used ?? null, totalBytes),
-            freeBytes: possibleUse(sysinfo?.free_ram ?? null, totalBytes),
+            usedBytes: validUsage(memory?.used ?? null, totalBytes),
+            freeBytes: validUsage(sysinfo?.free_ram ?? null, totalBytes),
           },
     poolsAtMs: poolsPart(record).observedAtMs,
     fullestPool: fullestOf(spacesOf(record)),
@@ -54,18 +54,18 @@ export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): V
  * True if the latest pool usage came from the member state. Pools are fetched individually on LXD 5.0, which
  * has no state endpoint, and when one broken pool fails the whole state request.
  */
-const toldWithState = ({ state, poolUsage }: MemberRecord): boolean =>
+const arePoolsFromState = ({ state, poolUsage }: MemberRecord): boolean =>
   state.part.status === 'ok' ||
   (state.part.status !== 'unsupported' &&
     (state.part.observedAtMs ?? 0) >= (poolUsage.part.observedAtMs ?? 0));
 
 function usages(record: MemberRecord): [name: string, usage: PoolUsage][] {
   const { state, poolUsage } = record;
-  return Object.entries((toldWithState(record) ? state.value?.storage_pools : poolUsage.value) ?? {});
+  return Object.entries((arePoolsFromState(record) ? state.value?.storage_pools : poolUsage.value) ?? {});
 }
 
 export const poolsPart = (record: MemberRecord): PartState =>
-  toldWithState(record) ? record.state.part : record.poolUsage.part;
+  arePoolsFromState(record) ? record.state.part : record.poolUsage.part;
 
 const spacesOf = (record: MemberRecord): PoolSpace[] =>
   usages(record).map(([name, { space }]) => ({ name, usedBytes: space.used, totalBytes: space.total }));
@@ -75,13 +75,13 @@ const spacesOf = (record: MemberRecord): PoolSpace[] =>
  * unknown. `space` is null for a pool that the member does not report.
  */
 export function poolsOf(record: MemberRecord, pools: readonly StoragePool[] | null): MemberPool[] | null {
-  const told = new Map(usages(record));
-  if (told.size === 0 && pools === null) return null;
+  const reported = new Map(usages(record));
+  if (reported.size === 0 && pools === null) return null;
   const listed = new Map((pools ?? []).map((pool) => [pool.name, pool]));
   const drivers = record.server.value?.storage_supported_drivers ?? [];
-  return [...new Set([...listed.keys(), ...told.keys()])].toSorted().map((name): MemberPool => {
+  return [...new Set([...listed.keys(), ...reported.keys()])].toSorted().map((name): MemberPool => {
     const pool = listed.get(name) ?? null;
-    const usage = told.get(name);
+    const usage = reported.get(name);
     return {
       name,
       pool,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MINUTE, NOW_MS, SECOND, snapshotOf } from '../../domain/testing/scenes.ts';
-import { withTimesMoved } from './moved-times.ts';
+import { shiftTimestamps } from './moved-times.ts';
 
 const DAY_MS = 24 * 60 * MINUTE;
 
@@ -19,7 +19,7 @@ it.each([
     { ...second, ...since(earlier) },
     { ...third, ...since(NOW_MS) },
   ];
-  const moved = withTimesMoved({ ...scene, members }, byMs, NOW_MS);
+  const moved = shiftTimestamps({ ...scene, members }, byMs, NOW_MS);
   expect(moved.watchedSinceMs).toBe(NOW_MS - 4 * SECOND);
   expect(moved.observedAtMs).toBe(NOW_MS);
   expect(moved.members.map(({ statusSince }) => statusSince.atMs)).toEqual([

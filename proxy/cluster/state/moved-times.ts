@@ -2,7 +2,7 @@
 import type { ClusterSnapshot, PartState, Since } from '../../wire/snapshot.ts';
 
 /** `nowMs` is the time after the jump. `byMs` is negative for a backward jump. */
-export function withTimesMoved(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
+export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
   const { watchedSinceMs, parts, rings, leadership, began } = snapshot;
   // Timestamps from earlier runs used an unknown clock, and those after the jump are already correct.
   const move = (atMs: number): number =>
@@ -33,7 +33,7 @@ export function withTimesMoved(snapshot: ClusterSnapshot, byMs: number, nowMs: n
       warnings: movePart(rings.warnings),
       events: movePart(rings.events),
     },
-    began: Object.fromEntries(Object.entries(began).map(([what, since]) => [what, moveSince(since)])),
+    began: Object.fromEntries(Object.entries(began).map(([key, since]) => [key, moveSince(since)])),
     leadership: leadership && { ...leadership, since: moveSince(leadership.since) },
     members: snapshot.members.map((member) => ({
       ...member,

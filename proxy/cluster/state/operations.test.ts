@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
 import { MINUTE, NOW_MS, SECOND, operation } from '../../domain/testing/scenes.ts';
-import { countUnderWay } from '../../domain/operation.ts';
+import { countRunningOperations } from '../../domain/operation.ts';
 import { createOperations } from './operations.ts';
 
 const running = (id: string, differs: Partial<Operation> = {}) => operation(id, differs);
@@ -22,7 +22,7 @@ describe('operations', () => {
     ];
     operations.replace(list, NOW_MS, NOW_MS);
     expect(ids(operations.list(NOW_MS))).toEqual(['new', 'old', 'token', 'done']);
-    expect(countUnderWay(operations.list(NOW_MS))).toBe(2);
+    expect(countRunningOperations(operations.list(NOW_MS))).toBe(2);
   });
 
   it.each([
@@ -30,14 +30,14 @@ describe('operations', () => {
     ['on the member of that name', ['node-1', 'none'], 'none'],
   ])('that are on "none" are %s', (_what, members, location) => {
     const operations = createOperations((name) => members.includes(name));
-    operations.hear(running('a', { location: 'none' }), NOW_MS);
+    operations.update(running('a', { location: 'none' }), NOW_MS);
     expect(operations.list(NOW_MS)).toMatchObject([{ location }]);
   });
 
   it('are what the last event of each says', () => {
     const operations = createOperations();
-    operations.hear(running('a'), NOW_MS);
-    operations.hear(running('a', { progress: '50%', updatedAtMs: NOW_MS }), NOW_MS);
+    operations.update(running('a'), NOW_MS);
+    operations.update(running('a', { progress: '50%', updatedAtMs: NOW_MS }), NOW_MS);
     expect(operations.list(NOW_MS)).toMatchObject([{ progress: '50%' }]);
   });
 
@@ -46,7 +46,7 @@ describe('operations', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(events, { minLength: 3 }), (order) => {
         const operations = createOperations();
-        for (const event of order) operations.hear(event, NOW_MS);
+        for (const event of order) operations.update(event, NOW_MS);
         expect(operations.list(NOW_MS)).toMatchObject([{ status: 'Success' }]);
       }),
     );
@@ -54,16 +54,16 @@ describe('operations', () => {
 
   it('that are no longer listed have ended unseen, but for those that began since the list was asked for', () => {
     const operations = createOperations();
-    operations.hear(running('gone'), NOW_MS);
-    operations.hear(running('begun'), NOW_MS + 2 * SECOND);
+    operations.update(running('gone'), NOW_MS);
+    operations.update(running('begun'), NOW_MS + 2 * SECOND);
     operations.replace([], NOW_MS + SECOND, NOW_MS + 3 * SECOND);
     expect(ids(operations.list(NOW_MS + 3 * SECOND))).toEqual(['begun']);
   });
 
   it('that have ended stay for a while, and those that failed for longer', () => {
     const operations = createOperations();
-    operations.hear(ended('well'), NOW_MS);
-    operations.hear(ended('badly', 400), NOW_MS);
+    operations.update(ended('well'), NOW_MS);
+    operations.update(ended('badly', 400), NOW_MS);
     expect(ids(operations.list(NOW_MS + 29 * SECOND))).toEqual(['badly', 'well']);
     expect(ids(operations.list(NOW_MS + 31 * SECOND))).toEqual(['badly']);
     expect(operations.list(NOW_MS + 6 * MINUTE)).toEqual([]);
@@ -110,13 +110,13 @@ describe('operations', () => {
     const first = operations.list(NOW_MS);
     operations.replace([running('a')], NOW_MS + 1, NOW_MS + 1);
     expect(operations.list(NOW_MS + 1)).toBe(first);
-    operations.hear(running('b'), NOW_MS + 2);
+    operations.update(running('b'), NOW_MS + 2);
     expect(operations.list(NOW_MS + 2)).not.toBe(first);
   });
 
   it('are shown in a bounded number', () => {
     const operations = createOperations();
-    for (let index = 0; index < 1000; index += 1) operations.hear(running(`op-${index}`), NOW_MS);
+    for (let index = 0; index < 1000; index += 1) operations.update(running(`op-${index}`), NOW_MS);
     expect(operations.list(NOW_MS)).toHaveLength(MAX_OPERATIONS);
   });
 });

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { NOW_MS, answering, silent } from '../../domain/testing/scenes.ts';
 import type { Probe } from '../../wire/snapshot.ts';
-import { createPace } from './pace.ts';
+import { createLatencyTracker } from './pace.ts';
 
 /** Adds one latency every 2 s and returns the slow flag after each. */
 function slowAfter(latencies: readonly (number | null)[]): boolean[] {
-  const pace = createPace();
+  const pace = createLatencyTracker();
   return latencies.map((latencyMs, index) => {
     const probe: Probe = latencyMs === null ? silent() : { ...answering(), latencyMs };
-    pace.take({ ...probe, observedAtMs: NOW_MS + index * 2000 });
+    pace.add({ ...probe, observedAtMs: NOW_MS + index * 2000 });
     return pace.slow() !== undefined;
   });
 }
@@ -40,14 +40,14 @@ test('what was slow for a day is usual', () => {
 });
 
 test('it says since when, and what was usual', () => {
-  const pace = createPace();
+  const pace = createLatencyTracker();
   for (const [index, latencyMs] of [3, 900, 900, 900, 950].entries())
-    pace.take({ ...answering(), latencyMs, observedAtMs: NOW_MS + index });
+    pace.add({ ...answering(), latencyMs, observedAtMs: NOW_MS + index });
   expect(pace.slow()).toEqual({ usualMs: 3, sinceMs: NOW_MS + 3 });
 });
 
 test('one that was slow when Rollcall was restarted is slow still', () => {
-  const pace = createPace(3);
-  for (const index of [0, 1, 2]) pace.take({ ...answering(), latencyMs: 1500, observedAtMs: NOW_MS + index });
+  const pace = createLatencyTracker(3);
+  for (const index of [0, 1, 2]) pace.add({ ...answering(), latencyMs: 1500, observedAtMs: NOW_MS + index });
   expect(pace.slow()).toEqual({ usualMs: expect.closeTo(3, 0), sinceMs: NOW_MS + 2 });
 });

@@ -1,5 +1,5 @@
 /** Pure functions that compute the state of a polled part after a success or failure. */
-import type { Heard } from '../../lxd/read/read.ts';
+import type { Fetched } from '../../lxd/read/read.ts';
 import type { Result } from '../../result.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
 
@@ -11,7 +11,7 @@ export const PENDING: PartState = {
 };
 
 /** `leftOut` is the reason that some data is missing despite the success. */
-export const heardAt = (nowMs: number, leftOut: Failure | null = null): PartState => ({
+export const succeededAt = (nowMs: number, leftOut: Failure | null = null): PartState => ({
   status: 'ok',
   failure: leftOut,
   observedAtMs: nowMs,
@@ -36,26 +36,26 @@ export const failedAt = (was: PartState, failure: Failure, nowMs: number): PartS
 export const STATE_EXTENSION = 'cluster_member_state';
 
 /** Creates the failure for a missing API extension. */
-export const lacking = (extension: string): Failure => ({
+export const missingExtension = (extension: string): Failure => ({
   kind: 'not-implemented',
   message: `needs the API extension ${extension}`,
 });
 
 /** A result whose value may be incomplete. */
-export type PartAnswer<T> =
+export type PartResult<T> =
   | { ok: true; value: T; leftOut?: Failure | null | undefined }
   | { ok: false; error: Failure };
 
-export const partAnswer = <T>(answer: Result<Heard<T>, Failure>): PartAnswer<T> =>
-  answer.ok ? { ok: true, value: answer.value.value, leftOut: answer.value.leftOut ?? null } : answer;
+export const toPartResult = <T>(response: Result<Fetched<T>, Failure>): PartResult<T> =>
+  response.ok ? { ok: true, value: response.value.value, leftOut: response.value.leftOut ?? null } : response;
 
 /** A part together with its last good value. */
-export type Kept<T> = { part: PartState; value: T | null };
+export type CachedPart<T> = { part: PartState; value: T | null };
 
-export const NOTHING_KEPT: Kept<never> = { part: PENDING, value: null };
+export const EMPTY_PART: CachedPart<never> = { part: PENDING, value: null };
 
 /** Applies a response. A failure preserves the last good value. */
-export const kept = <T>(was: Kept<T>, answer: PartAnswer<T>, nowMs: number): Kept<T> =>
-  answer.ok
-    ? { part: heardAt(nowMs, answer.leftOut), value: answer.value }
-    : { part: failedAt(was.part, answer.error, nowMs), value: was.value };
+export const updatePart = <T>(was: CachedPart<T>, response: PartResult<T>, nowMs: number): CachedPart<T> =>
+  response.ok
+    ? { part: succeededAt(nowMs, response.leftOut), value: response.value }
+    : { part: failedAt(was.part, response.error, nowMs), value: was.value };

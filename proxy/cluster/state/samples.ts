@@ -1,8 +1,8 @@
 /** In-memory metrics of one member for the last hour and day, sampled from probes and slow polls. */
 import type { Series, SeriesRange } from '../../wire/series.ts';
 import type { Probe } from '../../wire/snapshot.ts';
-import type { Vitals } from '../../wire/vitals.ts';
-import { type Track, createTrack } from './track.ts';
+import type { MemberMetrics } from '../../wire/vitals.ts';
+import { type TimeSeriesBuffer, createTimeSeriesBuffer } from './track.ts';
 
 /** Longer ranges are read from history. */
 const RANGES = {
@@ -17,24 +17,24 @@ const POOL = 'pool:';
 export type Samples = {
   probed(probe: Probe): void;
   /** Records the member's metrics and pool usage (0 to 1) at the timestamps in `vitals`. */
-  measured(vitals: Vitals, pools: ReadonlyMap<string, number>): void;
+  measured(vitals: MemberMetrics, pools: ReadonlyMap<string, number>): void;
   series(range: RecentRange, nowMs: number): Series;
   /** Shifts all samples after a clock jump. */
-  move(byMs: number): void;
+  shift(byMs: number): void;
 };
 
 /** Probe totals for the current step. */
-type Tally = { step: number; asked: number; answered: number; sumMs: number; maxMs: number };
+type Tally = { step: number; probes: number; answered: number; sumMs: number; maxMs: number };
 
-function newRange(range: RecentRange): { stepMs: number; track: Track; tally: Tally } {
+function newRange(range: RecentRange): { stepMs: number; track: TimeSeriesBuffer; tally: Tally } {
   const { stepMs, length } = RANGES[range];
-  const tally = { step: -1, asked: 0, answered: 0, sumMs: 0, maxMs: 0 };
-  return { stepMs, track: createTrack(stepMs, length), tally };
+  const tally = { step: -1, probes: 0, answered: 0, sumMs: 0, maxMs: 0 };
+  return { stepMs, track: createTimeSeriesBuffer(stepMs, length), tally };
 }
 
 export function createSamples(): Samples {
-  const kept = { hour: newRange('hour'), day: newRange('day') };
-  const ranges = [kept.hour, kept.day];
+  const byRange = { hour: newRange('hour'), day: newRange('day') };
+  const ranges = [byRange.hour, byRange.day];
 
   const put = (column: string, atMs: number | null, value: number | null | undefined): void => {
     if (atMs === null || value === null || value === undefined) return;
@@ -46,7 +46,7 @@ export function createSamples(): Samples {
       if (observedAtMs === null) return;
       for (const { stepMs, track, tally } of ranges) {
         count(tally, Math.floor(observedAtMs / stepMs), latencyMs);
-        track.put('answered', observedAtMs, tally.answered / tally.asked);
+        track.put('answered', observedAtMs, tally.answered / tally.probes);
         if (tally.answered === 0) continue;
         track.put('latency', observedAtMs, tally.sumMs / tally.answered);
         track.put('latencyMax', observedAtMs, tally.maxMs);
@@ -58,24 +58,24 @@ export function createSamples(): Samples {
       put('memoryUsed', resourcesAtMs, memory?.usedBytes);
       for (const [name, share] of pools) {
         const column = POOL + name;
-        const known = kept.hour.track.columns();
+        const known = byRange.hour.track.columns();
         const full = known.filter((each) => each.startsWith(POOL)).length >= MAX_POOLS;
         if (known.includes(column) || !full) put(column, poolsAtMs, share);
       }
     },
-    move(byMs) {
+    shift(byMs) {
       for (const { track, tally } of ranges) {
-        track.move(byMs);
+        track.shift(byMs);
         tally.step = -1;
       }
     },
-    series: (range, nowMs) => seriesOf(kept[range].track, kept[range].stepMs, nowMs),
+    series: (range, nowMs) => seriesOf(byRange[range].track, byRange[range].stepMs, nowMs),
   };
 }
 
 function count(tally: Tally, step: number, latencyMs: number | null): void {
-  if (tally.step !== step) Object.assign(tally, { step, asked: 0, answered: 0, sumMs: 0, maxMs: 0 });
-  tally.asked += 1;
+  if (tally.step !== step) Object.assign(tally, { step, probes: 0, answered: 0, sumMs: 0, maxMs: 0 });
+  tally.probes += 1;
   if (latencyMs === null) return;
   tally.answered += 1;
   tally.sumMs += latencyMs;
@@ -86,7 +86,7 @@ function count(tally: Tally, step: number, latencyMs: number | null): void {
 const rounded = (values: (number | null)[], digits: number): (number | null)[] =>
   values.map((value) => (value === null ? null : Number(value.toFixed(digits))));
 
-function seriesOf(track: Track, stepMs: number, nowMs: number): Series {
+function seriesOf(track: TimeSeriesBuffer, stepMs: number, nowMs: number): Series {
   const read = (column: string, digits: number) => rounded(track.read(column, nowMs), digits);
   const pools = track.columns().filter((column) => column.startsWith(POOL));
   return {

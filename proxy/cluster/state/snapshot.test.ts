@@ -6,7 +6,7 @@ import {
   firstSnapshot,
   withFailure,
   withGroups,
-  withHeard,
+  withSuccess,
   withMembers,
   withProbes,
   withServer,
@@ -67,7 +67,7 @@ describe('a part', () => {
   const refused: Failure = { kind: 'refused', message: 'connection refused' };
 
   it('that is heard is well, by its own time', () => {
-    expect(withHeard(first, 'cluster', 5).parts.cluster).toEqual({
+    expect(withSuccess(first, 'cluster', 5).parts.cluster).toEqual({
       status: 'ok',
       failure: null,
       observedAtMs: 5,

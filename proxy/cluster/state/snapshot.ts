@@ -5,7 +5,7 @@ import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import { predecessorsOf } from '../../domain/predecessors.ts';
 import { isLeader } from '../../domain/roles.ts';
 import { NO_TRUST } from '../../wire/trust.ts';
-import { NO_VITALS } from '../../wire/vitals.ts';
+import { NO_METRICS } from '../../wire/vitals.ts';
 import type {
   ClusterGroup,
   ClusterSnapshot,
@@ -15,16 +15,16 @@ import type {
   Member,
   PartState,
   Probe,
-  RingState,
-  Rings,
+  SlowPollState,
+  SlowPolls,
   Since,
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
-import { PENDING, failedAt, heardAt } from './part.ts';
+import { PENDING, failedAt, succeededAt } from './part.ts';
 
 export type PartName = keyof ClusterSnapshot['parts'];
 
-export type Watched = {
+export type PolledClusterInfo = {
   key: string;
   name: string;
   demo: boolean;
@@ -33,7 +33,7 @@ export type Watched = {
 };
 
 /** Creates the snapshot of a cluster that has not responded yet. */
-export function firstSnapshot(cluster: Watched, nowMs: number): ClusterSnapshot {
+export function firstSnapshot(cluster: PolledClusterInfo, nowMs: number): ClusterSnapshot {
   const { key, name, demo, rollCallIntervalMs, probeIntervalMs } = cluster;
   return {
     cluster: { key, name, demo, product: null, serverVersion: null, answeringMember: null, clustered: null },
@@ -43,13 +43,13 @@ export function firstSnapshot(cluster: Watched, nowMs: number): ClusterSnapshot 
     probeIntervalMs,
     parts: { server: PENDING, cluster: PENDING, members: PENDING, groups: PENDING },
     rings: {
-      state: NOT_ASKED,
-      resources: NOT_ASKED,
-      pools: NOT_ASKED,
-      instances: NOT_ASKED,
-      operations: NOT_ASKED,
-      warnings: NOT_ASKED,
-      events: NOT_ASKED,
+      state: NOT_POLLED,
+      resources: NOT_POLLED,
+      pools: NOT_POLLED,
+      instances: NOT_POLLED,
+      operations: NOT_POLLED,
+      warnings: NOT_POLLED,
+      events: NOT_POLLED,
     },
     groups: [],
     pools: [],
@@ -64,7 +64,7 @@ export function firstSnapshot(cluster: Watched, nowMs: number): ClusterSnapshot 
   };
 }
 
-const NOT_ASKED: RingState = { ...PENDING, everyMs: 0 };
+const NOT_POLLED: SlowPollState = { ...PENDING, everyMs: 0 };
 
 const withPart = (snapshot: ClusterSnapshot, part: PartName, state: PartState): ClusterSnapshot => ({
   ...snapshot,
@@ -72,8 +72,8 @@ const withPart = (snapshot: ClusterSnapshot, part: PartName, state: PartState): 
 });
 
 /** Marks a part as successfully read. */
-export const withHeard = (snapshot: ClusterSnapshot, part: PartName, nowMs: number): ClusterSnapshot =>
-  withPart(snapshot, part, heardAt(nowMs));
+export const withSuccess = (snapshot: ClusterSnapshot, part: PartName, nowMs: number): ClusterSnapshot =>
+  withPart(snapshot, part, succeededAt(nowMs));
 
 /** Records why a successfully read part is incomplete. */
 export const withLeftOut = (
@@ -95,18 +95,18 @@ export function withFailure(
   return withPart(snapshot, part, failedAt(snapshot.parts[part], failure, nowMs));
 }
 
-export const withRing = (
+export const withSlowPollState = (
   snapshot: ClusterSnapshot,
-  ring: keyof Rings,
-  state: RingState,
+  ring: keyof SlowPolls,
+  state: SlowPollState,
 ): ClusterSnapshot => ({ ...snapshot, rings: { ...snapshot.rings, [ring]: state } });
 
 export function withServer(snapshot: ClusterSnapshot, server: ServerInfo, nowMs: number): ClusterSnapshot {
   const { product, version, clustered, apiExtensions } = server;
-  const heard = withHeard(snapshot, 'server', nowMs);
-  const { hasIdentities: _before, ...cluster } = heard.cluster;
+  const updated = withSuccess(snapshot, 'server', nowMs);
+  const { hasIdentities: _before, ...cluster } = updated.cluster;
   return {
-    ...heard,
+    ...updated,
     cluster: {
       ...cluster,
       product,
@@ -135,14 +135,14 @@ export function withMembers(
       ...member,
       statusSince: known !== undefined && known.status === member.status ? known.statusSince : since,
       probe: known?.url === member.url ? known.probe : unprobed(nowMs),
-      vitals: known?.vitals ?? NO_VITALS,
+      vitals: known?.vitals ?? NO_METRICS,
       ...(known?.evacuatedBy === undefined || member.status === 'Online' ? {} : { evacuatedBy: 'cluster' }),
     };
   });
-  const heard = withHeard(snapshot, 'members', nowMs);
+  const updated = withSuccess(snapshot, 'members', nowMs);
   return {
-    ...heard,
-    cluster: { ...heard.cluster, answeringMember },
+    ...updated,
+    cluster: { ...updated.cluster, answeringMember },
     members,
     leadership: leadershipOf(members, snapshot.leadership, predecessor, {
       atMs: nowMs,
@@ -187,7 +187,7 @@ export const withGroups = (
   groups: ClusterGroup[],
   nowMs: number,
 ): ClusterSnapshot => ({
-  ...withHeard(snapshot, 'groups', nowMs),
+  ...withSuccess(snapshot, 'groups', nowMs),
   groups,
 });
 
@@ -211,7 +211,7 @@ export type ProbeFinding =
   | { outOfReach: Failure };
 
 /** Failures in which a server responded, but not as this member of this cluster. */
-const WRONG: ReadonlySet<Failure['kind']> = new Set([
+const WRONG_SERVER_FAILURES: ReadonlySet<Failure['kind']> = new Set([
   'pin-mismatch',
   'untrusted',
   'forbidden',
@@ -223,21 +223,21 @@ const WRONG: ReadonlySet<Failure['kind']> = new Set([
   'garbage',
 ]);
 
-export type Found = { finding: ProbeFinding; atMs: number };
+export type TimedProbeFinding = { finding: ProbeFinding; atMs: number };
 
 /** Applies probe results by member URL. Results for URLs that are no longer listed are ignored. */
 export const withProbes = (
   snapshot: ClusterSnapshot,
-  found: ReadonlyMap<string, Found>,
+  findings: ReadonlyMap<string, TimedProbeFinding>,
 ): ClusterSnapshot => ({
   ...snapshot,
   members: snapshot.members.map((member) => {
-    const probe = found.get(member.url);
+    const probe = findings.get(member.url);
     return probe === undefined ? member : { ...member, probe: nextProbe(member.probe, probe, snapshot) };
   }),
 });
 
-function nextProbe(was: Probe, { finding, atMs: nowMs }: Found, frame: SnapshotFrame): Probe {
+function nextProbe(was: Probe, { finding, atMs: nowMs }: TimedProbeFinding, frame: SnapshotFrame): Probe {
   const failure =
     'failure' in finding ? finding.failure : 'outOfReach' in finding ? finding.outOfReach : null;
   const state = stateOf(finding);
@@ -257,5 +257,5 @@ function nextProbe(was: Probe, { finding, atMs: nowMs }: Found, frame: SnapshotF
 export function stateOf(finding: ProbeFinding): Probe['state'] {
   if ('outOfReach' in finding) return 'pending';
   if (!('failure' in finding)) return 'answering';
-  return WRONG.has(finding.failure.kind) ? 'wrong' : 'silent';
+  return WRONG_SERVER_FAILURES.has(finding.failure.kind) ? 'wrong' : 'silent';
 }

@@ -1,6 +1,6 @@
 /** A ring buffer of numeric columns over fixed time steps. Steps without a value are gaps. */
 
-export type Track = {
+export type TimeSeriesBuffer = {
   /** Sets the value of the step that contains `atMs`. Times older than the buffer are ignored. */
   put(column: string, atMs: number, value: number): void;
   at(column: string, atMs: number): number | null;
@@ -8,12 +8,12 @@ export type Track = {
   /** Returns the column up to `nowMs`, oldest first. An unknown column contains only gaps. */
   read(column: string, nowMs: number): (number | null)[];
   /** Shifts all values after a clock jump. */
-  move(byMs: number): void;
+  shift(byMs: number): void;
   /** Returns the start time of the first step that `read` returns. */
   fromMs(nowMs: number): number;
 };
 
-export function createTrack(stepMs: number, length: number): Track {
+export function createTimeSeriesBuffer(stepMs: number, length: number): TimeSeriesBuffer {
   const columns = new Map<string, Float32Array>();
   let newest = Number.NEGATIVE_INFINITY;
 
@@ -50,7 +50,7 @@ export function createTrack(stepMs: number, length: number): Track {
       const last = stepOf(nowMs);
       return Array.from({ length }, (_, index) => valueAt(values, last - length + 1 + index));
     },
-    move(byMs) {
+    shift(byMs) {
       const steps = Math.round(byMs / stepMs);
       const before = [...columns].map(([column, values]) => [column, values.slice()] as const);
       for (const [column, values] of before) {

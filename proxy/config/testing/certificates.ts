@@ -6,7 +6,7 @@ import {
   type Extension,
   SubjectAlternativeNameExtension,
 } from '@peculiar/x509';
-import { P256, makeCertificate } from '../../self-signed.ts';
+import { P256, createCertificate } from '../../self-signed.ts';
 
 const KEYS = {
   'P-256': P256,
@@ -31,7 +31,7 @@ export async function makePair(
   names: readonly string[] = [],
   { key = 'P-256', only, also = [] }: Kind = {},
 ): Promise<Pair> {
-  const { certPem, keyPem, fingerprint } = await makeCertificate({
+  const { certPem, keyPem, fingerprint } = await createCertificate({
     commonName,
     notBefore,
     notAfter,

@@ -108,8 +108,8 @@ export function parse(
   env: ConfigSources['env'] = {},
   flags: ConfigSources['flags'] = {},
 ): ConfigResult {
-  const world = yaml === null ? FILES : { ...FILES, '/etc/rollcall/rollcall.yaml': yaml };
-  const text = new Map(Object.entries(world));
+  const contents = yaml === null ? FILES : { ...FILES, '/etc/rollcall/rollcall.yaml': yaml };
+  const text = new Map(Object.entries(contents));
   const files: Files = {
     read: (path) => text.get(path) ?? fail(path === '/etc/rollcall/locked.crt' ? 'EACCES' : 'ENOENT'),
     mode: (path) =>

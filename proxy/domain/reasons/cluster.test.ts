@@ -12,7 +12,7 @@ import {
   pendingPart,
   presentedBy,
   silent,
-  threeWell,
+  threeHealthy,
 } from '../testing/scenes.ts';
 
 testReasons(
@@ -29,7 +29,7 @@ testReasons(
       [
         'not counted from when we began to find them silent',
         {
-          members: threeWell().map((each) => ({
+          members: threeHealthy().map((each) => ({
             ...each,
             probe: silent({ forMs: 20 * SECOND, witnessed: false }),
           })),
@@ -41,7 +41,7 @@ testReasons(
       [
         'counted from the last probe that was answered',
         {
-          members: threeWell().map((each) => ({ ...each, probe: answering({ ageMs: 20 * SECOND }) })),
+          members: threeHealthy().map((each) => ({ ...each, probe: answering({ ageMs: 20 * SECOND }) })),
           parts: { members: failed('blocked', MINUTE), server: failed('timeout', 40 * SECOND) },
         },
         'unknown',
@@ -57,7 +57,7 @@ testReasons(
       [
         'counted from the last answer of any kind',
         {
-          members: threeWell().map((each) => ({ ...each, probe: silent({ forMs: 20 * SECOND }) })),
+          members: threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: 20 * SECOND }) })),
           parts: { members: failed('blocked', MINUTE), server: failed('timeout', 40 * SECOND) },
         },
         'unknown',
@@ -67,7 +67,7 @@ testReasons(
         'when the snapshot itself has grown old, of which the members are not to blame',
         {
           observedAtMs: NOW_MS - 30 * SECOND,
-          members: threeWell().map((each) => ({ ...each, probe: answering({ ageMs: 30 * SECOND }) })),
+          members: threeHealthy().map((each) => ({ ...each, probe: answering({ ageMs: 30 * SECOND }) })),
           parts: { members: ok(30 * SECOND), server: ok(30 * SECOND) },
         },
         'unknown',

@@ -2,33 +2,33 @@
 import { formatDuration } from '../duration.ts';
 import { isFresh } from '../freshness.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { databaseFails, listStands, somebodyAnswers } from '../reachability.ts';
+import { isDatabaseFailing, isMemberListCurrent, anyServerResponds } from '../reachability.ts';
 import { changedCertificate, shortFingerprint } from '../trust.ts';
 import type { Reason, ReasonCode } from '../../wire/verdict.ts';
-import { failureWord } from '../witness.ts';
-import { about, type Rule } from './situation.ts';
+import { failureLabel } from '../witness.ts';
+import { createReason, type VerdictRule } from './situation.ts';
 import { lastRestart } from './upgrade.ts';
 import { DAY_MS } from '../time.ts';
 
 /** Remaining validity at which a certificate causes a notice, and then a degraded verdict. */
 export const CERTIFICATE_NOTICE_MS = 30 * DAY_MS;
-const CERTIFICATE_TROUBLE_MS = 7 * DAY_MS;
+const CERTIFICATE_DEGRADED_MS = 7 * DAY_MS;
 
 /** Applies when there is no current member list and a database failure does not explain it. */
-export const outOfReach: Rule = ({ snapshot, quorum, nowMs, product }) => {
-  if (listStands(snapshot, nowMs)) return snapshot.members.length === 0 ? [emptyList(product)] : [];
-  if (databaseFails(snapshot, nowMs) && quorum.voters > 0) return [];
+export const clusterUnreadable: VerdictRule = ({ snapshot, quorum, nowMs, product }) => {
+  if (isMemberListCurrent(snapshot, nowMs)) return snapshot.members.length === 0 ? [emptyList(product)] : [];
+  if (isDatabaseFailing(snapshot, nowMs) && quorum.voters > 0) return [];
   const { members, server } = snapshot.parts;
   const failure = members.failure ?? server.failure;
   const unknown = (code: ReasonCode, text: string, sinceMs = members.observedAtMs): Reason[] => [
-    about(code, 'unknown', [], text, sinceMs),
+    createReason(code, 'unknown', [], text, sinceMs),
   ];
   if (failure === null && members.status === 'pending') {
     return unknown('waiting', 'Waiting for the first response from the cluster.');
   }
   switch (failure?.kind) {
     case 'pin-mismatch':
-      return [anotherCertificate(snapshot, 'unknown', members.observedAtMs)];
+      return [certificateMismatch(snapshot, 'unknown', members.observedAtMs)];
     case 'untrusted':
       return unknown('not-trusted', "The cluster does not trust Rollcall's certificate.");
     case 'forbidden':
@@ -38,23 +38,23 @@ export const outOfReach: Rule = ({ snapshot, quorum, nowMs, product }) => {
     default:
       break;
   }
-  if (somebodyAnswers(snapshot, nowMs)) return unknown('list-failing', listFailingText(snapshot, nowMs));
-  const heardMs = lastHeardMs(snapshot);
-  const restart = lastRestart(snapshot, heardMs, nowMs);
+  if (anyServerResponds(snapshot, nowMs)) return unknown('list-failing', listFailingText(snapshot, nowMs));
+  const lastResponseMs = lastResponseTime(snapshot);
+  const restart = lastRestart(snapshot, lastResponseMs, nowMs);
   if (restart !== null) return [restart];
-  return unknown('unreachable', unreachableText(snapshot, heardMs, nowMs), heardMs);
+  return unknown('unreachable', unreachableText(snapshot, lastResponseMs, nowMs), lastResponseMs);
 };
 
 /**
  * Applies when the cluster certificate has changed, as after `lxc cluster update-certificate`, but the member
  * list is still current. Existing connections keep working, while new ones fail the pin check.
  */
-export const changedUnderneath: Rule = ({ snapshot, nowMs }) =>
-  changedCertificate(snapshot) === null || !listStands(snapshot, nowMs)
+export const certificateChanged: VerdictRule = ({ snapshot, nowMs }) =>
+  changedCertificate(snapshot) === null || !isMemberListCurrent(snapshot, nowMs)
     ? []
-    : [anotherCertificate(snapshot, 'degraded', null)];
+    : [certificateMismatch(snapshot, 'degraded', null)];
 
-function anotherCertificate(
+function certificateMismatch(
   snapshot: ClusterSnapshot,
   level: 'degraded' | 'unknown',
   sinceMs: number | null,
@@ -66,22 +66,22 @@ function anotherCertificate(
       ? 'than the pinned one'
       : `(${shortFingerprint(changed.fingerprint)}) than the pinned one (${shortFingerprint(pin)})`;
   const all = changed !== null && snapshot.members.length > 0;
-  const who = all ? 'The members present' : 'The server presents';
-  const so =
+  const subject = all ? 'The members present' : 'The server presents';
+  const consequence =
     level === 'degraded'
       ? 'only existing connections still work'
       : `so Rollcall sends ${all ? 'them' : 'it'} no requests`;
-  const text = `${who} a different certificate ${which}${level === 'degraded' ? ';' : ','} ${so}.`;
-  return about('certificate-mismatch', level, [], text, changed?.sinceMs ?? sinceMs);
+  const text = `${subject} a different certificate ${which}${level === 'degraded' ? ';' : ','} ${consequence}.`;
+  return createReason('certificate-mismatch', level, [], text, changed?.sinceMs ?? sinceMs);
 }
 
 /** Has no start time, because the time at which the list became empty is not tracked. */
 const emptyList = (product: string): Reason =>
-  about('list-failing', 'unknown', [], `${product} lists no members at all.`);
+  createReason('list-failing', 'unknown', [], `${product} lists no members at all.`);
 
 function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
   const { observedAtMs, failure } = snapshot.parts.members;
-  const why = failure === null ? '' : `: ${failureWord(failure.kind)}`;
+  const why = failure === null ? '' : `: ${failureLabel(failure.kind)}`;
   if (observedAtMs === null) return `The member list has never been read${why}.`;
   return `The member list has not been read for ${formatDuration(nowMs - observedAtMs)}${why}.`;
 }
@@ -90,7 +90,7 @@ function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
  * Time of the last response from any server, or null if there was none. For an unreachable member, uses the
  * time its probe began to fail.
  */
-function lastHeardMs({ parts, members }: ClusterSnapshot): number | null {
+function lastResponseTime({ parts, members }: ClusterSnapshot): number | null {
   const times = [parts.members.observedAtMs, parts.server.observedAtMs].filter((time) => time !== null);
   for (const { probe } of members) {
     if (probe.state === 'answering' && probe.observedAtMs !== null) times.push(probe.observedAtMs);
@@ -99,16 +99,16 @@ function lastHeardMs({ parts, members }: ClusterSnapshot): number | null {
   return times.length === 0 ? null : Math.max(...times);
 }
 
-function unreachableText(snapshot: ClusterSnapshot, heardMs: number | null, nowMs: number): string {
-  if (heardMs === null) return 'No member of the cluster is responding.';
-  const age = formatDuration(nowMs - heardMs);
+function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | null, nowMs: number): string {
+  if (lastResponseMs === null) return 'No member of the cluster is responding.';
+  const age = formatDuration(nowMs - lastResponseMs);
   // A stale snapshot only shows that no data arrived, not that the members failed to respond.
   return isFresh(snapshot, snapshot, nowMs)
     ? `No member of the cluster has responded for ${age}.`
     : `No data from the cluster for ${age}.`;
 }
 
-export const certificates: Rule = ({ snapshot, nowMs }) => {
+export const certificates: VerdictRule = ({ snapshot, nowMs }) => {
   const { clientNotAfterMs, serverNotAfterMs } = snapshot.certificates;
   const rows: [string, number | null][] = [
     ["Rollcall's certificate", clientNotAfterMs],
@@ -121,17 +121,17 @@ export const certificates: Rule = ({ snapshot, nowMs }) => {
       left > 0
         ? `${name} expires in ${formatDuration(left)}.`
         : `${name} expired ${formatDuration(-left)} ago.`;
-    return left > CERTIFICATE_TROUBLE_MS
-      ? [about('certificate-expiring', 'notice', [], text)]
-      : [about('certificate-expiring', 'degraded', [], text, notAfterMs - CERTIFICATE_TROUBLE_MS)];
+    return left > CERTIFICATE_DEGRADED_MS
+      ? [createReason('certificate-expiring', 'notice', [], text)]
+      : [createReason('certificate-expiring', 'degraded', [], text, notAfterMs - CERTIFICATE_DEGRADED_MS)];
   });
 };
 
 /** Applies only while the member list is readable. Otherwise a more serious reason covers the failure. */
-export const groupsFailing: Rule = ({ snapshot, nowMs }) => {
+export const groupsFailing: VerdictRule = ({ snapshot, nowMs }) => {
   const part = snapshot.parts.groups;
   if (part.status !== 'failed' || part.failure === null || isFresh(part, snapshot, nowMs)) return [];
-  if (!listStands(snapshot, nowMs) || databaseFails(snapshot, nowMs)) return [];
-  const text = `Cluster groups could not be read: ${failureWord(part.failure.kind)}.`;
-  return [about('groups-failing', 'notice', [], text, part.failingSinceMs)];
+  if (!isMemberListCurrent(snapshot, nowMs) || isDatabaseFailing(snapshot, nowMs)) return [];
+  const text = `Cluster groups could not be read: ${failureLabel(part.failure.kind)}.`;
+  return [createReason('groups-failing', 'notice', [], text, part.failingSinceMs)];
 };

@@ -8,10 +8,10 @@ import {
   failed,
   notProbed,
   online,
-  threeWell,
+  threeHealthy,
 } from '../testing/scenes.ts';
 
-const everyone = threeWell().map((each) => ({ ...each, status: 'Offline' }));
+const everyone = threeHealthy().map((each) => ({ ...each, status: 'Offline' }));
 
 testReasons(
   {
@@ -78,7 +78,7 @@ testReasons(
     'all-offline': [
       [
         'when every member is listed as Offline',
-        { members: threeWell().map((each) => ({ ...each, status: 'Offline' })) },
+        { members: threeHealthy().map((each) => ({ ...each, status: 'Offline' })) },
         'degraded',
         'LXD shows every member as Offline, even the responding one. No heartbeats are recorded.',
       ],
@@ -185,7 +185,7 @@ testReasons(
     [
       'failure-domain',
       'where none holds a majority',
-      { members: threeWell().map((each, index) => ({ ...each, failure_domain: `rack-${index}` })) },
+      { members: threeHealthy().map((each, index) => ({ ...each, failure_domain: `rack-${index}` })) },
     ],
     [
       'leader-changed',

@@ -1,25 +1,31 @@
 /** Rules for the availability and fault tolerance of the cluster database. */
 import { formatDuration } from '../duration.ts';
-import { ELECTION_LIMIT_MS, electingMs, everyoneOffline, listFailingMs, votersReachable } from '../quorum.ts';
+import {
+  ELECTION_LIMIT_MS,
+  electingMs,
+  allReportedOffline,
+  listFailingMs,
+  votersReachable,
+} from '../quorum.ts';
 import { isLeader, isVoter } from '../roles.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { databaseFails, listStands } from '../reachability.ts';
+import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
 import type { Quorum } from '../../wire/verdict.ts';
-import { failureDomains, holdsTooMany } from '../voter-spread.ts';
+import { failureDomains, isSinglePointOfFailure } from '../voter-spread.ts';
 import { shapeOf } from '../witness.ts';
-import { electionOf } from './election.ts';
-import { about, perWord, type Rule } from './situation.ts';
-import { agree, theyAre } from './words.ts';
+import { describeElection } from './election.ts';
+import { createReason, reasonPerGroup, type VerdictRule } from './situation.ts';
+import { singularOrPlural, namesWithBe } from './words.ts';
 
-const LEADER_NEWS_MS = 5 * 60_000;
+const LEADER_NOTICE_MS = 5 * 60_000;
 
 /**
  * Applies when servers respond but the member list fails: lost quorum, an election, or a longer database
  * outage.
  */
-export const databaseDown: Rule = (scene) => {
-  const { snapshot, quorum, nowMs } = scene;
-  if (!databaseFails(snapshot, nowMs)) return [];
+export const databaseDown: VerdictRule = (situation) => {
+  const { snapshot, quorum, nowMs } = situation;
+  if (!isDatabaseFailing(snapshot, nowMs)) return [];
   const { failingSinceMs, failure } = snapshot.parts.members;
   const failingMs = listFailingMs(snapshot, nowMs);
   const electing = electingMs(snapshot, nowMs) <= ELECTION_LIMIT_MS;
@@ -28,35 +34,35 @@ export const databaseDown: Rule = (scene) => {
   if (electing && quorum.voters === 0) return [];
   if (quorum.state === 'lost') {
     const text = `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`;
-    return [about('quorum-lost', 'critical', [], text, failingSinceMs)];
+    return [createReason('quorum-lost', 'critical', [], text, failingSinceMs)];
   }
   if (electing) {
-    const { text, members } = electionOf(scene);
-    return [about('electing', 'degraded', members, text, failingSinceMs)];
+    const { text, members } = describeElection(situation);
+    return [createReason('electing', 'degraded', members, text, failingSinceMs)];
   }
   if (failure?.kind === 'stale-view') {
     const text =
       'The member list is outdated: it shows even the responding member as Offline. No heartbeats are recorded.';
-    return [about('all-offline', 'degraded', [], text, failingSinceMs)];
+    return [createReason('all-offline', 'degraded', [], text, failingSinceMs)];
   }
   const reachable =
     quorum.voters > 0 && quorum.present >= quorum.needed ? `, with ${votersReachable(quorum)}` : '';
   const text = `The cluster database has not responded for ${formatDuration(failingMs)}${reachable}.`;
-  return [about('database-silent', 'critical', [], text, failingSinceMs)];
+  return [createReason('database-silent', 'critical', [], text, failingSinceMs)];
 };
 
 /** Applies when the member list is readable but has no heartbeat data. */
-export const allOffline: Rule = ({ snapshot, nowMs, product }) => {
-  const read = listStands(snapshot, nowMs) && !databaseFails(snapshot, nowMs);
-  if (!read || !everyoneOffline(snapshot.members)) return [];
+export const allOffline: VerdictRule = ({ snapshot, nowMs, product }) => {
+  const read = isMemberListCurrent(snapshot, nowMs) && !isDatabaseFailing(snapshot, nowMs);
+  if (!read || !allReportedOffline(snapshot.members)) return [];
   const text = `${product} shows every member as Offline, even the responding one. No heartbeats are recorded.`;
-  return [about('all-offline', 'degraded', [], text)];
+  return [createReason('all-offline', 'degraded', [], text)];
 };
 
-export const noLeader: Rule = ({ snapshot, quorum, product }) => {
+export const noLeader: VerdictRule = ({ snapshot, quorum, product }) => {
   if (quorum.state !== 'holds' || snapshot.members.some((member) => isLeader(member.roles))) return [];
   const text = `${product} lists no leader of the cluster database.`;
-  return [about('no-leader', 'degraded', [], text)];
+  return [createReason('no-leader', 'degraded', [], text)];
 };
 
 function absenceOf({ status, probe }: Member): 'evacuated' | 'offline' | 'unreachable' | null {
@@ -69,61 +75,61 @@ function absenceOf({ status, probe }: Member): 'evacuated' | 'offline' | 'unreac
  * Returns the members whose absence costs the cluster a vote. LXD 6 demotes evacuated and offline voters, and
  * a small cluster has no member to promote instead. An even number of voters is never intentional.
  */
-function votersMissed({ members }: ClusterSnapshot, { voters }: Quorum): Member[] {
+function missingVoters({ members }: ClusterSnapshot, { voters }: Quorum): Member[] {
   if (members.length < 3 || voters === 0 || (voters >= 3 && voters % 2 === 1)) return [];
   const rest = members.filter(({ roles }) => !isVoter(roles));
   return rest.every((member) => absenceOf(member) !== null) ? rest : [];
 }
 
-export const fewVoters: Rule = ({ snapshot, quorum, nowMs, product }) => {
+export const fewVoters: VerdictRule = ({ snapshot, quorum, nowMs, product }) => {
   const { members } = snapshot;
-  if (!listStands(snapshot, nowMs) || members.length === 0) return [];
-  const missed = votersMissed(snapshot, quorum);
+  if (!isMemberListCurrent(snapshot, nowMs) || members.length === 0) return [];
+  const missed = missingVoters(snapshot, quorum);
   if (missed.length > 0) {
     const { headroom, voters } = quorum;
     const outcome =
       headroom === 0
         ? `losing ${voters === 1 ? 'the only voter' : 'one more voter'} stops the cluster database`
         : `the cluster database can lose ${headroom} more ${headroom === 1 ? 'voter' : 'voters'}`;
-    return perWord(
+    return reasonPerGroup(
       missed,
       (member) => absenceOf(member) ?? '',
-      (those, absence) => {
-        const text = `${theyAre(those)} ${absence} and ${agree(those, 'does', 'do')} not vote: ${outcome}.`;
+      (group, absence) => {
+        const text = `${namesWithBe(group)} ${absence} and ${singularOrPlural(group, 'does', 'do')} not vote: ${outcome}.`;
         // Offline and unreachable members are already reported as problems, so the lost vote is only a
         // notice.
         const level = headroom === 0 && absence === 'evacuated' ? 'degraded' : 'notice';
-        return about('few-voters', level, those, text);
+        return createReason('few-voters', level, group, text);
       },
     );
   }
   if (quorum.voters >= 3) return [];
   if (quorum.voters === 0) {
     const text = `${product} lists no voter of the cluster database.`;
-    return [about('few-voters', 'degraded', [], text)];
+    return [createReason('few-voters', 'degraded', [], text)];
   }
   // A cluster of one or two members cannot have three voters, so this is not a fault.
   const level = members.length < 3 ? 'notice' : 'degraded';
   const only = quorum.voters === 1 ? 'Only 1 voter: losing it' : 'Only 2 voters: losing either';
-  return [about('few-voters', level, [], `${only} stops the cluster database.`)];
+  return [createReason('few-voters', level, [], `${only} stops the cluster database.`)];
 };
 
 /** Reports a failure domain whose loss would break quorum. Applies only if there are several domains. */
-export const failureDomain: Rule = ({ snapshot, quorum }) => {
+export const failureDomain: VerdictRule = ({ snapshot, quorum }) => {
   const domains = failureDomains(snapshot.members);
   if (domains.length < 2 || quorum.voters < 3) return [];
   return domains.flatMap((domain) => {
-    if (!holdsTooMany(domain, quorum.voters)) return [];
+    if (!isSinglePointOfFailure(domain, quorum.voters)) return [];
     const { name, voters } = domain;
     const text = `Failure domain ${name} holds ${voters.length} of ${quorum.voters} voters: losing it stops the cluster database.`;
-    return [about('failure-domain', 'notice', voters, text)];
+    return [createReason('failure-domain', 'notice', voters, text)];
   });
 };
 
-export const leaderChanged: Rule = ({ snapshot: { leadership: lead, members }, nowMs }) => {
-  if (lead === null || lead.previous === null || nowMs - lead.since.atMs > LEADER_NEWS_MS) return [];
+export const leaderChanged: VerdictRule = ({ snapshot: { leadership: lead, members }, nowMs }) => {
+  if (lead === null || lead.previous === null || nowMs - lead.since.atMs > LEADER_NOTICE_MS) return [];
   const ago = formatDuration(nowMs - lead.since.atMs);
   const leader = members.filter((member) => member.server_name === lead.member);
   const text = `The leader changed ${ago} ago, from ${lead.previous} to ${lead.member}.`;
-  return [about('leader-changed', 'notice', leader, text, lead.since.atMs)];
+  return [createReason('leader-changed', 'notice', leader, text, lead.since.atMs)];
 };

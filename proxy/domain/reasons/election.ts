@@ -1,20 +1,25 @@
 /** Describes a leader election, during which the cluster blocks authenticated requests. */
-import { areVotersListedApart } from '../roles.ts';
+import { usesVoterRole } from '../roles.ts';
 import { type Situation, membersWhere } from './situation.ts';
-import { theyAre } from './words.ts';
+import { namesWithBe } from './words.ts';
 
 /**
  * Whether unreachable members are reported as part of the election instead of as separate problems. This
  * applies to LXD 6, which does not even respond to `GET /1.0` without a leader. It is recognized by that
  * failure, or by its role names once `/1.0` responds again.
  */
-export const isToldByElection = ({ snapshot, quorum }: Situation): boolean =>
+export const isCoveredByElection = ({ snapshot, quorum }: Situation): boolean =>
   quorum.state === 'electing' &&
-  (snapshot.parts.server.status === 'failed' || areVotersListedApart(snapshot.members));
+  (snapshot.parts.server.status === 'failed' || usesVoterRole(snapshot.members));
 
-export function electionOf(scene: Situation): { text: string; members: ReturnType<typeof membersWhere> } {
-  const silent = isToldByElection(scene) ? membersWhere(scene, (_lxd, ours) => ours.state === 'silent') : [];
+export function describeElection(situation: Situation): {
+  text: string;
+  members: ReturnType<typeof membersWhere>;
+} {
+  const silent = isCoveredByElection(situation)
+    ? membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'silent')
+    : [];
   const more =
-    silent.length === 0 ? "until then only Rollcall's probes are live" : `${theyAre(silent)} unreachable`;
+    silent.length === 0 ? "until then only Rollcall's probes are live" : `${namesWithBe(silent)} unreachable`;
   return { text: `The cluster database is electing a leader; ${more}.`, members: silent };
 }

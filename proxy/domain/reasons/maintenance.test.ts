@@ -6,14 +6,14 @@ import { assess } from '../assess.ts';
 import {
   MINUTE,
   NOW_MS,
-  type SceneDiffers,
+  type SnapshotOverrides,
   evacuated,
   failed,
   offline,
   online,
   silent,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from '../testing/scenes.ts';
 
 const record = (fields: Partial<Maintenance> = {}): Maintenance => ({
@@ -30,8 +30,8 @@ const record = (fields: Partial<Maintenance> = {}): Maintenance => ({
 });
 const ended = (state: Maintenance['state']): Maintenance => record({ state, endedAtMs: NOW_MS - 3 * MINUTE });
 const node3 = (fields: Partial<Member>): Member => evacuated('node-3', 4 * MINUTE, fields);
-const verdictWith = (member: Member, scene: SceneDiffers = {}): Verdict =>
-  assess(snapshotOf({ members: [...threeWell().slice(0, 2), member], ...scene }), NOW_MS);
+const verdictWith = (member: Member, scene: SnapshotOverrides = {}): Verdict =>
+  assess(snapshotOf({ members: [...threeHealthy().slice(0, 2), member], ...scene }), NOW_MS);
 const codesOf = ({ reasons }: Verdict): string[] => reasons.map(({ code }) => code);
 const refused = { ...failed('forbidden', null), status: 'refused', everyMs: MINUTE } as const;
 const off = silent({ forMs: MINUTE });
@@ -61,7 +61,7 @@ describe('while an operation runs', () => {
 
   it('puts a failure first and keeps the warning', () => {
     const members = [
-      ...threeWell().slice(0, 2),
+      ...threeHealthy().slice(0, 2),
       node3({ maintenance: record() }),
       offline('node-4', MINUTE, { roles: [] }),
     ];
@@ -95,14 +95,14 @@ describe('an unreachable evacuated member', () => {
   });
 
   it('does not hide a lost quorum', () => {
-    const members = [...threeWell().slice(0, 1), offline('node-2'), node3({ probe: off })];
+    const members = [...threeHealthy().slice(0, 1), offline('node-2'), node3({ probe: off })];
     const verdict = assess(snapshotOf({ members, parts: { members: failed('lxd-error', MINUTE) } }), NOW_MS);
     expect([verdict.level, codesOf(verdict)[0]]).toEqual(['critical', 'quorum-lost']);
   });
 });
 
 describe('an evacuated member without an operation', () => {
-  it.each<[string, Partial<Member>, SceneDiffers, string]>([
+  it.each<[string, Partial<Member>, SnapshotOverrides, string]>([
     ['instances still run on it', { leftRunning: 2 }, {}, 'is incomplete: 2 instances still run there'],
     ['its result is unknown', { maintenance: ended('unknown') }, {}, 'may still run there'],
     ['it failed and nothing was counted', { maintenance: ended('failed') }, {}, 'may still run there'],

@@ -9,12 +9,12 @@ import {
   isEvacuationIncomplete,
   runningMaintenance,
 } from '../maintenance.ts';
-import { type Rule, type Situation, about, membersWhere, together } from './situation.ts';
-import { firstOf, theyAre } from './words.ts';
+import { type VerdictRule, type Situation, createReason, membersWhere, reasonForAll } from './situation.ts';
+import { earliestSince, namesWithBe } from './words.ts';
 
 const instances = (count: number): string => `${count} ${count === 1 ? 'instance' : 'instances'}`;
 
-const listedMembers = (scene: Situation): Member[] => membersWhere(scene, (lxd) => !lxd.stale);
+const listedMembers = (situation: Situation): Member[] => membersWhere(situation, (lxd) => !lxd.stale);
 
 function describeProgress(progress: MaintenanceProgress | null, verb: string): string {
   if (progress === null || progress.total === 0) return '';
@@ -22,8 +22,8 @@ function describeProgress(progress: MaintenanceProgress | null, verb: string): s
   return `: ${progress.moved} of ${instances(progress.total)} ${verb}${stopped}`;
 }
 
-export const maintenanceRunning: Rule = (scene) =>
-  listedMembers(scene).flatMap((member) => {
+export const maintenanceRunning: VerdictRule = (situation) =>
+  listedMembers(situation).flatMap((member) => {
     const kind = runningMaintenance(member);
     if (kind === null) return [];
     const { server_name: name, maintenance, statusSince } = member;
@@ -31,10 +31,10 @@ export const maintenanceRunning: Rule = (scene) =>
     const [progress, since] = [record?.progress ?? null, record?.startedAtMs ?? statusSince];
     if (kind === 'restore') {
       const text = `Restoring ${name}${describeProgress(progress, 'moved back')}.`;
-      return about('restoring', 'notice', [member], text, since);
+      return createReason('restoring', 'notice', [member], text, since);
     }
     const text = `Evacuating ${name}${describeProgress(progress, 'moved')}. Do not power it off yet.`;
-    return about('evacuating', 'notice', [member], text, since);
+    return createReason('evacuating', 'notice', [member], text, since);
   });
 
 /** Evacuations belong to no project, so a certificate that is restricted to projects may not see them. */
@@ -47,8 +47,8 @@ function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): str
     const result = maintenance?.state === 'failed' ? 'failed' : 'ended with an unknown result';
     return `The evacuation of ${name} ${result}: instances may still run there. Do not power it off.`;
   }
-  const { instances: ring } = snapshot.rings;
-  const isCurrent = probe.state !== 'silent' && isReadingFresh(ring.observedAtMs, ring, nowMs);
+  const { instances: poll } = snapshot.rings;
+  const isCurrent = probe.state !== 'silent' && isReadingFresh(poll.observedAtMs, poll, nowMs);
   const verb = !isCurrent
     ? 'ran there when last checked'
     : leftRunning === 1
@@ -62,12 +62,18 @@ function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): str
   return `The evacuation of ${name} is ${state}: ${count}. Do not power it off.`;
 }
 
-export const evacuationIncomplete: Rule = (scene) =>
-  listedMembers(scene)
+export const evacuationIncomplete: VerdictRule = (situation) =>
+  listedMembers(situation)
     .filter(isEvacuationIncomplete)
     .map((member) => {
       const since = member.maintenance?.endedAtMs ?? member.statusSince;
-      return about('evacuation-incomplete', 'degraded', [member], describeIncomplete(member, scene), since);
+      return createReason(
+        'evacuation-incomplete',
+        'degraded',
+        [member],
+        describeIncomplete(member, situation),
+        since,
+      );
     });
 
 function describeStart(member: Member, nowMs: number): string {
@@ -81,17 +87,17 @@ function describeStart(member: Member, nowMs: number): string {
   return `Evacuated${by} ${formatDuration(nowMs - maintenance.startedAtMs)} ago.`;
 }
 
-export const downForMaintenance: Rule = (scene) => {
-  const down = membersWhere(scene, (lxd, ours) => !lxd.stale && ours.state === 'silent');
-  return together(down.filter(isDownForMaintenance), (members) => {
+export const downForMaintenance: VerdictRule = (situation) => {
+  const down = membersWhere(situation, (lxd, probeStatus) => !lxd.stale && probeStatus.state === 'silent');
+  return reasonForAll(down.filter(isDownForMaintenance), (members) => {
     const [only, ...others] = members;
-    const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, scene.nowMs)}`;
-    const since = firstOf(members, ({ probe }) => probe.since);
-    return about(
+    const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, situation.nowMs)}`;
+    const since = earliestSince(members, ({ probe }) => probe.since);
+    return createReason(
       'down-for-maintenance',
       'notice',
       members,
-      `${theyAre(members)} down for maintenance.${start}`,
+      `${namesWithBe(members)} down for maintenance.${start}`,
       since,
     );
   });

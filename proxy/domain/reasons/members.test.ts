@@ -15,7 +15,7 @@ import {
   offline,
   online,
   silent,
-  threeWell,
+  threeHealthy,
   presentedBy,
   wrong,
 } from '../testing/scenes.ts';
@@ -98,7 +98,7 @@ testReasons(
       [
         'members at addresses that we cannot reach, while another address answers',
         {
-          members: threeWell().map((each) => ({ ...each, ...silentNow })),
+          members: threeHealthy().map((each) => ({ ...each, ...silentNow })),
           parts: { server: failed('timeout', MINUTE) },
         },
         'degraded',
@@ -318,7 +318,10 @@ testReasons(
     [
       'probe-stale',
       'when nothing answers',
-      { ...cutOff, members: threeWell().map((each) => ({ ...each, probe: answering({ ageMs: MINUTE }) })) },
+      {
+        ...cutOff,
+        members: threeHealthy().map((each) => ({ ...each, probe: answering({ ageMs: MINUTE }) })),
+      },
     ],
     ['offline', 'when everyone is', { members: memberRow(3, (name) => offline(name)) }],
     [

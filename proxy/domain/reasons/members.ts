@@ -1,18 +1,39 @@
 /** Rules for individual members, based on the reported status, the probe, and conflicts between the two. */
 import { isProbeFresh } from '../freshness.ts';
 import { isDownForMaintenance, isEvacuationIncomplete, runningMaintenance } from '../maintenance.ts';
-import { everyoneOffline } from '../quorum.ts';
+import { allReportedOffline } from '../quorum.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
-import { somebodyAnswers } from '../reachability.ts';
+import { anyServerResponds } from '../reachability.ts';
 import { changedCertificate } from '../trust.ts';
 import { upgradeOf } from '../upgrade.ts';
-import { type LxdWord, awaitsHeartbeat, formatLatency, isOutOfReach, ourWord } from '../witness.ts';
-import { isToldByElection } from './election.ts';
-import { type Rule, type Situation, about, membersWhere, perWord, together } from './situation.ts';
-import { agree, awaySince, firstOf, lasting, namesOf, theyAre, theyHave } from './words.ts';
+import {
+  type ReportedStatus,
+  awaitsHeartbeat,
+  formatLatency,
+  hasNoRoute,
+  probeStatusOf,
+} from '../witness.ts';
+import { isCoveredByElection } from './election.ts';
+import {
+  type VerdictRule,
+  type Situation,
+  createReason,
+  membersWhere,
+  reasonPerGroup,
+  reasonForAll,
+} from './situation.ts';
+import {
+  singularOrPlural,
+  downSince,
+  earliestSince,
+  durationSuffix,
+  namesOf,
+  namesWithBe,
+  namesWithHave,
+} from './words.ts';
 
 const statusOf = (member: Member): string => member.status;
-const evacuationOf = ({ status, evacuatedBy }: Member): string =>
+const evacuationLabel = ({ status, evacuatedBy }: Member): string =>
   `${status.toLowerCase()}${evacuatedBy === undefined ? '' : ' by the cluster itself'}`;
 const statusSince = (member: Member): Since => member.statusSince;
 const probeSince = (member: Member): Since => member.probe.since;
@@ -22,59 +43,77 @@ const lastProbed = ({ probe }: Member): Since => ({
 });
 
 /** Applies when a member is reported Offline and no successful probe contradicts that. */
-export const offline: Rule = (scene) => {
-  if (everyoneOffline(scene.snapshot.members)) return [];
+export const offline: VerdictRule = (situation) => {
+  if (allReportedOffline(situation.snapshot.members)) return [];
   // An upgraded member has no heartbeat at first, as after any restart.
-  const waiting = upgradeOf(scene.snapshot)?.waiting ?? [];
+  const waiting = upgradeOf(situation.snapshot)?.waiting ?? [];
   const down = membersWhere(
-    scene,
-    (lxd, ours) => lxd.shape === 'offline' && ours.state !== 'answering',
+    situation,
+    (lxd, probeStatus) => lxd.shape === 'offline' && probeStatus.state !== 'answering',
   ).filter((member) => !waiting.includes(member));
-  return together(down, (members) => {
-    const text = `${theyHave(members)} been offline${lasting(members, statusSince, scene.nowMs)}.`;
-    return about('offline', 'degraded', members, text, firstOf(members, awaySince));
+  return reasonForAll(down, (members) => {
+    const text = `${namesWithHave(members)} been offline${durationSuffix(members, statusSince, situation.nowMs)}.`;
+    return createReason('offline', 'degraded', members, text, earliestSince(members, downSince));
   });
 };
 
 /**
  * Applies when an Offline member responds to probes. It has either just recovered or has a heartbeat problem.
  */
-export const offlineYetAnswering: Rule = (scene) => {
-  const { snapshot, nowMs } = scene;
-  if (everyoneOffline(snapshot.members)) return [];
-  const alive = membersWhere(scene, (lxd, ours) => lxd.shape === 'offline' && ours.state === 'answering');
+export const offlineButResponding: VerdictRule = (situation) => {
+  const { snapshot, nowMs } = situation;
+  if (allReportedOffline(snapshot.members)) return [];
+  const alive = membersWhere(
+    situation,
+    (lxd, probeStatus) => lxd.shape === 'offline' && probeStatus.state === 'answering',
+  );
   const back = alive.filter(({ probe }) => awaitsHeartbeat(probe, nowMs));
-  const isBack = together(back, (members) => {
-    const text = `${theyAre(members)} back, waiting for ${agree(members, 'its', 'their')} next heartbeat.`;
-    return about('offline-yet-answering', 'degraded', members, text, firstOf(members, awaySince));
+  const recoveryReasons = reasonForAll(back, (members) => {
+    const text = `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`;
+    return createReason(
+      'offline-yet-answering',
+      'degraded',
+      members,
+      text,
+      earliestSince(members, downSince),
+    );
   });
-  const unheard = alive.filter((member) => !back.includes(member));
-  const isUnheard = together(unheard, (members) => {
-    const says = `${scene.product} reports that ${theyAre(members)} offline`;
-    const text = `${says}, but ${agree(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`;
-    return about('offline-yet-answering', 'degraded', members, text, firstOf(members, awaySince));
+  const withoutHeartbeat = alive.filter((member) => !back.includes(member));
+  const heartbeatReasons = reasonForAll(withoutHeartbeat, (members) => {
+    const reported = `${situation.product} reports that ${namesWithBe(members)} offline`;
+    const text = `${reported}, but ${singularOrPlural(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`;
+    return createReason(
+      'offline-yet-answering',
+      'degraded',
+      members,
+      text,
+      earliestSince(members, downSince),
+    );
   });
-  return [...isUnheard, ...isBack];
+  return [...heartbeatReasons, ...recoveryReasons];
 };
 
 /**
  * Returns unreachable members, except those that a cluster-wide outage, an election or an upgrade already
  * explains.
  */
-function silentWhere(scene: Situation, test: (lxd: LxdWord) => boolean): Member[] {
-  if (!somebodyAnswers(scene.snapshot, scene.nowMs) || isToldByElection(scene)) return [];
-  const upgrade = upgradeOf(scene.snapshot);
-  return membersWhere(scene, (lxd, ours) => ours.state === 'silent' && test(lxd)).filter(
+function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => boolean): Member[] {
+  if (!anyServerResponds(situation.snapshot, situation.nowMs) || isCoveredByElection(situation)) return [];
+  const upgrade = upgradeOf(situation.snapshot);
+  return membersWhere(situation, (lxd, probeStatus) => probeStatus.state === 'silent' && test(lxd)).filter(
     (member) => upgrade === null || !(member.status === 'Blocked' || upgrade.waiting.includes(member)),
   );
 }
 
 /** Applies when the probe fails although the member is not reported Offline. */
-export const silentThoughListed: Rule = (scene) => {
-  const quiet = silentWhere(scene, (lxd) => lxd.shape === 'online' || lxd.shape === 'attention');
-  return perWord(quiet, statusOf, (members, status) => {
-    const text = `${namesOf(members)} unreachable${lasting(members, probeSince, scene.nowMs)}; ${scene.product} reports ${status}.`;
-    return about('silent', 'degraded', members, text, firstOf(members, awaySince));
+export const unreachableButOnline: VerdictRule = (situation) => {
+  const unreachable = unreachableWhere(
+    situation,
+    (lxd) => lxd.shape === 'online' || lxd.shape === 'attention',
+  );
+  return reasonPerGroup(unreachable, statusOf, (members, status) => {
+    const text = `${namesOf(members)} unreachable${durationSuffix(members, probeSince, situation.nowMs)}; ${situation.product} reports ${status}.`;
+    return createReason('silent', 'degraded', members, text, earliestSince(members, downSince));
   });
 };
 
@@ -82,74 +121,77 @@ export const silentThoughListed: Rule = (scene) => {
  * LXD reports an evacuated member as Evacuated even when it is down, so only the probe can detect the
  * failure.
  */
-export const silentInMaintenance: Rule = (scene) => {
-  const quiet = silentWhere(scene, (lxd) => lxd.shape === 'evacuated').filter(
+export const unreachableInMaintenance: VerdictRule = (situation) => {
+  const unreachable = unreachableWhere(situation, (lxd) => lxd.shape === 'evacuated').filter(
     (member) => !isDownForMaintenance(member),
   );
-  return perWord(quiet, evacuationOf, (members, status) => {
-    const why = `${agree(members, 'it is', 'they are')} ${status}`;
-    const hidden = `so ${scene.product} does not show ${agree(members, 'it', 'them')} as Offline`;
-    const text = `${namesOf(members)} unreachable${lasting(members, probeSince, scene.nowMs)}; ${why}, ${hidden}.`;
-    return about('evacuated-silent', 'degraded', members, text, firstOf(members, awaySince));
+  return reasonPerGroup(unreachable, evacuationLabel, (members, status) => {
+    const why = `${singularOrPlural(members, 'it is', 'they are')} ${status}`;
+    const hidden = `so ${situation.product} does not show ${singularOrPlural(members, 'it', 'them')} as Offline`;
+    const text = `${namesOf(members)} unreachable${durationSuffix(members, probeSince, situation.nowMs)}; ${why}, ${hidden}.`;
+    return createReason('evacuated-silent', 'degraded', members, text, earliestSince(members, downSince));
   });
 };
 
 /** Applies when the probe fails and the reported status is stale or has no heartbeat data. */
-export const silentUnlisted: Rule = (scene) => {
-  const everyone = everyoneOffline(scene.snapshot.members);
-  const quiet = silentWhere(scene, (lxd) => lxd.stale || (everyone && lxd.shape === 'offline'));
-  return together(quiet, (members) => {
-    const text = `${namesOf(members)} unreachable${lasting(members, probeSince, scene.nowMs)}.`;
-    return about('silent', 'degraded', members, text, firstOf(members, awaySince));
+export const unreachableWithoutStatus: VerdictRule = (situation) => {
+  const allOffline = allReportedOffline(situation.snapshot.members);
+  const unreachable = unreachableWhere(
+    situation,
+    (lxd) => lxd.stale || (allOffline && lxd.shape === 'offline'),
+  );
+  return reasonForAll(unreachable, (members) => {
+    const text = `${namesOf(members)} unreachable${durationSuffix(members, probeSince, situation.nowMs)}.`;
+    return createReason('silent', 'degraded', members, text, earliestSince(members, downSince));
   });
 };
 
 /** Applies when the last probe is stale, so that an old result is never shown as current. */
-export const unprobed: Rule = (scene) => {
-  if (!somebodyAnswers(scene.snapshot, scene.nowMs)) return [];
-  return together(
-    membersWhere(scene, (_lxd, ours) => ours.state === 'unknown'),
+export const unprobed: VerdictRule = (situation) => {
+  if (!anyServerResponds(situation.snapshot, situation.nowMs)) return [];
+  return reasonForAll(
+    membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'unknown'),
     (members) => {
-      const text = `${namesOf(members)} not probed${lasting(members, lastProbed, scene.nowMs)}: reachability unknown.`;
-      return about('probe-stale', 'unknown', members, text, firstOf(members, lastProbed));
+      const text = `${namesOf(members)} not probed${durationSuffix(members, lastProbed, situation.nowMs)}: reachability unknown.`;
+      return createReason('probe-stale', 'unknown', members, text, earliestSince(members, lastProbed));
     },
   );
 };
 
-export const wrongAnswer: Rule = (scene) => {
-  const { snapshot, nowMs } = scene;
+export const unexpectedResponse: VerdictRule = (situation) => {
+  const { snapshot, nowMs } = situation;
   // A changed cluster certificate is reported once for the cluster, not per member.
   const changed = changedCertificate(snapshot) !== null;
-  const strangers = membersWhere(scene, (_lxd, ours) => ours.state === 'wrong').filter(
+  const mismatched = membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'wrong').filter(
     ({ probe }) => !(changed && probe.failure?.kind === 'pin-mismatch'),
   );
-  return perWord(
-    strangers,
-    ({ probe }) => ourWord(probe, snapshot, nowMs).word,
-    (members, word) => {
-      const text = `Unexpected response from ${namesOf(members)}: ${word}.`;
-      return about('wrong-answer', 'degraded', members, text, firstOf(members, awaySince));
+  return reasonPerGroup(
+    mismatched,
+    ({ probe }) => probeStatusOf(probe, snapshot, nowMs).word,
+    (members, label) => {
+      const text = `Unexpected response from ${namesOf(members)}: ${label}.`;
+      return createReason('wrong-answer', 'degraded', members, text, earliestSince(members, downSince));
     },
   );
 };
 
 /** Reports Blocked and unrecognized statuses with the server's own message. */
-export const attention: Rule = (scene) => {
-  const isUpgrade = upgradeOf(scene.snapshot) !== null;
-  const odd = membersWhere(
-    scene,
+export const unusualStatus: VerdictRule = (situation) => {
+  const isUpgrade = upgradeOf(situation.snapshot) !== null;
+  const affected = membersWhere(
+    situation,
     (lxd) => lxd.shape === 'attention' && !(isUpgrade && lxd.word === 'Blocked'),
   );
-  return perWord(odd, statusOf, (members, status) => {
-    const since = firstOf(members, statusSince);
-    const why = inItsWords(members);
+  return reasonPerGroup(affected, statusOf, (members, status) => {
+    const since = earliestSince(members, statusSince);
+    const why = serverMessages(members);
     return status === 'Blocked'
-      ? about('blocked', 'degraded', members, `${theyAre(members)} blocked${why}.`, since)
-      : about(
+      ? createReason('blocked', 'degraded', members, `${namesWithBe(members)} blocked${why}.`, since)
+      : createReason(
           'unknown-status',
           'degraded',
           members,
-          `${scene.product} reports that ${theyAre(members)} "${status}"${why}.`,
+          `${situation.product} reports that ${namesWithBe(members)} "${status}"${why}.`,
           since,
         );
   });
@@ -158,51 +200,54 @@ export const attention: Rule = (scene) => {
 /**
  * With more distinct messages than this, they differ only in times or names and would clutter the sentence.
  */
-const MESSAGES_TOLD = 2;
+const MAX_MESSAGES = 2;
 
-function inItsWords(members: readonly Member[]): string {
+function serverMessages(members: readonly Member[]): string {
   const messages = [...new Set(members.map((member) => member.message.replace(/\.$/, '')))].filter(
     (text) => text !== '',
   );
-  return messages.length === 0 || messages.length > MESSAGES_TOLD ? '' : `: ${messages.join('; ')}`;
+  return messages.length === 0 || messages.length > MAX_MESSAGES ? '' : `: ${messages.join('; ')}`;
 }
 
-export const slow: Rule = (scene) =>
-  together(
-    membersWhere(scene, (_lxd, ours) => ours.slow === true),
+export const slow: VerdictRule = (situation) =>
+  reasonForAll(
+    membersWhere(situation, (_lxd, probeStatus) => probeStatus.slow === true),
     (members) => {
       const longest = Math.max(...members.map(({ probe }) => probe.latencyMs ?? 0));
       const usual = Math.max(...members.map(({ probe }) => probe.slow?.usualMs ?? 0));
-      const upTo = agree(members, '', 'up to ');
-      const text = `${namesOf(members)} ${agree(members, 'is', 'are')} slow to respond: ${upTo}${formatLatency(longest)}, usually ${upTo}${formatLatency(usual)}.`;
-      const sinceMs = Math.min(...members.map(({ probe }) => probe.slow?.sinceMs ?? scene.nowMs));
-      return about('slow', 'notice', members, text, sinceMs);
+      const upTo = singularOrPlural(members, '', 'up to ');
+      const text = `${namesOf(members)} ${singularOrPlural(members, 'is', 'are')} slow to respond: ${upTo}${formatLatency(longest)}, usually ${upTo}${formatLatency(usual)}.`;
+      const sinceMs = Math.min(...members.map(({ probe }) => probe.slow?.sinceMs ?? situation.nowMs));
+      return createReason('slow', 'notice', members, text, sinceMs);
     },
   );
 
-export const inMaintenance: Rule = (scene) => {
-  const away = membersWhere(
-    scene,
-    (lxd, ours) => lxd.shape === 'evacuated' && ours.state !== 'silent',
+export const inMaintenance: VerdictRule = (situation) => {
+  const evacuated = membersWhere(
+    situation,
+    (lxd, probeStatus) => lxd.shape === 'evacuated' && probeStatus.state !== 'silent',
   ).filter((member) => runningMaintenance(member) === null && !isEvacuationIncomplete(member));
-  const isBlind = scene.snapshot.rings.instances.status === 'refused';
-  return perWord(away, evacuationOf, (members, status) => {
-    const isUnconfirmed = isBlind && members.some(({ maintenance }) => maintenance?.state !== 'done');
+  const cannotReadInstances = situation.snapshot.rings.instances.status === 'refused';
+  return reasonPerGroup(evacuated, evacuationLabel, (members, status) => {
+    const isUnconfirmed =
+      cannotReadInstances && members.some(({ maintenance }) => maintenance?.state !== 'done');
     const caveat = isUnconfirmed ? '; Rollcall cannot see whether instances still run there' : '';
-    const text = `${theyHave(members)} been ${status}${lasting(members, statusSince, scene.nowMs)}${caveat}.`;
-    return about('evacuated', 'notice', members, text, firstOf(members, statusSince));
+    const text = `${namesWithHave(members)} been ${status}${durationSuffix(members, statusSince, situation.nowMs)}${caveat}.`;
+    return createReason('evacuated', 'notice', members, text, earliestSince(members, statusSince));
   });
 };
 
 /**
  * Reports members that this machine has no route to, such as those on a private network. This is not a fault.
  */
-export const notReachable: Rule = (scene) =>
-  together(
-    membersWhere(scene, (_lxd, ours) => ours.state === 'pending').filter(({ probe }) => isOutOfReach(probe)),
+export const noRoute: VerdictRule = (situation) =>
+  reasonForAll(
+    membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'pending').filter(({ probe }) =>
+      hasNoRoute(probe),
+    ),
     (members) => {
-      const text = `No route from here to ${namesOf(members)}: only ${scene.product} reports ${agree(members, 'its', 'their')} status.`;
-      return about('out-of-reach', 'notice', members, text);
+      const text = `No route from here to ${namesOf(members)}: only ${situation.product} reports ${singularOrPlural(members, 'its', 'their')} status.`;
+      return createReason('out-of-reach', 'notice', members, text);
     },
   );
 
@@ -210,17 +255,20 @@ export const notReachable: Rule = (scene) =>
  * Compares only responding members. Members that have just recovered are skipped, because after an upgrade it
  * takes a few probes to read every new version.
  */
-export const mixedVersions: Rule = (scene) => {
-  const { snapshot, nowMs } = scene;
+export const mixedVersions: VerdictRule = (situation) => {
+  const { snapshot, nowMs } = situation;
   const isJustBack = ({ probe }: Member): boolean =>
     isProbeFresh({ observedAtMs: probe.since.atMs }, snapshot, nowMs);
-  const running = membersWhere(scene, (_lxd, ours) => ours.state === 'answering').flatMap((member) =>
-    member.probe.version === null || isJustBack(member) ? [] : [{ member, version: member.probe.version }],
+  const running = membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'answering').flatMap(
+    (member) =>
+      member.probe.version === null || isJustBack(member) ? [] : [{ member, version: member.probe.version }],
   );
   const byVersion = Map.groupBy(running, ({ version }) => version);
   if (byVersion.size < 2) return [];
   const parts = [...byVersion]
     .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
     .map(([version, runs]) => `${version} on ${namesOf(runs.map(({ member }) => member))}`);
-  return [about('mixed-versions', 'notice', [], `Members run different versions: ${parts.join('; ')}.`)];
+  return [
+    createReason('mixed-versions', 'notice', [], `Members run different versions: ${parts.join('; ')}.`),
+  ];
 };

@@ -6,25 +6,28 @@ import {
   MINUTE,
   NOW_MS,
   SECOND,
-  type SceneDiffers,
+  type SnapshotOverrides,
   memberRow,
   online,
   ring,
   vitals,
 } from '../testing/scenes.ts';
 import type { Member, PoolTotal } from '../../wire/snapshot.ts';
-import type { Vitals } from '../../wire/vitals.ts';
+import type { MemberMetrics } from '../../wire/vitals.ts';
 
-const pool = (usedGib: number, name = 'local', totalGib = 1000): Partial<Vitals> => ({
+const pool = (usedGib: number, name = 'local', totalGib = 1000): Partial<MemberMetrics> => ({
   fullestPool: { name, usedBytes: usedGib * GIB, totalBytes: totalGib * GIB },
 });
-const memory = (usedGib: number): Partial<Vitals> => ({
+const memory = (usedGib: number): Partial<MemberMetrics> => ({
   memory: { totalBytes: 100 * GIB, usedBytes: usedGib * GIB, freeBytes: null },
 });
-const having = (member: Member, numbers: Partial<Vitals>): Member => ({ ...member, vitals: vitals(numbers) });
+const having = (member: Member, numbers: Partial<MemberMetrics>): Member => ({
+  ...member,
+  vitals: vitals(numbers),
+});
 
 /** Three members with the given metrics, in order. */
-const with3 = (...numbers: Partial<Vitals>[]): SceneDiffers => ({
+const with3 = (...numbers: Partial<MemberMetrics>[]): SnapshotOverrides => ({
   members: [one, two, three].map((member, index) => having(member, numbers[index] ?? {})),
 });
 
@@ -145,9 +148,9 @@ describe('of any use of any number of members', () => {
           // The sizes differ so that the pools are not detected as one shared pool.
           having(online(name), pool(gib[number - 1] ?? 0, 'local', 1000 + number)),
         );
-        const told = verdictOf({ members }).reasons.filter(({ code }) => code === 'pool-full');
+        const poolReasons = verdictOf({ members }).reasons.filter(({ code }) => code === 'pool-full');
         const full = members.filter((_, index) => (gib[index] ?? 0) / (1001 + index) >= 0.9);
-        expect(told.flatMap((reason) => reason.members).toSorted()).toEqual(
+        expect(poolReasons.flatMap((reason) => reason.members).toSorted()).toEqual(
           full.map(({ server_name }) => server_name).toSorted(),
         );
       }),

@@ -4,7 +4,7 @@ import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import type { PoolSpace } from '../../wire/vitals.ts';
 import { memoryShare, share } from '../vitals.ts';
-import { type Rule, type Situation, about } from './situation.ts';
+import { type VerdictRule, type Situation, createReason } from './situation.ts';
 import { namesOf } from './words.ts';
 
 /** Usage thresholds, from 0 to 1. */
@@ -24,26 +24,26 @@ export const isNearlyFull = (used: number): boolean => used >= POOL_LIMITS.notic
 const percent = (used: number): string => `${used < 1 ? Math.min(99, Math.round(used * 100)) : 100}%`;
 
 function range(shares: readonly number[]): string {
-  const [least, most] = [percent(Math.min(...shares)), percent(Math.max(...shares))];
-  return least === most ? most : `${least} to ${most}`;
+  const [min, max] = [percent(Math.min(...shares)), percent(Math.max(...shares))];
+  return min === max ? max : `${min} to ${max}`;
 }
 
-type Used = { member: Member; used: number };
+type MemberUsage = { member: Member; used: number };
 
 /** Returns one reason for each level that at least one member has reached. */
 function perLevel(
-  users: readonly Used[],
+  usages: readonly MemberUsage[],
   limits: Limits,
-  make: (level: Reason['level'], members: Member[], used: string) => Reason,
+  create: (level: Reason['level'], members: Member[], used: string) => Reason,
 ): Reason[] {
   return (['degraded', 'notice'] as const).flatMap((level) => {
-    const those = users.filter(({ used }) => levelOf(used, limits) === level);
-    if (those.length === 0) return [];
+    const matching = usages.filter(({ used }) => levelOf(used, limits) === level);
+    if (matching.length === 0) return [];
     return [
-      make(
+      create(
         level,
-        those.map(({ member }) => member),
-        range(those.map(({ used }) => used)),
+        matching.map(({ member }) => member),
+        range(matching.map(({ used }) => used)),
       ),
     ];
   });
@@ -52,49 +52,58 @@ function perLevel(
 type FullPool = { member: Member; pool: PoolSpace };
 
 /** The fullest pool of each member that has fresh pool metrics. */
-const toldLately = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
+const freshPools = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
   seen.flatMap(({ member }) => {
     const { fullestPool: pool, poolsAtMs } = member.vitals;
     return pool !== null && isReadingFresh(poolsAtMs, snapshot.rings.pools, nowMs) ? [{ member, pool }] : [];
   });
 
 /** Tolerance for comparing usage, because members read a shared pool at slightly different times. */
-const ALIKE_SHARE = 0.001;
+const SHARED_POOL_TOLERANCE = 0.001;
 
 /** Whether the members report one shared pool rather than local pools with the same name. */
-function isShared(name: string, told: readonly FullPool[], { pools }: ClusterSnapshot): boolean {
+function isShared(name: string, reports: readonly FullPool[], { pools }: ClusterSnapshot): boolean {
   const remote = pools.find((pool) => pool.name === name)?.remote ?? null;
   if (remote !== null) return remote;
-  const [first, ...others] = told.map(({ pool }) => pool);
+  const [first, ...others] = reports.map(({ pool }) => pool);
   if (first === undefined || others.length === 0) return false;
   return others.every(
     ({ usedBytes, totalBytes }) =>
-      totalBytes === first.totalBytes && Math.abs(usedBytes - first.usedBytes) <= ALIKE_SHARE * totalBytes,
+      totalBytes === first.totalBytes &&
+      Math.abs(usedBytes - first.usedBytes) <= SHARED_POOL_TOLERANCE * totalBytes,
   );
 }
 
-export const fullPools: Rule = (scene) =>
-  [...Map.groupBy(toldLately(scene), ({ pool }) => pool.name)].flatMap(([name, told]) => {
-    const users = told.map(({ member, pool }) => ({ member, used: share(pool.usedBytes, pool.totalBytes) }));
-    if (isShared(name, told, scene.snapshot)) {
-      const used = Math.max(...users.map((user) => user.used));
+export const fullPools: VerdictRule = (situation) =>
+  [...Map.groupBy(freshPools(situation), ({ pool }) => pool.name)].flatMap(([name, reports]) => {
+    const usages = reports.map(({ member, pool }) => ({
+      member,
+      used: share(pool.usedBytes, pool.totalBytes),
+    }));
+    if (isShared(name, reports, situation.snapshot)) {
+      const used = Math.max(...usages.map((usage) => usage.used));
       const level = levelOf(used, POOL_LIMITS);
       return level === null
         ? []
-        : [about('pool-full', level, [], `Storage pool ${name} is ${percent(used)} full.`)];
+        : [createReason('pool-full', level, [], `Storage pool ${name} is ${percent(used)} full.`)];
     }
-    return perLevel(users, POOL_LIMITS, (level, members, used) =>
-      about('pool-full', level, members, `Storage pool ${name} is ${used} full on ${namesOf(members)}.`),
+    return perLevel(usages, POOL_LIMITS, (level, members, used) =>
+      createReason(
+        'pool-full',
+        level,
+        members,
+        `Storage pool ${name} is ${used} full on ${namesOf(members)}.`,
+      ),
     );
   });
 
-export const fullMemory: Rule = ({ seen, snapshot, nowMs }) => {
-  const users = seen.flatMap(({ member }): Used[] => {
+export const fullMemory: VerdictRule = ({ seen, snapshot, nowMs }) => {
+  const usages = seen.flatMap(({ member }): MemberUsage[] => {
     const used = memoryShare(member.vitals);
     const fresh = isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
     return used !== null && fresh ? [{ member, used }] : [];
   });
-  return perLevel(users, MEMORY_LIMITS, (level, members, used) =>
-    about('memory-full', level, members, `Memory is ${used} used on ${namesOf(members)}.`),
+  return perLevel(usages, MEMORY_LIMITS, (level, members, used) =>
+    createReason('memory-full', level, members, `Memory is ${used} used on ${namesOf(members)}.`),
   );
 };

@@ -1,44 +1,44 @@
-import { certificates, changedUnderneath, groupsFailing, outOfReach } from './cluster.ts';
+import { certificates, certificateChanged, groupsFailing, clusterUnreadable } from './cluster.ts';
 import { allOffline, databaseDown, failureDomain, fewVoters, leaderChanged, noLeader } from './database.ts';
 import { downForMaintenance, evacuationIncomplete, maintenanceRunning } from './maintenance.ts';
 import {
-  attention,
+  unusualStatus,
   inMaintenance,
   mixedVersions,
-  notReachable,
+  noRoute,
   offline,
-  offlineYetAnswering,
-  silentInMaintenance,
-  silentThoughListed,
-  silentUnlisted,
+  offlineButResponding,
+  unreachableInMaintenance,
+  unreachableButOnline,
+  unreachableWithoutStatus,
   slow,
   unprobed,
-  wrongAnswer,
+  unexpectedResponse,
 } from './members.ts';
 import { assessQuorum } from '../quorum.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { fullMemory, fullPools } from './room.ts';
-import { type Rule, type Situation, situationOf } from './situation.ts';
+import { type VerdictRule, type Situation, situationOf } from './situation.ts';
 import { upgrading } from './upgrade.ts';
 
 /** Order matters: among reasons of the same level, those from earlier rules are listed first. */
-export const RULES: readonly Rule[] = [
+export const RULES: readonly VerdictRule[] = [
   maintenanceRunning,
   downForMaintenance,
   databaseDown,
-  outOfReach,
-  changedUnderneath,
+  clusterUnreadable,
+  certificateChanged,
   allOffline,
   upgrading,
   offline,
-  offlineYetAnswering,
-  silentThoughListed,
-  silentInMaintenance,
-  silentUnlisted,
-  wrongAnswer,
+  offlineButResponding,
+  unreachableButOnline,
+  unreachableInMaintenance,
+  unreachableWithoutStatus,
+  unexpectedResponse,
   unprobed,
-  attention,
+  unusualStatus,
   evacuationIncomplete,
   noLeader,
   fewVoters,
@@ -48,16 +48,16 @@ export const RULES: readonly Rule[] = [
   failureDomain,
   slow,
   inMaintenance,
-  notReachable,
+  noRoute,
   leaderChanged,
   mixedVersions,
   groupsFailing,
 ];
 
-export type Found = { scene: Situation; reasons: readonly Reason[] };
+export type RuleResults = { scene: Situation; reasons: readonly Reason[] };
 
 /** `nowMs` is on the proxy's clock. */
-export function findReasons(snapshot: ClusterSnapshot, nowMs: number): Found {
+export function findReasons(snapshot: ClusterSnapshot, nowMs: number): RuleResults {
   const scene = situationOf(snapshot, assessQuorum(snapshot, nowMs), nowMs);
   return { scene, reasons: RULES.flatMap((rule) => rule(scene)) };
 }

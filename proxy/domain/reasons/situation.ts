@@ -1,9 +1,15 @@
 /** The input of verdict rules, and helpers for building reasons. */
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
 import type { Quorum, Reason, ReasonCode } from '../../wire/verdict.ts';
-import { type LxdWord, type OurWord, lxdWord, ourWord, productName } from '../witness.ts';
+import {
+  type ReportedStatus,
+  type ProbeStatus,
+  reportedStatusOf,
+  probeStatusOf,
+  productName,
+} from '../witness.ts';
 
-type Seen = { member: Member; lxd: LxdWord; ours: OurWord };
+type MemberStatuses = { member: Member; lxd: ReportedStatus; ours: ProbeStatus };
 
 /** The input of every rule. `nowMs` is on the proxy's clock, and `product` is "LXD" or "Incus". */
 export type Situation = {
@@ -11,24 +17,24 @@ export type Situation = {
   quorum: Quorum;
   nowMs: number;
   product: string;
-  seen: readonly Seen[];
+  seen: readonly MemberStatuses[];
 };
 
 /** Computes each member's reported status and probe status once, for all rules to share. */
 export function situationOf(snapshot: ClusterSnapshot, quorum: Quorum, nowMs: number): Situation {
   const seen = snapshot.members.map((member) => ({
     member,
-    lxd: lxdWord(member, snapshot, nowMs),
-    ours: ourWord(member.probe, snapshot, nowMs),
+    lxd: reportedStatusOf(member, snapshot, nowMs),
+    ours: probeStatusOf(member.probe, snapshot, nowMs),
   }));
   return { snapshot, quorum, nowMs, product: productName(snapshot.cluster), seen };
 }
 
 /** Returns an empty list if the rule does not apply. */
-export type Rule = (scene: Situation) => Reason[];
+export type VerdictRule = (situation: Situation) => Reason[];
 
 /** Creates a reason. An empty `members` list means that it applies to the whole cluster. */
-export const about = (
+export const createReason = (
   code: ReasonCode,
   level: Reason['level'],
   members: readonly Member[],
@@ -39,27 +45,29 @@ export const about = (
   level,
   members: members.map((member) => member.server_name),
   text,
-  ...(since === null || typeof since === 'number' ? { sinceMs: since } : dated(since)),
+  ...(since === null || typeof since === 'number' ? { sinceMs: since } : startFields(since)),
 });
 
-export const dated = ({ atMs, witnessed }: Since): Pick<Reason, 'sinceMs' | 'witnessed'> =>
+export const startFields = ({ atMs, witnessed }: Since): Pick<Reason, 'sinceMs' | 'witnessed'> =>
   witnessed ? { sinceMs: atMs } : { sinceMs: atMs, witnessed };
 
-export const membersWhere = ({ seen }: Situation, test: (lxd: LxdWord, ours: OurWord) => boolean): Member[] =>
-  seen.filter(({ lxd, ours }) => test(lxd, ours)).map(({ member }) => member);
+export const membersWhere = (
+  { seen }: Situation,
+  test: (lxd: ReportedStatus, ours: ProbeStatus) => boolean,
+): Member[] => seen.filter(({ lxd, ours }) => test(lxd, ours)).map(({ member }) => member);
 
 /** Returns one reason for all the members, or no reason if the list is empty. */
-export const together = (
+export const reasonForAll = (
   members: readonly Member[],
-  make: (members: readonly Member[]) => Reason,
-): Reason[] => (members.length === 0 ? [] : [make(members)]);
+  create: (members: readonly Member[]) => Reason,
+): Reason[] => (members.length === 0 ? [] : [create(members)]);
 
 /**
  * Groups members by a key, such as their status, and returns one reason per group in order of first
  * appearance.
  */
-export const perWord = (
+export const reasonPerGroup = (
   members: readonly Member[],
-  wordOf: (member: Member) => string,
-  make: (members: readonly Member[], word: string) => Reason,
-): Reason[] => [...Map.groupBy(members, wordOf)].map(([word, those]) => make(those, word));
+  keyOf: (member: Member) => string,
+  create: (members: readonly Member[], key: string) => Reason,
+): Reason[] => [...Map.groupBy(members, keyOf)].map(([key, group]) => create(group, key));

@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Since } from '../../wire/snapshot.ts';
 import { MINUTE, NOW_MS, SECOND, memberRow, online } from '../testing/scenes.ts';
-import { agree, firstOf, lasting, nameList, namesOf, theyAre, theyHave } from './words.ts';
+import {
+  singularOrPlural,
+  earliestSince,
+  durationSuffix,
+  nameList,
+  namesOf,
+  namesWithBe,
+  namesWithHave,
+} from './words.ts';
 
 describe('nameList', () => {
   it.each([
@@ -34,30 +42,39 @@ describe('lasting', () => {
     [[999], ''],
     [[SECOND, 0], ', the longest for 1 s'],
   ])('of members so for %j ms', (ages, words) => {
-    expect(lasting(lastingFor(...ages), since, NOW_MS)).toBe(words);
+    expect(durationSuffix(lastingFor(...ages), since, NOW_MS)).toBe(words);
   });
 
   it('is at least as long where it began unseen', () => {
-    expect(lasting(lastingFor(MINUTE), unseen, NOW_MS)).toBe(' for at least 1 min');
-    expect(lasting(lastingFor(MINUTE, SECOND), unseen, NOW_MS)).toBe(', the longest for at least 1 min');
+    expect(durationSuffix(lastingFor(MINUTE), unseen, NOW_MS)).toBe(' for at least 1 min');
+    expect(durationSuffix(lastingFor(MINUTE, SECOND), unseen, NOW_MS)).toBe(
+      ', the longest for at least 1 min',
+    );
   });
 
   it('asks of equal times whether all were seen to begin, of others only the longest', () => {
     const firstUnseen = (member: Dated): Since =>
       member.server_name === 'node-1' ? unseen(member) : since(member);
-    expect(lasting(lastingFor(MINUTE, MINUTE), firstUnseen, NOW_MS)).toBe(' for at least 1 min');
-    expect(lasting(lastingFor(SECOND, MINUTE), firstUnseen, NOW_MS)).toBe(', the longest for 1 min');
+    expect(durationSuffix(lastingFor(MINUTE, MINUTE), firstUnseen, NOW_MS)).toBe(' for at least 1 min');
+    expect(durationSuffix(lastingFor(SECOND, MINUTE), firstUnseen, NOW_MS)).toBe(', the longest for 1 min');
   });
 });
 
 it('the first of members is the one that has been so for longest', () => {
-  expect(firstOf(lastingFor(SECOND, MINUTE), since)?.atMs).toBe(NOW_MS - MINUTE);
-  expect(firstOf([], since)).toBeUndefined();
+  expect(earliestSince(lastingFor(SECOND, MINUTE), since)?.atMs).toBe(NOW_MS - MINUTE);
+  expect(earliestSince([], since)).toBeUndefined();
 });
 
 it('words agree with the number of members', () => {
   const [one, both] = [lastingFor(1), lastingFor(1, 1)];
-  expect([theyAre(one), theyHave(one), agree(one, 'it', 'they')]).toEqual(['node-1 is', 'node-1 has', 'it']);
-  expect([theyAre(both), agree(both, 'it', 'they')]).toEqual(['node-1 and node-2 are', 'they']);
-  expect(theyHave(both)).toBe(`${namesOf(both)} have`);
+  expect([namesWithBe(one), namesWithHave(one), singularOrPlural(one, 'it', 'they')]).toEqual([
+    'node-1 is',
+    'node-1 has',
+    'it',
+  ]);
+  expect([namesWithBe(both), singularOrPlural(both, 'it', 'they')]).toEqual([
+    'node-1 and node-2 are',
+    'they',
+  ]);
+  expect(namesWithHave(both)).toBe(`${namesOf(both)} have`);
 });

@@ -1,11 +1,11 @@
 /** Random members and snapshots for property tests: every mix of roles, statuses, probes and ages. */
 import * as fc from 'fast-check';
 import type { Operation } from '../../wire/operation.ts';
-import { NO_VITALS } from '../../wire/vitals.ts';
+import { NO_METRICS } from '../../wire/vitals.ts';
 import type { Warning } from '../../wire/warning.ts';
 import type { FailureKind, Member, PartState, Probe } from '../../wire/snapshot.ts';
 import {
-  BEAT_MS,
+  POLL_INTERVAL_MS,
   MINUTE,
   NOW_MS,
   STILL_FRESH_MS,
@@ -65,7 +65,7 @@ const LIST_KINDS: readonly FailureKind[] = [
 ];
 
 /** Ages on both sides of every limit. */
-const ages = fc.constantFrom(0, BEAT_MS, STILL_FRESH_MS, TOO_OLD_MS, MINUTE, 61_000, 10 * MINUTE);
+const ages = fc.constantFrom(0, POLL_INTERVAL_MS, STILL_FRESH_MS, TOO_OLD_MS, MINUTE, 61_000, 10 * MINUTE);
 
 const probes: fc.Arbitrary<Probe> = fc.oneof(
   fc.record({ forMs: ages, ageMs: ages }).map(answering),
@@ -95,7 +95,7 @@ const memberFacts = fc.record({
   probe: probes,
   domain: fc.constantFrom('default', 'rack-2'),
   numbers: fc.constantFrom(
-    NO_VITALS,
+    NO_METRICS,
     vitals(),
     vitals({ load: [9, 5, 1] }),
     vitals({ memory: null }),

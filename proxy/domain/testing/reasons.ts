@@ -6,39 +6,42 @@ import type { Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
 import {
   NOW_MS,
   SECOND,
-  type SceneDiffers,
+  type SnapshotOverrides,
   failed,
   online,
   silent,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from './scenes.ts';
 
 /** A scenario and the reason that it must produce. */
-export type Said = [
+export type ExpectedReason = [
   when: string,
-  scene: SceneDiffers,
+  scene: SnapshotOverrides,
   level: Reason['level'],
   text: string,
   members?: string[],
 ];
 
 /** A scenario and a reason that it must not produce. */
-export type Unsaid = [code: ReasonCode, when: string, scene: SceneDiffers];
+export type UnexpectedReason = [code: ReasonCode, when: string, scene: SnapshotOverrides];
 
-export const verdictOf = (scene: SceneDiffers): Verdict => assess(snapshotOf(scene), NOW_MS);
-export const codesOf = (scene: SceneDiffers): ReasonCode[] =>
-  verdictOf(scene).reasons.map(({ code }) => code);
+export const verdictOf = (scenario: SnapshotOverrides): Verdict => assess(snapshotOf(scenario), NOW_MS);
+export const codesOf = (scenario: SnapshotOverrides): ReasonCode[] =>
+  verdictOf(scenario).reasons.map(({ code }) => code);
 
-export function testReasons(said: Partial<Record<ReasonCode, Said[]>>, unsaid: Unsaid[]): void {
+export function testReasons(
+  said: Partial<Record<ReasonCode, ExpectedReason[]>>,
+  unsaid: UnexpectedReason[],
+): void {
   describe.each(Object.entries(said))('%s', (code, rows) => {
-    it.each(rows)('%s', (_when, scene, level, text, members = []) => {
-      const found = verdictOf(scene).reasons.filter((reason) => reason.code === code);
+    it.each(rows)('%s', (_when, scenario, level, text, members = []) => {
+      const found = verdictOf(scenario).reasons.filter((reason) => reason.code === code);
       expect(found).toMatchObject([{ level, text, members }]);
     });
   });
-  it.each(unsaid)('%s is not said %s', (code, _when, scene) => {
-    expect(codesOf(scene)).not.toContain(code);
+  it.each(unsaid)('%s is not said %s', (code, _when, scenario) => {
+    expect(codesOf(scenario)).not.toContain(code);
   });
 }
 
@@ -48,7 +51,7 @@ export const two = online('node-2');
 export const three = online('node-3');
 
 /** A cluster of two healthy members and the given one. */
-export const third = (member: Member): SceneDiffers => ({ members: [one, two, member] });
+export const third = (member: Member): SnapshotOverrides => ({ members: [one, two, member] });
 
 /** A healthy member with no database role. */
 export const spare = (name: string, differs: Partial<Member> = {}): Member => online(name, [], differs);
@@ -58,12 +61,12 @@ export const silentNow = { probe: silent({ forMs: 12 * SECOND }) };
 
 /** A cluster in which no member responds. */
 export const cutOff = {
-  members: threeWell().map((each) => ({ ...each, probe: silent({ forMs: 5 * SECOND }) })),
+  members: threeHealthy().map((each) => ({ ...each, probe: silent({ forMs: 5 * SECOND }) })),
   parts: { members: failed('timeout', 5 * SECOND), server: failed('timeout', 5 * SECOND) },
 };
 
 /** A cluster whose member list has failed for `forMs`, while the first `up` of its three voters respond. */
-export const listFailing = (kind: FailureKind, up: number, forMs: number): SceneDiffers => ({
-  members: threeWell().map((each, index) => (index < up ? each : { ...each, probe: silent({ forMs }) })),
+export const listFailing = (kind: FailureKind, up: number, forMs: number): SnapshotOverrides => ({
+  members: threeHealthy().map((each, index) => (index < up ? each : { ...each, probe: silent({ forMs }) })),
   parts: { members: failed(kind, forMs) },
 });

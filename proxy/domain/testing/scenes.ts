@@ -5,13 +5,13 @@ import type {
   Member,
   PartState,
   Probe,
-  RingState,
+  SlowPollState,
 } from '../../wire/snapshot.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import { NO_TRUST, type Trust } from '../../wire/trust.ts';
-import { NO_VITALS, type Vitals } from '../../wire/vitals.ts';
+import { NO_METRICS, type MemberMetrics } from '../../wire/vitals.ts';
 import type { Warning } from '../../wire/warning.ts';
 
 /** Trust state in which the named members present a different certificate. */
@@ -24,13 +24,13 @@ export const PIN = `aaaaaaaaaaaa${'0'.repeat(52)}`;
 export const OTHER_PIN = `bbbbbbbbbbbb${'0'.repeat(52)}`;
 
 export const NOW_MS = Date.UTC(2026, 10, 23, 3, 12, 7);
-export const BEAT_MS = 2000;
+export const POLL_INTERVAL_MS = 2000;
 export const SECOND = 1000;
 export const MINUTE = 60_000;
 export const DAY = 86_400_000;
 
 /** The maximum age that still counts as fresh. */
-export const STILL_FRESH_MS = 3 * BEAT_MS;
+export const STILL_FRESH_MS = 3 * POLL_INTERVAL_MS;
 export const TOO_OLD_MS = STILL_FRESH_MS + 1;
 
 /** The default start time of every state. */
@@ -90,7 +90,7 @@ export const notProbed = (forMs = 0): Probe => ({
 export const GIB = 2 ** 30;
 
 /** Metrics of a healthy, lightly loaded member. */
-export const vitals = (differs: Partial<Vitals> = {}): Vitals => ({
+export const vitals = (overrides: Partial<MemberMetrics> = {}): MemberMetrics => ({
   stateAtMs: NOW_MS,
   load: [0.5, 0.4, 0.3],
   uptimeS: 41 * 86_400,
@@ -100,10 +100,10 @@ export const vitals = (differs: Partial<Vitals> = {}): Vitals => ({
   poolsAtMs: NOW_MS,
   fullestPool: { name: 'local', usedBytes: 200 * GIB, totalBytes: 1000 * GIB },
   instances: { running: 3, stopped: 1, frozen: 0, error: 0, other: 0, containers: 3, virtualMachines: 1 },
-  ...differs,
+  ...overrides,
 });
 
-export const operation = (id: string, differs: Partial<Operation> = {}): Operation => ({
+export const operation = (id: string, overrides: Partial<Operation> = {}): Operation => ({
   id,
   class: 'task',
   description: 'Creating instance',
@@ -117,10 +117,10 @@ export const operation = (id: string, differs: Partial<Operation> = {}): Operati
   progress: null,
   subjects: ['/1.0/instances/web-1'],
   requestor: null,
-  ...differs,
+  ...overrides,
 });
 
-export const warning = (uuid: string, differs: Partial<Warning> = {}): Warning => ({
+export const warning = (uuid: string, overrides: Partial<Warning> = {}): Warning => ({
   uuid,
   location: 'node-1',
   project: '',
@@ -132,18 +132,18 @@ export const warning = (uuid: string, differs: Partial<Warning> = {}): Warning =
   entity_url: '',
   firstSeenAtMs: NOW_MS - MINUTE,
   lastSeenAtMs: NOW_MS,
-  ...differs,
+  ...overrides,
 });
 
 /** The leader's warning about an offline member, which is identified only by its address. */
-export const heartbeatWarning = (uuid: string, about: string, differs: Partial<Warning> = {}): Warning =>
+export const heartbeatWarning = (uuid: string, about: string, overrides: Partial<Warning> = {}): Warning =>
   warning(uuid, {
     last_message: `Failed to send heartbeat request: Put "https://${about}.example:8443/internal/database": context deadline exceeded`,
-    ...differs,
+    ...overrides,
   });
 
 /** A running container. */
-export const instance = (name: string, location: string, differs: Partial<Instance> = {}): Instance => ({
+export const instance = (name: string, location: string, overrides: Partial<Instance> = {}): Instance => ({
   name,
   project: 'default',
   type: 'container',
@@ -156,10 +156,10 @@ export const instance = (name: string, location: string, differs: Partial<Instan
   profiles: ['default'],
   createdAtMs: 1,
   lastUsedAtMs: 2,
-  ...differs,
+  ...overrides,
 });
 
-export const lifecycle = (id: number, differs: Partial<RecordedEvent> = {}): RecordedEvent => ({
+export const lifecycle = (id: number, overrides: Partial<RecordedEvent> = {}): RecordedEvent => ({
   id,
   atMs: NOW_MS + id,
   action: 'instance-started',
@@ -168,12 +168,12 @@ export const lifecycle = (id: number, differs: Partial<RecordedEvent> = {}): Rec
   project: 'default',
   location: 'node-1',
   requestor: { username: 'ops', protocol: 'tls', address: '10.0.0.9' },
-  ...differs,
+  ...overrides,
 });
 
 /** The member is a voter by default. */
-export function member(name: string, differs: Partial<Member> = {}): Member {
-  const { roles = ['database'] } = differs;
+export function member(name: string, overrides: Partial<Member> = {}): Member {
+  const { roles = ['database'] } = overrides;
   return {
     server_name: name,
     url: `https://${name}.example:8443`,
@@ -188,57 +188,61 @@ export function member(name: string, differs: Partial<Member> = {}): Member {
     groups: ['default'],
     statusSince: { atMs: LONG_AGO_MS, witnessed: true },
     probe: answering(),
-    vitals: NO_VITALS,
-    ...differs,
+    vitals: NO_METRICS,
+    ...overrides,
   };
 }
 
-export const online = (name: string, roles?: string[], differs: Partial<Member> = {}): Member =>
-  member(name, roles === undefined ? differs : { ...differs, roles });
+export const online = (name: string, roles?: string[], overrides: Partial<Member> = {}): Member =>
+  member(name, roles === undefined ? overrides : { ...overrides, roles });
 
 /** A member that changed from Online to `status`, `forMs` ago. */
-const turned = (
+const withStatus = (
   name: string,
   status: string,
   message: string,
   forMs: number,
-  differs: Partial<Member>,
+  overrides: Partial<Member>,
 ): Member =>
-  member(name, { status, message, statusSince: { atMs: NOW_MS - forMs, witnessed: true }, ...differs });
+  member(name, { status, message, statusSince: { atMs: NOW_MS - forMs, witnessed: true }, ...overrides });
 
 export const NO_HEARTBEAT = 'No heartbeat for 20.465676514s (2026-11-23 03:07:46.534323486 +0000 UTC)';
-export const offline = (name: string, forMs = 4 * MINUTE, differs: Partial<Member> = {}): Member =>
-  turned(name, 'Offline', NO_HEARTBEAT, forMs, { probe: silent({ forMs }), ...differs });
+export const offline = (name: string, forMs = 4 * MINUTE, overrides: Partial<Member> = {}): Member =>
+  withStatus(name, 'Offline', NO_HEARTBEAT, forMs, { probe: silent({ forMs }), ...overrides });
 
-export const evacuated = (name: string, forMs = 4 * MINUTE, differs: Partial<Member> = {}): Member =>
-  turned(name, 'Evacuated', 'Unavailable due to maintenance', forMs, differs);
+export const evacuated = (name: string, forMs = 4 * MINUTE, overrides: Partial<Member> = {}): Member =>
+  withStatus(name, 'Evacuated', 'Unavailable due to maintenance', forMs, overrides);
 
-export const blocked = (name: string, message: string, differs: Partial<Member> = {}): Member =>
-  turned(name, 'Blocked', message, 4 * MINUTE, differs);
+export const blocked = (name: string, message: string, overrides: Partial<Member> = {}): Member =>
+  withStatus(name, 'Blocked', message, 4 * MINUTE, overrides);
 
 /** Three healthy voters. The first is the leader. */
-export const threeWell = (): Member[] => [
+export const threeHealthy = (): Member[] => [
   online('node-1', ['database-leader', 'database']),
   online('node-2'),
   online('node-3'),
 ];
 
 /** Creates `node-1` to `node-N` by calling `create` with each name and its 1-based number. */
-export const memberRow = (count: number, make: (name: string, number: number) => Member): Member[] =>
-  Array.from({ length: count }, (_, index) => make(`node-${index + 1}`, index + 1));
+export const memberRow = (count: number, create: (name: string, number: number) => Member): Member[] =>
+  Array.from({ length: count }, (_, index) => create(`node-${index + 1}`, index + 1));
 
 /** A slow poll with a 10 s interval that last succeeded `ageMs` ago. */
-export const ring = (ageMs = 0): RingState => ({ ...ok(ageMs), everyMs: 10 * SECOND });
+export const ring = (ageMs = 0): SlowPollState => ({ ...ok(ageMs), everyMs: 10 * SECOND });
 
 type Parts = Partial<ClusterSnapshot['parts']>;
 type Rings = Partial<ClusterSnapshot['rings']>;
-export type SceneDiffers = Partial<Omit<ClusterSnapshot, 'parts' | 'rings'>> & {
+export type SnapshotOverrides = Partial<Omit<ClusterSnapshot, 'parts' | 'rings'>> & {
   parts?: Parts;
   rings?: Rings;
 };
 
 /** Creates a healthy snapshot with the given overrides. */
-export function snapshotOf({ parts = {}, rings = {}, ...differs }: SceneDiffers = {}): ClusterSnapshot {
+export function snapshotOf({
+  parts = {},
+  rings = {},
+  ...overrides
+}: SnapshotOverrides = {}): ClusterSnapshot {
   return {
     cluster: {
       key: 'prod',
@@ -251,8 +255,8 @@ export function snapshotOf({ parts = {}, rings = {}, ...differs }: SceneDiffers 
     },
     observedAtMs: NOW_MS,
     watchedSinceMs: LONG_AGO_MS,
-    rollCallIntervalMs: BEAT_MS,
-    probeIntervalMs: BEAT_MS,
+    rollCallIntervalMs: POLL_INTERVAL_MS,
+    probeIntervalMs: POLL_INTERVAL_MS,
     parts: { server: ok(), cluster: ok(), members: ok(), groups: ok(), ...parts },
     rings: {
       state: ring(),
@@ -271,9 +275,9 @@ export function snapshotOf({ parts = {}, rings = {}, ...differs }: SceneDiffers 
     began: {},
     certificates: { clientNotAfterMs: null, serverNotAfterMs: null },
     trust: NO_TRUST,
-    members: threeWell(),
+    members: threeHealthy(),
     operations: [],
     warnings: [],
-    ...differs,
+    ...overrides,
   };
 }

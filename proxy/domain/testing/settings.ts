@@ -1,5 +1,5 @@
 /** Test settings: one healthy cluster with a restricted certificate, served on loopback. */
-import type { ClusterSettings, LogInSettings, SettingsAnswer } from '../../wire/settings.ts';
+import type { ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
 import { DAY, NOW_MS, PIN } from './scenes.ts';
 
 const HOUR = DAY / 24;
@@ -20,14 +20,14 @@ export const clusterSettings = (differs: Partial<ClusterSettings> = {}): Cluster
 });
 
 /** Password accounts only. */
-export const LOG_IN: LogInSettings = {
+export const LOG_IN: LoginSettings = {
   accounts: { operator: 1, viewer: 2 },
   provider: null,
   header: null,
   sessions: { idleMs: 12 * HOUR, longestMs: 30 * DAY },
 };
 
-export const settingsAnswer = (differs: Partial<SettingsAnswer> = {}): SettingsAnswer => ({
+export const settingsAnswer = (differs: Partial<SettingsResponse> = {}): SettingsResponse => ({
   nowMs: NOW_MS,
   clusters: [clusterSettings()],
   access: {

@@ -2,11 +2,11 @@
  * Status histories for tests. The random ones are short, so that a naive model can check every millisecond.
  */
 import * as fc from 'fast-check';
-import type { BlindSpot } from '../../wire/moment.ts';
-import type { Span, Trails } from '../../wire/series.ts';
+import type { DataGap } from '../../wire/moment.ts';
+import type { StatusSpan, StatusHistory } from '../../wire/series.ts';
 
 /** A fully recorded history of the first second of 1970. */
-export const trailsOf = (differs: Partial<Trails> = {}): Trails => ({
+export const statusHistoryOf = (overrides: Partial<StatusHistory> = {}): StatusHistory => ({
   nowMs: 1000,
   fromMs: 0,
   toMs: 1000,
@@ -15,21 +15,21 @@ export const trailsOf = (differs: Partial<Trails> = {}): Trails => ({
   blind: [],
   leaders: [],
   levels: [],
-  ...differs,
+  ...overrides,
 });
 
 export const span = (
   fromMs: number,
   status: string | null = 'Online',
-  ours: Span['ours'] = 'answering',
-): Span => ({ fromMs, status, ours });
+  ours: StatusSpan['ours'] = 'answering',
+): StatusSpan => ({ fromMs, status, ours });
 
-const moments = fc.integer({ min: 0, max: 100 });
+const timestamps = fc.integer({ min: 0, max: 100 });
 
 /** Items with ascending start times. */
 const rising = <T extends object>(of: fc.Arbitrary<T>): fc.Arbitrary<(T & { fromMs: number })[]> =>
   fc
-    .uniqueArray(moments, { maxLength: 8 })
+    .uniqueArray(timestamps, { maxLength: 8 })
     .chain((starts) =>
       fc.tuple(
         ...starts
@@ -40,16 +40,16 @@ const rising = <T extends object>(of: fc.Arbitrary<T>): fc.Arbitrary<(T & { from
 
 const words = fc.record({
   status: fc.constantFrom(null, 'Online', 'Offline', 'Evacuated', 'Restoring', 'Blocked', 'Sleeping'),
-  ours: fc.constantFrom<Span['ours']>('pending', 'answering', 'silent', 'wrong', 'unknown', 'absent'),
+  ours: fc.constantFrom<StatusSpan['ours']>('pending', 'answering', 'silent', 'wrong', 'unknown', 'absent'),
 });
 
-const blindLists: fc.Arbitrary<BlindSpot[]> = fc
+const blindLists: fc.Arbitrary<DataGap[]> = fc
   .array(
     fc.record({
-      fromMs: moments,
+      fromMs: timestamps,
       ms: fc.integer({ min: 1, max: 30 }),
       open: fc.boolean(),
-      cause: fc.constantFrom<BlindSpot['cause']>('not-running', 'unanswered', 'asleep', 'not-recorded'),
+      cause: fc.constantFrom<DataGap['cause']>('not-running', 'unanswered', 'asleep', 'not-recorded'),
     }),
     { maxLength: 4 },
   )
@@ -60,17 +60,22 @@ const blindLists: fc.Arbitrary<BlindSpot[]> = fc
   );
 
 /** Covers 0 to 100 ms. */
-export const someTrails: fc.Arbitrary<Trails> = fc.record({
+export const statusHistories: fc.Arbitrary<StatusHistory> = fc.record({
   nowMs: fc.integer({ min: 60, max: 140 }),
   fromMs: fc.constant(0),
   toMs: fc.constant(100),
-  firstMs: fc.option(moments),
+  firstMs: fc.option(timestamps),
   members: fc.dictionary(fc.constantFrom('node-1', 'node-2', 'node-3'), rising(words)),
   blind: blindLists,
   leaders: rising(fc.record({ member: fc.constantFrom(null, 'node-1', 'node-2') })),
   levels: rising(
     fc.record({
-      level: fc.constantFrom<Trails['levels'][number]['level']>('ok', 'degraded', 'critical', 'unknown'),
+      level: fc.constantFrom<StatusHistory['levels'][number]['level']>(
+        'ok',
+        'degraded',
+        'critical',
+        'unknown',
+      ),
     }),
   ),
 });

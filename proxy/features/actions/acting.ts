@@ -2,16 +2,16 @@
 import { z } from 'zod';
 import type { ClusterCalls, WriteRequest } from '../../cluster/calls.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import { parseEnvelope, parseOrderAnswer } from '../../lxd/envelope.ts';
+import { parseEnvelope, parseWriteResponse } from '../../lxd/envelope.ts';
 import { IDENTITIES_EXTENSION, fetchPermissions } from '../../lxd/read/grant.ts';
-import { OperationAnswer } from '../../lxd/read/operations.ts';
-import { answerOf, stringMap, text } from '../../lxd/read/read.ts';
+import { OperationSchema } from '../../lxd/read/operations.ts';
+import { responseListOf, stringMap, text } from '../../lxd/read/read.ts';
 import { type ServerInfo, fetchMembers, fetchServer } from '../../lxd/read/roll-call.ts';
 import { type Result, ok } from '../../result.ts';
 import type { JoinTokens } from '../../wire/action.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Failure, LxdMember } from '../../wire/snapshot.ts';
-import { JoinTokensAnswer } from './join-token.ts';
+import { JoinTokensResponse } from './join-token.ts';
 import { at } from './requests.ts';
 
 export type ListedInstance = z.infer<typeof ListedInstance>;
@@ -83,10 +83,10 @@ export function actAs(calls: ClusterCalls): Acting {
       const members = await fetchMembers(client, '', options);
       return members.ok ? ok(members.value.value) : members;
     },
-    instances: () => read(at`instances?recursion=1&all-projects=true`, answerOf(ListedInstance)),
+    instances: () => read(at`instances?recursion=1&all-projects=true`, responseListOf(ListedInstance)),
     instance: ({ project, name }) => read(at`instances/${name}?project=${project}`, ListedInstance),
-    operation: (id) => read(at`operations/${id}`, OperationAnswer),
-    joinTokens: () => read(at`operations?recursion=1`, JoinTokensAnswer),
+    operation: (id) => read(at`operations/${id}`, OperationSchema),
+    joinTokens: () => read(at`operations?recursion=1`, JoinTokensResponse),
     async refusal({ apiExtensions }, product) {
       if (apiExtensions.has(IDENTITIES_EXTENSION)) {
         const granted = await fetchPermissions(client, '', options);
@@ -108,7 +108,7 @@ export function actAs(calls: ClusterCalls): Acting {
       const response = await calls.send(request);
       if (!response.ok) return response;
       const { body, status } = response.value;
-      const metadata = parseOrderAnswer(body.toString('utf8'), status, product);
+      const metadata = parseWriteResponse(body.toString('utf8'), status, product);
       return metadata.ok ? ok(StartedOperation.parse(metadata.value)) : metadata;
     },
   };

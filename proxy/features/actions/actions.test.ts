@@ -6,9 +6,9 @@ import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import type { SimOptions } from '../../sim/sim.ts';
 import { type HoldableClock, holdableClock } from '../../sim/testing/holdable-clock.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import { type Action, type ActionRun, ActionStarted, ActionsAnswer } from '../../wire/action.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
-import { EventsAnswer } from '../../wire/history.ts';
+import { type Action, type ActionRun, ActionStarted, ActionsResponse } from '../../wire/action.ts';
+import { AuditResponse } from '../../wire/audit.ts';
+import { EventsResponse } from '../../wire/history.ts';
 import {
   BASE,
   EVACUATE,
@@ -57,9 +57,9 @@ useHarness();
 
 describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
   'at the simulated %s',
-  (guise) => {
+  (version) => {
     it('evacuates a member and restores it, which everybody sees and the record has', async () => {
-      await start({ guise, speed: 10, instances: 36 });
+      await start({ version, speed: 10, instances: 36 });
       const answer = await begin(EVACUATE);
       expect(answer.statusCode).toBe(202);
       const begun = ActionStarted.parse(answer.json());
@@ -79,7 +79,7 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
 
       await waitFor(async () => {
         const events = await service.app.inject('/api/clusters/prod/events?kind=action');
-        const what = EventsAnswer.parse(events.json()).events.map(
+        const what = EventsResponse.parse(events.json()).events.map(
           (each) => each.kind === 'action' && each.action,
         );
         expect(what).toMatchObject([
@@ -87,7 +87,7 @@ describe.each(['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const)(
           { verb: 'evacuate', what: 'node-2', state: 'done', instances: evacuated.instances },
         ]);
       });
-      const audit = AuditAnswer.parse((await service.app.inject('/api/audit')).json());
+      const audit = AuditResponse.parse((await service.app.inject('/api/audit')).json());
       const [first, second] = [begun.id.slice(0, 8), restored.id.slice(0, 8)];
       expect(audit.entries.map(({ kind, detail, address }) => `${kind} ${detail} ${address}`)).toEqual([
         `action-ended ${second} prod: restore node-2: done 127.0.0.1`,
@@ -151,23 +151,29 @@ describe('what happens meanwhile', () => {
       return run;
     });
 
-  it.each(['lxd-5.21', 'lxd-6', 'incus-7'] as const)('%s tells which instance moves where', async (guise) => {
-    await startCluster({ ...held, guise });
-    await serve(undefined, null, sim.admin);
-    await createRunning(NAMES);
-    clock.hold();
-    const { id } = (await begin(MOVE_ALL)).json();
-    clock.pass(EVACUATION_MS / 2);
-    const moving = await waitFor(async () => {
-      const run = (await snapshot()).actions?.find((each) => each.id === id);
-      if (!run?.moving) throw new Error('no instance is moving');
-      return run.moving;
-    });
-    expect(NAMES).toContain(moving.instance);
-    expect(['node-1', 'node-3']).toContain(moving.to);
-    clock.pass(EVACUATION_MS);
-    expect(await ended(id)).toMatchObject({ moving: null, instances: { moved: 8, stopped: 0, started: 0 } });
-  });
+  it.each(['lxd-5.21', 'lxd-6', 'incus-7'] as const)(
+    '%s tells which instance moves where',
+    async (version) => {
+      await startCluster({ ...held, version });
+      await serve(undefined, null, sim.admin);
+      await createRunning(NAMES);
+      clock.hold();
+      const { id } = (await begin(MOVE_ALL)).json();
+      clock.pass(EVACUATION_MS / 2);
+      const moving = await waitFor(async () => {
+        const run = (await snapshot()).actions?.find((each) => each.id === id);
+        if (!run?.moving) throw new Error('no instance is moving');
+        return run.moving;
+      });
+      expect(NAMES).toContain(moving.instance);
+      expect(['node-1', 'node-3']).toContain(moving.to);
+      clock.pass(EVACUATION_MS);
+      expect(await ended(id)).toMatchObject({
+        moving: null,
+        instances: { moved: 8, stopped: 0, started: 0 },
+      });
+    },
+  );
 
   it('a member that dies has not been evacuated, and it is told what was left on it', async () => {
     await start(held);
@@ -378,7 +384,7 @@ it('is for operators, whose names everybody sees', async () => {
     message: 'ana is evacuating node-2.',
   });
   const seen = await service.app.inject({ url: BASE, headers: { 'x-user': 'ben' } });
-  expect(ActionsAnswer.parse(seen.json())).toMatchObject({
+  expect(ActionsResponse.parse(seen.json())).toMatchObject({
     refusal: 'Actions require the operator role, and your role is viewer.',
     runs: [{ by: 'ana' }],
   });
@@ -422,8 +428,8 @@ it.each([
   ['lxd-6', 'viewer', expect.stringContaining('a group with can_edit on the server'), 'LXD: 404 Not Found'],
 ] as const)(
   'says before and after what %s does not allow a certificate',
-  async (guise, who, before, after) => {
-    await startCluster({ members: 3, guise, instances: 0 });
+  async (version, who, before, after) => {
+    await startCluster({ members: 3, version, instances: 0 });
     const { certPem, keyPem } = sim[who];
     await serve({ withoutLogIn: true, clientCertPem: certPem, clientKeyPem: keyPem });
     const preview = await previewOf(EVACUATE);

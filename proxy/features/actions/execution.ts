@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { memberOfAction } from '../../domain/action.ts';
-import { movesNow } from '../../domain/operation.ts';
+import { currentMove } from '../../domain/operation.ts';
 import { type Result, err } from '../../result.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -168,7 +168,7 @@ export class Execution {
     const listed = (): Operation[] => cluster()?.view().snapshot.operations ?? [];
     return followOperation(id, {
       acting: () => this.#acting(),
-      heard: () => listed().find((operation) => operation.id === id),
+      observedOperation: () => listed().find((operation) => operation.id === id),
       wentDown(last) {
         const name = last?.location || memberOfAction(stored.run.action);
         const members = cluster()?.view().snapshot.members;
@@ -179,13 +179,13 @@ export class Execution {
         const acting = this.#acting();
         return acting === null ? err(NO_CERTIFICATE) : inferSuccess(acting, stored);
       },
-      onBeat: (operation) => {
-        const moving = operation === undefined ? null : movesNow(operation, listed());
+      onPoll: (operation) => {
+        const moving = operation === undefined ? null : currentMove(operation, listed());
         if (!isDeepStrictEqual(moving, stored.run.moving)) this.#update({ moving });
         this.#counter.poll();
       },
       now,
-      everyMs: pollIntervalMs,
+      maxIntervalMs: pollIntervalMs,
       signal,
     });
   }

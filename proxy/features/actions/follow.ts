@@ -9,9 +9,9 @@ import type { Acting } from './acting.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Longer than a leader election or a member restart. */
-const PATIENCE_MS = 2 * MINUTE_MS;
+const UNREACHABLE_TIMEOUT_MS = 2 * MINUTE_MS;
 
-const SHORTEST_MS = 50;
+const MIN_POLL_INTERVAL_MS = 50;
 
 export type FollowDeps = {
   /** Null if the actions certificate was removed from the configuration. */
@@ -20,7 +20,7 @@ export type FollowDeps = {
    * The operation's state from regular monitoring. The server lists an operation for only a few seconds after
    * it ends.
    */
-  heard(): Operation | undefined;
+  observedOperation(): Operation | undefined;
   /**
    * The member that ran the operation, if it has gone down since. `last` is the operation's last known state.
    */
@@ -30,34 +30,34 @@ export type FollowDeps = {
   /**
    * Called after each poll. It is not awaited, because the final state is available for only a few seconds.
    */
-  onBeat(operation: Operation | undefined): void;
+  onPoll(operation: Operation | undefined): void;
   now(): number;
   /** The maximum poll interval. */
-  everyMs: number;
+  maxIntervalMs: number;
   signal: AbortSignal;
 };
 
 /** Returns null if Rollcall stops before the operation ends. */
 export async function followOperation(id: string, deps: FollowDeps): Promise<Outcome | null> {
-  const { acting, heard, wentDown, isDoneByNow, onBeat, now, everyMs, signal } = deps;
-  const begunMs = now();
-  let answeredMs = begunMs;
+  const { acting, observedOperation, wentDown, isDoneByNow, onPoll, now, maxIntervalMs, signal } = deps;
+  const startedMs = now();
+  let lastResponseMs = startedMs;
   let last: Operation | undefined;
   while (!signal.aborted) {
-    const found = await acting()?.operation(id);
-    if (found?.ok === true) {
-      answeredMs = now();
-      last = found.value;
+    const result = await acting()?.operation(id);
+    if (result?.ok === true) {
+      lastResponseMs = now();
+      last = result.value;
       if (isFinal(last)) return outcomeOf(last);
     } else {
       // Requests for an operation hang while its member is down, so they never return not-found.
       const down = wentDown(last);
-      const isGone = found?.error.kind === 'not-found' || down !== null;
-      const isLate = now() - answeredMs > PATIENCE_MS;
-      const told = isGone ? heard() : undefined;
-      if (told !== undefined && isFinal(told)) return outcomeOf(told);
+      const isGone = result?.error.kind === 'not-found' || down !== null;
+      const isTimedOut = now() - lastResponseMs > UNREACHABLE_TIMEOUT_MS;
+      const observed = isGone ? observedOperation() : undefined;
+      if (observed !== undefined && isFinal(observed)) return outcomeOf(observed);
       // This request can fail too, right after a member goes down.
-      const byNow = isGone || isLate ? await isDoneByNow() : null;
+      const byNow = isGone || isTimedOut ? await isDoneByNow() : null;
       if (byNow?.ok === true && byNow.value === true) return { state: 'done', message: null };
       if (byNow?.ok === true && isGone)
         return byNow.value === false
@@ -66,15 +66,15 @@ export async function followOperation(id: string, deps: FollowDeps): Promise<Out
               message: down === null ? NOT_DONE : `${down} went down before the operation completed.`,
             }
           : { state: 'unknown', message: GONE };
-      if (isLate)
+      if (isTimedOut)
         return {
           state: 'unknown',
-          message: `The operation status is unavailable: ${found?.error.message ?? NOBODY}`,
+          message: `The operation status is unavailable: ${result?.error.message ?? CERTIFICATE_REMOVED}`,
         };
     }
-    onBeat(found?.ok === true ? found.value : undefined);
+    onPoll(result?.ok === true ? result.value : undefined);
     // Back off gradually, so short operations are reported quickly and long ones cause few requests.
-    const pauseMs = Math.min(everyMs, Math.max(SHORTEST_MS, (now() - begunMs) / 4));
+    const pauseMs = Math.min(maxIntervalMs, Math.max(MIN_POLL_INTERVAL_MS, (now() - startedMs) / 4));
     await pause(pauseMs, undefined, { signal }).catch(() => {});
   }
   return null;
@@ -82,13 +82,13 @@ export async function followOperation(id: string, deps: FollowDeps): Promise<Out
 
 const NOT_DONE = 'The operation ended without completing, and its error is no longer available.';
 const GONE = 'The cluster no longer lists the operation, and its result was not observed.';
-const NOBODY = 'the actions certificate is no longer configured.';
+const CERTIFICATE_REMOVED = 'the actions certificate is no longer configured.';
 
 const SUCCESS = 200;
-const CANCELLED = 401;
+const CANCELED = 401;
 
 function outcomeOf({ status_code, status, err }: Operation): Outcome {
   if (status_code === SUCCESS) return { state: 'done', message: null };
   if (err !== '') return { state: 'failed', message: err };
-  return { state: 'failed', message: status_code === CANCELLED ? 'The operation was canceled.' : status };
+  return { state: 'failed', message: status_code === CANCELED ? 'The operation was canceled.' : status };
 }

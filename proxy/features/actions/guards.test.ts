@@ -27,7 +27,7 @@ async function expectRejection(request: object, code: string): Promise<void> {
 }
 
 it('rejects an evacuation that would crash the daemon, even without acceptedRisks', async () => {
-  await start({ guise: 'lxd-5.21', instances: 0 });
+  await start({ version: 'lxd-5.21', instances: 0 });
   const devices = { data: { type: 'disk', source: '/srv/data', path: '/data' } };
   await sim.control.createInstance({ name: 'files', member: 'node-2', status: 'Running', devices });
   await expectRejection({ action: EVACUATE }, 'would-crash-daemon');
@@ -90,7 +90,7 @@ it.each([
 });
 
 it('edits a group of several members on a server whose PATCH is broken', async () => {
-  await start({ guise: 'incus-7', instances: 0 });
+  await start({ version: 'incus-7', instances: 0 });
   const members = ['node-1', 'node-2'];
   for (const member of members) await sim.control.setGroups(member, ['gpu']);
   const action: Action = { kind: 'edit-group', group: 'gpu', description: 'Graphics' };

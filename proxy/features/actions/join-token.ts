@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { instant } from '../../lxd/read/read.ts';
 import type { JoinTokens } from '../../wire/action.ts';
 
-const Joining = z.object({
+const JoinTokenMetadata = z.object({
   serverName: z.string(),
   fingerprint: z.string(),
   addresses: z.array(z.string()),
@@ -16,19 +16,19 @@ const Joining = z.object({
  * no token.
  */
 export function joinTokenOf(metadata: unknown): string | null {
-  const joining = Joining.safeParse(metadata);
-  if (!joining.success) return null;
-  const { serverName: server_name, expiresAt: expires_at, ...rest } = joining.data;
+  const parsed = JoinTokenMetadata.safeParse(metadata);
+  if (!parsed.success) return null;
+  const { serverName: server_name, expiresAt: expires_at, ...rest } = parsed.data;
   return Buffer.from(JSON.stringify({ server_name, ...rest, expires_at })).toString('base64');
 }
 
-const FINAL = 200;
+const MIN_FINAL_STATUS_CODE = 200;
 
 /**
  * Parses `GET /1.0/operations?recursion=1`. A token is a running operation until it is used, is canceled or
  * expires.
  */
-export const JoinTokensAnswer = z
+export const JoinTokensResponse = z
   .record(
     z.string(),
     z.array(z.object({ id: z.string(), status_code: z.number(), metadata: z.unknown() })).nullable(),
@@ -37,9 +37,9 @@ export const JoinTokensAnswer = z
   .transform((byStatus): JoinTokens['tokens'] =>
     Object.values(byStatus ?? {}).flatMap((operations) =>
       (operations ?? []).flatMap(({ id, status_code, metadata }) => {
-        const joining = Joining.safeParse(metadata);
-        if (!joining.success || status_code >= FINAL) return [];
-        const { serverName, expiresAt } = joining.data;
+        const parsed = JoinTokenMetadata.safeParse(metadata);
+        if (!parsed.success || status_code >= MIN_FINAL_STATUS_CODE) return [];
+        const { serverName, expiresAt } = parsed.data;
         return { operation: id, member: serverName, expiresAtMs: instant.parse(expiresAt) };
       }),
     ),

@@ -13,7 +13,7 @@ export type Peers = {
     claim(name: string): Promise<boolean>;
     claimAll(names: readonly string[]): Promise<boolean>;
     has(name: string): boolean;
-    settle(name: string): void;
+    release(name: string): void;
   };
 };
 
@@ -44,7 +44,7 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
   const owns = ({ run }: StoredRun): boolean => peers?.claims.has(run.id) ?? true;
   const release = (id: string): void => {
     executing.delete(id);
-    peers?.claims.settle(id);
+    peers?.claims.release(id);
   };
 
   const syncRun = async (stored: StoredRun): Promise<void> => {
@@ -79,7 +79,7 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
       if (conflict !== null) return { status: 409, error: conflict };
       return owns(stored) && (await runs.saveRun(stored)) ? null : NOT_RECORDED;
     } finally {
-      for (const lock of locks) peers?.claims.settle(lock);
+      for (const lock of locks) peers?.claims.release(lock);
     }
   };
 

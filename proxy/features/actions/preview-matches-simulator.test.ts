@@ -1,7 +1,7 @@
 // The preview and the simulator implement the servers' rules independently, so a mismatch is a bug in one of them.
 import { describe, expect, it } from 'vitest';
 import type { InstanceView } from '../../sim/control.ts';
-import { guiseNames } from '../../sim/guise.ts';
+import { versionNames } from '../../sim/guise.ts';
 import { pick, type Random, seededRandom } from '../../sim/random.ts';
 import type { Action } from '../../wire/action.ts';
 import type { InstancePlan } from '../../wire/instance-plan.ts';
@@ -73,8 +73,8 @@ function randomInstance(name: string, random: Random, version: string): NewInsta
   };
 }
 
-async function populate(version: (typeof guiseNames)[number], seed: number, count: number): Promise<void> {
-  await startCluster({ guise: version, members: 5, instances: 0, speed: 10, seed });
+async function populate(version: (typeof versionNames)[number], seed: number, count: number): Promise<void> {
+  await startCluster({ version, members: 5, instances: 0, speed: 10, seed });
   const { control } = sim;
   const random = seededRandom(seed);
   await control.setNetwork({ name: 'uplink', type: 'physical' });
@@ -136,7 +136,7 @@ async function mismatchesOf(
   });
 }
 
-describe.each(guiseNames)('on the simulated %s', (version) => {
+describe.each(versionNames)('on the simulated %s', (version) => {
   it.each(SEEDS)('predicts an evacuation and a restore (seed %i)', async (seed) => {
     await populate(version, seed, INSTANCES_PER_SEED);
     expect(await mismatchesOf(EVACUATE)).toEqual([]);

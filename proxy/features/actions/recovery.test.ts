@@ -25,8 +25,8 @@ const MOVE_BACK = { kind: 'move-back', member: 'node-2' } as const;
 const STATE_REQUEST = 'POST /1.0/cluster/members/node-2/state';
 
 /** Instances are handled in name order, and the evacuation fails at the ephemeral `d-build`. */
-async function failEvacuation(guise: NonNullable<SimOptions['guise']>): Promise<ActionRun> {
-  await start({ guise, speed: 20, instances: 0 });
+async function failEvacuation(version: NonNullable<SimOptions['version']>): Promise<ActionRun> {
+  await start({ version, speed: 20, instances: 0 });
   const running = { member: 'node-2', status: 'Running', config: { 'cluster.evacuate': 'migrate' } } as const;
   await sim.control.createInstance({ ...running, name: 'a-web' });
   await sim.control.createInstance({ ...running, name: 'b-archive', status: 'Stopped' });

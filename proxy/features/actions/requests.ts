@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import type { WriteRequest } from '../../cluster/calls.ts';
 import { rulesFor } from '../../domain/placement/rules.ts';
 import { productName } from '../../domain/witness.ts';
-import type { ChangingMethod } from '../../lxd/exchange.ts';
+import type { WriteMethod } from '../../lxd/exchange.ts';
 import { isName } from '../../lxd/names.ts';
 import type { ServerInfo } from '../../lxd/read/roll-call.ts';
 import type { Action } from '../../wire/action.ts';
@@ -19,8 +19,8 @@ const text = z.string();
 const texts = z.array(text);
 
 /** Each `*` in `path` is replaced by one URL-encoded name. */
-type Row<Body> = { method: ChangingMethod; path: string; body: z.ZodMiniType<Body> };
-const row = <Body>(method: ChangingMethod, path: string, body: z.ZodMiniType<Body>): Row<Body> => ({
+type Row<Body> = { method: WriteMethod; path: string; body: z.ZodMiniType<Body> };
+const row = <Body>(method: WriteMethod, path: string, body: z.ZodMiniType<Body>): Row<Body> => ({
   method,
   path,
   body,

@@ -1,11 +1,11 @@
 // Runs that outlive the service that started them.
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import type { KeptRecord } from '../../history/store.ts';
+import type { StoredRecord } from '../../history/store.ts';
 import { holdableClock } from '../../sim/testing/holdable-clock.ts';
 import { waitFor } from '../../testing/wait-for.ts';
 import { type Action, type ActionRun, ActionStarted } from '../../wire/action.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
+import { AuditResponse } from '../../wire/audit.ts';
 import {
   EVACUATE,
   begin,
@@ -29,7 +29,7 @@ const REMOVE: Action = { kind: 'remove-member', member: 'node-3', force: false }
 /** Writes a record in the format that has `fated` and no `plan`. */
 async function storeReleasedRun(
   run: Partial<ActionRun> & { action: Action },
-  fated: KeptRecord['body'] = [],
+  fated: StoredRecord['body'] = [],
 ): Promise<string> {
   const { id = randomUUID(), endedAtMs = null } = run;
   const startedAtMs = Date.now() - 1000;
@@ -103,7 +103,7 @@ it('finishes an evacuation that the previous release started', async () => {
     instances: { moved: 2, stopped: 1, started: 0 },
     stopped: ['db'],
   });
-  const { entries } = AuditAnswer.parse((await service.app.inject('/api/audit')).json());
+  const { entries } = AuditResponse.parse((await service.app.inject('/api/audit')).json());
   expect(entries[0]).toMatchObject({ kind: 'action-ended', address: '192.0.2.7' });
   expect(await writes()).toHaveLength(1);
 });
@@ -124,7 +124,7 @@ it.each(['this', 'the previous'])(
     clock.go();
     expect(await ended(id)).toMatchObject({ state: 'failed', progress: { done: 1, total: 3 } });
     expect(await writes()).toHaveLength(1);
-    const { entries } = AuditAnswer.parse((await service.app.inject('/api/audit')).json());
+    const { entries } = AuditResponse.parse((await service.app.inject('/api/audit')).json());
     expect(entries[0]?.detail).toContain('start shop/a and 2 others: failed');
   },
 );

@@ -2,18 +2,18 @@
 import type { FastifyInstance } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { requireOwnOrigin } from '../../http/plugins/same-origin.ts';
+import { requireSameOrigin } from '../../http/plugins/same-origin.ts';
 import { requireJson } from '../../http/request/body.ts';
-import { ClusterParams, clusterAsked } from '../../http/request/cluster.ts';
+import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
 import type { Viewer } from '../../auth/viewer.ts';
 import {
   ActionPreview,
   ActionRequest,
   ActionStarted,
-  ActionsAnswer,
+  ActionsResponse,
   JoinTokens,
   PreviewRequest,
 } from '../../wire/action.ts';
@@ -23,20 +23,27 @@ import { actAs } from './acting.ts';
 import type { Actions } from './actions.ts';
 import { assessAction, refusedPreview } from './preview/preview.ts';
 
-export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: Access; now(): number };
+export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: Authenticator; now(): number };
 
 /** Large enough for 100 instance names or a member's configuration. */
 const BODY_LIMIT = 128 * 1024;
 /** A start request also carries `acceptedRisks`, with a few entries per instance. */
 const START_BODY_LIMIT = 2 * 1024 * 1024;
-const WRITES =
+const CSRF_NOTE =
   ' The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
-const REFUSED = { 400: ApiError, 403: ApiError, 404: ApiError, 413: ApiError, 415: ApiError, 503: ApiError };
+const ERROR_RESPONSES = {
+  400: ApiError,
+  403: ApiError,
+  404: ApiError,
+  413: ApiError,
+  415: ApiError,
+  503: ApiError,
+};
 
 export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): void {
   const { actions, clusters, access, now } = deps;
   const base = '/api/clusters/:cluster/actions';
-  const writing = { bodyLimit: BODY_LIMIT, onRequest: [requireOwnOrigin, requireJson] };
+  const writing = { bodyLimit: BODY_LIMIT, onRequest: [requireSameOrigin, requireJson] };
 
   app.get(
     base,
@@ -49,16 +56,16 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
           'Newest first. refusal is the reason why the caller cannot start actions, or null. After an evacuation, restore or ' +
           'move-back that did not succeed, placements lists where each affected instance was when it ended.',
         params: ClusterParams,
-        response: { 200: ActionsAnswer, 404: ApiError },
+        response: { 200: ActionsResponse, 404: ApiError },
       },
     },
     (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const refusal = refusalFor(viewerOf(request), cluster.value);
       return reply
         .header('cache-control', 'no-store')
-        .send({ refusal, runs: actions.runs(cluster.value.key) } satisfies ActionsAnswer);
+        .send({ refusal, runs: actions.runs(cluster.value.key) } satisfies ActionsResponse);
     },
   );
 
@@ -75,11 +82,11 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
       },
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const refusal = refusalFor(viewerOf(request), cluster.value);
       const calls = cluster.value.actor();
-      if (refusal !== null || calls === null) return reply.code(403).send(notOffered(refusal ?? ''));
+      if (refusal !== null || calls === null) return reply.code(403).send(actionsDenied(refusal ?? ''));
       const tokens = await actAs(calls).joinTokens();
       if (!tokens.ok) return reply.code(503).send(unreachable(tokens.error));
       return reply.header('cache-control', 'no-store').send({ tokens: tokens.value } satisfies JoinTokens);
@@ -96,18 +103,18 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
         description:
           'For operators. Reads the current state of the cluster and changes nothing. instances has the predicted outcome for each ' +
           'affected instance. To guard the start of the action, pass risks as acceptedRisks and, for edits, current.etag as ' +
-          `etag.${WRITES}`,
+          `etag.${CSRF_NOTE}`,
         params: ClusterParams,
         body: PreviewRequest,
-        response: { 200: ActionPreview, ...REFUSED },
+        response: { 200: ActionPreview, ...ERROR_RESPONSES },
       },
       ...writing,
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const refusal = refusalFor(viewerOf(request), cluster.value);
-      if (refusal !== null) return reply.code(403).send(notOffered(refusal));
+      if (refusal !== null) return reply.code(403).send(actionsDenied(refusal));
       const { action } = PreviewRequest.parse(request.body);
       const conflict = actions.conflictWith(cluster.value.key, action);
       if (conflict !== null) {
@@ -131,20 +138,20 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
           'For operators. id is a UUID that you choose; repeating a request returns the existing run. The run may still be running ' +
           'when it is returned. joinToken is returned only once. A 409 means that nothing was started, and its code is busy (a ' +
           'conflicting operation is running), would-crash-daemon, preview-changed (the preview is now a refusal or worse than ' +
-          `acceptedRisks), edit-conflict (etag is out of date) or id-taken.${WRITES}`,
+          `acceptedRisks), edit-conflict (etag is out of date) or id-taken.${CSRF_NOTE}`,
         params: ClusterParams,
         body: ActionRequest,
-        response: { 202: ActionStarted, 409: ApiError, ...REFUSED },
+        response: { 202: ActionStarted, 409: ApiError, ...ERROR_RESPONSES },
       },
       ...writing,
       bodyLimit: START_BODY_LIMIT,
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const viewer = viewerOf(request);
       const refusal = refusalFor(viewer, cluster.value);
-      if (refusal !== null) return reply.code(403).send(notOffered(refusal));
+      if (refusal !== null) return reply.code(403).send(actionsDenied(refusal));
       const { name, by } = viewer;
       const requester = { name, by, address: access.clientOf(request.raw).address };
       const started = await actions.start(cluster.value, ActionRequest.parse(request.body), requester);
@@ -169,4 +176,4 @@ function refusalFor({ role, by }: Viewer, cluster: Cluster): string | null {
 const unreachable = ({ message }: Failure): ApiError =>
   apiError('cluster-unreachable', `The request to the cluster failed: ${message}`, 'Try again.');
 
-const notOffered = (refusal: string): ApiError => apiError('actions-refused', refusal);
+const actionsDenied = (refusal: string): ApiError => apiError('actions-refused', refusal);

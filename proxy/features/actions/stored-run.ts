@@ -1,10 +1,10 @@
 /** The stored form of a run: a record of kind `action`. */
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../domain/time.ts';
-import type { KeptRecord } from '../../history/store.ts';
+import type { StoredRecord } from '../../history/store.ts';
 import { ActionRun } from '../../wire/action.ts';
 import { INSTANCE_OUTCOMES } from '../../wire/instance-plan.ts';
-import { Way } from '../../wire/session.ts';
+import { AuthMethod } from '../../wire/session.ts';
 import { hasStepPerInstance } from './steps.ts';
 import type { TrackedInstance } from './tracked-instances.ts';
 
@@ -13,7 +13,7 @@ export const RECORD_KIND = 'action';
 export const RETENTION_MS = DAY_MS;
 
 export type Requester = z.infer<typeof Requester>;
-const Requester = z.object({ name: z.nullable(z.string()), by: Way, address: z.string() });
+const Requester = z.object({ name: z.nullable(z.string()), by: AuthMethod, address: z.string() });
 
 export type StoredRun = {
   cluster: string;
@@ -51,14 +51,14 @@ const RecordBody = z.object({
 });
 type RecordBody = z.infer<typeof RecordBody>;
 
-export function toRecord({ requester, ...stored }: StoredRun): KeptRecord {
+export function toRecord({ requester, ...stored }: StoredRun): StoredRecord {
   const { id, startedAtMs, endedAtMs } = stored.run;
   const untilMs = endedAtMs === null ? null : endedAtMs + RETENTION_MS;
   return { kind: RECORD_KIND, id, atMs: startedAtMs, untilMs, body: { ...stored, asker: requester } };
 }
 
 /** Null if the body is unreadable. */
-export function fromRecord({ body }: KeptRecord): StoredRun | null {
+export function fromRecord({ body }: StoredRecord): StoredRun | null {
   const parsed = RecordBody.safeParse(body);
   if (!parsed.success) return null;
   const { cluster, run, asker, plan, fated, stepsLeft, memberStatus } = parsed.data;

@@ -2,7 +2,7 @@
 import { instanceLabel } from '../../domain/instance.ts';
 import type { Action } from '../../wire/action.ts';
 import type { InstanceOutcome, InstancePlan } from '../../wire/instance-plan.ts';
-import type { InstancesLeft } from '../../wire/occurrence.ts';
+import type { InstanceOutcomeCounts } from '../../wire/occurrence.ts';
 import type { ListedInstance } from './acting.ts';
 import { ORIGIN_KEY } from './requests.ts';
 
@@ -72,7 +72,10 @@ export const stoppedInstances = (plan: readonly TrackedInstance[], states: Insta
     })
     .map((each) => instanceLabel(each, [...states.values()]));
 
-export function countChanges(plan: readonly TrackedInstance[], states: InstanceStates): InstancesLeft {
+export function countChanges(
+  plan: readonly TrackedInstance[],
+  states: InstanceStates,
+): InstanceOutcomeCounts {
   const counts = { moved: 0, stopped: stoppedInstances(plan, states).length, started: 0 };
   for (const before of plan) {
     const current = states.get(instanceKey(before));

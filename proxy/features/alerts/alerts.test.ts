@@ -4,13 +4,13 @@ import { type ServerResponse, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { SMTPServer } from 'smtp-server';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NOW_MS, offline, silent, snapshotOf, threeWell } from '../../domain/testing/scenes.ts';
+import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../../domain/testing/scenes.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { HistoryStore } from '../../history/store.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';
 import { AlertMessage } from '../../wire/alerts.ts';
 import { type Alerts, type AlertsDeps, startAlerts } from './alerts.ts';
-import type { Channel } from '../../config/config.ts';
+import type { AlertChannel } from '../../config/config.ts';
 import { startSharedAlerts } from './shared-alerts.ts';
 import { type Send, send } from './send.ts';
 
@@ -40,7 +40,7 @@ afterEach(async () => {
 const cluster = {
   key: 'prod',
   view: () => {
-    const members = threeWell().map((each) =>
+    const members = threeHealthy().map((each) =>
       isDown && each.server_name === 'node-2'
         ? offline('node-2', 0, { roles: each.roles, probe: silent() })
         : each,
@@ -49,7 +49,7 @@ const cluster = {
   },
 };
 
-const channel = (name: string, url: string, differs: Partial<Channel> = {}): Channel => ({
+const channel = (name: string, url: string, differs: Partial<AlertChannel> = {}): AlertChannel => ({
   name,
   type: 'webhook',
   url,
@@ -62,7 +62,7 @@ const channel = (name: string, url: string, differs: Partial<Channel> = {}): Cha
   ...differs,
 });
 
-const depsOf = (channels: Channel[], differs: Partial<AlertsDeps> = {}): AlertsDeps => ({
+const depsOf = (channels: AlertChannel[], differs: Partial<AlertsDeps> = {}): AlertsDeps => ({
   settings: { channels, afterMs: 30, aliveUrl: null },
   clusters: { all: () => [cluster] },
   store,
@@ -70,12 +70,12 @@ const depsOf = (channels: Channel[], differs: Partial<AlertsDeps> = {}): AlertsD
   send: (to, message, stopping) => send(to, message, stopping, 200),
   log: { error: () => {}, warn: () => {} },
   now,
-  everyMs: 5,
-  pauseMs: 5,
+  checkIntervalMs: 5,
+  retryDelayMs: 5,
   ...differs,
 });
 
-async function start(channels: Channel[], differs: Partial<AlertsDeps> = {}): Promise<Alerts> {
+async function start(channels: AlertChannel[], differs: Partial<AlertsDeps> = {}): Promise<Alerts> {
   const alerts = await startAlerts(depsOf(channels, differs));
   running.push(alerts);
   return alerts;
@@ -266,7 +266,7 @@ describe('of two Rollcalls on one database', () => {
     const news: (() => unknown)[] = [];
     const others = {
       listen: (_table: 'records', listener: () => unknown) => void news.push(listener),
-      whenTurned: (listener: (polls: boolean) => void) => void turns.push(listener),
+      onRoleChange: (listener: (polls: boolean) => void) => void turns.push(listener),
     };
     const open = () => startSharedAlerts(depsOf([channel('hook', url)]), others);
     const both = [await open(), await open()];

@@ -5,41 +5,41 @@
 import { randomUUID } from 'node:crypto';
 import type { FastifyBaseLogger } from 'fastify';
 import * as z from 'zod/mini';
-import type { AlertSettings, Channel } from '../../config/config.ts';
+import type { AlertSettings, AlertChannel } from '../../config/config.ts';
 import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
-import type { HistoryStore, KeptRecord } from '../../history/store.ts';
+import type { HistoryStore, StoredRecord } from '../../history/store.ts';
 import {
   Alert,
   AlertMessage,
-  type AlertsAnswer,
-  type AlertsTested,
+  type AlertsResponse,
+  type AlertTestResponse,
   Silence,
   type SilenceDraft,
 } from '../../wire/alerts.ts';
-import { isFor } from './channels.ts';
-import { messageOf, stuckMessage, testChannels } from './messages.ts';
+import { matchesChannel } from './channels.ts';
+import { buildAlertMessage, buildUndeliveredMessage, testChannels } from './messages.ts';
 import { createOutbox } from './outbox.ts';
-import { type KeptAlert, type Outages, createOutages } from './outages.ts';
+import { type TrackedAlert, type Outages, createOutages } from './outages.ts';
 import { problemsOf, quorumAtRisk } from './problems.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { type Send, call } from './send.ts';
+import { type Send, pingUrl } from './send.ts';
 
 export type Alerts = {
-  state(): AlertsAnswer;
+  state(): AlertsResponse;
   silence(draft: SilenceDraft, by: string | null): Silence;
   unsilence(silence: Silence): void;
   /** Sends a test message to one channel, or to all if `channel` is null, and returns the results. */
-  test(channel: string | null): Promise<AlertsTested>;
+  test(channel: string | null): Promise<AlertTestResponse>;
   /** Reloads the records that other proxies may have written. */
   refresh(): Promise<void>;
   stop(): void;
 };
 
-type Seen = { key: string; view(): { snapshot: ClusterSnapshot } };
+type WatchedCluster = { key: string; view(): { snapshot: ClusterSnapshot } };
 
 export type AlertsDeps = {
   settings: AlertSettings;
-  clusters: { all(): readonly Seen[] };
+  clusters: { all(): readonly WatchedCluster[] };
   store: Pick<HistoryStore, 'records' | 'putRecords'>;
   /** The base URL for links in messages. If null, messages have no link. */
   publicUrl: string | null;
@@ -49,43 +49,43 @@ export type AlertsDeps = {
   /** False if another proxy evaluates and sends alerts, and this one only serves the stored state. */
   looks?: boolean;
   /** The interval between checks of the clusters. */
-  everyMs?: number;
+  checkIntervalMs?: number;
   /** The delay before the first retry of a failed delivery. */
-  pauseMs?: number;
+  retryDelayMs?: number;
 };
 
 /** Resolved alerts are retained up to this age and count. */
-const KEPT_MS = 30 * DAY_MS;
-const MOST_OVER = 200;
+const RETENTION_MS = 30 * DAY_MS;
+const MAX_RESOLVED = 200;
 
-const Waiting = z.object({ channel: z.string(), message: AlertMessage });
-const Kept = z.object({ ...Alert.shape, keys: z.array(z.string()) });
+const PendingMessage = z.object({ channel: z.string(), message: AlertMessage });
+const StoredAlertSchema = z.object({ ...Alert.shape, keys: z.array(z.string()) });
 
 export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
   const { settings, clusters, store, publicUrl, send, log, now, looks = true } = deps;
-  const { everyMs = 1000, pauseMs = 1000 } = deps;
+  const { checkIntervalMs = 1000, retryDelayMs = 1000 } = deps;
   const { channels, afterMs, aliveUrl } = settings;
-  const found = await store.records();
-  if (!found.ok)
+  const loaded = await store.records();
+  if (!loaded.ok)
     log.error(
-      { reason: found.error.message },
+      { reason: loaded.error.message },
       'failed to load stored alerts: ongoing alerts will be sent again',
     );
-  let before = found.ok ? found.value : [];
+  let storedRecords = loaded.ok ? loaded.value : [];
   const read = <T>(wanted: string, schema: z.ZodMiniType<T>): T[] =>
-    before.flatMap(({ kind, body }) => (kind === wanted ? (schema.safeParse(body).data ?? []) : []));
+    storedRecords.flatMap(({ kind, body }) => (kind === wanted ? (schema.safeParse(body).data ?? []) : []));
 
-  let alerts: KeptAlert[] = read('alert', Kept);
+  let alerts: TrackedAlert[] = read('alert', StoredAlertSchema);
   let silences = read('silence', Silence);
   const outages = new Map<string, Outages>();
   let lastAliveMs = 0;
 
-  const keep = async (records: readonly KeptRecord[]): Promise<void> => {
-    const kept = await store.putRecords(records, now());
-    if (!kept.ok)
-      log.error({ reason: kept.error.message }, 'failed to store alerts: they may be lost in a crash');
+  const saveRecords = async (records: readonly StoredRecord[]): Promise<void> => {
+    const saved = await store.putRecords(records, now());
+    if (!saved.ok)
+      log.error({ reason: saved.error.message }, 'failed to store alerts: they may be lost in a crash');
   };
-  const waiting = (channel: string, message: AlertMessage, untilMs: number | null): KeptRecord => ({
+  const waiting = (channel: string, message: AlertMessage, untilMs: number | null): StoredRecord => ({
     kind: 'message',
     id: `${message.id} ${channel}`,
     atMs: message.atMs,
@@ -93,40 +93,40 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
     body: { channel, message },
   });
   /** Stores the messages, then queues them for delivery. */
-  const tell = async (
+  const notify = async (
     messages: readonly AlertMessage[],
-    to: readonly Channel[],
-    others: KeptRecord[] = [],
+    to: readonly AlertChannel[],
+    others: StoredRecord[] = [],
   ): Promise<void> => {
     const each = messages.flatMap((message) =>
-      to.filter((channel) => isFor(channel, message)).map(({ name }) => ({ name, message })),
+      to.filter((channel) => matchesChannel(channel, message)).map(({ name }) => ({ name, message })),
     );
-    await keep([...others, ...each.map(({ name, message }) => waiting(name, message, null))]);
+    await saveRecords([...others, ...each.map(({ name, message }) => waiting(name, message, null))]);
     for (const { name, message } of each) outbox.add(name, message);
   };
   const outbox = createOutbox({
     channels,
     send,
     now,
-    pauseMs,
-    onDone: (channel, message) => void keep([waiting(channel, message, now())]),
+    retryDelayMs,
+    onDone: (channel, message) => void saveRecords([waiting(channel, message, now())]),
     onStuck(channel, oldest, reason) {
       log.error({ channel, reason }, 'alerts cannot be delivered to a channel');
       const others = channels.filter(({ name }) => name !== channel);
-      void tell([stuckMessage(oldest, channel, reason, now())], others);
+      void notify([buildUndeliveredMessage(oldest, channel, reason, now())], others);
     },
   });
 
   /** Applies the changed alerts in memory and returns the records to store. */
-  const remember = (changed: readonly KeptAlert[]): KeptRecord[] => {
+  const applyChanges = (changed: readonly TrackedAlert[]): StoredRecord[] => {
     const others = alerts.filter(({ id }) => changed.every((each) => each.id !== id));
-    const over = others.filter(({ endedAtMs }) => endedAtMs !== null).slice(-MOST_OVER);
-    alerts = [...over, ...others.filter(({ endedAtMs }) => endedAtMs === null), ...changed];
+    const resolved = others.filter(({ endedAtMs }) => endedAtMs !== null).slice(-MAX_RESOLVED);
+    alerts = [...resolved, ...others.filter(({ endedAtMs }) => endedAtMs === null), ...changed];
     return changed.map((body) => ({
       kind: 'alert',
       id: body.id,
       atMs: body.beganAtMs,
-      untilMs: body.endedAtMs === null ? null : body.endedAtMs + KEPT_MS,
+      untilMs: body.endedAtMs === null ? null : body.endedAtMs + RETENTION_MS,
       body,
     }));
   };
@@ -134,51 +134,52 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
    * Closes the open alerts of clusters that were removed from the configuration, since they can never
    * resolve.
    */
-  const forgetGone = (keys: readonly string[]): void => {
-    const gone = alerts.filter(({ cluster, endedAtMs }) => endedAtMs === null && !keys.includes(cluster));
-    if (gone.length > 0) void keep(remember(gone.map((alert) => ({ ...alert, endedAtMs: now() }))));
-    for (const { cluster } of gone) outages.delete(cluster);
+  const closeRemovedClusters = (keys: readonly string[]): void => {
+    const orphaned = alerts.filter(({ cluster, endedAtMs }) => endedAtMs === null && !keys.includes(cluster));
+    if (orphaned.length > 0)
+      void saveRecords(applyChanges(orphaned.map((alert) => ({ ...alert, endedAtMs: now() }))));
+    for (const { cluster } of orphaned) outages.delete(cluster);
   };
-  const lookAt = ({ key, view }: Seen): void => {
+  const checkCluster = ({ key, view }: WatchedCluster): void => {
     const atMs = now();
     const { snapshot } = view();
     const open = alerts.filter(({ cluster, endedAtMs }) => cluster === key && endedAtMs === null);
     const outage = outages.get(key) ?? createOutages(key, afterMs, open, atMs);
     outages.set(key, outage);
-    const holding = silences.filter(
+    const activeSilences = silences.filter(
       ({ cluster, fromMs, toMs }) => fromMs <= atMs && atMs < toMs && (cluster === null || cluster === key),
     );
     const isSilenced = (of: string | null): boolean =>
-      holding.some(({ member }) => member === null || member === of);
+      activeSilences.some(({ member }) => member === null || member === of);
     const changed = outage.step(problemsOf(snapshot, atMs), isSilenced, atMs);
     if (changed.length === 0) return;
-    const around = { name: snapshot.cluster.name, risk: quorumAtRisk(snapshot, atMs), publicUrl };
-    void tell(
-      changed.map((alert) => messageOf(alert, around, atMs)),
+    const context = { name: snapshot.cluster.name, risk: quorumAtRisk(snapshot, atMs), publicUrl };
+    void notify(
+      changed.map((alert) => buildAlertMessage(alert, context, atMs)),
       channels,
-      remember(changed),
+      applyChanges(changed),
     );
   };
   /** Pings the dead man's switch (`alerts.alive`), so an external monitor notices when alerting stops. */
-  const callAlive = (): void => {
-    const isWell = channels.every(({ name }) => outbox.stateOf(name).problem === null);
+  const pingAlive = (): void => {
+    const isHealthy = channels.every(({ name }) => outbox.stateOf(name).problem === null);
     // Use the absolute difference, so a clock that was set backwards does not delay the ping.
-    if (aliveUrl === null || !isWell || Math.abs(now() - lastAliveMs) < MINUTE_MS) return;
+    if (aliveUrl === null || !isHealthy || Math.abs(now() - lastAliveMs) < MINUTE_MS) return;
     lastAliveMs = now();
-    call(aliveUrl).catch(() => log.warn('the alerts.alive URL is unreachable'));
+    pingUrl(aliveUrl).catch(() => log.warn('the alerts.alive URL is unreachable'));
   };
 
-  const look = (): void => {
+  const checkAll = (): void => {
     const all = clusters.all();
-    forgetGone(all.map(({ key }) => key));
-    for (const cluster of all) lookAt(cluster);
-    callAlive();
+    closeRemovedClusters(all.map(({ key }) => key));
+    for (const cluster of all) checkCluster(cluster);
+    pingAlive();
   };
-  if (looks) for (const { channel, message } of read('message', Waiting)) outbox.add(channel, message);
-  const looking = looks ? setInterval(look, everyMs) : undefined;
+  if (looks) for (const { channel, message } of read('message', PendingMessage)) outbox.add(channel, message);
+  const checkTimer = looks ? setInterval(checkAll, checkIntervalMs) : undefined;
 
-  const keepSilence = (silence: Silence): void =>
-    void keep([
+  const saveSilence = (silence: Silence): void =>
+    void saveRecords([
       { kind: 'silence', id: silence.id, atMs: silence.fromMs, untilMs: silence.toMs, body: silence },
     ]);
   return {
@@ -190,12 +191,12 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
     silence(draft, by) {
       const silence = { ...draft, id: randomUUID(), by };
       silences.push(silence);
-      keepSilence(silence);
+      saveSilence(silence);
       return silence;
     },
     unsilence(silence) {
       silences = silences.filter(({ id }) => id !== silence.id);
-      keepSilence({ ...silence, toMs: now() });
+      saveSilence({ ...silence, toMs: now() });
     },
     test: (name) =>
       testChannels(
@@ -206,12 +207,12 @@ export async function startAlerts(deps: AlertsDeps): Promise<Alerts> {
     async refresh() {
       const latest = await store.records();
       if (!latest.ok) return;
-      before = latest.value;
+      storedRecords = latest.value;
       silences = read('silence', Silence);
-      if (!looks) alerts = read('alert', Kept);
+      if (!looks) alerts = read('alert', StoredAlertSchema);
     },
     stop() {
-      clearInterval(looking);
+      clearInterval(checkTimer);
       outbox.stop();
     },
   };

@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import { CHANNEL_TYPES, type Channel } from '../../config/config.ts';
-import { isFor, requestOf } from './channels.ts';
+import { CHANNEL_TYPES, type AlertChannel } from '../../config/config.ts';
+import { matchesChannel, buildChannelRequest } from './channels.ts';
 
 const HOSTILE = '<!channel> @everyone **x** [here](https://evil.example) `y`\u202e';
 const message: AlertMessage = {
@@ -22,7 +22,7 @@ const message: AlertMessage = {
     endedAtMs: null,
   },
 };
-const channel = (type: Channel['type'], differs: Partial<Channel> = {}): Channel => ({
+const channel = (type: AlertChannel['type'], differs: Partial<AlertChannel> = {}): AlertChannel => ({
   name: type,
   type,
   url: 'https://me:pass@chat.example.org/hooks/one',
@@ -34,13 +34,13 @@ const channel = (type: Channel['type'], differs: Partial<Channel> = {}): Channel
   clusters: null,
   ...differs,
 });
-const bodyOf = (type: Channel['type'], of = message): unknown =>
-  JSON.parse(requestOf(channel(type), of).body);
+const bodyOf = (type: AlertChannel['type'], of = message): unknown =>
+  JSON.parse(buildChannelRequest(channel(type), of).body);
 
 it.each(CHANNEL_TYPES.filter((type) => type !== 'email'))(
   '%s is asked at its address, with the password apart',
   (type) => {
-    const { url, headers } = requestOf(channel(type), message);
+    const { url, headers } = buildChannelRequest(channel(type), message);
     expect(url).toMatch(/^https:\/\/chat\.example\.org\/hooks/);
     expect(headers['authorization']).toBe(`Basic ${btoa('me:pass')}`);
   },
@@ -52,7 +52,7 @@ it('calls nobody and links nowhere, whatever a cluster or a member is called', (
     mrkdwn: false,
   });
   for (const type of ['mattermost', 'discord'] as const) {
-    const text = requestOf(channel(type), message).body;
+    const text = buildChannelRequest(channel(type), message).body;
     expect(text).not.toMatch(/@everyone|[^\\]\[here|https:\/\/evil/);
     expect(text).toContain('<https://rollcall.example.org/');
   }
@@ -68,17 +68,17 @@ it('tells ntfy the topic, and Alertmanager when it is over', () => {
 });
 
 it('signs a webhook, which gets all there is', () => {
-  const { body, headers } = requestOf(channel('webhook', { secret: 'shared' }), message);
+  const { body, headers } = buildChannelRequest(channel('webhook', { secret: 'shared' }), message);
   expect(JSON.parse(body)).toEqual(message);
   const signature = createHmac('sha256', 'shared').update(body).digest('hex');
   expect(headers['x-rollcall-signature']).toBe(`sha256=${signature}`);
 });
 
 it('is for some levels and clusters, and for what is about no alert', () => {
-  expect(isFor(channel('slack', { levels: ['critical'], clusters: ['prod'] }), message)).toBe(true);
-  expect(isFor(channel('slack', { levels: ['degraded'] }), message)).toBe(false);
-  expect(isFor(channel('slack', { clusters: ['lab'] }), message)).toBe(false);
-  expect(isFor(channel('slack', { members: ['node-9', HOSTILE] }), message)).toBe(true);
-  expect(isFor(channel('slack', { members: ['node-9'] }), message)).toBe(false);
-  expect(isFor(channel('slack', { clusters: ['lab'] }), { ...message, alert: null })).toBe(true);
+  expect(matchesChannel(channel('slack', { levels: ['critical'], clusters: ['prod'] }), message)).toBe(true);
+  expect(matchesChannel(channel('slack', { levels: ['degraded'] }), message)).toBe(false);
+  expect(matchesChannel(channel('slack', { clusters: ['lab'] }), message)).toBe(false);
+  expect(matchesChannel(channel('slack', { members: ['node-9', HOSTILE] }), message)).toBe(true);
+  expect(matchesChannel(channel('slack', { members: ['node-9'] }), message)).toBe(false);
+  expect(matchesChannel(channel('slack', { clusters: ['lab'] }), { ...message, alert: null })).toBe(true);
 });

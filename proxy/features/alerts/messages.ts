@@ -1,14 +1,14 @@
 /** Builds the title and text of alert messages. */
 import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../domain/duration.ts';
-import type { Alert, AlertMessage, AlertsTested } from '../../wire/alerts.ts';
-import type { Channel } from '../../config/config.ts';
+import type { Alert, AlertMessage, AlertTestResponse } from '../../wire/alerts.ts';
+import type { AlertChannel } from '../../config/config.ts';
 import type { Send } from './send.ts';
 
 /** Text from a cluster may contain line breaks and invisible characters. */
-const inOneLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
+const toSingleLine = (text: string): string => text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
 
-const IS = {
+const TITLE_SUFFIX = {
   ok: ' is healthy',
   degraded: ' is degraded',
   critical: ' is critical',
@@ -19,7 +19,7 @@ const IS = {
  * `name` is the cluster's name, and `risk` is a warning to append to the text. Without `publicUrl`, the
  * message has no link.
  */
-export function messageOf(
+export function buildAlertMessage(
   alert: Alert,
   { name, risk, publicUrl }: { name: string; risk: string | null; publicUrl: string | null },
   atMs: number,
@@ -32,8 +32,10 @@ export function messageOf(
     id: `${id}-${kind}`,
     kind,
     atMs,
-    title: inOneLine(endedAtMs === null ? `${name}${IS[level]}` : `${name}: resolved after ${lasted}`),
-    text: inOneLine(
+    title: toSingleLine(
+      endedAtMs === null ? `${name}${TITLE_SUFFIX[level]}` : `${name}: resolved after ${lasted}`,
+    ),
+    text: toSingleLine(
       endedAtMs === null ? [text, risk ?? ''].join(' ').trim() : `Resolved after ${lasted}: ${text}`,
     ),
     link: publicUrl === null ? null : publicUrl + path,
@@ -42,7 +44,7 @@ export function messageOf(
 }
 
 /** Reports a failing channel. `oldest` is its oldest undelivered message. */
-export const stuckMessage = (
+export const buildUndeliveredMessage = (
   oldest: AlertMessage,
   channel: string,
   reason: string,
@@ -59,10 +61,10 @@ export const stuckMessage = (
 
 /** Sends a test message to each channel and returns the results. */
 export async function testChannels(
-  channels: readonly Channel[],
+  channels: readonly AlertChannel[],
   send: Send,
   atMs: number,
-): Promise<AlertsTested> {
+): Promise<AlertTestResponse> {
   const text = 'This is a test. Rollcall alerts will be sent to this channel.';
   const message = {
     id: randomUUID(),

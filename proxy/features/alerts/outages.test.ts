@@ -8,25 +8,25 @@ import {
   online,
   silent,
   snapshotOf,
-  threeWell,
+  threeHealthy,
 } from '../../domain/testing/scenes.ts';
 import type { Member } from '../../wire/snapshot.ts';
-import { type KeptAlert, createOutages } from './outages.ts';
+import { type TrackedAlert, createOutages } from './outages.ts';
 import { problemsOf } from './problems.ts';
 
 const VOTER = { roles: ['database'] };
 const with2 = (member: Member): Member[] =>
-  threeWell().map((each) => (each.server_name === 'node-2' ? member : each));
+  threeHealthy().map((each) => (each.server_name === 'node-2' ? member : each));
 const dead2 = offline('node-2', undefined, { ...VOTER, probe: silent() });
 
 /** Advances the tracker one second at a time with a given cluster state, and collects the alerts. */
-function watching(open: KeptAlert[] = []) {
+function watching(open: TrackedAlert[] = []) {
   const outages = createOutages('prod', 15_000, open, 0);
   let atS = 0;
   return (seconds: number, scene: Member[] | ReturnType<typeof snapshotOf>, silenced?: string) => {
     const snapshot = Array.isArray(scene) ? snapshotOf({ members: scene }) : scene;
     const problems = problemsOf(snapshot, NOW_MS);
-    const told: KeptAlert[] = [];
+    const told: TrackedAlert[] = [];
     for (const end = atS + seconds; atS < end; atS += 1)
       told.push(...outages.step(problems, (member) => member === silenced, atS * 1000));
     return told;
@@ -35,22 +35,22 @@ function watching(open: KeptAlert[] = []) {
 
 it('tells of a member that stays away, and when it is back', () => {
   const pass = watching();
-  expect(pass(5, threeWell())).toEqual([]);
+  expect(pass(5, threeHealthy())).toEqual([]);
   expect(pass(15, with2(dead2))).toEqual([]);
   const [began, ...more] = pass(100, with2(dead2));
   expect(more).toEqual([]);
   expect(began).toMatchObject({ level: 'degraded', members: ['node-2'], beganAtMs: 5000, endedAtMs: null });
   expect(began?.text).toBe('node-2 has been offline for 4 min.');
   // A brief recovery does not resolve the alert.
-  expect(pass(10, threeWell())).toEqual([]);
+  expect(pass(10, threeHealthy())).toEqual([]);
   expect(pass(10, with2(dead2))).toEqual([]);
-  expect(pass(20, threeWell())).toMatchObject([{ id: began?.id, beganAtMs: 5000, endedAtMs: 139_000 }]);
+  expect(pass(20, threeHealthy())).toMatchObject([{ id: began?.id, beganAtMs: 5000, endedAtMs: 139_000 }]);
 });
 
 it('makes one alert of an outage of 200 members, and another one of what comes later', () => {
   const pass = watching();
   const all = (make: (name: string) => Member) => [
-    ...threeWell(),
+    ...threeHealthy(),
     ...memberRow(200, (name) => make(`big-${name}`)),
   ];
   const told = pass(
@@ -90,7 +90,7 @@ it('calls nobody well while the cluster is out of reach, and tells that it becam
   });
   const [critical, ...more] = pass(60, lost);
   expect([critical?.level, more]).toEqual(['critical', []]);
-  const ended = pass(30, threeWell());
+  const ended = pass(30, threeHealthy());
   expect(new Set(ended.map(({ id }) => id))).toEqual(new Set([began?.id, critical?.id]));
 });
 
@@ -105,17 +105,17 @@ it('goes on after a restart with what was told', () => {
   if (began === undefined) throw new Error('nothing was told');
   const pass = watching([began]);
   expect(pass(30, with2(dead2))).toEqual([]);
-  expect(pass(30, threeWell())).toMatchObject([{ id: began.id, endedAtMs: expect.any(Number) }]);
+  expect(pass(30, threeHealthy())).toMatchObject([{ id: began.id, endedAtMs: expect.any(Number) }]);
 });
 
 it('tells in time, and ends in time, when the clock was a day ahead as it began', () => {
   const outages = createOutages('prod', 15_000, [], 0);
-  const step = (members: Member[], atS: number): KeptAlert[] =>
+  const step = (members: Member[], atS: number): TrackedAlert[] =>
     outages.step(problemsOf(snapshotOf({ members }), NOW_MS), () => false, atS * 1000);
   expect(step(with2(dead2), 86_400)).toEqual([]);
   expect(step(with2(dead2), 1)).toEqual([]);
   expect(step(with2(dead2), 16)).toMatchObject([{ members: ['node-2'], beganAtMs: 1000 }]);
   expect(step(with2(dead2), 86_416)).toEqual([]);
-  expect(step(threeWell(), 18)).toEqual([]);
-  expect(step(threeWell(), 33)).toMatchObject([{ endedAtMs: 18_000 }]);
+  expect(step(threeHealthy(), 18)).toEqual([]);
+  expect(step(threeHealthy(), 33)).toMatchObject([{ endedAtMs: 18_000 }]);
 });

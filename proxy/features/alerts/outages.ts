@@ -1,10 +1,10 @@
 /** Groups problems that start together into one alert, which resolves when all of them have cleared. */
 import { randomUUID } from 'node:crypto';
 import type { Alert } from '../../wire/alerts.ts';
-import { type Problem, isOfOutage } from './problems.ts';
+import { type Problem, isOutageKey } from './problems.ts';
 
 /** `keys` identifies the problems that the alert covers. */
-export type KeptAlert = Alert & { keys: string[] };
+export type TrackedAlert = Alert & { keys: string[] };
 
 export type Outages = {
   /**
@@ -15,11 +15,11 @@ export type Outages = {
     problems: readonly Problem[],
     isSilenced: (member: string | null) => boolean,
     nowMs: number,
-  ): KeptAlert[];
+  ): TrackedAlert[];
 };
 
 /** `lastMs` is the last time the problem was observed or could not be ruled out. */
-type Seen = { sinceMs: number; lastMs: number };
+type ProblemTimes = { sinceMs: number; lastMs: number };
 
 /**
  * A problem must last for `afterMs` to raise an alert, and be absent for as long to resolve. `open` lists the
@@ -28,18 +28,18 @@ type Seen = { sinceMs: number; lastMs: number };
 export function createOutages(
   cluster: string,
   afterMs: number,
-  open: readonly KeptAlert[],
+  open: readonly TrackedAlert[],
   nowMs: number,
 ): Outages {
   let alerts = [...open];
-  const seen = new Map<string, Seen>(
+  const seen = new Map<string, ProblemTimes>(
     open.flatMap(({ keys, beganAtMs }) => keys.map((key) => [key, { sinceMs: beganAtMs, lastMs: nowMs }])),
   );
 
   return {
     step(problems, isSilenced, atMs) {
       const present = new Set(problems.map(({ key }) => key));
-      const blind = problems.some((each) => each.blind);
+      const blind = problems.some((each) => each.hidesMemberStatus);
       // Clamp to the current time, so a clock that was set backwards does not delay alerts.
       for (const each of seen.values()) {
         each.sinceMs = Math.min(each.sinceMs, atMs);
@@ -48,34 +48,37 @@ export function createOutages(
       for (const key of present) seen.set(key, { sinceMs: seen.get(key)?.sinceMs ?? atMs, lastMs: atMs });
       for (const [key, each] of seen) {
         // Do not resolve an outage while the status of members is unknown.
-        if (blind && isOfOutage(key)) each.lastMs = atMs;
+        if (blind && isOutageKey(key)) each.lastMs = atMs;
         else if (atMs - each.lastMs >= afterMs) seen.delete(key);
       }
 
-      const over = alerts.filter(({ keys }) => !keys.some((key) => seen.has(key)));
-      alerts = alerts.filter((alert) => !over.includes(alert));
-      const ended = over.map((alert) => ({ ...alert, endedAtMs: Math.max(alert.beganAtMs, atMs - afterMs) }));
+      const resolved = alerts.filter(({ keys }) => !keys.some((key) => seen.has(key)));
+      alerts = alerts.filter((alert) => !resolved.includes(alert));
+      const ended = resolved.map((alert) => ({
+        ...alert,
+        endedAtMs: Math.max(alert.beganAtMs, atMs - afterMs),
+      }));
 
-      const told = new Set(alerts.flatMap(({ keys }) => keys));
-      const untold = problems.filter(({ key, member }) => !told.has(key) && !isSilenced(member));
+      const alertedKeys = new Set(alerts.flatMap(({ keys }) => keys));
+      const unalerted = problems.filter(({ key, member }) => !alertedKeys.has(key) && !isSilenced(member));
       const sinceOf = ({ key }: Problem): number => seen.get(key)?.sinceMs ?? atMs;
-      const due = untold.filter((each) => atMs - sinceOf(each) >= Math.max(afterMs, each.afterMs));
-      const isOutage = due.some(({ key }) => isOfOutage(key));
-      const those = untold.filter((each) => due.includes(each) || (isOutage && isOfOutage(each.key)));
-      const [worst] = those;
+      const due = unalerted.filter((each) => atMs - sinceOf(each) >= Math.max(afterMs, each.afterMs));
+      const isOutage = due.some(({ key }) => isOutageKey(key));
+      const included = unalerted.filter((each) => due.includes(each) || (isOutage && isOutageKey(each.key)));
+      const [worst] = included;
       if (due.length === 0 || worst === undefined) return ended;
-      const began: KeptAlert = {
+      const started: TrackedAlert = {
         id: randomUUID(),
         cluster,
         level: worst.level,
-        members: [...new Set(those.flatMap(({ member }) => member ?? []))],
-        text: [...new Set(those.map(({ text }) => text))].join(' '),
-        beganAtMs: Math.min(...those.map(sinceOf)),
+        members: [...new Set(included.flatMap(({ member }) => member ?? []))],
+        text: [...new Set(included.map(({ text }) => text))].join(' '),
+        beganAtMs: Math.min(...included.map(sinceOf)),
         endedAtMs: null,
-        keys: [...new Set(those.map(({ key }) => key))],
+        keys: [...new Set(included.map(({ key }) => key))],
       };
-      alerts.push(began);
-      return [...ended, began];
+      alerts.push(started);
+      return [...ended, started];
     },
   };
 }

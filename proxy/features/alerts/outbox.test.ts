@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { DAY_MS } from '../../domain/time.ts';
 import { err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import type { Channel } from '../../config/config.ts';
+import type { AlertChannel } from '../../config/config.ts';
 import { createOutbox } from './outbox.ts';
 
-const CHANNEL: Channel = {
+const CHANNEL: AlertChannel = {
   name: 'hook',
   type: 'webhook',
   url: 'http://127.0.0.1:1/',
@@ -33,7 +33,7 @@ it('gives up no alert on the word of a clock that has just leapt', async ({ onTe
     onDone: () => {},
     onStuck: () => {},
     now: () => nowMs,
-    pauseMs: 1,
+    retryDelayMs: 1,
   });
   onTestFinished(() => outbox.stop());
   const message: AlertMessage = {

@@ -1,7 +1,7 @@
 /** One in-memory queue per channel. Messages are delivered in order and retried with exponential backoff. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import type { Channel } from '../../config/config.ts';
+import type { AlertChannel } from '../../config/config.ts';
 import type { Send } from './send.ts';
 
 export type Outbox = {
@@ -13,7 +13,7 @@ export type Outbox = {
 };
 
 export type OutboxDeps = {
-  channels: readonly Channel[];
+  channels: readonly AlertChannel[];
   send: Send;
   /** Called when a message was delivered or has expired. */
   onDone(channel: string, message: AlertMessage): void;
@@ -21,40 +21,41 @@ export type OutboxDeps = {
   onStuck(channel: string, message: AlertMessage, reason: string): void;
   now(): number;
   /** The delay before the first retry. */
-  pauseMs: number;
+  retryDelayMs: number;
 };
 
-const LONGEST_PAUSE_MS = 5 * 60_000;
+const MAX_RETRY_DELAY_MS = 5 * 60_000;
 const STUCK_MS = 60 * 60_000;
-const TOO_OLD_MS = 7 * 86_400_000;
+const MAX_MESSAGE_AGE_MS = 7 * 86_400_000;
 /**
  * A clock jump can make every message look expired. Retry for this long first, by which time the clock is
  * usually correct again.
  */
-const TRIED_AT_LEAST_MS = 60 * 60_000;
+const MIN_RETRY_PERIOD_MS = 60 * 60_000;
 
 type Queue = { waiting: AlertMessage[]; problem: string | null; isBusy: boolean };
 
-export function createOutbox({ channels, send, onDone, onStuck, now, pauseMs }: OutboxDeps): Outbox {
+export function createOutbox({ channels, send, onDone, onStuck, now, retryDelayMs }: OutboxDeps): Outbox {
   const queues = new Map(
     channels.map(({ name }): [string, Queue] => [name, { waiting: [], problem: null, isBusy: false }]),
   );
   const stopping = new AbortController();
   const { signal } = stopping;
 
-  const work = async (channel: Channel, queue: Queue): Promise<void> => {
+  const drain = async (channel: AlertChannel, queue: Queue): Promise<void> => {
     let failures = 0;
     /** Uses the monotonic clock. */
     let failingSinceMs = performance.now();
-    let isTold = false;
+    let isReported = false;
     for (;;) {
       const [message] = queue.waiting;
       queue.isBusy = message !== undefined && !signal.aborted;
       if (message === undefined || signal.aborted) return;
       const sent = await send(channel, message, signal);
-      const isGivenUp =
-        now() - message.atMs > TOO_OLD_MS && performance.now() - failingSinceMs >= TRIED_AT_LEAST_MS;
-      if (sent.ok || isGivenUp) {
+      const isExpired =
+        now() - message.atMs > MAX_MESSAGE_AGE_MS &&
+        performance.now() - failingSinceMs >= MIN_RETRY_PERIOD_MS;
+      if (sent.ok || isExpired) {
         queue.waiting.shift();
         onDone(channel.name, message);
       }
@@ -62,16 +63,16 @@ export function createOutbox({ channels, send, onDone, onStuck, now, pauseMs }: 
         queue.problem = null;
         failures = 0;
         failingSinceMs = performance.now();
-        isTold = false;
+        isReported = false;
         continue;
       }
       const { reason, waitMs } = sent.error;
       queue.problem = reason;
-      if (!isTold && now() - message.atMs >= STUCK_MS) {
-        isTold = true;
+      if (!isReported && now() - message.atMs >= STUCK_MS) {
+        isReported = true;
         onStuck(channel.name, message, reason);
       }
-      const nextMs = waitMs ?? Math.min(pauseMs * 2 ** failures, LONGEST_PAUSE_MS);
+      const nextMs = waitMs ?? Math.min(retryDelayMs * 2 ** failures, MAX_RETRY_DELAY_MS);
       // Stopping aborts the delay, and the next iteration returns.
       await pause(nextMs, undefined, { signal }).catch(() => {});
       failures += 1;
@@ -84,7 +85,7 @@ export function createOutbox({ channels, send, onDone, onStuck, now, pauseMs }: 
       const channel = channels.find((each) => each.name === name);
       if (queue === undefined || channel === undefined) return;
       queue.waiting.push(message);
-      if (!queue.isBusy) void work(channel, queue);
+      if (!queue.isBusy) void drain(channel, queue);
     },
     stateOf(name) {
       const { waiting = [], problem = null } = queues.get(name) ?? {};

@@ -15,7 +15,7 @@ export type Problem = {
   level: Level;
   text: string;
   /** Whether member statuses are unreliable while this problem lasts. */
-  blind: boolean;
+  hidesMemberStatus: boolean;
   /** The minimum duration before alerting. Applies only if it exceeds the configured delay. */
   afterMs: number;
 };
@@ -24,7 +24,7 @@ export type Problem = {
  * Reasons that are alerted separately, with their minimum durations. All other reasons concern availability
  * and often cause each other, so they are grouped into one outage.
  */
-const APART: Partial<Record<ReasonCode, number>> = {
+const SEPARATE_ALERT_DELAYS: Partial<Record<ReasonCode, number>> = {
   'pool-full': MINUTE_MS,
   'memory-full': 5 * MINUTE_MS,
   'certificate-expiring': MINUTE_MS,
@@ -32,7 +32,7 @@ const APART: Partial<Record<ReasonCode, number>> = {
 };
 
 /** These reasons, like all with the level `unknown`, hide whether a member has recovered. */
-const BLINDING: ReadonlySet<ReasonCode> = new Set([
+const STATUS_UNKNOWN_REASONS: ReadonlySet<ReasonCode> = new Set([
   'quorum-lost',
   'electing',
   'database-silent',
@@ -40,39 +40,41 @@ const BLINDING: ReadonlySet<ReasonCode> = new Set([
 ]);
 
 const OUTAGE = 'outage/';
-export const isOfOutage = (key: string): boolean => key.startsWith(OUTAGE);
+export const isOutageKey = (key: string): boolean => key.startsWith(OUTAGE);
 
 /** Sorted by severity, most severe first. */
 export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] {
-  const onPurpose = new Set(snapshot.members.filter(isAwayOnPurpose).map((member) => member.server_name));
+  const evacuated = new Set(snapshot.members.filter(isManuallyEvacuated).map((member) => member.server_name));
   const problems = reasonsAt(snapshot, nowMs).flatMap(({ code, level, members, text }): Problem[] => {
     if (level === 'notice' && code !== 'slow') return [];
     // Waiting for the first response never raises an alert. The failure that follows does, with its cause.
-    const afterMs = code === 'waiting' ? Number.POSITIVE_INFINITY : (APART[code] ?? 0);
-    const kind = code in APART ? `${code}/` : OUTAGE;
-    const told = { level: level === 'notice' ? ('degraded' as const) : level, text, afterMs };
+    const afterMs = code === 'waiting' ? Number.POSITIVE_INFINITY : (SEPARATE_ALERT_DELAYS[code] ?? 0);
+    const kind = code in SEPARATE_ALERT_DELAYS ? `${code}/` : OUTAGE;
+    const common = { level: level === 'notice' ? ('degraded' as const) : level, text, afterMs };
     if (members.length === 0) {
-      const blind = level === 'unknown' || BLINDING.has(code);
+      const hidesMemberStatus = level === 'unknown' || STATUS_UNKNOWN_REASONS.has(code);
       // These reasons often follow each other, so they share a key. Only an escalation to critical raises a
       // new alert.
-      const key = `${kind}cluster/${blind ? `blind ${level === 'critical'}` : code}`;
-      return [{ key, member: null, blind, ...told }];
+      const key = `${kind}cluster/${hidesMemberStatus ? `blind ${level === 'critical'}` : code}`;
+      return [{ key, member: null, hidesMemberStatus, ...common }];
     }
     return members
-      .filter((member) => !onPurpose.has(member))
-      .map((member) => ({ key: `${kind}member/${member}`, member, blind: false, ...told }));
+      .filter((member) => !evacuated.has(member))
+      .map((member) => ({ key: `${kind}member/${member}`, member, hidesMemberStatus: false, ...common }));
   });
-  return [...problems, ...unrecorded(snapshot)].toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
+  return [...problems, ...recordingProblems(snapshot)].toSorted(
+    (a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level],
+  );
 }
 
 /** The expected time between snapshots at the default poll interval. */
-const NEXT_WITHIN_MS = 2200;
+const SNAPSHOT_FRESH_MS = 2200;
 
 /** Every cluster is checked each second, so reuse the cached verdict if it is recent and healthy. */
 function reasonsAt(snapshot: ClusterSnapshot, nowMs: number): Verdict['reasons'] {
-  const isJustJudged = Math.abs(nowMs - snapshot.observedAtMs) < NEXT_WITHIN_MS;
-  const then = isJustJudged ? verdictOf(snapshot) : null;
-  return (then?.level === 'ok' ? then : assess(snapshot, nowMs)).reasons;
+  const isRecent = Math.abs(nowMs - snapshot.observedAtMs) < SNAPSHOT_FRESH_MS;
+  const cached = isRecent ? verdictOf(snapshot) : null;
+  return (cached?.level === 'ok' ? cached : assess(snapshot, nowMs)).reasons;
 }
 
 /** Returns a warning if voters are down and one more failure would lose quorum, otherwise null. */
@@ -82,11 +84,13 @@ export function quorumAtRisk(snapshot: ClusterSnapshot, nowMs: number): string |
 }
 
 /** A member that an operator evacuated is expected to be unavailable. */
-const isAwayOnPurpose = ({ status, evacuatedBy }: Member): boolean =>
+const isManuallyEvacuated = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;
 
-function unrecorded({ recording: { state, reason } }: ClusterSnapshot): Problem[] {
+function recordingProblems({ recording: { state, reason } }: ClusterSnapshot): Problem[] {
   if (state === 'recording') return [];
   const text = `Rollcall cannot record history${reason === null ? '' : `: ${reason}`}.`;
-  return [{ key: 'recording', member: null, blind: false, level: 'degraded', text, afterMs: MINUTE_MS }];
+  return [
+    { key: 'recording', member: null, hidesMemberStatus: false, level: 'degraded', text, afterMs: MINUTE_MS },
+  ];
 }

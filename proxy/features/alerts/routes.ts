@@ -3,16 +3,16 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
-import { jsonBody, sendTagged } from '../../http/request/conditional.ts';
-import { type VisibleClusters, sees } from '../../auth/viewer.ts';
+import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
+import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
-import { AlertsAnswer, AlertsTested, Silence, SilenceDraft } from '../../wire/alerts.ts';
+import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
 import type { Alerts } from './alerts.ts';
 
 export type AlertRoutesDeps = { alerts: Alerts; clusters(): readonly string[]; now(): number };
 
 const Params = z.object({ id: z.string() });
-const WRITES = ' Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
+const CSRF_NOTE = ' Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
 
 export function registerAlerts(
   app: FastifyInstance,
@@ -27,20 +27,20 @@ export function registerAlerts(
         summary: 'List alerts, channels and silences',
         description:
           'Returns the alerts of the last 30 days, newest first. channels and silences are empty for viewers.',
-        response: { 200: AlertsAnswer },
+        response: { 200: AlertsResponse },
       },
     },
     (request, reply) => {
       const { clusters, role } = viewerOf(request);
       const state = alerts.state();
       const isOperator = role === 'operator';
-      const answer: AlertsAnswer = {
+      const response: AlertsResponse = {
         channels: isOperator ? state.channels : [],
-        alerts: state.alerts.filter(({ cluster }) => sees(clusters, cluster)),
-        silences: isOperator ? state.silences.filter((silence) => covers(clusters, silence)) : [],
+        alerts: state.alerts.filter(({ cluster }) => canSeeCluster(clusters, cluster)),
+        silences: isOperator ? state.silences.filter((silence) => canManage(clusters, silence)) : [],
       };
       // Browsers with notifications enabled poll this route, so support conditional requests.
-      return sendTagged(request, reply, jsonBody(answer));
+      return sendWithEtag(request, reply, jsonBody(response));
     },
   );
 
@@ -51,7 +51,7 @@ export function registerAlerts(
       schema: {
         tags: ['alerts'],
         summary: 'Silence alerts for a cluster or member',
-        description: `For operators. Set cluster to null for all clusters, or member to null for the whole cluster. Problems that remain when the silence expires raise an alert then.${WRITES}`,
+        description: `For operators. Set cluster to null for all clusters, or member to null for the whole cluster. Problems that remain when the silence expires raise an alert then.${CSRF_NOTE}`,
         body: SilenceDraft,
         response: { 201: Silence, 400: ApiError },
       },
@@ -59,9 +59,9 @@ export function registerAlerts(
     (request, reply) => {
       const { clusters, name } = viewerOf(request);
       const draft = SilenceDraft.parse(request.body);
-      const theirs = allKeys().filter((key) => sees(clusters, key));
-      if (draft.cluster === null ? clusters !== 'all' : !theirs.includes(draft.cluster))
-        return reply.code(400).send(unknownCluster(draft.cluster ?? 'all', theirs));
+      const visibleKeys = allKeys().filter((key) => canSeeCluster(clusters, key));
+      if (draft.cluster === null ? clusters !== 'all' : !visibleKeys.includes(draft.cluster))
+        return reply.code(400).send(unknownCluster(draft.cluster ?? 'all', visibleKeys));
       if (!(draft.fromMs < draft.toMs && draft.toMs > now())) return reply.code(400).send(BAD_TIME);
       return reply.code(201).send(alerts.silence(draft, name));
     },
@@ -74,14 +74,14 @@ export function registerAlerts(
       schema: {
         tags: ['alerts'],
         summary: 'End a silence',
-        description: `For operators.${WRITES}`,
+        description: `For operators.${CSRF_NOTE}`,
         response: { 200: Silence, 404: ApiError },
       },
     },
     (request, reply) => {
       const { id } = Params.parse(request.params);
       const { clusters } = viewerOf(request);
-      const silence = alerts.state().silences.find((each) => each.id === id && covers(clusters, each));
+      const silence = alerts.state().silences.find((each) => each.id === id && canManage(clusters, each));
       if (silence === undefined)
         return reply.code(404).send(apiError('unknown-silence', 'There is no such silence.'));
       alerts.unsilence(silence);
@@ -96,8 +96,8 @@ export function registerAlerts(
       schema: {
         tags: ['alerts'],
         summary: 'Send a test alert to every channel and return the results',
-        description: `For operators.${WRITES}`,
-        response: { 200: AlertsTested },
+        description: `For operators.${CSRF_NOTE}`,
+        response: { 200: AlertTestResponse },
       },
     },
     async (_request, reply) => reply.send(await alerts.test(null)),
@@ -105,7 +105,7 @@ export function registerAlerts(
 }
 
 /** Whether a user with access to these clusters may manage the silence. */
-const covers = (sight: VisibleClusters, { cluster }: Silence): boolean =>
-  sight === 'all' || (cluster !== null && sees(sight, cluster));
+const canManage = (visible: VisibleClusters, { cluster }: Silence): boolean =>
+  visible === 'all' || (cluster !== null && canSeeCluster(visible, cluster));
 
 const BAD_TIME = apiError('bad-time', 'The end of a silence must be after its start and in the future.');

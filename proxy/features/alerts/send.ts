@@ -1,55 +1,55 @@
 /** Delivers one message to one channel. Only the configured URL is contacted. */
 import type * as undici from 'undici';
-import type { Channel } from '../../config/config.ts';
+import type { AlertChannel } from '../../config/config.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { AlertMessage } from '../../wire/alerts.ts';
-import { plainText, requestOf } from './channels.ts';
+import { plainText, buildChannelRequest } from './channels.ts';
 
 /**
  * `reason` never contains the URL, which may be a secret. `waitMs` comes from the Retry-After header, and is
  * null without one.
  */
-export type NotSent = { reason: string; waitMs: number | null };
+export type DeliveryError = { reason: string; waitMs: number | null };
 export type Send = (
-  channel: Channel,
+  channel: AlertChannel,
   message: AlertMessage,
-  stopping: AbortSignal,
-) => Promise<Result<void, NotSent>>;
+  stopSignal: AbortSignal,
+) => Promise<Result<void, DeliveryError>>;
 
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 /** Loaded on demand because it uses 16 MB of memory and only alert delivery needs it. */
 const loadUndici = (): Promise<typeof undici> => import('undici');
 
 /** Sends a GET request and discards the response. Rejects if the URL is unreachable. */
-export async function call(url: string): Promise<void> {
+export async function pingUrl(url: string): Promise<void> {
   const { request } = await loadUndici();
-  const { body } = await request(url, { reset: true, signal: AbortSignal.timeout(PATIENCE_MS) });
+  const { body } = await request(url, { reset: true, signal: AbortSignal.timeout(TIMEOUT_MS) });
   await body.dump();
 }
 
 export const send = async (
-  channel: Channel,
+  channel: AlertChannel,
   message: AlertMessage,
-  stopping: AbortSignal,
-  patienceMs = PATIENCE_MS,
+  stopSignal: AbortSignal,
+  timeoutMs = TIMEOUT_MS,
 ): ReturnType<Send> => {
   try {
-    if (channel.type === 'email') await sendMail(channel, message, patienceMs);
+    if (channel.type === 'email') await sendMail(channel, message, timeoutMs);
     else {
       const { request } = await loadUndici();
-      const { url, ...asked } = requestOf(channel, message);
-      const signal = AbortSignal.any([stopping, AbortSignal.timeout(patienceMs)]);
+      const { url, ...options } = buildChannelRequest(channel, message);
+      const signal = AbortSignal.any([stopSignal, AbortSignal.timeout(timeoutMs)]);
       // Redirects are not followed.
       const { statusCode, headers, body } = await request(url, {
         method: 'POST',
         reset: true,
-        ...asked,
+        ...options,
         signal,
       });
       await body.dump({ limit: 65_536, signal });
       if (statusCode < 200 || statusCode > 299)
-        return err({ reason: `HTTP status ${statusCode}`, waitMs: secondsIn(headers['retry-after']) });
+        return err({ reason: `HTTP status ${statusCode}`, waitMs: parseRetryAfter(headers['retry-after']) });
     }
     return ok(undefined);
   } catch (error) {
@@ -58,14 +58,14 @@ export const send = async (
 };
 
 async function sendMail(
-  { url, to, from }: Channel,
+  { url, to, from }: AlertChannel,
   message: AlertMessage,
-  patienceMs: number,
+  timeoutMs: number,
 ): Promise<void> {
   const timeouts = {
-    connectionTimeout: patienceMs,
-    greetingTimeout: patienceMs,
-    socketTimeout: patienceMs,
+    connectionTimeout: timeoutMs,
+    greetingTimeout: timeoutMs,
+    socketTimeout: timeoutMs,
   };
   // Loaded on demand because only email channels need it.
   const { createTransport } = await import('nodemailer');
@@ -79,7 +79,7 @@ async function sendMail(
 }
 
 /** Parses Retry-After into milliseconds, capped at one hour because the value is untrusted. */
-function secondsIn(header: string | string[] | undefined): number | null {
+function parseRetryAfter(header: string | string[] | undefined): number | null {
   const seconds = Number(header);
   return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, 3600) * 1000 : null;
 }
@@ -89,7 +89,7 @@ function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown error';
   if (error.name === 'TimeoutError') return 'the request timed out';
   const code = 'code' in error && typeof error.code === 'string' ? error.code : error.name;
-  const answer =
+  const smtpCode =
     'responseCode' in error && typeof error.responseCode === 'number' ? ` ${error.responseCode}` : '';
-  return `connection failed: ${code}${answer}`;
+  return `connection failed: ${code}${smtpCode}`;
 }

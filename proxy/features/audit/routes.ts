@@ -2,13 +2,13 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { HistoryStore } from '../../history/store.ts';
 import { ApiError } from '../../wire/api.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
+import { AuditResponse } from '../../wire/audit.ts';
 import { NOT_ALLOWED, viewerOf } from '../../http/plugins/authorize.ts';
-import { limitAsked, refuseRead } from '../../http/request/list.ts';
-import { One } from '../../http/request/query.ts';
-import { rangeAsked } from '../../http/request/range.ts';
+import { parseLimit, sendReadError } from '../../http/request/list.ts';
+import { SingleParam } from '../../http/request/query.ts';
+import { parseRangeParams } from '../../http/request/range.ts';
 
-const AuditQuery = z.object({ from: One, to: One, limit: One, cursor: One });
+const AuditQuery = z.object({ from: SingleParam, to: SingleParam, limit: SingleParam, cursor: SingleParam });
 
 export function registerAudit(
   app: FastifyInstance,
@@ -24,26 +24,26 @@ export function registerAudit(
         description:
           'Requires the operator role and access to all clusters. from and to (RFC 3339) default to the last 24 hours and can span up to 400 days. limit is 1 to 1000.',
         querystring: AuditQuery,
-        response: { 200: AuditAnswer, 400: ApiError, 403: ApiError, 503: ApiError },
+        response: { 200: AuditResponse, 400: ApiError, 403: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
       // Audit entries cannot be filtered by cluster, so the user needs access to all clusters.
       if (viewerOf(request).clusters !== 'all') return reply.code(403).send(NOT_ALLOWED);
-      const { limit, cursor, ...ends } = AuditQuery.parse(request.query);
+      const { limit, cursor, ...bounds } = AuditQuery.parse(request.query);
       // The end of the range is exclusive. Add 1 ms to include entries written just now.
-      const range = rangeAsked(ends, now() + 1);
+      const range = parseRangeParams(bounds, now() + 1);
       if (!range.ok) return reply.code(400).send(range.error);
-      const items = limitAsked(limit);
+      const items = parseLimit(limit);
       if (!items.ok) return reply.code(400).send(items.error);
       const found = await store.audit({ ...range.value, limit: items.value, cursor });
-      if (!found.ok) return refuseRead(reply, found.error);
-      const answer: AuditAnswer = {
+      if (!found.ok) return sendReadError(reply, found.error);
+      const response: AuditResponse = {
         ...range.value,
         entries: found.value.items,
         next: found.value.next,
       };
-      return reply.header('cache-control', 'no-store').send(answer);
+      return reply.header('cache-control', 'no-store').send(response);
     },
   );
 }

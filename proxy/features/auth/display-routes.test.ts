@@ -4,19 +4,19 @@ import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { type AccessDeps, startAccess } from '../../auth/login-authenticator.ts';
-import { MOST_TOKENS, openTokens } from '../../auth/tokens.ts';
+import { type AuthenticatorDeps, startAuthenticator } from '../../auth/login-authenticator.ts';
+import { MAX_TOKENS, openTokens } from '../../auth/tokens.ts';
 import { openSessionKeys } from '../../auth/session-keys.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import type { Ending } from '../../history/store.ts';
+import type { SessionRevocation } from '../../history/store.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { type Sent, asker, cookieOf } from '../../testing/asking.ts';
+import { type TestRequestOptions, createRequester, cookieOf } from '../../testing/asking.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
 import { openStream } from '../../testing/stream-client.ts';
-import { ApiError, ClustersAnswer } from '../../wire/api.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
-import { type DisplayDraft, DisplayMade, DisplaysAnswer } from '../../wire/display.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
+import { ApiError, ClustersResponse } from '../../wire/api.ts';
+import { AuditResponse } from '../../wire/audit.ts';
+import { type DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '../../wire/display.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
 import { NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
 import { ok } from '../../result.ts';
 
@@ -40,7 +40,7 @@ const CLUSTER_ANSWER = {
 
 const key = { id: 'k', key: randomBytes(32) };
 let nowMs = NOW_MS;
-let kept: Ending[];
+let kept: SessionRevocation[];
 let logged: string;
 let history: TestHistory;
 let apps: FastifyInstance[];
@@ -59,21 +59,21 @@ afterEach(async () => {
 });
 
 /** Simulates a restart. */
-async function start(differs: Partial<AccessDeps> = {}): Promise<FastifyInstance> {
+async function start(differs: Partial<AuthenticatorDeps> = {}): Promise<FastifyInstance> {
   const now = () => nowMs;
-  const tokens = await openTokens({ store: history.store, onTrouble: () => {}, now });
-  const logIns = startAccess({
+  const tokens = await openTokens({ store: history.store, onError: () => {}, now });
+  const logIns = startAuthenticator({
     limits: { idleMs: 10 * HOUR, longestMs: 48 * HOUR },
     accounts: ACCOUNTS,
     tokens,
-    vouching: null,
+    headerAuth: null,
     oidc: null,
     publicUrl: null,
     trustedProxies: [],
     keys: { current: () => key, all: () => [key] },
     endings: [...kept],
-    keep: (ending) => kept.push(ending),
-    lookEveryMs: 20,
+    saveRevocation: (ending) => kept.push(ending),
+    checkIntervalMs: 20,
     now,
     ...differs,
   });
@@ -91,14 +91,15 @@ async function start(differs: Partial<AccessDeps> = {}): Promise<FastifyInstance
   return made;
 }
 
-const send = asker(() => app);
+const send = createRequester(() => app);
 const loggedIn = async (name = 'ana'): Promise<string> =>
   cookieOf(await send('POST', '/api/session', { name, password: PASSWORD }));
 const make = async (clusters: DisplayDraft['clusters'] = ['lab'], name = 'Hall') =>
-  DisplayMade.parse(
+  CreateDisplayResponse.parse(
     (await send('POST', '/api/displays', { name, clusters }, { cookie: await loggedIn() })).json(),
   );
-const enter = (token: string, sent: Sent = {}) => send('POST', '/api/displays/session', { token }, sent);
+const enter = (token: string, sent: TestRequestOptions = {}) =>
+  send('POST', '/api/displays/session', { token }, sent);
 const entered = async (clusters: DisplayDraft['clusters'] = ['lab']) => {
   const made = await make(clusters);
   return { ...made, cookie: cookieOf(await enter(made.token)) };
@@ -108,7 +109,7 @@ const revoke = async (id: string) =>
 const get = (url: string, cookie: string, at = app) => send('GET', url, undefined, { cookie, at });
 const until = (condition: () => boolean) => expect.poll(condition).toBe(true);
 const listed = async () =>
-  DisplaysAnswer.parse((await get('/api/displays', await loggedIn())).json()).displays;
+  DisplaysResponse.parse((await get('/api/displays', await loggedIn())).json()).displays;
 
 describe('making a link', () => {
   it('gives a token once, which is kept nowhere', async () => {
@@ -119,7 +120,7 @@ describe('making a link', () => {
       { cookie: await loggedIn() },
     );
     expect([answer.statusCode, answer.headers['cache-control']]).toEqual([201, 'no-store']);
-    const { token, display } = DisplayMade.parse(answer.json());
+    const { token, display } = CreateDisplayResponse.parse(answer.json());
     expect(token).toMatch(/^[A-Za-z0-9_-]{43}$/);
     const madeAs = {
       id: display.id,
@@ -196,7 +197,7 @@ describe('making a link', () => {
   it('has an end', async () => {
     const cookie = await loggedIn();
     const draft = { name: 'x', clusters: 'all' };
-    for (let time = 0; time < MOST_TOKENS; time += 1) await send('POST', '/api/displays', draft, { cookie });
+    for (let time = 0; time < MAX_TOKENS; time += 1) await send('POST', '/api/displays', draft, { cookie });
     const answer = await send('POST', '/api/displays', draft, { cookie });
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([409, 'too-many-displays']);
     const [one] = await listed();
@@ -210,7 +211,7 @@ describe('a link', () => {
     const { token } = await make();
     const answer = await enter(token);
     expect([answer.statusCode, answer.headers['cache-control']]).toEqual([200, 'no-store']);
-    expect(SessionAnswer.parse(answer.json()).viewer).toEqual({
+    expect(SessionResponse.parse(answer.json()).viewer).toEqual({
       name: 'Hall',
       role: 'viewer',
       by: 'display',
@@ -240,7 +241,7 @@ describe('a link', () => {
 
   it('of all clusters is also of those that come later', async () => {
     const { cookie } = await entered('all');
-    const { clusters } = ClustersAnswer.parse((await get('/api/clusters', cookie)).json());
+    const { clusters } = ClustersResponse.parse((await get('/api/clusters', cookie)).json());
     expect(clusters.map((each) => each.key)).toEqual(['prod', 'lab', 'edge']);
   });
 
@@ -263,7 +264,7 @@ describe('a link', () => {
 describe('a wall', () => {
   it('reads what a wall shows of its clusters', async () => {
     const { cookie } = await entered(['lab', 'edge']);
-    const { clusters } = ClustersAnswer.parse((await get('/api/clusters', cookie)).json());
+    const { clusters } = ClustersResponse.parse((await get('/api/clusters', cookie)).json());
     expect(clusters.map((each) => each.key)).toEqual(['lab', 'edge']);
     const clustersNow = [
       '/api/clusters/lab',
@@ -349,7 +350,7 @@ describe('a wall', () => {
   });
 
   it('never logs out while it is used: over years, restarts and new keys', async () => {
-    const keys = openSessionKeys({ path: null, longestMs: 400 * DAY, nowMs, onTrouble: () => {} });
+    const keys = openSessionKeys({ path: null, longestMs: 400 * DAY, nowMs, onError: () => {} });
     const { token } = await make();
     let at = await start({ keys });
     let cookie = cookieOf(await enter(token, { at }));
@@ -437,7 +438,7 @@ describe('a link that was revoked', () => {
         expect(answer.headers['set-cookie']).toBeUndefined();
       }
       expect((await get('/api/clusters/lab/members/node-1', cookie, at)).statusCode).toBe(401);
-      expect(SessionAnswer.parse((await get('/api/session', cookie, at)).json()).viewer).toBeNull();
+      expect(SessionResponse.parse((await get('/api/session', cookie, at)).json()).viewer).toBeNull();
     }
   });
 
@@ -533,7 +534,7 @@ describe('the audit log', () => {
     await revoke(display.id);
     await enter(token);
     nowMs += 1;
-    const { entries } = AuditAnswer.parse((await get('/api/audit', await loggedIn())).json());
+    const { entries } = AuditResponse.parse((await get('/api/audit', await loggedIn())).json());
     expect(
       entries
         .filter(({ kind, by }) => kind.startsWith('display') || by === 'display')

@@ -3,21 +3,27 @@
  * clusters.
  */
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
-import { covers, detailOf, refuseMaking, revoke } from './token-management.ts';
-import { draftOf } from './token-draft.ts';
-import type { EntryRefusal, Issued, Tokens } from '../../auth/tokens.ts';
+import { canManageToken, tokenAuditDetail, sendCreateTokenError, revoke } from './token-management.ts';
+import { validateTokenDraft } from './token-draft.ts';
+import type { DisplayLoginError, IssuedToken, Tokens } from '../../auth/tokens.ts';
 import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED, viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { Display, DisplayDraft, DisplayLogIn, DisplayMade, DisplaysAnswer } from '../../wire/display.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
+import {
+  Display,
+  DisplayDraft,
+  DisplayLoginRequest,
+  CreateDisplayResponse,
+  DisplaysResponse,
+} from '../../wire/display.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
 import { sendSession, setCookie } from './session-response.ts';
 
 /** `tokens` is null if login is disabled. */
 export type DisplayRoutesDeps = {
-  access: Access;
+  access: Authenticator;
   tokens: Tokens | null;
   audit: Audit;
   clusters(): readonly string[];
@@ -25,7 +31,7 @@ export type DisplayRoutesDeps = {
 
 /** Large enough for a long list of cluster keys. */
 const BODY_LIMIT = 32 * 1024;
-const WRITES = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
+const CSRF_NOTE = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerDisplays(
   app: FastifyInstance,
@@ -40,18 +46,18 @@ export function registerDisplays(
         summary: 'List display links, newest first',
         description:
           'Requires the operator role. Includes links revoked in the last 400 days. Tokens are never returned.',
-        response: { 200: DisplaysAnswer, 404: ApiError, 503: ApiError },
+        response: { 200: DisplaysResponse, 404: ApiError, 503: ApiError },
       },
     },
     (request, reply) => {
-      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
       const list = tokens.list();
       if (list === null) return reply.code(503).send(DISPLAYS_UNREADABLE);
       const { clusters } = viewerOf(request);
-      const answer: DisplaysAnswer = {
-        displays: list.filter((token) => isLink(token) && covers(clusters, token)),
+      const response: DisplaysResponse = {
+        displays: list.filter((token) => isLink(token) && canManageToken(clusters, token)),
       };
-      return reply.header('cache-control', 'no-store').send(answer);
+      return reply.header('cache-control', 'no-store').send(response);
     },
   );
 
@@ -62,21 +68,21 @@ export function registerDisplays(
       schema: {
         tags: ['displays'],
         summary: 'Create a display link',
-        description: `Requires the operator role. clusters is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN.${WRITES}`,
+        description: `Requires the operator role. clusters is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN.${CSRF_NOTE}`,
         body: DisplayDraft,
-        response: { 201: DisplayMade, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
+        response: { 201: CreateDisplayResponse, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
       },
       bodyLimit: BODY_LIMIT,
     },
     async (request, reply) => {
-      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
       const viewer = viewerOf(request);
-      const draft = draftOf(DisplayDraft.parse(request.body), allKeys(), viewer.clusters);
+      const draft = validateTokenDraft(DisplayDraft.parse(request.body), allKeys(), viewer.clusters);
       if (!draft.ok) return reply.code(400).send(draft.error);
-      const made = await tokens.make({ ...draft.value, role: null, expiresAtMs: null }, viewer.name);
-      if (!made.ok) return refuseMaking(reply, made.error);
-      const { issued, secret } = made.value;
-      audit.add('display-link-made', viewer, request.raw, detailOf(issued));
+      const created = await tokens.create({ ...draft.value, role: null, expiresAtMs: null }, viewer.name);
+      if (!created.ok) return sendCreateTokenError(reply, created.error);
+      const { issued, secret } = created.value;
+      audit.add('display-link-made', viewer, request.raw, tokenAuditDetail(issued));
       return reply.code(201).header('cache-control', 'no-store').send({ display: issued, token: secret });
     },
   );
@@ -88,12 +94,12 @@ export function registerDisplays(
       schema: {
         tags: ['displays'],
         summary: 'Revoke a display link',
-        description: `Requires the operator role. Sessions and streams that use the link end immediately.${WRITES}`,
+        description: `Requires the operator role. Sessions and streams that use the link end immediately.${CSRF_NOTE}`,
         response: { 200: Display, 404: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
-      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
+      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
       const revoked = await revoke({ tokens, access, audit }, request, reply, 'display');
       return revoked === null ? reply : reply.header('cache-control', 'no-store').send(revoked);
     },
@@ -106,41 +112,41 @@ export function registerDisplays(
       schema: {
         tags: ['displays'],
         summary: 'Log in with a display link',
-        description: `Exchanges the token of a display link for a session cookie, which replaces any existing session. Invalid tokens are rate limited by IP address. On 429, Retry-After gives the delay in seconds.${WRITES}`,
-        body: DisplayLogIn,
-        response: { 200: SessionAnswer, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
+        description: `Exchanges the token of a display link for a session cookie, which replaces any existing session. Invalid tokens are rate limited by IP address. On 429, Retry-After gives the delay in seconds.${CSRF_NOTE}`,
+        body: DisplayLoginRequest,
+        response: { 200: SessionResponse, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
       },
     },
     (request, reply) => {
-      if (tokens === null) return reply.code(404).send(NO_LOG_IN);
-      const { token } = DisplayLogIn.parse(request.body);
-      const entered = tokens.enter(token, access.clientOf(request.raw).address);
-      if (!entered.ok) {
-        if (entered.error.kind === 'unknown') {
+      if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
+      const { token } = DisplayLoginRequest.parse(request.body);
+      const result = tokens.authenticateDisplay(token, access.clientOf(request.raw).address);
+      if (!result.ok) {
+        if (result.error.kind === 'unknown') {
           audit.add('log-in-refused', { name: null, by: 'display' }, request.raw, 'no such display link');
         }
-        return refuseEntry(reply, entered.error);
+        return sendDisplayLoginError(reply, result.error);
       }
       // Revoke a user's existing session. A display session is only replaced, which happens each time a kiosk
       // starts.
       if (request.viewer !== null && request.viewer.by !== 'display') {
-        access.end(request.raw, request.viewer, 'this');
+        access.endSession(request.raw, request.viewer, 'this');
       }
-      const { viewer, cookie } = access.begin(request.raw, entered.value.identity);
-      if (entered.value.first) audit.add('display-link-used', viewer, request.raw);
+      const { viewer, cookie } = access.startSession(request.raw, result.value.identity);
+      if (result.value.first) audit.add('display-link-used', viewer, request.raw);
       setCookie(reply, cookie);
       return sendSession(reply, access, viewer);
     },
   );
 }
 
-const NO_LOG_IN = apiError(
+const LOGIN_DISABLED = apiError(
   'no-log-in',
   'Login is disabled, so walls do not need a display link.',
   'See access in rollcall.yaml.',
 );
 
-const isLink = ({ role }: Issued): boolean => role === null;
+const isLink = ({ role }: IssuedToken): boolean => role === null;
 
 const UNKNOWN_LINK = apiError(
   'unknown-display',
@@ -148,7 +154,7 @@ const UNKNOWN_LINK = apiError(
   'Check that you copied the whole link. An operator can create a new one at /help/wall.',
 );
 
-function refuseEntry(reply: FastifyReply, refusal: EntryRefusal): FastifyReply {
+function sendDisplayLoginError(reply: FastifyReply, refusal: DisplayLoginError): FastifyReply {
   void reply.header('cache-control', 'no-store');
   if (refusal.kind === 'unreadable') return reply.code(503).send(DISPLAYS_UNREADABLE);
   if (refusal.kind === 'revoked') return reply.code(401).send(DISPLAY_REVOKED);

@@ -1,6 +1,6 @@
 import type { Feature } from '../../http/feature.ts';
 import { registerDisplays } from './display-routes.ts';
-import { registerLogIn } from './oidc-routes.ts';
+import { registerOidcLogin } from './oidc-routes.ts';
 import { registerSession } from './session-routes.ts';
 import { registerTokens } from './token-routes.ts';
 
@@ -8,5 +8,5 @@ export const authFeature: Feature = (app, { access, passwords, oidc, tokens, aud
   registerSession(app, { access, passwords, audit });
   registerDisplays(app, { access, tokens, audit, clusters: clusters.keys });
   registerTokens(app, { access, tokens, audit, clusters: clusters.keys, now });
-  registerLogIn(app, { access, oidc, audit });
+  registerOidcLogin(app, { access, oidc, audit });
 };

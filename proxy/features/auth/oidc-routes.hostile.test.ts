@@ -4,7 +4,7 @@ import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
 import { seal } from '../../auth/seal.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -44,7 +44,7 @@ const start = (differs: Parameters<typeof settingsFor>[1] = {}, deadlineMs = LON
   });
 
 type Browser = ReturnType<typeof createBrowser>;
-const known = async ({ go }: Browser) => SessionAnswer.parse((await go('/api/session')).json()).viewer;
+const known = async ({ go }: Browser) => SessionResponse.parse((await go('/api/session')).json()).viewer;
 const problemOf = (location: unknown): string | null =>
   new URL(String(location), 'http://x').searchParams.get('problem');
 

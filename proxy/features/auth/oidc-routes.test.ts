@@ -4,8 +4,8 @@ import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
 import { createVisitor } from '../../auth/oidc/testing/visitor.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
+import { AuditResponse } from '../../wire/audit.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -69,7 +69,7 @@ async function logIn(name: string, { at = app, next = '/' } = {}) {
   return { browser, answer: await browser.go(await comeBack(browser, name, next)) };
 }
 const viewerOf = async ({ go }: ReturnType<typeof createBrowser>) =>
-  SessionAnswer.parse((await go('/api/session')).json()).viewer;
+  SessionResponse.parse((await go('/api/session')).json()).viewer;
 const until = (condition: () => Promise<boolean>) => expect.poll(condition).toBe(true);
 
 it('leads back below the path that it is found at', async () => {
@@ -194,7 +194,7 @@ describe('whoever comes back from it', () => {
   it('is written down, and so is whoever has no role', async () => {
     await logIn('eve');
     const { browser } = await logIn('ana');
-    const entries = async () => AuditAnswer.parse((await browser.go('/api/audit')).json()).entries;
+    const entries = async () => AuditResponse.parse((await browser.go('/api/audit')).json()).entries;
     await until(async () => (await entries()).length === 2);
     expect((await entries()).map(({ kind, name, by, detail }) => ({ kind, name, by, detail }))).toEqual([
       { kind: 'log-in', name: 'Ana', by: 'oidc', detail: null },

@@ -4,31 +4,31 @@
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
 import { PENDING_COOKIE, clearCookie, readCookie, writeCookie } from '../../auth/cookie.ts';
 import type { Oidc } from '../../auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '../../auth/oidc/settings.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { nextIn } from '../../domain/next.ts';
-import type { LogInProblem } from '../../wire/log-in.ts';
+import { safeRedirectPath } from '../../domain/next.ts';
+import type { LoginProblem } from '../../wire/log-in.ts';
 
 /** `oidc` is null if no provider is configured. */
-export type LogInRoutesDeps = { access: Access; oidc: Oidc | null; audit: Audit };
+export type OidcRoutesDeps = { access: Authenticator; oidc: Oidc | null; audit: Audit };
 
 const NO_PROVIDER = apiError('no-log-in', 'OpenID Connect login is not configured.');
-const Given = z.optional(z.unknown());
-const Query = z.object({ next: Given, anew: Given, moved: Given });
+const OptionalParam = z.optional(z.unknown());
+const Query = z.object({ next: OptionalParam, anew: OptionalParam, moved: OptionalParam });
 const RESPONSES = { 303: z.null(), 404: ApiError };
 
-export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: LogInRoutesDeps): void {
+export function registerOidcLogin(app: FastifyInstance, { access, oidc, audit }: OidcRoutesDeps): void {
   /** The target can contain login state, so the redirect must not be cached. */
-  const leadTo = (reply: FastifyReply, url: string): FastifyReply =>
+  const redirect = (reply: FastifyReply, url: string): FastifyReply =>
     reply.header('cache-control', 'no-store').redirect(url, 303);
   const { root } = access;
-  const leadToProblem = (reply: FastifyReply, problem: LogInProblem, next: string): FastifyReply =>
-    leadTo(reply, `${root}/login?${new URLSearchParams({ problem, next }).toString()}`);
+  const redirectToError = (reply: FastifyReply, problem: LoginProblem, next: string): FastifyReply =>
+    redirect(reply, `${root}/login?${new URLSearchParams({ problem, next }).toString()}`);
 
   app.get(
     OIDC_PATH,
@@ -46,26 +46,26 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
     },
     async (request, reply) => {
       if (oidc === null) return reply.code(404).send(NO_PROVIDER);
-      const { next: asked, anew, moved } = Query.parse(request.query);
-      const next = nextIn(asked);
+      const { next: requestedNext, anew: forceLogin, moved } = Query.parse(request.query);
+      const next = safeRedirectPath(requestedNext);
       // The provider returns to the public URL, so the state cookie must be set on that host. Redirect only
       // once, because a reverse proxy may rewrite the Host header.
       if (moved === undefined && request.headers.host !== new URL(oidc.home).host)
-        return leadTo(
+        return redirect(
           reply,
-          `${oidc.home}${OIDC_PATH}?${new URLSearchParams({ next, ...(anew !== undefined && { anew: '1' }), moved: '1' }).toString()}`,
+          `${oidc.home}${OIDC_PATH}?${new URLSearchParams({ next, ...(forceLogin !== undefined && { anew: '1' }), moved: '1' }).toString()}`,
         );
-      const begun = await oidc.begin(next, anew !== undefined);
-      if (!begun.ok) {
-        tell(request, begun.error);
-        return leadToProblem(reply, begun.error.problem, next);
+      const started = await oidc.begin(next, forceLogin !== undefined);
+      if (!started.ok) {
+        logFailure(request, started.error);
+        return redirectToError(reply, started.error.problem, next);
       }
-      const { url, sealed } = begun.value;
+      const { url, sealed } = started.value;
       void reply.header(
         'set-cookie',
         writeCookie(sealed, PENDING_MS, { secure: request.secure, root }, PENDING_COOKIE),
       );
-      return leadTo(reply, url);
+      return redirect(reply, url);
     },
   );
 
@@ -84,31 +84,34 @@ export function registerLogIn(app: FastifyInstance, { access, oidc, audit }: Log
     },
     async (request, reply) => {
       if (oidc === null) return reply.code(404).send(NO_PROVIDER);
-      const place = { secure: request.secure, root };
-      const sealed = readCookie(request.headers, place, PENDING_COOKIE);
+      const scope = { secure: request.secure, root };
+      const sealed = readCookie(request.headers, scope, PENDING_COOKIE);
       const next = oidc.nextOf(sealed) ?? '/';
       const identity = await oidc.finish(sealed, new URLSearchParams(request.raw.url?.split('?')[1] ?? ''));
       // The state cookie is single-use. Keep it if the state does not match, so a forged callback cannot
       // cancel a login.
       if (identity.ok || identity.error.problem !== 'expired')
-        void reply.header('set-cookie', clearCookie(place, PENDING_COOKIE));
+        void reply.header('set-cookie', clearCookie(scope, PENDING_COOKIE));
       if (!identity.ok) {
         const { problem, name } = identity.error;
-        tell(request, identity.error);
+        logFailure(request, identity.error);
         if (name !== null) audit.add('log-in-refused', { name, by: 'oidc' }, request.raw, problem);
-        return leadToProblem(reply, problem, next);
+        return redirectToError(reply, problem, next);
       }
-      if (request.viewer !== null) access.end(request.raw, request.viewer, 'this');
-      const { viewer, cookie } = access.begin(request.raw, identity.value);
+      if (request.viewer !== null) access.endSession(request.raw, request.viewer, 'this');
+      const { viewer, cookie } = access.startSession(request.raw, identity.value);
       audit.add('log-in', viewer, request.raw);
       void reply.header('set-cookie', cookie);
-      return leadTo(reply, root + next);
+      return redirect(reply, root + next);
     },
   );
 }
 
 /** Canceled, expired and replayed logins are routine and are not logged. */
-function tell({ log }: FastifyRequest, { problem, reason }: { problem: LogInProblem; reason: string }): void {
+function logFailure(
+  { log }: FastifyRequest,
+  { problem, reason }: { problem: LoginProblem; reason: string },
+): void {
   if (problem === 'cancelled' || problem === 'expired') return;
   log.warn({ problem, reason }, 'OpenID Connect login failed');
 }

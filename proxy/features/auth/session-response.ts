@@ -1,16 +1,20 @@
 import type { FastifyReply } from 'fastify';
-import type { SessionAnswer } from '../../wire/log-in.ts';
-import type { Access } from '../../auth/authenticator.ts';
-import { type Viewer, shown } from '../../auth/viewer.ts';
+import type { SessionResponse } from '../../wire/log-in.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
+import { type Viewer, toSessionViewer } from '../../auth/viewer.ts';
 
-export const sendSession = (reply: FastifyReply, access: Access, viewer: Viewer | null): FastifyReply =>
+export const sendSession = (
+  reply: FastifyReply,
+  access: Authenticator,
+  viewer: Viewer | null,
+): FastifyReply =>
   reply.header('cache-control', 'no-store').send({
-    viewer: viewer === null ? null : shown(viewer),
-    ways: [...access.ways],
+    viewer: viewer === null ? null : toSessionViewer(viewer),
+    ways: [...access.loginMethods],
     canLogOut: viewer !== null && viewer.session !== null,
     provider: access.provider,
-    refused: viewer === null ? access.refusalOf(reply.request.raw) : null,
-  } satisfies SessionAnswer);
+    refused: viewer === null ? access.headerAuthError(reply.request.raw) : null,
+  } satisfies SessionResponse);
 
 /** Replaces any session renewal cookie that is already set on the reply. */
 export const setCookie = (reply: FastifyReply, cookie: string): void => {

@@ -5,16 +5,16 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { startAccess } from '../../auth/login-authenticator.ts';
+import { startAuthenticator } from '../../auth/login-authenticator.ts';
 import { openTokens } from '../../auth/tokens.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import { createVouching } from '../../auth/trusted-header.ts';
+import { createHeaderAuth } from '../../auth/trusted-header.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
 import { openStream } from '../../testing/stream-client.ts';
 import { ApiError } from '../../wire/api.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
+import { AuditResponse } from '../../wire/audit.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
 
 const HEADER = 'x-forwarded-user';
 const PROXY = '10.0.0.1';
@@ -29,11 +29,11 @@ beforeEach(async () => {
   app = await makeApp({
     history,
     beatMs: 20,
-    ...startAccess({
+    ...startAuthenticator({
       limits: { idleMs: 3_600_000, longestMs: 36_000_000 },
       accounts: [{ name: 'lea', password: cheapHash(PASSWORD), role: 'operator' }],
-      tokens: await openTokens({ store: history.store, onTrouble: () => {}, now: Date.now }),
-      vouching: createVouching(
+      tokens: await openTokens({ store: history.store, onError: () => {}, now: Date.now }),
+      headerAuth: createHeaderAuth(
         {
           name: HEADER,
           groups: 'x-forwarded-groups',
@@ -52,8 +52,8 @@ beforeEach(async () => {
       trustedProxies: [PROXY, '10.0.0.2'],
       keys: { current: () => key, all: () => [key] },
       endings: [],
-      keep: () => {},
-      lookEveryMs: 20,
+      saveRevocation: () => {},
+      checkIntervalMs: 20,
       now: Date.now,
     }),
   });
@@ -74,7 +74,7 @@ it('lets in whom the proxy names, without a cookie, as what they are', async () 
     ['ben', 'viewer'],
   ] as const) {
     const answer = await ask('/api/session', as(name));
-    expect(SessionAnswer.parse(answer.json())).toEqual({
+    expect(SessionResponse.parse(answer.json())).toEqual({
       viewer: { name, role, by: 'header' },
       ways: ['password'],
       canLogOut: false,
@@ -143,7 +143,7 @@ const logIn = async (): Promise<string> => {
 it('stands beside accounts: for whom the proxy has no role, and for those who do not come through it', async () => {
   const cookie = await logIn();
   const nameBy = async (headers: Record<string, string>, from = PROXY) =>
-    SessionAnswer.parse((await ask('/api/session', { cookie, ...headers }, from)).json()).viewer?.name;
+    SessionResponse.parse((await ask('/api/session', { cookie, ...headers }, from)).json()).viewer?.name;
   expect(await nameBy(as('eve'))).toBe('lea');
   expect(await nameBy({})).toBe('lea');
   expect(await nameBy(as('ana'), BROWSER)).toBe('lea');
@@ -159,7 +159,7 @@ it('writes down what somebody did by that name', async () => {
     remoteAddress: PROXY,
   });
   expect([note.statusCode, note.json()]).toEqual([201, expect.objectContaining({ author: 'ana' })]);
-  const entries = async () => AuditAnswer.parse((await ask('/api/audit', as('ana'))).json()).entries;
+  const entries = async () => AuditResponse.parse((await ask('/api/audit', as('ana'))).json()).entries;
   await expect.poll(entries).toMatchObject([{ kind: 'note-written', name: 'ana', by: 'header' }]);
 });
 

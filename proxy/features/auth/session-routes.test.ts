@@ -3,18 +3,18 @@ import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { type AccessDeps, startAccess } from '../../auth/login-authenticator.ts';
+import { type AuthenticatorDeps, startAuthenticator } from '../../auth/login-authenticator.ts';
 import { openTokens } from '../../auth/tokens.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import type { Ending } from '../../history/store.ts';
+import type { SessionRevocation } from '../../history/store.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { OURS, type Sent, asker, cookieOf } from '../../testing/asking.ts';
+import { CSRF_HEADERS, type TestRequestOptions, createRequester, cookieOf } from '../../testing/asking.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
 import { openStream } from '../../testing/stream-client.ts';
 import { ApiError } from '../../wire/api.ts';
-import { AuditAnswer } from '../../wire/audit.ts';
+import { AuditResponse } from '../../wire/audit.ts';
 import { Note } from '../../wire/history.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
 import { NOW_MS } from '../../domain/testing/scenes.ts';
 
 const HOUR = 3_600_000;
@@ -27,7 +27,7 @@ const ACCOUNTS = [
 
 const key = { id: 'k', key: randomBytes(32) };
 let nowMs = NOW_MS;
-let kept: Ending[];
+let kept: SessionRevocation[];
 let history: TestHistory;
 let apps: FastifyInstance[];
 let app: FastifyInstance;
@@ -44,19 +44,19 @@ afterEach(async () => {
 });
 
 /** Simulates a restart with the same keys and stored data. */
-async function start(differs: Partial<AccessDeps> = {}): Promise<FastifyInstance> {
-  const logIns = startAccess({
+async function start(differs: Partial<AuthenticatorDeps> = {}): Promise<FastifyInstance> {
+  const logIns = startAuthenticator({
     limits: LIMITS,
     accounts: ACCOUNTS,
-    tokens: await openTokens({ store: history.store, onTrouble: () => {}, now: () => nowMs }),
-    vouching: null,
+    tokens: await openTokens({ store: history.store, onError: () => {}, now: () => nowMs }),
+    headerAuth: null,
     oidc: null,
     publicUrl: null,
     trustedProxies: [],
     keys: { current: () => key, all: () => [key] },
     endings: [...kept],
-    keep: (ending) => kept.push(ending),
-    lookEveryMs: 20,
+    saveRevocation: (ending) => kept.push(ending),
+    checkIntervalMs: 20,
     now: () => nowMs,
     ...differs,
   });
@@ -70,12 +70,12 @@ async function start(differs: Partial<AccessDeps> = {}): Promise<FastifyInstance
   return made;
 }
 
-const send = asker(() => app);
+const send = createRequester(() => app);
 
-const logIn = (name: string, password: string, sent: Sent = {}) =>
+const logIn = (name: string, password: string, sent: TestRequestOptions = {}) =>
   send('POST', '/api/session', { name, password }, sent);
 
-const loggedIn = async (name = 'ana', password = PASSWORD, sent: Sent = {}): Promise<string> =>
+const loggedIn = async (name = 'ana', password = PASSWORD, sent: TestRequestOptions = {}): Promise<string> =>
   cookieOf(await logIn(name, password, sent));
 const status = async (cookie: string, at = app) =>
   (await send('GET', '/api/clusters', undefined, { cookie, at })).statusCode;
@@ -100,7 +100,7 @@ describe('logging in', () => {
   it('with the right password makes a session in a cookie that scripts and other sites get nothing of', async () => {
     const answer = await logIn('ana', PASSWORD);
     expect(answer.statusCode).toBe(200);
-    expect(SessionAnswer.parse(answer.json())).toEqual({
+    expect(SessionResponse.parse(answer.json())).toEqual({
       viewer: { name: 'ana', role: 'operator', by: 'account' },
       ways: ['password'],
       canLogOut: true,
@@ -170,7 +170,7 @@ describe('logging in', () => {
     const form = await app.inject({
       method: 'POST',
       url: '/api/session',
-      headers: { ...OURS, 'content-type': 'application/x-www-form-urlencoded' },
+      headers: { ...CSRF_HEADERS, 'content-type': 'application/x-www-form-urlencoded' },
       payload: `name=ana&password=${PASSWORD}`,
     });
     expect(form.statusCode).toBe(415);
@@ -184,7 +184,8 @@ describe('logging in', () => {
       /^__Host-rollcall=[^;]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict; Secure$/,
     );
     const cookie = cookieOf(answer);
-    const ask = (sent: Sent) => send('GET', '/api/clusters', undefined, { at: secure, ...sent });
+    const ask = (sent: TestRequestOptions) =>
+      send('GET', '/api/clusters', undefined, { at: secure, ...sent });
     expect((await ask({ ...https, cookie })).statusCode).toBe(200);
     expect((await ask({ cookie })).statusCode).toBe(401);
     const planted = cookie.replace('__Host-rollcall', 'rollcall');
@@ -201,7 +202,7 @@ describe('logging in', () => {
 
 describe('who is logged in', () => {
   const who = async (cookie?: string) =>
-    SessionAnswer.parse(
+    SessionResponse.parse(
       (await send('GET', '/api/session', undefined, cookie === undefined ? {} : { cookie })).json(),
     );
 
@@ -333,7 +334,7 @@ describe('logging out', () => {
       200,
       'rollcall=; Max-Age=0; Path=/; HttpOnly; SameSite=Strict',
     ]);
-    expect(SessionAnswer.parse(answer.json()).viewer).toBeNull();
+    expect(SessionResponse.parse(answer.json()).viewer).toBeNull();
     expect([await status(one), await status(other)]).toEqual([401, 200]);
     const again = await start();
     expect([await status(one, again), await status(other, again)]).toEqual([401, 200]);
@@ -497,7 +498,7 @@ describe('the audit log', () => {
     });
     await send('DELETE', '/api/session', undefined, { cookie, from: '192.0.2.2' });
     await send('DELETE', '/api/sessions', undefined, { cookie: await loggedIn(), from: '192.0.2.3' });
-    const { entries } = AuditAnswer.parse((await audit(await loggedIn())).json());
+    const { entries } = AuditResponse.parse((await audit(await loggedIn())).json());
     expect(
       entries.map(({ kind, name, address, detail }) => [kind, name, address, detail]).toReversed(),
     ).toEqual([
@@ -528,9 +529,9 @@ describe('the audit log', () => {
       nowMs += 1000;
     }
     const cookie = cookies.at(-1) ?? '';
-    const first = AuditAnswer.parse((await audit(cookie, '?limit=2')).json());
+    const first = AuditResponse.parse((await audit(cookie, '?limit=2')).json());
     expect(first.entries.map(({ atMs }) => atMs - NOW_MS)).toEqual([4000, 3000]);
-    const second = AuditAnswer.parse((await audit(cookie, `?limit=2&cursor=${first.next}`)).json());
+    const second = AuditResponse.parse((await audit(cookie, `?limit=2&cursor=${first.next}`)).json());
     expect(second.entries.map(({ atMs }) => atMs - NOW_MS)).toEqual([2000, 1000]);
     for (const query of ['?limit=0', '?cursor=x', '?from=yesterday', '?form=x'])
       expect([query, (await audit(cookie, query)).statusCode]).toEqual([query, 400]);

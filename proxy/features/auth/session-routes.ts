@@ -1,19 +1,19 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
-import type { LogInRefusal, Passwords } from '../../auth/password-login.ts';
+import type { LoginRejection, Passwords } from '../../auth/password-login.ts';
 import { type Viewer } from '../../auth/viewer.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { LogInDraft, SessionAnswer } from '../../wire/log-in.ts';
+import { LoginRequest, SessionResponse } from '../../wire/log-in.ts';
 import { sendSession, setCookie } from './session-response.ts';
 
-export type SessionRoutesDeps = { access: Access; passwords: Passwords | null; audit: Audit };
+export type SessionRoutesDeps = { access: Authenticator; passwords: Passwords | null; audit: Audit };
 
 /** Large enough for the longest name and password in multibyte characters. */
 const BODY_LIMIT = 8 * 1024;
-const WRITES = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
+const CSRF_NOTE = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerSession(app: FastifyInstance, { access, passwords, audit }: SessionRoutesDeps): void {
   const send = (reply: FastifyReply, viewer: Viewer | null): FastifyReply =>
@@ -27,7 +27,7 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
         tags: ['session'],
         summary: 'Get the current user and the available login methods',
         description: 'viewer is null if the client is not logged in. ways is empty if login is disabled.',
-        response: { 200: SessionAnswer },
+        response: { 200: SessionResponse },
       },
     },
     (request, reply) => send(reply, request.viewer),
@@ -40,25 +40,25 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       schema: {
         tags: ['session'],
         summary: 'Log in',
-        description: `Exchanges a user name and password for a session cookie. On 429 and 503, Retry-After gives the delay in seconds.${WRITES}`,
-        body: LogInDraft,
-        response: { 200: SessionAnswer, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
+        description: `Exchanges a user name and password for a session cookie. On 429 and 503, Retry-After gives the delay in seconds.${CSRF_NOTE}`,
+        body: LoginRequest,
+        response: { 200: SessionResponse, 401: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
       },
       bodyLimit: BODY_LIMIT,
     },
     async (request, reply) => {
       if (passwords === null) return reply.code(404).send(NO_PASSWORDS);
-      const given = LogInDraft.parse(request.body);
-      const identity = await passwords.logIn(given, access.clientOf(request.raw).address);
+      const credentials = LoginRequest.parse(request.body);
+      const identity = await passwords.logIn(credentials, access.clientOf(request.raw).address);
       if (!identity.ok) {
         if (identity.error.kind === 'wrong') {
-          const who = { name: given.name, by: 'account' } as const;
-          audit.add('log-in-refused', who, request.raw, identity.error.why);
+          const actor = { name: credentials.name, by: 'account' } as const;
+          audit.add('log-in-refused', actor, request.raw, identity.error.why);
         }
-        return refuseLogIn(reply, identity.error);
+        return sendLoginError(reply, identity.error);
       }
-      if (request.viewer !== null) access.end(request.raw, request.viewer, 'this');
-      const { viewer, cookie } = access.begin(request.raw, identity.value);
+      if (request.viewer !== null) access.endSession(request.raw, request.viewer, 'this');
+      const { viewer, cookie } = access.startSession(request.raw, identity.value);
       audit.add('log-in', viewer, request.raw);
       setCookie(reply, cookie);
       return send(reply, viewer);
@@ -72,13 +72,13 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       schema: {
         tags: ['session'],
         summary: 'Log out',
-        description: `Also closes the streams and WebSockets of the session.${WRITES}`,
-        response: { 200: SessionAnswer },
+        description: `Also closes the streams and WebSockets of the session.${CSRF_NOTE}`,
+        response: { 200: SessionResponse },
       },
     },
     (request, reply) => {
       const { viewer } = request;
-      setCookie(reply, access.end(request.raw, viewer, 'this'));
+      setCookie(reply, access.endSession(request.raw, viewer, 'this'));
       // There is no session to log out of, so skip the audit entry.
       if (viewer === null || viewer.session === null) return send(reply, viewer);
       audit.add('log-out', viewer, request.raw);
@@ -93,14 +93,14 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       schema: {
         tags: ['session'],
         summary: 'Log out of all sessions of the current user',
-        description: WRITES.trim(),
-        response: { 200: SessionAnswer, 409: ApiError },
+        description: CSRF_NOTE.trim(),
+        response: { 200: SessionResponse, 409: ApiError },
       },
     },
     (request, reply) => {
       const viewer = viewerOf(request);
       if (viewer.session === null) return reply.code(409).send(NO_SESSION);
-      setCookie(reply, access.end(request.raw, viewer, 'all'));
+      setCookie(reply, access.endSession(request.raw, viewer, 'all'));
       audit.add('log-out-everywhere', viewer, request.raw);
       return send(reply, null);
     },
@@ -109,12 +109,16 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
 
 const NO_PASSWORDS = apiError('no-log-in', 'Password login is not configured.');
 const NO_SESSION = apiError('no-session', 'There is no session to log out from.');
-const WRONG = apiError('wrong-credentials', 'The name or the password is wrong.', 'Both are case-sensitive.');
+const WRONG_CREDENTIALS = apiError(
+  'wrong-credentials',
+  'The name or the password is wrong.',
+  'Both are case-sensitive.',
+);
 const BUSY_S = 5;
 
-function refuseLogIn(reply: FastifyReply, refusal: LogInRefusal): FastifyReply {
+function sendLoginError(reply: FastifyReply, refusal: LoginRejection): FastifyReply {
   void reply.header('cache-control', 'no-store');
-  if (refusal.kind === 'wrong') return reply.code(401).send(WRONG);
+  if (refusal.kind === 'wrong') return reply.code(401).send(WRONG_CREDENTIALS);
   const waitS = refusal.kind === 'busy' ? BUSY_S : Math.ceil(refusal.waitMs / 1000);
   void reply.header('retry-after', String(waitS));
   const remedy = `Try again in ${waitS} s.`;

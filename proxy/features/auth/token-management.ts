@@ -1,24 +1,25 @@
 /** Route logic shared by display links and API tokens. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import type { Audit } from '../../http/audit.ts';
 import { DISPLAYS_UNREADABLE, viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { type VisibleClusters, sees } from '../../auth/viewer.ts';
+import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
 import type { DisplayDraft } from '../../wire/display.ts';
-import { type Issued, type MakeRefusal, MOST_TOKENS, type Tokens } from '../../auth/tokens.ts';
+import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '../../auth/tokens.ts';
 
 const Params = z.object({ id: z.string() });
 
 /** A user can manage a token only if they have access to all of its clusters. */
-export const covers = (sight: VisibleClusters, { clusters }: Issued): boolean =>
-  sight === 'all' || (clusters !== 'all' && clusters.every((key) => sees(sight, key)));
+export const canManageToken = (visibleClusters: VisibleClusters, { clusters }: IssuedToken): boolean =>
+  visibleClusters === 'all' ||
+  (clusters !== 'all' && clusters.every((key) => canSeeCluster(visibleClusters, key)));
 
-export const detailOf = ({ name, clusters }: DisplayDraft): string =>
+export const tokenAuditDetail = ({ name, clusters }: DisplayDraft): string =>
   `${name}, for ${clusters === 'all' ? 'all clusters' : clusters.join(', ')}`;
 
-export function refuseMaking(reply: FastifyReply, refusal: MakeRefusal): FastifyReply {
+export function sendCreateTokenError(reply: FastifyReply, refusal: CreateTokenError): FastifyReply {
   if (refusal.kind === 'unreadable') return reply.code(503).send(DISPLAYS_UNREADABLE);
   if (refusal.kind === 'not-kept') {
     const message = `The token could not be saved: ${refusal.message}`;
@@ -30,23 +31,25 @@ export function refuseMaking(reply: FastifyReply, refusal: MakeRefusal): Fastify
       .code(409)
       .send(apiError('name-taken', message, 'Choose another name, or revoke that one first.'));
   }
-  const message = `The limit of ${MOST_TOKENS} display links and tokens has been reached.`;
+  const message = `The limit of ${MAX_TOKENS} display links and tokens has been reached.`;
   return reply.code(409).send(apiError('too-many-displays', message, 'Revoke an unused one.'));
 }
 
 /** Revokes the token with the ID in the path. Returns null if an error response was sent. */
 export async function revoke(
-  { tokens, access, audit }: { tokens: Tokens; access: Access; audit: Audit },
+  { tokens, access, audit }: { tokens: Tokens; access: Authenticator; audit: Audit },
   request: FastifyRequest,
   reply: FastifyReply,
   kind: 'display' | 'token',
-): Promise<Issued | null> {
+): Promise<IssuedToken | null> {
   const viewer = viewerOf(request);
   const { id } = Params.parse(request.params);
   const list = tokens.list();
   const found = list?.find(
     (each) =>
-      each.id === id && (each.role === null) === (kind === 'display') && covers(viewer.clusters, each),
+      each.id === id &&
+      (each.role === null) === (kind === 'display') &&
+      canManageToken(viewer.clusters, each),
   );
   if (found === undefined) {
     if (list === null) reply.code(503).send(DISPLAYS_UNREADABLE);
@@ -55,13 +58,13 @@ export async function revoke(
   }
   const revoked = await tokens.revoke(found);
   // The revocation takes effect even if it could not be saved.
-  access.look();
+  access.checkSessions();
   if (found.revokedAtMs === null) {
     audit.add(
       kind === 'display' ? 'display-link-revoked' : 'token-revoked',
       viewer,
       request.raw,
-      detailOf(found),
+      tokenAuditDetail(found),
     );
   }
   if (revoked.ok) return revoked.value;

@@ -5,12 +5,12 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { snapshotOf } from '../../domain/testing/scenes.ts';
 import { ok } from '../../result.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { asker, cookieOf } from '../../testing/asking.ts';
+import { createRequester, cookieOf } from '../../testing/asking.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
 import { openStream } from '../../testing/stream-client.ts';
-import { SessionAnswer } from '../../wire/log-in.ts';
-import { type TokenDraft, TokenMade, TokensAnswer } from '../../wire/token.ts';
-import { startAccess } from '../../auth/login-authenticator.ts';
+import { SessionResponse } from '../../wire/log-in.ts';
+import { type TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
+import { startAuthenticator } from '../../auth/login-authenticator.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import { openTokens } from '../../auth/tokens.ts';
 
@@ -27,19 +27,19 @@ beforeEach(async () => {
   history = await makeHistory();
   const now = () => nowMs;
   const key = { id: 'k', key: randomBytes(32) };
-  const tokens = await openTokens({ store: history.store, onTrouble: () => {}, now });
-  const logIns = startAccess({
+  const tokens = await openTokens({ store: history.store, onError: () => {}, now });
+  const logIns = startAuthenticator({
     limits: { idleMs: DAY, longestMs: DAY },
     accounts: [{ name: 'ana', password: cheapHash(PASSWORD), role: 'operator' }],
     tokens,
-    vouching: null,
+    headerAuth: null,
     oidc: null,
     publicUrl: null,
     trustedProxies: [],
     keys: { current: () => key, all: () => [key] },
     endings: [],
-    keep: () => expect.unreachable('a program has no session that could end'),
-    lookEveryMs: 20,
+    saveRevocation: () => expect.unreachable('a program has no session that could end'),
+    checkIntervalMs: 20,
     now,
   });
   app = await makeApp({
@@ -48,7 +48,7 @@ beforeEach(async () => {
     history,
     snapshots: [cluster('hidden'), cluster('lab')],
     partsOf: (of) => ({
-      past: history.past(of),
+      history: history.past(of),
       get: async () =>
         ok({
           status: 200,
@@ -69,7 +69,7 @@ afterEach(async () => {
   await history.store.close();
 });
 
-const send = asker(() => app);
+const send = createRequester(() => app);
 const ask = (draft: Partial<TokenDraft> = {}, sent: object = { cookie: ana }) =>
   send(
     'POST',
@@ -77,11 +77,11 @@ const ask = (draft: Partial<TokenDraft> = {}, sent: object = { cookie: ana }) =>
     { name: 'prometheus', role: 'viewer', clusters: ['lab'], forMs: null, ...draft },
     sent,
   );
-const make = async (draft?: Partial<TokenDraft>) => TokenMade.parse((await ask(draft)).json());
+const make = async (draft?: Partial<TokenDraft>) => CreateTokenResponse.parse((await ask(draft)).json());
 const bearer = (secret: string) => ({ headers: { authorization: `Bearer ${secret}` } });
 const get = (url: string, secret: string) => send('GET', url, undefined, bearer(secret));
 const list = async () =>
-  TokensAnswer.parse((await send('GET', '/api/tokens', undefined, { cookie: ana })).json()).tokens;
+  TokensResponse.parse((await send('GET', '/api/tokens', undefined, { cookie: ana })).json()).tokens;
 
 describe('the token of a program', () => {
   it('is told once, and only its digest is kept', async () => {
@@ -103,7 +103,7 @@ describe('the token of a program', () => {
     const answer = await get('/api/clusters/lab', secret);
     expect([answer.statusCode, answer.headers['set-cookie']]).toEqual([200, undefined]);
     expect((await list())[0]?.lastUsedAtMs).toBe(nowMs);
-    expect(SessionAnswer.parse((await get('/api/session', secret)).json())).toMatchObject({
+    expect(SessionResponse.parse((await get('/api/session', secret)).json())).toMatchObject({
       viewer: { name: 'prometheus', role: 'viewer', by: 'token' },
       canLogOut: false,
     });

@@ -1,10 +1,10 @@
 /** `/healthz` and `/readyz`: liveness and readiness checks for supervisors and load balancers. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { sees } from '../../auth/viewer.ts';
+import { canSeeCluster } from '../../auth/viewer.ts';
 import { formatDuration } from '../../domain/duration.ts';
 import { isFresh } from '../../domain/freshness.ts';
-import { failureWord } from '../../domain/witness.ts';
+import { failureLabel } from '../../domain/witness.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
@@ -38,22 +38,22 @@ export function registerHealth(
     ({ viewer }, reply) => {
       void reply.header('cache-control', 'no-store');
       const reasons = clusters.all().flatMap(({ key, view }) => {
-        const reason = unreadiness(key, view().snapshot, now());
+        const reason = notReadyReason(key, view().snapshot, now());
         return reason === null ? [] : { key, reason };
       });
       if (reasons.length > 0) {
-        const told = reasons.filter(({ key }) => viewer !== null && sees(viewer.clusters, key));
-        return reply.code(503).send({ status: 'unready', reasons: told.map(({ reason }) => reason) });
+        const visible = reasons.filter(({ key }) => viewer !== null && canSeeCluster(viewer.clusters, key));
+        return reply.code(503).send({ status: 'unready', reasons: visible.map(({ reason }) => reason) });
       }
       return reply.send({ status: 'ok' });
     },
   );
 }
 
-function unreadiness(key: string, snapshot: ClusterSnapshot, nowMs: number): string | null {
+function notReadyReason(key: string, snapshot: ClusterSnapshot, nowMs: number): string | null {
   const { members } = snapshot.parts;
   if (isFresh(members, snapshot, nowMs)) return null;
-  const why = members.failure === null ? '' : ` (${failureWord(members.failure.kind)})`;
+  const why = members.failure === null ? '' : ` (${failureLabel(members.failure.kind)})`;
   if (members.observedAtMs === null) return `${key}: the member list has not been read yet${why}`;
   return `${key}: the member list is ${formatDuration(nowMs - members.observedAtMs)} old${why}`;
 }

@@ -3,10 +3,10 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { ClusterParams } from '../../http/request/cluster.ts';
-import { AtQuery, answerNowOrThen } from '../../http/request/live-or-historical.ts';
-import { knownOnly } from '../../http/request/query.ts';
+import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
+import { rejectUnknownParams } from '../../http/request/query.ts';
 import { ApiError } from '../../wire/api.ts';
-import { InstancesAnswer } from '../../wire/detail.ts';
+import { InstancesResponse } from '../../wire/detail.ts';
 
 export function registerInstances(
   app: FastifyInstance,
@@ -23,18 +23,18 @@ export function registerInstances(
           'Sorted by project and name, without config and devices. location is the member that hosts the instance.',
         params: ClusterParams,
         querystring: AtQuery,
-        response: { 200: InstancesAnswer, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
+        response: { 200: InstancesResponse, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
       },
-      preValidation: knownOnly(AtQuery),
+      preValidation: rejectUnknownParams(AtQuery),
     },
     (request, reply) =>
-      answerNowOrThen(
+      sendLiveOrHistorical(
         request,
         reply,
         { clusters, now },
         {
           live: ({ members }) => members.allInstances(),
-          past: ({ past }, atMs) => past.allInstances(atMs),
+          past: ({ history }, atMs) => history.allInstances(atMs),
         },
       ),
   );

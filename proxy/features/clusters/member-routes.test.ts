@@ -5,7 +5,7 @@ import { type MemberDetails, createMemberDetails } from '../../cluster/state/mem
 import { makeApp } from '../../testing/app.ts';
 import { serverFacts } from '../../testing/server-facts.ts';
 import { ApiError } from '../../wire/api.ts';
-import { HardwareAnswer, InstancesAnswer, MemberDetail } from '../../wire/detail.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
 import { Series } from '../../wire/series.ts';
 import { NOW_MS, member, snapshotOf } from '../../domain/testing/scenes.ts';
@@ -28,9 +28,9 @@ afterEach(() => app.close());
 const base = '/api/clusters/prod/members/node-1';
 const ENDPOINTS: readonly (readonly [url: string, schema: z.ZodMiniType, expected: () => unknown])[] = [
   [base, MemberDetail, () => members.detail('node-1')],
-  [`${base}/hardware`, HardwareAnswer, () => members.hardware('node-1')],
-  [`${base}/instances`, InstancesAnswer, () => members.instancesOn('node-1')],
-  ['/api/clusters/prod/instances', InstancesAnswer, () => members.allInstances()],
+  [`${base}/hardware`, HardwareResponse, () => members.hardware('node-1')],
+  [`${base}/instances`, InstancesResponse, () => members.instancesOn('node-1')],
+  ['/api/clusters/prod/instances', InstancesResponse, () => members.allInstances()],
   [`${base}/series`, Series, () => members.series('node-1', 'hour', NOW_MS)],
   [`${base}/series?range=day`, Series, () => members.series('node-1', 'day', NOW_MS)],
 ];

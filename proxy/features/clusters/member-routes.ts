@@ -4,13 +4,17 @@
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Past } from '../../history/history.ts';
+import type { HistoryReader } from '../../history/history.ts';
 import { recentSeries } from './recent-series.ts';
 import { ApiError } from '../../wire/api.ts';
-import { HardwareAnswer, InstancesAnswer, MemberDetail } from '../../wire/detail.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Series, SeriesRange } from '../../wire/series.ts';
-import { AtQuery, type Readers, answerNowOrThen } from '../../http/request/live-or-historical.ts';
-import { One, knownOnly } from '../../http/request/query.ts';
+import {
+  AtQuery,
+  type LiveOrHistoricalReaders,
+  sendLiveOrHistorical,
+} from '../../http/request/live-or-historical.ts';
+import { SingleParam, rejectUnknownParams } from '../../http/request/query.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { unknownMember } from '../../http/plugins/errors.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -18,12 +22,12 @@ import type { Cluster } from '../../cluster/cluster.ts';
 export type MemberRoutesDeps = { clusters: Clusters; now(): number };
 
 const MemberParams = z.object({ cluster: z.string(), member: z.string() });
-const SeriesQuery = z.object({ range: z._default(SeriesRange, 'hour'), at: One });
+const SeriesQuery = z.object({ range: z._default(SeriesRange, 'hour'), at: SingleParam });
 
 /** Live and historical readers for a single member. */
 type MemberReaders<T> = {
-  live(cluster: Cluster, member: string): ReturnType<Readers<T>['live']>;
-  past(past: Past, member: string, atMs: number): ReturnType<Readers<T>['past']>;
+  live(cluster: Cluster, member: string): ReturnType<LiveOrHistoricalReaders<T>['live']>;
+  past(past: HistoryReader, member: string, atMs: number): ReturnType<LiveOrHistoricalReaders<T>['past']>;
 };
 
 export function registerMembers(app: FastifyInstance, { clusters, now }: MemberRoutesDeps): void {
@@ -31,7 +35,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   const startedAtMs = now();
   const options = <T extends z.ZodMiniType>(
     summary: string,
-    answer: T,
+    respond: T,
     querystring: z.ZodMiniObject = AtQuery,
   ) => ({
     config: { access: 'viewer' as const },
@@ -40,24 +44,24 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
       summary: `${summary}, now or at an earlier time`,
       params: MemberParams,
       querystring,
-      response: { 200: answer, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
+      response: { 200: respond, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
     },
-    preValidation: knownOnly(querystring),
+    preValidation: rejectUnknownParams(querystring),
   });
 
-  const answer = <T>(
+  const respond = <T>(
     request: FastifyRequest,
     reply: FastifyReply,
     read: MemberReaders<T>,
   ): Promise<FastifyReply> => {
     const { member } = MemberParams.parse(request.params);
-    return answerNowOrThen<T>(
+    return sendLiveOrHistorical<T>(
       request,
       reply,
       { clusters, now },
       {
         live: (cluster) => read.live(cluster, member),
-        past: ({ past }, atMs) => read.past(past, member, atMs),
+        past: ({ history }, atMs) => read.past(history, member, atMs),
         unknown: ({ key }) => unknownMember(member, key),
       },
     );
@@ -67,25 +71,25 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
     base,
     options('Get the server information, load, memory and storage pools of a member', MemberDetail),
     (request, reply) =>
-      answer(request, reply, {
+      respond(request, reply, {
         live: ({ members }, member) => members.detail(member),
         past: (past, member, atMs) => past.detail(member, atMs),
       }),
   );
   app.get(
     `${base}/hardware`,
-    options('Get the hardware of a member from GET /1.0/resources', HardwareAnswer),
+    options('Get the hardware of a member from GET /1.0/resources', HardwareResponse),
     (request, reply) =>
-      answer(request, reply, {
+      respond(request, reply, {
         live: ({ members }, member) => members.hardware(member),
         past: (past, member, atMs) => past.hardware(member, atMs),
       }),
   );
   app.get(
     `${base}/instances`,
-    options('List the instances on a member, without config and devices', InstancesAnswer),
+    options('List the instances on a member, without config and devices', InstancesResponse),
     (request, reply) =>
-      answer(request, reply, {
+      respond(request, reply, {
         live: ({ members }, member) => members.instancesOn(member),
         past: (past, member, atMs) => past.instances(member, atMs),
       }),
@@ -99,7 +103,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
     ),
     (request, reply) => {
       const { range } = SeriesQuery.parse(request.query);
-      return answer(request, reply, {
+      return respond(request, reply, {
         live: (cluster, member) =>
           range === 'hour' || range === 'day'
             ? recentSeries(cluster, startedAtMs, member, range, now())

@@ -2,16 +2,16 @@
  * Metrics for the last hour or day. Combines in-memory samples with stored samples from before the proxy
  * started.
  */
-import { filledIn, stepsOf } from '../../history/series.ts';
+import { fillGaps, stepsOf } from '../../history/series.ts';
 import type { Series } from '../../wire/series.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
 /** If the disk is slow, respond with the in-memory samples only. */
-const WAIT_FOR_PAST_MS = 1000;
+const HISTORY_TIMEOUT_MS = 1000;
 
 /** Returns undefined for an unknown member. */
 export async function recentSeries(
-  { members, past }: Pick<Cluster, 'members' | 'past'>,
+  { members, history }: Pick<Cluster, 'members' | 'history'>,
   watchedSinceMs: number,
   member: string,
   range: 'hour' | 'day',
@@ -19,11 +19,11 @@ export async function recentSeries(
 ): Promise<Series | undefined> {
   const live = members.series(member, range, nowMs);
   if (live === undefined || stepsOf(range, nowMs).fromMs > watchedSinceMs) return live;
-  let late: NodeJS.Timeout | undefined;
-  const patience = new Promise<undefined>((resolve) => {
-    late = setTimeout(() => resolve(undefined), WAIT_FOR_PAST_MS);
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<undefined>((resolve) => {
+    timer = setTimeout(() => resolve(undefined), HISTORY_TIMEOUT_MS);
   });
-  const before = await Promise.race([past.series(member, range, nowMs), patience]);
-  clearTimeout(late);
-  return before?.ok === true && before.value !== undefined ? filledIn(live, before.value) : live;
+  const stored = await Promise.race([history.series(member, range, nowMs), timeout]);
+  clearTimeout(timer);
+  return stored?.ok === true && stored.value !== undefined ? fillGaps(live, stored.value) : live;
 }

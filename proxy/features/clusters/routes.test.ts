@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { RUN, makeApp } from '../../testing/app.ts';
-import { ApiError, ClusterAnswer, ClustersAnswer } from '../../wire/api.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import { assess } from '../../domain/assess.ts';
 import { NOW_MS, offline, online, snapshotOf } from '../../domain/testing/scenes.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
@@ -19,7 +19,7 @@ afterEach(() => app.close());
 describe('/api/clusters', () => {
   it('lists all in the order of the configuration, with the time by which they are judged', async () => {
     const answer = await app.inject('/api/clusters');
-    const list = ClustersAnswer.parse(answer.json());
+    const list = ClustersResponse.parse(answer.json());
     expect(list).toEqual({ nowMs: NOW_MS, clusters: summariesOf(clusters.all(), NOW_MS) });
     expect(list.clusters.map(({ key, level, memberCount }) => [key, level, memberCount])).toEqual([
       ['prod', 'ok', 3],
@@ -35,7 +35,7 @@ describe('/api/clusters/:cluster', () => {
 
   it('is the view of the clusters with the verdict on it', async () => {
     const answer = await get();
-    expect(ClusterAnswer.parse(answer.json())).toEqual({
+    expect(ClusterResponse.parse(answer.json())).toEqual({
       ...clusters.view('prod'),
       verdict: assess(snapshotOf(), NOW_MS),
       moment: null,

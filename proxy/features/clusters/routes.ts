@@ -3,17 +3,17 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { assess } from '../../domain/assess.ts';
-import { assessMoment } from '../../domain/recording-gap.ts';
-import { ApiError, ClusterAnswer, ClustersAnswer } from '../../wire/api.ts';
+import { assessAtTime } from '../../domain/recording-gap.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import type { ClusterView } from '../../wire/delta.ts';
-import type { BlindSpot } from '../../wire/moment.ts';
-import { cachingOf, historyUnavailable, momentAsked } from '../../http/request/at.ts';
-import { jsonBody, matches, sendTagged } from '../../http/request/conditional.ts';
+import type { DataGap } from '../../wire/moment.ts';
+import { cacheControlFor, historyUnavailable, parseAtParam } from '../../http/request/at.ts';
+import { jsonBody, matchesEtag, sendWithEtag } from '../../http/request/conditional.ts';
 import { AtQuery } from '../../http/request/live-or-historical.ts';
-import { knownOnly } from '../../http/request/query.ts';
-import { clusterAsked, ClusterParams } from '../../http/request/cluster.ts';
+import { rejectUnknownParams } from '../../http/request/query.ts';
+import { resolveCluster, ClusterParams } from '../../http/request/cluster.ts';
 import { summariesOf, summaryOf } from '../../domain/cluster-summary.ts';
-import { clustersSeen } from '../../auth/viewer.ts';
+import { listVisibleClusters } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
@@ -24,19 +24,19 @@ export type ClusterRoutesDeps = {
   now(): number;
 };
 
-type Made = { view: ClusterView; etag: string; body: Buffer };
+type CachedResponse = { view: ClusterView; etag: string; body: Buffer };
 
 export function registerClusters(app: FastifyInstance, { clusters, run, now }: ClusterRoutesDeps): void {
   /** Each response is serialized once per view and shared by all requests until the next poll. */
-  const made = new Map<string, Made>();
-  const answerFor = ({ key, view: viewNow }: Cluster): Made => {
+  const cache = new Map<string, CachedResponse>();
+  const responseFor = ({ key, view: viewNow }: Cluster): CachedResponse => {
     const view = viewNow();
-    const held = made.get(key);
-    if (held?.view === view) return held;
+    const cached = cache.get(key);
+    if (cached?.view === view) return cached;
     const verdict = assess(view.snapshot, view.snapshot.observedAtMs);
-    const answer: ClusterAnswer = { ...view, verdict, moment: null };
-    const fresh = { view, etag: `"${run}-${view.seq}"`, body: Buffer.from(JSON.stringify(answer)) };
-    made.set(key, fresh);
+    const response: ClusterResponse = { ...view, verdict, moment: null };
+    const fresh = { view, etag: `"${run}-${view.seq}"`, body: Buffer.from(JSON.stringify(response)) };
+    cache.set(key, fresh);
     return fresh;
   };
 
@@ -50,31 +50,34 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
         description:
           "Clusters are in configuration order. Times are Unix timestamps in milliseconds from Rollcall's clock. If at is set, nowMs is that time.",
         querystring: AtQuery,
-        response: { 200: ClustersAnswer, 304: z.null(), 400: ApiError, 503: ApiError },
+        response: { 200: ClustersResponse, 304: z.null(), 400: ApiError, 503: ApiError },
       },
-      preValidation: knownOnly(AtQuery),
+      preValidation: rejectUnknownParams(AtQuery),
     },
     async (request, reply) => {
-      const seen = clustersSeen(clusters, viewerOf(request).clusters);
+      const visible = listVisibleClusters(clusters, viewerOf(request).clusters);
       const nowMs = now();
-      const asked = momentAsked(AtQuery.parse(request.query).at, nowMs);
-      if (!asked.ok) return reply.code(400).send(asked.error);
-      if (asked.value === null) {
-        const live: ClustersAnswer = { nowMs, clusters: summariesOf(seen, nowMs) };
+      const requestedTime = parseAtParam(AtQuery.parse(request.query).at, nowMs);
+      if (!requestedTime.ok) return reply.code(400).send(requestedTime.error);
+      if (requestedTime.value === null) {
+        const live: ClustersResponse = { nowMs, clusters: summariesOf(visible, nowMs) };
         return reply.header('cache-control', 'no-store').send(live);
       }
-      const atMs = asked.value;
-      const answer: ClustersAnswer = { nowMs: atMs, clusters: [] };
-      const blind: BlindSpot[] = [];
-      const then = seen.map(async ({ past, labels }) => ({ found: await past.view(atMs), labels: labels() }));
-      for (const { found, labels } of await Promise.all(then)) {
-        if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
-        const { view, moment } = found.value;
-        const verdict = assessMoment(view.snapshot, moment);
-        answer.clusters.push({ ...summaryOf(view.snapshot, atMs, verdict), labels });
-        if (moment.blind !== null) blind.push(moment.blind);
+      const atMs = requestedTime.value;
+      const response: ClustersResponse = { nowMs: atMs, clusters: [] };
+      const gaps: DataGap[] = [];
+      const historical = visible.map(async ({ history, labels }) => ({
+        found: await history.view(atMs),
+        labels: labels(),
+      }));
+      for (const { found: result, labels } of await Promise.all(historical)) {
+        if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
+        const { view, moment } = result.value;
+        const verdict = assessAtTime(view.snapshot, moment);
+        response.clusters.push({ ...summaryOf(view.snapshot, atMs, verdict), labels });
+        if (moment.blind !== null) gaps.push(moment.blind);
       }
-      return sendTagged(request, reply, jsonBody(answer, cachingOf(atMs, nowMs, blind)));
+      return sendWithEtag(request, reply, jsonBody(response, cacheControlFor(atMs, nowMs, gaps)));
     },
   );
 
@@ -88,27 +91,35 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
           'Get the snapshot, status, and recent changes and events of a cluster, now or at an earlier time',
         params: ClusterParams,
         querystring: AtQuery,
-        response: { 200: ClusterAnswer, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
+        response: { 200: ClusterResponse, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },
       },
-      preValidation: knownOnly(AtQuery),
+      preValidation: rejectUnknownParams(AtQuery),
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const nowMs = now();
-      const asked = momentAsked(AtQuery.parse(request.query).at, nowMs);
-      if (!asked.ok) return reply.code(400).send(asked.error);
-      if (asked.value !== null) {
-        const found = await cluster.value.past.view(asked.value);
-        if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
-        const { view: then, moment } = found.value;
-        const answer: ClusterAnswer = { ...then, verdict: assessMoment(then.snapshot, moment), moment };
-        const caching = cachingOf(asked.value, nowMs, moment.blind === null ? [] : [moment.blind]);
-        return sendTagged(request, reply, jsonBody(answer, caching));
+      const requestedTime = parseAtParam(AtQuery.parse(request.query).at, nowMs);
+      if (!requestedTime.ok) return reply.code(400).send(requestedTime.error);
+      if (requestedTime.value !== null) {
+        const result = await cluster.value.history.view(requestedTime.value);
+        if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
+        const { view: historical, moment } = result.value;
+        const response: ClusterResponse = {
+          ...historical,
+          verdict: assessAtTime(historical.snapshot, moment),
+          moment,
+        };
+        const caching = cacheControlFor(
+          requestedTime.value,
+          nowMs,
+          moment.blind === null ? [] : [moment.blind],
+        );
+        return sendWithEtag(request, reply, jsonBody(response, caching));
       }
-      const { etag, body } = answerFor(cluster.value);
+      const { etag, body } = responseFor(cluster.value);
       void reply.header('etag', etag).header('cache-control', 'no-cache');
-      if (matches(request.headers['if-none-match'], etag)) return reply.code(304).send();
+      if (matchesEtag(request.headers['if-none-match'], etag)) return reply.code(304).send();
       // Sending a buffer bypasses the serializer, which would validate the same response for every request.
       return reply.type('application/json; charset=utf-8').send(body);
     },

@@ -5,15 +5,15 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import { startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
 import { startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
 import { makePair } from '../../config/testing/certificates.ts';
-import { startDeafServer } from '../../lxd/testing/servers.ts';
+import { startSilentServer } from '../../lxd/testing/servers.ts';
 import { listen } from '../../testing/app.ts';
-import { type Ward, grave, openWard, said } from './testing/ward.ts';
+import { type TestInstallation, findingsAtLevel, createInstallation, messagesOf } from './testing/ward.ts';
 
 const DAY_MS = 86_400_000;
 
-let ward: Ward;
+let ward: TestInstallation;
 beforeEach(async () => {
-  ward = await openWard();
+  ward = await createInstallation();
 });
 afterEach(() => ward.dispose());
 
@@ -61,14 +61,14 @@ describe('the provider', () => {
     onTestFinished(() => provider.close());
     await writeOidc(provider.issuer);
     const findings = await ward.examine();
-    expect(said(findings, 'provider')).toEqual([
+    expect(messagesOf(findings, 'provider')).toEqual([
       expect.stringMatching(new RegExp(`^ok ${provider.issuer}: Acme responds in \\d+ ms$`)),
     ]);
     expect(findings.find(({ check }) => check === 'provider')?.figures['answeredMs']).toBeGreaterThan(0);
     // A different host name means a different issuer, whose users must not be trusted.
     const other = provider.issuer.replace('127.0.0.1', 'localhost');
     await writeOidc(other);
-    expect(said(await ward.examine(), 'provider')).toEqual([
+    expect(messagesOf(await ward.examine(), 'provider')).toEqual([
       `problem ${other}: login will fail: it names itself otherwise than issuer does`,
     ]);
   });
@@ -88,7 +88,7 @@ describe('the provider', () => {
     const issuer = await startServer(status, body);
     await writeOidc(issuer);
     const findings = await ward.examine();
-    expect(said(findings, 'provider')).toEqual([`problem ${issuer}: ${what}`]);
+    expect(messagesOf(findings, 'provider')).toEqual([`problem ${issuer}: ${what}`]);
     expect(findings.find(({ check }) => check === 'provider')?.remedy).toContain(
       `${issuer}/.well-known/openid-configuration`,
     );
@@ -123,9 +123,9 @@ describe('the provider', () => {
   });
 
   test('that says nothing', async () => {
-    const issuer = (await startDeafServer()).replace('https:', 'http:');
+    const issuer = (await startSilentServer()).replace('https:', 'http:');
     await writeOidc(issuer);
-    expect(said(await ward.examine({ providerMs: 50 }), 'provider', 'time')).toEqual([
+    expect(messagesOf(await ward.examine({ providerMs: 50 }), 'provider', 'time')).toEqual([
       `problem ${issuer}: login will fail because the provider did not return a valid response: no answer in time`,
     ]);
   });
@@ -133,14 +133,14 @@ describe('the provider', () => {
   test('that is not there', async () => {
     const gone = await freedAddress();
     await writeOidc(gone);
-    expect(said(await ward.examine(), 'provider')).toEqual([
+    expect(messagesOf(await ward.examine(), 'provider')).toEqual([
       `problem ${gone}: login will fail because the provider did not return a valid response: ECONNREFUSED`,
     ]);
   });
 
   test('of settings that name none is not looked for', async () => {
     await ward.write('rollcall.yaml', 'publicUrl: https://board.example.org\n');
-    expect(said(await ward.examine(), 'provider', 'https-certificate')).toEqual([]);
+    expect(messagesOf(await ward.examine(), 'provider', 'https-certificate')).toEqual([]);
   });
 });
 
@@ -158,7 +158,7 @@ describe('the certificate for browsers', () => {
     const untilMs = Math.floor(Date.now() / DAY_MS + 400) * DAY_MS;
     await writeTls(untilMs);
     const findings = await ward.examine();
-    expect(said(findings, 'https-certificate')).toEqual([
+    expect(messagesOf(findings, 'https-certificate')).toEqual([
       `ok ${ward.path('own.crt')}: the HTTPS certificate is valid until ${new Date(untilMs).toISOString().slice(0, 10)}, for board.example.org`,
     ]);
     expect(findings.find(({ check }) => check === 'https-certificate')?.figures).toEqual({
@@ -169,8 +169,8 @@ describe('the certificate for browsers', () => {
   test('ends soon, which is said once', async () => {
     await writeTls(Date.now() + 3.5 * DAY_MS);
     const findings = await ward.examine();
-    expect(said(findings, 'https-certificate')).toEqual([]);
-    expect(said(findings, 'settings')).toContainEqual(
+    expect(messagesOf(findings, 'https-certificate')).toEqual([]);
+    expect(messagesOf(findings, 'settings')).toContainEqual(
       expect.stringMatching(/^warning rollcall.yaml.*in 3 days$/),
     );
   });
@@ -182,8 +182,8 @@ describe('the certificate for browsers', () => {
     await writeTls(Date.now() + 400 * DAY_MS);
     await chmod(ward.path('own.key'), mode);
     const findings = await ward.examine();
-    expect(said(findings, 'files')).toEqual([what.replace('own.key', ward.path('own.key'))]);
-    expect(grave(findings, 'warning', 'problem')).toEqual([]);
+    expect(messagesOf(findings, 'files')).toEqual([what.replace('own.key', ward.path('own.key'))]);
+    expect(findingsAtLevel(findings, 'warning', 'problem')).toEqual([]);
   });
 
   test('has a key that others can read, which is said once, and is one to which others may write', async () => {
@@ -191,29 +191,29 @@ describe('the certificate for browsers', () => {
     await chmod(ward.path('own.key'), 0o644);
     await chmod(ward.path('own.crt'), 0o666);
     const findings = await ward.examine();
-    expect(said(findings, 'files')).toEqual([
+    expect(messagesOf(findings, 'files')).toEqual([
       `warning ${ward.path('own.crt')}: writable by other users (mode 0666)`,
     ]);
-    expect(said(findings, 'settings')).toContainEqual(
+    expect(messagesOf(findings, 'settings')).toContainEqual(
       expect.stringMatching(/^warning rollcall\.yaml.* tls\.key: the key can be read by others/),
     );
   });
 
   test('is for no name by which browsers ask', async () => {
     await writeTls(Date.now() + 400 * DAY_MS, 'publicUrl: https://other.example.org\n');
-    expect(said(await ward.examine(), 'settings')).toContainEqual(
+    expect(messagesOf(await ward.examine(), 'settings')).toContainEqual(
       expect.stringMatching(/^warning rollcall\.yaml.* tls\.cert: does not cover "other\.example\.org"/),
     );
   });
 
   test('that can not be used is a problem of the settings, and one beside other problems is looked at', async () => {
     await writeTls(Date.now() + 400 * DAY_MS, 'intervals: { probe: 1 }\n');
-    expect(said(await ward.examine(), 'https-certificate')).toEqual([expect.stringMatching(/^ok /)]);
+    expect(messagesOf(await ward.examine(), 'https-certificate')).toEqual([expect.stringMatching(/^ok /)]);
     const { key } = await makePair('another', new Date(0), new Date(Date.UTC(2036, 0, 1)));
     await ward.write('own.key', key);
     const findings = await ward.examine();
-    expect(said(findings, 'https-certificate', 'files')).toEqual([]);
-    expect(said(findings, 'settings')).toContainEqual(
+    expect(messagesOf(findings, 'https-certificate', 'files')).toEqual([]);
+    expect(messagesOf(findings, 'settings')).toContainEqual(
       expect.stringMatching(/^problem rollcall\.yaml.* tls\.key: does not match the certificate$/),
     );
   });

@@ -5,24 +5,24 @@ import { toDay } from '../../config/certificates.ts';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
 import { expiresSoon } from '../../config/tls.ts';
 import { CERTIFICATE_NOTICE_MS } from '../../domain/reasons/cluster.ts';
-import { type Check, type Finding, type Speaker, about } from './finding.ts';
+import { type Check, type Finding, type FindingReporter, reporterFor } from './finding.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
 /** Servers reject a client certificate outside its validity period. */
 export function examineClientCertificate(cluster: ClusterConfig, nowMs: number): Finding {
-  const here = about(cluster.files?.clientCert ?? cluster.name, cluster.name);
+  const reporter = reporterFor(cluster.files?.clientCert ?? cluster.name, cluster.name);
   const fromMs = new X509Certificate(cluster.clientCertPem).validFromDate.getTime();
   const notAfterMs = cluster.clientCertNotAfterMs;
   if (fromMs > nowMs && notAfterMs > nowMs) {
     const what = `Rollcall's certificate is not valid before ${toDay(fromMs)}`;
-    return here.problem('client-certificate', what, 'correct the clock on this machine', { notAfterMs });
+    return reporter.problem('client-certificate', what, 'correct the clock on this machine', { notAfterMs });
   }
-  const words = {
-    whose: "Rollcall's certificate",
+  const messages = {
+    label: "Rollcall's certificate",
     whenExpired: ', so servers reject it',
     renew: 'enroll a new one: rollcall enroll TOKEN',
   };
-  return judgeEnd(here, 'client-certificate', notAfterMs, nowMs, words);
+  return checkExpiry(reporter, 'client-certificate', notAfterMs, nowMs, messages);
 }
 
 /**
@@ -30,29 +30,29 @@ export function examineClientCertificate(cluster: ClusterConfig, nowMs: number):
  * fingerprint.
  */
 export const examineClusterCertificate = (name: string, notAfterMs: number, nowMs: number): Finding =>
-  judgeEnd(about(name, name), 'cluster-certificate', notAfterMs, nowMs, {
-    whose: 'the cluster certificate',
+  checkExpiry(reporterFor(name, name), 'cluster-certificate', notAfterMs, nowMs, {
+    label: 'the cluster certificate',
     whenExpired:
       ': Rollcall still works because it checks only the fingerprint, but other clients may reject it',
     renew: 'renew it (lxc or incus cluster update-certificate), then update the fingerprint in Rollcall',
   });
 
-type Words = { whose: string; whenExpired: string; renew: string };
+type ExpiryMessages = { label: string; whenExpired: string; renew: string };
 
-function judgeEnd(
-  here: Speaker,
+function checkExpiry(
+  reporter: FindingReporter,
   check: Check,
   notAfterMs: number,
   nowMs: number,
-  { whose, whenExpired, renew }: Words,
+  { label, whenExpired, renew }: ExpiryMessages,
 ): Finding {
   const figures = { notAfterMs };
   const [day, leftMs] = [toDay(notAfterMs), notAfterMs - nowMs];
-  if (leftMs <= 0) return here.problem(check, `${whose} expired on ${day}${whenExpired}`, renew, figures);
-  if (leftMs > CERTIFICATE_NOTICE_MS) return here.ok(check, `${whose} is valid until ${day}`, figures);
+  if (leftMs <= 0) return reporter.problem(check, `${label} expired on ${day}${whenExpired}`, renew, figures);
+  if (leftMs > CERTIFICATE_NOTICE_MS) return reporter.ok(check, `${label} is valid until ${day}`, figures);
   const days = Math.ceil(leftMs / DAY_MS);
-  const what = `${whose} expires on ${day}, in ${days === 1 ? 'a day' : `${days} days`}`;
-  return here.warning(check, what, renew, figures);
+  const what = `${label} expires on ${day}, in ${days === 1 ? 'a day' : `${days} days`}`;
+  return reporter.warning(check, what, renew, figures);
 }
 
 /**
@@ -61,8 +61,8 @@ function judgeEnd(
 export function examineHttpsCertificate({ pair, written }: TlsConfig, nowMs: number): Finding[] {
   const { names, notAfterMs } = pair;
   if (expiresSoon(notAfterMs, nowMs) !== null) return [];
-  const whom = names.length === 0 ? '' : `, for ${names.join(', ')}`;
+  const forNames = names.length === 0 ? '' : `, for ${names.join(', ')}`;
   const path = resolve(written.directory, written.cert);
-  const what = `the HTTPS certificate is valid until ${toDay(notAfterMs)}${whom}`;
-  return [about(path).ok('https-certificate', what, { notAfterMs })];
+  const what = `the HTTPS certificate is valid until ${toDay(notAfterMs)}${forNames}`;
+  return [reporterFor(path).ok('https-certificate', what, { notAfterMs })];
 }

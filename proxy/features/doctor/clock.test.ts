@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Sample, judgeClock, judgeRoundTrip, skewOf } from './clock.ts';
-import { about } from './finding.ts';
+import { type ClockSample, checkClock, checkRoundTrip, skewOf } from './clock.ts';
+import { reporterFor } from './finding.ts';
 
-const here = about('prod');
+const here = reporterFor('prod');
 
 /** Returns the sample from a server whose clock is ahead by `skewMs`. */
-const answerAt = (askedAtMs: number, skewMs: number, thereMs: number, backMs: number): Sample => ({
-  askedAtMs,
-  hadAtMs: askedAtMs + thereMs + backMs,
-  dateMs: Math.floor((askedAtMs + thereMs + skewMs) / 1000) * 1000,
+const answerAt = (sentAtMs: number, skewMs: number, thereMs: number, backMs: number): ClockSample => ({
+  sentAtMs,
+  receivedAtMs: sentAtMs + thereMs + backMs,
+  dateMs: Math.floor((sentAtMs + thereMs + skewMs) / 1000) * 1000,
 });
 
 test('the truth is never further away than it says, however the answers travelled', () => {
@@ -22,7 +22,7 @@ test('the truth is never further away than it says, however the answers travelle
         let atMs = 1_800_000_000_000;
         const samples = answers.map(([pauseMs, thereMs, backMs]) => {
           const sample = answerAt(atMs + pauseMs, skewMs, thereMs, backMs);
-          atMs = sample.hadAtMs;
+          atMs = sample.receivedAtMs;
           return sample;
         });
         const skew = skewOf(samples);
@@ -50,22 +50,22 @@ test.each([
   [3000, 'ok', /^its clock is [23] s ahead of this machine's/],
   [-20_000, 'warning', /^its clock is (19|20) s behind this machine's/],
 ])('a clock that is %d ms ahead', (skewMs, finding, what) => {
-  expect(judgeClock(here, [answerAt(1_800_000_000_000, skewMs, 1, 1)])).toMatchObject({
+  expect(checkClock(here, [answerAt(1_800_000_000_000, skewMs, 1, 1)])).toMatchObject({
     finding,
     what: typeof what === 'string' ? what : expect.stringMatching(what),
   });
 });
 
 test('a server that does not tell the time', () => {
-  expect(judgeClock(here, [])).toMatchObject({ check: 'clock', finding: 'note' });
+  expect(checkClock(here, [])).toMatchObject({ check: 'clock', finding: 'note' });
 });
 
 test('the round trip is that of a connection that stands', () => {
-  expect(judgeRoundTrip(here, [90, 2, 3, 4])).toMatchObject({ finding: 'ok', figures: { roundTripMs: 3 } });
-  expect(judgeRoundTrip(here, [9])).toMatchObject({ figures: { roundTripMs: 9 } });
-  expect(judgeRoundTrip(here, [9, 800, 900])).toMatchObject({
+  expect(checkRoundTrip(here, [90, 2, 3, 4])).toMatchObject({ finding: 'ok', figures: { roundTripMs: 3 } });
+  expect(checkRoundTrip(here, [9])).toMatchObject({ figures: { roundTripMs: 9 } });
+  expect(checkRoundTrip(here, [9, 800, 900])).toMatchObject({
     finding: 'warning',
     what: 'responds in 900 ms',
   });
-  expect(judgeRoundTrip(here, [])).toBeNull();
+  expect(checkRoundTrip(here, [])).toBeNull();
 });

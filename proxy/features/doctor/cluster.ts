@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
-import { tryRights } from '../../lxd/read/rights.ts';
+import { checkPermissions } from '../../lxd/read/rights.ts';
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import { findMember } from '../../lxd/find-member.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../lxd/read/grant.ts';
@@ -12,10 +12,10 @@ import { examineClientCertificate, examineClusterCertificate } from './certifica
 import { collect, within } from './collect.ts';
 import { examineEndpoint } from './endpoint.ts';
 import { examineExtensions } from './extensions.ts';
-import { type Finding, about } from './finding.ts';
+import { type Finding, reporterFor } from './finding.ts';
 import { examineEach } from './members.ts';
-import { judgeRights } from './rights.ts';
-import type { Tools } from './tools.ts';
+import { evaluatePermissions } from './rights.ts';
+import type { DoctorContext } from './tools.ts';
 
 /**
  * `remembered` lists member addresses cached by an earlier run. They are used if the member list is
@@ -24,7 +24,7 @@ import type { Tools } from './tools.ts';
 export async function examineCluster(
   cluster: ClusterConfig,
   remembered: readonly string[],
-  tools: Tools,
+  tools: DoctorContext,
 ): Promise<Finding[]> {
   const client = createLxdClient(cluster);
   try {
@@ -35,46 +35,46 @@ export async function examineCluster(
 }
 
 /** A server that trusts the client certificate. */
-type Trusting = { origin: string; server: ServerInfo };
+type TrustingServer = { origin: string; server: ServerInfo };
 
 async function examineAll(
   cluster: ClusterConfig,
   remembered: readonly string[],
-  tools: Tools,
+  tools: DoctorContext,
   client: LxdClient,
 ): Promise<Finding[]> {
   const { name, endpoints } = cluster;
-  const here = about(name, name);
-  const offers = new Map<string, ReadonlySet<string>>();
+  const reporter = reporterFor(name, name);
+  const extensionsByServer = new Map<string, ReadonlySet<string>>();
   let notAfterMs = cluster.serverCertNotAfterMs;
-  const first = Promise.withResolvers<Trusting | null>();
+  const first = Promise.withResolvers<TrustingServer | null>();
 
   const examine = (origin: string, expected: string | null): Promise<Finding[]> => {
-    const server = about([name, ...(expected === null ? [] : [expected]), origin].join(' '), name);
-    const heard = {
+    const server = reporterFor([name, ...(expected === null ? [] : [expected]), origin].join(' '), name);
+    const listener = {
       presented(untilMs: number) {
         notAfterMs = untilMs;
       },
       trusted(info: ServerInfo) {
-        offers.set(info.serverName, info.apiExtensions);
+        extensionsByServer.set(info.serverName, info.apiExtensions);
         first.resolve({ origin, server: info });
       },
     };
     return collect(server, tools.signal, (report) =>
-      examineEndpoint(server, { client, origin, cluster, expected }, tools, heard, report),
+      examineEndpoint(server, { client, origin, cluster, expected }, tools, listener, report),
     );
   };
   const examineSeveral = async (origins: readonly string[]): Promise<Finding[]> =>
     (await Promise.all(origins.map((origin) => examine(origin, null)))).flat();
 
   const others = remembered.filter((origin) => !endpoints.includes(origin));
-  const named = examineSeveral(endpoints).then(async (findings) => {
-    return offers.size > 0 ? findings : [...findings, ...(await examineSeveral(others))];
+  const endpointFindings = examineSeveral(endpoints).then(async (findings) => {
+    return extensionsByServer.size > 0 ? findings : [...findings, ...(await examineSeveral(others))];
   });
   // If no endpoint trusts the certificate, skip the cluster-wide checks.
-  void named.then(() => first.resolve(null));
+  void endpointFindings.then(() => first.resolve(null));
 
-  const learned = first.promise.then(async (trusting) => {
+  const clusterFindings = first.promise.then(async (trusting) => {
     if (trusting === null) return [];
     const parts = [
       examineMembers(trusting),
@@ -85,15 +85,19 @@ async function examineAll(
   });
 
   /** Checks the members that are not configured as endpoints. */
-  async function examineMembers({ origin, server }: Trusting): Promise<Finding[]> {
-    if (!server.clustered) return [here.note('members', 'this server is not in a cluster', null)];
+  async function examineMembers({ origin, server }: TrustingServer): Promise<Finding[]> {
+    if (!server.clustered) return [reporter.note('members', 'this server is not in a cluster', null)];
     const list = await fetchMembers(client, origin, {
-      deadlineMs: tools.waiting.listMs,
+      deadlineMs: tools.timeouts.listMs,
       signal: tools.signal,
     });
     if (!list.ok) {
       const remedy = 'start any members that are down: the cluster database needs a majority of its voters';
-      const unread = here.problem('members', `the member list cannot be read: ${list.error.message}`, remedy);
+      const unread = reporter.problem(
+        'members',
+        `the member list cannot be read: ${list.error.message}`,
+        remedy,
+      );
       return [unread, ...(await examineSeveral(others.filter((each) => each !== origin)))];
     }
     const members = list.value.value;
@@ -102,46 +106,46 @@ async function examineAll(
       set: cluster.members ?? {},
       examine,
       find: (member) =>
-        findMember(client, member, { askAt: [origin], others: () => Promise.resolve([]) }, tools),
-      answersAtEndpoint: async (member) => {
-        await named;
-        return offers.has(member);
+        findMember(client, member, { via: [origin], others: () => Promise.resolve([]) }, tools),
+      respondsAtEndpoint: async (member) => {
+        await endpointFindings;
+        return extensionsByServer.has(member);
       },
-      here,
+      reporter,
     });
     const count = members.length === 1 ? 'one member' : `${members.length} members`;
     const figures = { members: members.length };
-    return [here.ok('members', `${count} on the list`, figures), ...found];
+    return [reporter.ok('members', `${count} on the list`, figures), ...found];
   }
 
-  async function examineRights({ origin, server }: Trusting): Promise<Finding[]> {
-    const ours = {
+  async function examineRights({ origin, server }: TrustingServer): Promise<Finding[]> {
+    const identity = {
       fingerprint: toFingerprint(new X509Certificate(cluster.clientCertPem)),
       extensions: server.apiExtensions,
     };
-    const deadlineMs = tools.waiting.listMs;
+    const deadlineMs = tools.timeouts.listMs;
     const options = { deadlineMs, signal: tools.signal };
     const tried = await within(
       deadlineMs,
       Promise.all([
-        tryRights(client, origin, server.apiExtensions),
-        fetchGrant(client, origin, ours, options),
+        checkPermissions(client, origin, server.apiExtensions),
+        fetchGrant(client, origin, identity, options),
       ]),
     );
     if (tried === null) {
       const what = `the permissions of Rollcall's certificate could not be checked within ${deadlineMs} ms`;
-      return [here.note('rights', what, 'try again when the cluster responds faster')];
+      return [reporter.note('rights', what, 'try again when the cluster responds faster')];
     }
     const [rights, grant] = tried;
     const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);
     const { product } = server;
-    return judgeRights(name, rights, grant.ok ? grant.value.value : null, { product, hasIdentities });
+    return evaluatePermissions(name, rights, grant.ok ? grant.value.value : null, { product, hasIdentities });
   }
 
-  const findings = [...(await named), ...(await learned)];
+  const findings = [...(await endpointFindings), ...(await clusterFindings)];
   return [
     ...findings,
-    ...examineExtensions(name, offers),
+    ...examineExtensions(name, extensionsByServer),
     examineClientCertificate(cluster, tools.now()),
     ...(notAfterMs === null ? [] : [examineClusterCertificate(name, notAfterMs, tools.now())]),
   ];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { collect, within } from './collect.ts';
-import { about } from './finding.ts';
+import { reporterFor } from './finding.ts';
 
-const here = about('prod');
+const here = reporterFor('prod');
 
 test('work that ends is told whole', async () => {
   const findings = await collect(here, new AbortController().signal, async (report) => {

@@ -1,16 +1,16 @@
 /** Helpers that put a time limit on checks. */
-import type { Finding, Speaker } from './finding.ts';
+import type { Finding, FindingReporter } from './finding.ts';
 
-export type Report = (finding: Finding) => void;
+export type ReportFinding = (finding: Finding) => void;
 
 /**
  * Collects the findings that `work` reports. If `signal` aborts first, returns those so far plus a timeout
  * finding.
  */
 export async function collect(
-  here: Speaker,
+  reporter: FindingReporter,
   signal: AbortSignal,
-  work: (report: Report) => Promise<void>,
+  work: (report: ReportFinding) => Promise<void>,
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
   const cut = Promise.withResolvers<'cut'>();
@@ -24,7 +24,7 @@ export async function collect(
   const found = [...findings];
   if (outcome === 'done') return found;
   const remedy = 'retry with a configuration that contains only this item, or check the load on this machine';
-  return [...found, here.problem('time', 'the remaining checks timed out', remedy)];
+  return [...found, reporter.problem('time', 'the remaining checks timed out', remedy)];
 }
 
 /**

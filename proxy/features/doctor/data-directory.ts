@@ -2,34 +2,42 @@
 import { existsSync } from 'node:fs';
 import { access, constants, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { lockFile, takeLock } from '../../history/lock.ts';
-import { type Finding, about } from './finding.ts';
+import { lockFile, acquireLock } from '../../history/lock.ts';
+import { type Finding, reporterFor } from './finding.ts';
 import { formatMode, modeOf } from './files.ts';
 
-const ELSEWHERE = 'choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
+const CHOOSE_ANOTHER = 'choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
 
 /** `pid` is the current process ID. Does not create the directory, and leaves no files behind. */
 export async function examineDataDirectory(dataDir: string, pid: number): Promise<Finding[]> {
-  const here = about(dataDir);
+  const reporter = reporterFor(dataDir);
   const kind = await kindOf(dataDir);
-  if (kind === 'file') return [here.problem('data', 'it is a file, not a directory', ELSEWHERE)];
+  if (kind === 'file') return [reporter.problem('data', 'it is a file, not a directory', CHOOSE_ANOTHER)];
   if (kind === 'hidden')
     return [
-      here.problem('data', 'the directory cannot be accessed', 'run this as the user that Rollcall runs as'),
+      reporter.problem(
+        'data',
+        'the directory cannot be accessed',
+        'run this as the user that Rollcall runs as',
+      ),
     ];
   if (kind === 'missing') return [await missing(dataDir)];
-  const code = await codeOfWriting(dataDir);
+  const code = await writeErrorCode(dataDir);
   if (code !== null) {
-    const remedy = `chown it to the user that Rollcall runs as, and run doctor as that user; or ${ELSEWHERE}`;
-    return [here.problem('data', `the directory is not writable (${code})`, remedy)];
+    const remedy = `chown it to the user that Rollcall runs as, and run doctor as that user; or ${CHOOSE_ANOTHER}`;
+    return [reporter.problem('data', `the directory is not writable (${code})`, remedy)];
   }
   const mode = await modeOf(dataDir);
   const open = mode !== null && (mode & 0o022) !== 0;
   return [
     open
-      ? here.warning('data', `writable by other users (mode ${formatMode(mode)})`, `chmod go-w ${dataDir}`)
-      : here.ok('data', 'the directory is writable'),
-    lockOf(dataDir, pid),
+      ? reporter.warning(
+          'data',
+          `writable by other users (mode ${formatMode(mode)})`,
+          `chmod go-w ${dataDir}`,
+        )
+      : reporter.ok('data', 'the directory is writable'),
+    checkLock(dataDir, pid),
   ];
 }
 
@@ -45,21 +53,21 @@ async function kindOf(path: string): Promise<Kind> {
 }
 
 /** Returns the directory, or its nearest existing ancestor. */
-export function nearestOf(directory: string): string {
+export function nearestExisting(directory: string): string {
   const above = dirname(directory);
-  return existsSync(directory) || above === directory ? directory : nearestOf(above);
+  return existsSync(directory) || above === directory ? directory : nearestExisting(above);
 }
 
 /** `rollcall start` creates a missing directory if it has permission. */
 async function missing(dataDir: string): Promise<Finding> {
-  const here = about(dataDir);
-  const nearest = nearestOf(dataDir);
+  const reporter = reporterFor(dataDir);
+  const nearest = nearestExisting(dataDir);
   try {
     await access(nearest, constants.W_OK | constants.X_OK);
-    return here.note('data', 'it does not exist yet; rollcall start will create it', null);
+    return reporter.note('data', 'it does not exist yet; rollcall start will create it', null);
   } catch (error) {
-    const remedy = `create it for the user that Rollcall runs as; or ${ELSEWHERE}`;
-    return here.problem(
+    const remedy = `create it for the user that Rollcall runs as; or ${CHOOSE_ANOTHER}`;
+    return reporter.problem(
       'data',
       `it does not exist, and ${nearest} is not writable (${codeOf(error)})`,
       remedy,
@@ -68,7 +76,7 @@ async function missing(dataDir: string): Promise<Finding> {
 }
 
 /** Attempts a real write, because permission bits do not reveal a read-only or full file system. */
-async function codeOfWriting(dataDir: string): Promise<string | null> {
+async function writeErrorCode(dataDir: string): Promise<string | null> {
   try {
     await rmdir(await mkdtemp(join(dataDir, '.rollcall-doctor-')));
     return null;
@@ -81,21 +89,21 @@ async function codeOfWriting(dataDir: string): Promise<string | null> {
  * Briefly acquires the lock, but only if the lock file exists. A new file owned by this user could block the
  * service user.
  */
-function lockOf(dataDir: string, pid: number): Finding {
-  const here = about(dataDir);
-  if (!existsSync(lockFile(dataDir))) return here.ok('lock', 'not in use');
-  const lock = takeLock(dataDir, pid);
+function checkLock(dataDir: string, pid: number): Finding {
+  const reporter = reporterFor(dataDir);
+  if (!existsSync(lockFile(dataDir))) return reporter.ok('lock', 'not in use');
+  const lock = acquireLock(dataDir, pid);
   if (lock.ok) {
     lock.value.release();
-    return here.ok('lock', 'not currently in use');
+    return reporter.ok('lock', 'not currently in use');
   }
   if (lock.error.kind === 'held') {
-    return here.note('lock', `Rollcall is running as process ${lock.error.pid}`, null, {
+    return reporter.note('lock', `Rollcall is running as process ${lock.error.pid}`, null, {
       pid: lock.error.pid,
     });
   }
   const remedy = `chown ${lockFile(dataDir)} to the user that Rollcall runs as`;
-  return here.warning('lock', `the directory cannot be locked: ${lock.error.message}`, remedy);
+  return reporter.warning('lock', `the directory cannot be locked: ${lock.error.message}`, remedy);
 }
 
 const codeOf = (error: unknown): string =>

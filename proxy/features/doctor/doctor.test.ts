@@ -1,20 +1,27 @@
 import { mkdir } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { makePair } from '../../config/testing/certificates.ts';
-import { takeLock } from '../../history/lock.ts';
-import { startLonelyServer } from '../../lxd/testing/servers.ts';
+import { acquireLock } from '../../history/lock.ts';
+import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
 import { worstOf } from './finding.ts';
-import { type Ward, admit, clusterLines, grave, openWard, said } from './testing/ward.ts';
+import {
+  type TestInstallation,
+  configureCluster,
+  clusterLines,
+  findingsAtLevel,
+  createInstallation,
+  messagesOf,
+} from './testing/ward.ts';
 
-let ward: Ward;
+let ward: TestInstallation;
 beforeEach(async () => {
-  ward = await openWard();
+  ward = await createInstallation();
 });
 afterEach(() => ward.dispose());
 
 async function start(options: SimOptions = {}): Promise<Sim> {
-  const sim = await startSim({ members: 3, instances: 0, guise: 'lxd-5.21', speed: 10, ...options });
+  const sim = await startSim({ members: 3, instances: 0, version: 'lxd-5.21', speed: 10, ...options });
   onTestFinished(() => sim.close());
   return sim;
 }
@@ -23,14 +30,14 @@ async function start(options: SimOptions = {}): Promise<Sim> {
 async function settle(options: SimOptions = {}): Promise<Sim & { first: string }> {
   const sim = await start(options);
   const [first = ''] = sim.endpoints;
-  await admit(ward, { ...sim, endpoints: [first] });
+  await configureCluster(ward, { ...sim, endpoints: [first] });
   return { ...sim, first };
 }
 
 test('a cluster that is well: each of its members is looked at, at its own address', async () => {
   const sim = await settle();
-  const findings = await ward.examine({ betweenMs: 230 });
-  expect(grave(findings, 'problem')).toEqual([]);
+  const findings = await ward.examine({ sampleIntervalMs: 230 });
+  expect(findingsAtLevel(findings, 'problem')).toEqual([]);
   const servers = [`prod ${sim.first}`, ...[1, 2].map((n) => `prod node-${n + 1} ${sim.endpoints[n] ?? ''}`)];
   for (const server of servers) {
     const about = findings.filter(({ subject }) => subject === server);
@@ -46,14 +53,11 @@ test('a cluster that is well: each of its members is looked at, at its own addre
     // A single sample could not be this precise.
     expect(uncertaintyMs).toBeLessThan(500 + roundTripMs / 2);
   }
-  expect(said(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
-  expect(said(findings, 'settings', 'files', 'data', 'disk').map((line) => line.split(' ')[0])).toEqual([
-    'ok',
-    'ok',
-    'note',
-    'ok',
-  ]);
-  expect(said(findings, 'client-certificate', 'cluster-certificate')).toEqual([
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
+  expect(messagesOf(findings, 'settings', 'files', 'data', 'disk').map((line) => line.split(' ')[0])).toEqual(
+    ['ok', 'ok', 'note', 'ok'],
+  );
+  expect(messagesOf(findings, 'client-certificate', 'cluster-certificate')).toEqual([
     expect.stringMatching(/^ok .*client\.crt: Rollcall's certificate is valid until \d{4}-/),
     expect.stringMatching(/^ok prod: the cluster certificate is valid until \d{4}-/),
   ]);
@@ -70,7 +74,7 @@ test('a client that is not trusted: by its fingerprint, and what to type', async
     `lxc config trust add ${ward.path('client.crt')} --name rollcall --restricted`,
   );
   // The clock is still checked, because skew may be the cause.
-  expect(said(findings, 'clock')).toHaveLength(1);
+  expect(messagesOf(findings, 'clock')).toHaveLength(1);
 });
 
 test('a wrong pin: both fingerprints, and what to do', async () => {
@@ -87,7 +91,7 @@ test('a wrong pin: both fingerprints, and what to do', async () => {
   expect(wrong?.what).toContain(pin);
   expect(wrong?.remedy).toContain('certificate_fingerprint');
   // No request is sent to a server that fails the pin check.
-  expect(said(findings, 'trust', 'clock')).toEqual([]);
+  expect(messagesOf(findings, 'trust', 'clock')).toEqual([]);
 });
 
 test('a cluster database without a majority: the list does not come, and who was known before is looked at', async () => {
@@ -97,10 +101,10 @@ test('a cluster database without a majority: the list does not come, and who was
   await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: others }));
   await Promise.all(['node-2', 'node-3'].map((name) => control.kill(name)));
   const findings = await ward.examine();
-  expect(said(findings, 'members')).toEqual([
+  expect(messagesOf(findings, 'members')).toEqual([
     expect.stringMatching(/^problem prod: the member list cannot be read: GET \/1\.0\/cluster\/members/),
   ]);
-  expect(grave(findings, 'problem')).toEqual([
+  expect(findingsAtLevel(findings, 'problem')).toEqual([
     'problem members prod',
     ...others.map((origin) => `problem tcp prod ${origin}`),
   ]);
@@ -112,11 +116,11 @@ test('certificates that have expired: ours, and the one that a server presents',
     makePair('rollcall', from, until),
     makePair('root@lonely', from, until),
   ]);
-  const { origin } = await startLonelyServer({ certPem: theirs.cert, keyPem: theirs.key });
+  const { origin } = await startStandaloneServer({ certPem: theirs.cert, keyPem: theirs.key });
   const restricted = { certPem: ours.cert, keyPem: ours.key };
-  await admit(ward, { restricted, serverCertPem: theirs.cert, endpoints: [origin] });
+  await configureCluster(ward, { restricted, serverCertPem: theirs.cert, endpoints: [origin] });
   const findings = await ward.examine();
-  expect(said(findings, 'client-certificate', 'cluster-certificate')).toEqual([
+  expect(messagesOf(findings, 'client-certificate', 'cluster-certificate')).toEqual([
     expect.stringMatching(
       /^problem .*client\.crt: Rollcall's certificate expired on 2024-02-29, so servers reject it$/,
     ),
@@ -124,19 +128,21 @@ test('certificates that have expired: ours, and the one that a server presents',
       /^problem prod: the cluster certificate expired on 2024-02-29: Rollcall still works/,
     ),
   ]);
-  expect(said(findings, 'members')).toEqual(['note prod: this server is not in a cluster']);
+  expect(messagesOf(findings, 'members')).toEqual(['note prod: this server is not in a cluster']);
 });
 
 test('when no endpoint is of use any more, those are looked at that an earlier run has learned', async () => {
   const sim = await start();
   const gone = 'https://127.0.0.1:1';
-  await admit(ward, { ...sim, endpoints: [gone] });
+  await configureCluster(ward, { ...sim, endpoints: [gone] });
   await mkdir(ward.path('data'));
   await ward.write('data/prod.endpoints.json', JSON.stringify({ endpoints: [sim.endpoints[1]] }));
   const findings = await ward.examine();
-  expect(grave(findings, 'problem')).toEqual([`problem tcp prod ${gone}`]);
-  expect(said(findings, 'trust')[0]).toMatch(`ok prod ${sim.endpoints[1] ?? ''}: trusts Rollcall: node-2`);
-  expect(said(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
+  expect(findingsAtLevel(findings, 'problem')).toEqual([`problem tcp prod ${gone}`]);
+  expect(messagesOf(findings, 'trust')[0]).toMatch(
+    `ok prod ${sim.endpoints[1] ?? ''}: trusts Rollcall: node-2`,
+  );
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
 });
 
 test('of wrong settings every problem, and what is in order all the same', async () => {
@@ -146,19 +152,19 @@ test('of wrong settings every problem, and what is in order all the same', async
     `listen: nowhere\nclusters:\n${clusterLines('prod', [first])}${clusterLines('lab', ['http://a'])}`,
   );
   const findings = await ward.examine();
-  expect(said(findings, 'settings')).toEqual([
+  expect(messagesOf(findings, 'settings')).toEqual([
     expect.stringMatching(
       /^problem rollcall\.yaml:\d+ clusters\[1\]\.endpoints\[0\]: "http:\/\/a" is not an https URL$/,
     ),
     'problem rollcall.yaml:1 listen: "nowhere" is not a listen address',
   ]);
   expect(findings.filter(({ check }) => check === 'settings').every(({ remedy }) => remedy)).toBe(true);
-  expect(said(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
 });
 
 test('settings that are no YAML, and none at all', async () => {
   await ward.write('rollcall.yaml', 'clusters: [');
-  expect(said(await ward.examine(), 'settings')).toEqual([
+  expect(messagesOf(await ward.examine(), 'settings')).toEqual([
     expect.stringMatching(/^problem rollcall\.yaml:1:\d+: not valid YAML/),
   ]);
   await ward.write('rollcall.yaml', 'listen: 127.0.0.1:0\n');
@@ -169,22 +175,24 @@ test('settings that are no YAML, and none at all', async () => {
 
 test('Rollcall may be running: its lock is a note', async () => {
   await settle();
-  const lock = takeLock(ward.path('data'), 12);
+  const lock = acquireLock(ward.path('data'), 12);
   onTestFinished(() => void (lock.ok && lock.value.release()));
   const findings = await ward.examine();
-  expect(said(findings, 'lock')).toEqual([`note ${ward.path('data')}: Rollcall is running as process 12`]);
-  expect(grave(findings, 'problem')).toEqual([]);
+  expect(messagesOf(findings, 'lock')).toEqual([
+    `note ${ward.path('data')}: Rollcall is running as process 12`,
+  ]);
+  expect(findingsAtLevel(findings, 'problem')).toEqual([]);
 });
 
 test('what operators can have a cluster do, where the settings name as whom', async () => {
   const sim = await start();
   const examineAs = async ({ certPem, keyPem }: Sim['admin']): Promise<string[]> => {
-    await admit(ward, sim);
+    await configureCluster(ward, sim);
     await ward.write('actions.crt', certPem);
     await ward.write('actions.key', keyPem);
     const actions = '    actions: { clientCert: actions.crt, clientKey: actions.key }\n';
     await ward.write('rollcall.yaml', `clusters:\n${clusterLines('prod', sim.endpoints)}${actions}`);
-    return said(await ward.examine(), 'actions');
+    return messagesOf(await ward.examine(), 'actions');
   };
   expect(await examineAs(sim.admin)).toEqual([
     'ok prod: operators can change instances, profiles, storage pools, cluster groups, cluster members',

@@ -1,14 +1,14 @@
 /** Checks one server: DNS, TCP, TLS, trust and clock. A connection failure skips the later steps. */
 import { addressOf } from '../../lxd/address.ts';
 import type { ServerInfo } from '../../lxd/read/roll-call.ts';
-import { judgeClock, judgeRoundTrip, measure } from './clock.ts';
-import type { Report } from './collect.ts';
-import type { Speaker } from './finding.ts';
+import { checkClock, checkRoundTrip, measure } from './clock.ts';
+import type { ReportFinding } from './collect.ts';
+import type { FindingReporter } from './finding.ts';
 import { examineHandshake } from './handshake.ts';
-import { examineName } from './name.ts';
+import { examineDns } from './name.ts';
 import { examinePort } from './port.ts';
-import type { Tools } from './tools.ts';
-import { type TrustQuestion, examineTrust } from './trust.ts';
+import type { DoctorContext } from './tools.ts';
+import { type TrustCheckTarget, examineTrust } from './trust.ts';
 
 export type EndpointListener = {
   /** Called when the server presents the pinned certificate, with its expiry in Unix milliseconds. */
@@ -18,30 +18,30 @@ export type EndpointListener = {
 };
 
 export async function examineEndpoint(
-  here: Speaker,
-  asked: TrustQuestion,
-  tools: Tools,
-  heard: EndpointListener,
-  report: Report,
+  reporter: FindingReporter,
+  target: TrustCheckTarget,
+  tools: DoctorContext,
+  listener: EndpointListener,
+  report: ReportFinding,
 ): Promise<void> {
-  const { client, origin, cluster } = asked;
-  const { lookup, waiting } = tools;
+  const { client, origin, cluster } = target;
+  const { lookup, timeouts } = tools;
   const address = addressOf(new URL(origin));
-  const name = await examineName(here, address.host, lookup, waiting.nameMs);
+  const name = await examineDns(reporter, address.host, lookup, timeouts.dnsMs);
   if (name !== null) report(name);
   if (name?.finding === 'problem') return;
-  const tcp = await examinePort(here, address, waiting.tcpMs);
+  const tcp = await examinePort(reporter, address, timeouts.tcpMs);
   report(tcp);
   if (tcp.finding !== 'ok') return;
-  const notAfterMs = await examineHandshake(here, address, cluster, waiting, report);
+  const notAfterMs = await examineHandshake(reporter, address, cluster, timeouts, report);
   if (notAfterMs === null) return;
-  heard.presented(notAfterMs);
-  const server = await examineTrust(here, asked, tools, report);
-  if (server !== null) heard.trusted(server);
+  listener.presented(notAfterMs);
+  const server = await examineTrust(reporter, target, tools, report);
+  if (server !== null) listener.trusted(server);
   // Check the clock even if the server does not trust the certificate, because clock skew may be the cause.
   const { roundTripsMs, samples } = await measure(client, origin, tools);
-  const roundTrip = judgeRoundTrip(here, roundTripsMs);
+  const roundTrip = checkRoundTrip(reporter, roundTripsMs);
   if (roundTrip === null) return;
   report(roundTrip);
-  report(judgeClock(here, samples));
+  report(checkClock(reporter, samples));
 }

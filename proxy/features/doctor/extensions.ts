@@ -1,5 +1,5 @@
 /** Checks that the servers support the API extensions that Rollcall uses. */
-import { type Finding, about } from './finding.ts';
+import { type Finding, reporterFor } from './finding.ts';
 
 /** Maps each extension to the effect of its absence. */
 const USED: ReadonlyMap<string, string> = new Map([
@@ -17,22 +17,26 @@ const USED: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** API extensions by server name. */
-export type Offers = ReadonlyMap<string, ReadonlySet<string>>;
+export type ExtensionsByServer = ReadonlyMap<string, ReadonlySet<string>>;
 
 /** Returns a note for each extension that all servers lack, and a warning for each that only some lack. */
-export function examineExtensions(cluster: string, offers: Offers): Finding[] {
-  if (offers.size === 0) return [];
-  const here = about(cluster, cluster);
+export function examineExtensions(cluster: string, extensionsByServer: ExtensionsByServer): Finding[] {
+  if (extensionsByServer.size === 0) return [];
+  const reporter = reporterFor(cluster, cluster);
   const findings = [...USED].flatMap(([extension, without]) => {
-    const lacking = [...offers].filter(([, offered]) => !offered.has(extension)).map(([server]) => server);
+    const lacking = [...extensionsByServer]
+      .filter(([, offered]) => !offered.has(extension))
+      .map(([server]) => server);
     if (lacking.length === 0) return [];
-    if (lacking.length === offers.size) {
-      return [here.note('extensions', `without ${extension}: ${without}`, null)];
+    if (lacking.length === extensionsByServer.size) {
+      return [reporter.note('extensions', `without ${extension}: ${without}`, null)];
     }
     const what = `${lacking.join(', ')} without ${extension}, unlike the others: ${without}`;
-    return [here.warning('extensions', what, 'finish the upgrade: all members should run the same version')];
+    return [
+      reporter.warning('extensions', what, 'finish the upgrade: all members should run the same version'),
+    ];
   });
   return findings.length === 0
-    ? [here.ok('extensions', `supports all ${USED.size} extensions that Rollcall uses`)]
+    ? [reporter.ok('extensions', `supports all ${USED.size} extensions that Rollcall uses`)]
     : findings;
 }

@@ -5,7 +5,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
-import { type Finding, about } from './finding.ts';
+import { type Finding, reporterFor } from './finding.ts';
 
 const OPEN_TO_OTHERS = 0o077;
 /** For example, Debian's ssl-cert group. */
@@ -21,18 +21,18 @@ export async function examineFiles(
   const ofClusters = clusters.map(async ({ name, files }) => {
     if (files === null) return [];
     const certificates = [files.clientCert, ...(files.serverCert === null ? [] : [files.serverCert])];
-    return [...(await keyFile(files.clientKey, name)), ...(await writableByOthers(certificates, name))];
+    return [...(await checkKeyFile(files.clientKey, name)), ...(await writableByOthers(certificates, name))];
   });
   return [
     ...(await writableByOthers([settingsFile], null)),
     ...(await Promise.all(ofClusters)).flat(),
-    ...(tls === null ? [] : await pairOf(tls)),
+    ...(tls === null ? [] : await checkTlsFiles(tls)),
   ];
 }
 
-async function pairOf({ written: { directory, cert, key } }: TlsConfig): Promise<Finding[]> {
+async function checkTlsFiles({ written: { directory, cert, key } }: TlsConfig): Promise<Finding[]> {
   return [
-    ...(await keyFile(resolve(directory, key), null, READ_BY_GROUP)),
+    ...(await checkKeyFile(resolve(directory, key), null, READ_BY_GROUP)),
     ...(await writableByOthers([resolve(directory, cert)], null)),
   ];
 }
@@ -40,11 +40,13 @@ async function pairOf({ written: { directory, cert, key } }: TlsConfig): Promise
 /**
  * Skips a key with permission bits beyond `allowed`, because the configuration check already warns about it.
  */
-async function keyFile(path: string, cluster: string | null, allowed = 0): Promise<Finding[]> {
+async function checkKeyFile(path: string, cluster: string | null, allowed = 0): Promise<Finding[]> {
   const mode = await modeOf(path);
   if (mode === null || (mode & OPEN_TO_OTHERS & ~allowed) !== 0) return [];
   const who = (mode & allowed) === 0 ? 'its owner' : 'its owner and a group';
-  return [about(path, cluster).ok('files', `only ${who} can read the key, and it matches the certificate`)];
+  return [
+    reporterFor(path, cluster).ok('files', `only ${who} can read the key, and it matches the certificate`),
+  ];
 }
 
 /** Write access to these files controls which servers Rollcall trusts and which identity it uses. */
@@ -53,7 +55,7 @@ async function writableByOthers(paths: readonly string[], cluster: string | null
     const mode = await modeOf(path);
     if (mode === null || (mode & WRITTEN_BY_OTHERS) === 0) return [];
     const what = `writable by other users (mode ${formatMode(mode)})`;
-    return [about(path, cluster).warning('files', what, `chmod go-w ${path}`)];
+    return [reporterFor(path, cluster).warning('files', what, `chmod go-w ${path}`)];
   });
   return (await Promise.all(findings)).flat();
 }

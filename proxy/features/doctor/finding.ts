@@ -48,15 +48,15 @@ export type Finding = {
   figures: Readonly<Record<string, number>>;
 };
 
-export type Speaker = {
+export type FindingReporter = {
   ok(check: Check, what: string, figures?: Finding['figures']): Finding;
   note(check: Check, what: string, remedy: string | null, figures?: Finding['figures']): Finding;
   warning(check: Check, what: string, remedy: string, figures?: Finding['figures']): Finding;
   problem(check: Check, what: string, remedy: string, figures?: Finding['figures']): Finding;
 };
 
-export function about(subject: string, cluster: string | null = null): Speaker {
-  const say =
+export function reporterFor(subject: string, cluster: string | null = null): FindingReporter {
+  const atLevel =
     (finding: Level) =>
     (check: Check, what: string, remedy: string | null, figures: Finding['figures'] = {}): Finding => ({
       check,
@@ -68,10 +68,10 @@ export function about(subject: string, cluster: string | null = null): Speaker {
       figures,
     });
   return {
-    ok: (check, what, figures) => say('ok')(check, what, null, figures),
-    note: say('note'),
-    warning: say('warning'),
-    problem: say('problem'),
+    ok: (check, what, figures) => atLevel('ok')(check, what, null, figures),
+    note: atLevel('note'),
+    warning: atLevel('warning'),
+    problem: atLevel('problem'),
   };
 }
 

@@ -6,39 +6,39 @@ import { toFailure } from '../../lxd/failure.ts';
 import { pinnedConnector } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import type { Report } from './collect.ts';
-import type { Speaker } from './finding.ts';
+import type { ReportFinding } from './collect.ts';
+import type { FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 import { speaksPlainHttp } from './port.ts';
-import type { Waiting } from './tools.ts';
+import type { DoctorTimeouts } from './tools.ts';
 
 /** Returns the certificate's expiry in Unix milliseconds, or null if the handshake or the pin check fails. */
 export async function examineHandshake(
-  here: Speaker,
+  reporter: FindingReporter,
   address: Address,
   cluster: ClusterConfig,
-  { tcpMs, tlsMs: timeoutMs }: Waiting,
-  report: Report,
+  { tcpMs, tlsMs: timeoutMs }: DoctorTimeouts,
+  report: ReportFinding,
 ): Promise<number | null> {
   const startedMs = performance.now();
-  const shaken = await shakeHands(address, cluster, timeoutMs);
+  const result = await handshake(address, cluster, timeoutMs);
   const tlsMs = performance.now() - startedMs;
-  if (shaken.ok) {
-    report(here.ok('tls', `TLS in ${formatMs(tlsMs)}`, { tlsMs }));
-    report(here.ok('pin', 'presents the pinned certificate'));
-    return shaken.value;
+  if (result.ok) {
+    report(reporter.ok('tls', `TLS in ${formatMs(tlsMs)}`, { tlsMs }));
+    report(reporter.ok('pin', 'presents the pinned certificate'));
+    return result.value;
   }
-  const { kind, message } = shaken.error;
+  const { kind, message } = result.error;
   if (kind === 'pin-mismatch') {
-    report(here.ok('tls', `TLS in ${formatMs(tlsMs)}`, { tlsMs }));
-    report(here.problem('pin', message, OTHER_CERTIFICATE));
+    report(reporter.ok('tls', `TLS in ${formatMs(tlsMs)}`, { tlsMs }));
+    report(reporter.problem('pin', message, OTHER_CERTIFICATE));
   } else if (kind === 'tls-timeout') {
     const what = `TLS failed: the server accepted the connection but sent no data for ${timeoutMs} ms`;
-    report(here.problem('tls', what, FROZEN));
+    report(reporter.problem('tls', what, FROZEN));
   } else if (await speaksPlainHttp(address, tcpMs)) {
-    report(here.problem('tls', 'TLS failed: the server uses plain HTTP', PLAIN));
+    report(reporter.problem('tls', 'TLS failed: the server uses plain HTTP', PLAIN));
   } else {
-    report(here.problem('tls', `TLS failed: ${message}`, OTHER_SERVICE));
+    report(reporter.problem('tls', `TLS failed: ${message}`, OTHER_SERVICE));
   }
   return null;
 }
@@ -51,7 +51,7 @@ const FROZEN =
 const PLAIN = 'connect directly to the daemon (core.https_address), not through a proxy that terminates TLS';
 const OTHER_SERVICE = 'correct the port: see core.https_address on that member';
 
-function shakeHands(
+function handshake(
   { host, port }: Address,
   identity: ClusterConfig,
   timeoutMs: number,

@@ -7,8 +7,8 @@ import { openSqlite } from '../../history/sqlite.ts';
 import { DAY_0, batch, fact } from '../../history/testing/batches.ts';
 import { makeScratch, type Scratch } from '../../history/testing/scratch.ts';
 import type { Finding } from './finding.ts';
-import { examineHistory, judgeRoom } from './history.ts';
-import { said } from './testing/ward.ts';
+import { examineHistory, classifyFreeSpace } from './history.ts';
+import { messagesOf } from './testing/ward.ts';
 
 const expected = {
   retention: { ...DEFAULT_RETENTION, maxBytes: 64e6 },
@@ -37,7 +37,7 @@ async function record(): Promise<void> {
 
 test('one that has not begun: what it will take is guessed', async () => {
   const findings = await examine();
-  expect(said(findings, 'history')).toEqual([`ok ${file}: no history yet`]);
+  expect(messagesOf(findings, 'history')).toEqual([`ok ${file}: no history yet`]);
   expect(findings.find(({ check }) => check === 'disk')?.figures).toEqual({
     freeBytes: expect.any(Number),
     neededBytes: expect.any(Number),
@@ -54,7 +54,7 @@ test('one that is in order', async () => {
 test('one that others may read', async () => {
   await record();
   await chmod(file, 0o644);
-  expect(said(await examine(), 'history')).toContain(
+  expect(messagesOf(await examine(), 'history')).toContain(
     `warning ${file}: accessible to other users (mode 0644)`,
   );
 });
@@ -84,14 +84,14 @@ test.each([
 
 test('one that is no database', async () => {
   await writeFile(file, 'no database '.repeat(1000), { mode: 0o600 });
-  expect(said(await examine(), 'history')).toEqual([
+  expect(messagesOf(await examine(), 'history')).toEqual([
     expect.stringMatching(/^problem .*: the history cannot be used: /),
   ]);
 });
 
 test('one that is not read in time', async () => {
   await record();
-  expect(said(await examineHistory(dir, expected, AbortSignal.abort()), 'history')).toEqual([
+  expect(messagesOf(await examineHistory(dir, expected, AbortSignal.abort()), 'history')).toEqual([
     `problem ${file}: the history cannot be used: reading it timed out`,
   ]);
 });
@@ -103,5 +103,5 @@ test.each([
   [5e7, 1e6, 'enough'],
   [0, 1e6, 'none'],
 ])('%d bytes free, %d needed: %s', (free, needed, room) => {
-  expect(judgeRoom(free, needed)).toBe(room);
+  expect(classifyFreeSpace(free, needed)).toBe(room);
 });

@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../../config/config.ts';
 import { makePair } from '../../config/testing/certificates.ts';
-import type { Rights } from '../../lxd/read/rights.ts';
+import type { PermissionReport } from '../../lxd/read/rights.ts';
 import { connectAs } from '../../lxd/testing/connect.ts';
-import { startLonelyServer } from '../../lxd/testing/servers.ts';
+import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import type { Grant } from '../../wire/grant.ts';
 import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
 import { examineExtensions } from './extensions.ts';
-import { type Finding, about } from './finding.ts';
-import { judgeRights } from './rights.ts';
-import { said } from './testing/ward.ts';
-import { WAITING } from './tools.ts';
+import { type Finding, reporterFor } from './finding.ts';
+import { evaluatePermissions } from './rights.ts';
+import { messagesOf } from './testing/ward.ts';
+import { DEFAULT_TIMEOUTS } from './tools.ts';
 import { examineTrust } from './trust.ts';
 
 const NOW_MS = Date.UTC(2026, 10, 26);
@@ -62,7 +62,7 @@ describe('certificates', () => {
 });
 
 describe('rights', () => {
-  const tried = (writes: string[], refused: string[] = []): Rights => ({
+  const tried = (writes: string[], refused: string[] = []): PermissionReport => ({
     reads: ['members', 'warnings'].map((what) => ({
       what,
       right: refused.includes(what) ? 'refused' : 'allowed',
@@ -78,12 +78,12 @@ describe('rights', () => {
     groups,
   });
   const rightsOf = (
-    rights: Rights,
+    rights: PermissionReport,
     granted: Grant | null,
     hasIdentities = false,
     product: 'lxd' | 'incus' = 'lxd',
-  ): Finding[] => judgeRights('prod', rights, granted, { product, hasIdentities });
-  const texts = (findings: Finding[]): string[] => said(findings, 'rights');
+  ): Finding[] => evaluatePermissions('prod', rights, granted, { product, hasIdentities });
+  const texts = (findings: Finding[]): string[] => messagesOf(findings, 'rights');
 
   test('a restricted certificate that changes nothing, and what it may not read', () => {
     expect(texts(rightsOf(tried([], ['warnings']), grant('restricted')))).toEqual([
@@ -125,7 +125,7 @@ describe('rights', () => {
   });
 
   test('what a server that is in trouble does not tell is not taken for a refusal', () => {
-    const untold: Rights = { reads: [], writes: [{ what: 'instances', right: 'unknown' }] };
+    const untold: PermissionReport = { reads: [], writes: [{ what: 'instances', right: 'unknown' }] };
     expect(texts(rightsOf(untold, grant('restricted')))).toEqual([
       "note prod: Rollcall's certificate is restricted, with no project; unknown whether it can change instances",
     ]);
@@ -161,7 +161,7 @@ describe('extensions', () => {
   const without = (extension: string): Set<string> => new Set([...ALL].filter((each) => each !== extension));
 
   test('all of them, or nobody who says', () => {
-    expect(said(examineExtensions('prod', new Map([['node-1', ALL]])), 'extensions')).toEqual([
+    expect(messagesOf(examineExtensions('prod', new Map([['node-1', ALL]])), 'extensions')).toEqual([
       'ok prod: supports all 11 extensions that Rollcall uses',
     ]);
     expect(examineExtensions('prod', new Map())).toEqual([]);
@@ -169,7 +169,7 @@ describe('extensions', () => {
 
   test('one that none has is a note with what is missing', () => {
     const offers = new Map([['node-1', without('cluster_member_state')]]);
-    expect(said(examineExtensions('prod', offers), 'extensions')).toEqual([
+    expect(messagesOf(examineExtensions('prod', offers), 'extensions')).toEqual([
       expect.stringMatching(/^note prod: without cluster_member_state: no member load or memory/),
     ]);
   });
@@ -179,22 +179,22 @@ describe('extensions', () => {
       ['node-1', ALL],
       ['node-2', without('warnings')],
     ]);
-    expect(said(examineExtensions('prod', offers), 'extensions')).toEqual([
+    expect(messagesOf(examineExtensions('prod', offers), 'extensions')).toEqual([
       'warning prod: node-2 without warnings, unlike the others: no warnings',
     ]);
   });
 });
 
 test('another member than the one on the list', async () => {
-  const { origin } = await startLonelyServer({ certPem: pair.cert, keyPem: pair.key });
+  const { origin } = await startStandaloneServer({ certPem: pair.cert, keyPem: pair.key });
   const findings: Finding[] = [];
   await examineTrust(
-    about(`prod node-1 ${origin}`, 'prod'),
+    reporterFor(`prod node-1 ${origin}`, 'prod'),
     { client: connectAs(cluster), origin, cluster, expected: 'node-1' },
-    { signal: new AbortController().signal, waiting: WAITING },
+    { signal: new AbortController().signal, timeouts: DEFAULT_TIMEOUTS },
     (finding) => void findings.push(finding),
   );
-  expect(said(findings, 'identity')).toEqual([
+  expect(messagesOf(findings, 'identity')).toEqual([
     `problem prod node-1 ${origin}: lonely responds at the address of node-1`,
   ]);
 });

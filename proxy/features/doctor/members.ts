@@ -3,11 +3,11 @@
  * cluster network, so a connection failure there does not mean that the member is faulty.
  */
 import { originOf } from '../../lxd/endpoints.ts';
-import type { Sought } from '../../lxd/find-member.ts';
+import type { MemberSearchResult } from '../../lxd/find-member.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
-import type { Check, Finding, Speaker } from './finding.ts';
+import type { Check, Finding, FindingReporter } from './finding.ts';
 
-export type Examination = {
+export type MemberCheckContext = {
   /** The configured endpoints, which are checked separately. */
   endpoints: readonly string[];
   /** Configured endpoint overrides, by member name. */
@@ -15,69 +15,76 @@ export type Examination = {
   /** Checks the server at `origin`, which is expected to be `member`. */
   examine(origin: string, member: string): Promise<Finding[]>;
   /** Searches for a member at the addresses that it reports. */
-  find(member: string): Promise<Sought>;
+  find(member: string): Promise<MemberSearchResult>;
   /** Whether the member responded at a configured endpoint. Resolves after all endpoints are checked. */
-  answersAtEndpoint(member: string): Promise<boolean>;
-  here: Speaker;
+  respondsAtEndpoint(member: string): Promise<boolean>;
+  reporter: FindingReporter;
 };
 
 export async function examineEach(
   members: readonly Pick<LxdMember, 'server_name' | 'url'>[],
-  examination: Examination,
+  context: MemberCheckContext,
 ): Promise<Finding[]> {
-  const { endpoints, set, examine, find, answersAtEndpoint, here } = examination;
+  const { endpoints, set, examine, find, respondsAtEndpoint, reporter } = context;
   /** Members reachable only at an unlisted address, and members that are unreachable. */
-  const [elsewhere, outOfReach]: [string[], string[]] = [[], []];
+  const [elsewhere, unreachable]: [string[], string[]] = [[], []];
 
   const examineOne = async ({ server_name: name, url }: (typeof members)[number]): Promise<Finding[]> => {
-    const due = set[name];
-    if (due !== undefined) return endpoints.includes(due) ? [] : examine(due, name);
+    const override = set[name];
+    if (override !== undefined) return endpoints.includes(override) ? [] : examine(override, name);
     const listed = originOf(url);
     if (listed !== null && endpoints.includes(listed)) return [];
     const findings = listed === null ? [] : await examine(listed, name);
     // A server that presents the pinned certificate is the member, so report its findings even if they are
     // errors.
     if (findings.some(({ check, finding }) => check === 'pin' && finding === 'ok')) return findings;
-    if (await answersAtEndpoint(name)) {
+    if (await respondsAtEndpoint(name)) {
       elsewhere.push(name);
       return [];
     }
-    const { told, at } = await find(name);
-    if (at !== null) {
+    const { forwarded, direct } = await find(name);
+    if (direct !== null) {
       elsewhere.push(name);
-      return endpoints.includes(at.origin) ? [] : examine(at.origin, name);
+      return endpoints.includes(direct.origin) ? [] : examine(direct.origin, name);
     }
-    if (told === null || !findings.every(isOfTheWay)) return findings;
-    outOfReach.push(name);
+    if (forwarded === null || !findings.every(isAtMostConnectionProblem)) return findings;
+    unreachable.push(name);
     return [];
   };
 
   const findings = (await Promise.all(members.map(examineOne))).flat();
-  const strays = Object.keys(set).filter((name) => members.every(({ server_name }) => server_name !== name));
+  const unknownNames = Object.keys(set).filter((name) =>
+    members.every(({ server_name }) => server_name !== name),
+  );
   return [
     ...(elsewhere.length === 0
       ? []
       : [
-          here.ok(
+          reporter.ok(
             'members',
             `${elsewhere.join(', ')}: unreachable at the address on the member list, but reachable at another`,
           ),
         ]),
-    ...(outOfReach.length === 0
+    ...(unreachable.length === 0
       ? []
-      : [here.note('members', `${outOfReach.join(', ')}: ${APART}`, GIVE_WAY)]),
-    ...strays.map((name) =>
-      here.warning('members', `the members option lists "${name}", which is not on the member list`, RENAME),
+      : [reporter.note('members', `${unreachable.join(', ')}: ${UNREACHABLE}`, SET_ADDRESSES)]),
+    ...unknownNames.map((name) =>
+      reporter.warning(
+        'members',
+        `the members option lists "${name}", which is not on the member list`,
+        RENAME,
+      ),
     ),
     ...findings,
   ];
 }
 
 /** True unless the finding is a problem beyond the connection (DNS, TCP or TLS). */
-const isOfTheWay = ({ check, finding }: Finding): boolean => finding !== 'problem' || WAY.has(check);
-const WAY: ReadonlySet<Check> = new Set(['dns', 'tcp', 'tls']);
+const isAtMostConnectionProblem = ({ check, finding }: Finding): boolean =>
+  finding !== 'problem' || CONNECTION_CHECKS.has(check);
+const CONNECTION_CHECKS: ReadonlySet<Check> = new Set(['dns', 'tcp', 'tls']);
 
-const APART = 'in the cluster, but unreachable from this machine';
-const GIVE_WAY =
+const UNREACHABLE = 'in the cluster, but unreachable from this machine';
+const SET_ADDRESSES =
   'if this machine can reach them at other addresses, set those in members; otherwise the overview shows only the status that the cluster reports';
 const RENAME = 'correct the name in the configuration, or remove it';

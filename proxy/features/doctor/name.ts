@@ -2,7 +2,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { within } from './collect.ts';
-import type { Finding, Speaker } from './finding.ts';
+import type { Finding, FindingReporter } from './finding.ts';
 
 /** Resolves a host name to its addresses. Rejects with an error that has a `code`. */
 export type Lookup = (host: string) => Promise<string[]>;
@@ -11,8 +11,8 @@ export const systemLookup: Lookup = async (host) =>
   (await lookup(host, { all: true })).map(({ address }) => address);
 
 /** Returns null if `host` is an IP address. */
-export async function examineName(
-  here: Speaker,
+export async function examineDns(
+  reporter: FindingReporter,
   host: string,
   find: Lookup,
   timeoutMs: number,
@@ -22,10 +22,10 @@ export async function examineName(
   try {
     const addresses = await within(timeoutMs, find(host));
     if (addresses === null)
-      return here.problem('dns', `no DNS response for ${host} within ${timeoutMs} ms`, remedy);
-    return here.ok('dns', addresses.join(', '));
+      return reporter.problem('dns', `no DNS response for ${host} within ${timeoutMs} ms`, remedy);
+    return reporter.ok('dns', addresses.join(', '));
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error';
-    return here.problem('dns', `${host} does not resolve (${code})`, remedy);
+    return reporter.problem('dns', `${host} does not resolve (${code})`, remedy);
   }
 }

@@ -2,27 +2,33 @@
 import { type TestContext, expect, test } from 'vitest';
 import { type Sim, type SimOptions, startSim } from '../../sim/sim.ts';
 import type { Finding } from './finding.ts';
-import { admit, clusterLines, grave, openWard, said } from './testing/ward.ts';
+import {
+  configureCluster,
+  clusterLines,
+  findingsAtLevel,
+  createInstallation,
+  messagesOf,
+} from './testing/ward.ts';
 
 async function examineApart(
   { onTestFinished }: TestContext,
   options: SimOptions,
   more: (sim: Sim) => string = () => '',
 ): Promise<{ sim: Sim; findings: Finding[] }> {
-  const ward = await openWard();
+  const ward = await createInstallation();
   onTestFinished(() => ward.dispose());
   const sim = await startSim({ members: 3, instances: 0, clusterNetwork: true, speed: 10, ...options });
   onTestFinished(() => sim.close());
   const first = sim.endpoints.slice(0, 1);
-  await admit(ward, { ...sim, endpoints: first });
+  await configureCluster(ward, { ...sim, endpoints: first });
   await ward.write('rollcall.yaml', `clusters:\n${clusterLines('prod', first)}${more(sim)}`);
   return { sim, findings: await ward.examine() };
 }
 
 test('each is looked at where it is found, and none is called frozen', async (context) => {
   const { sim, findings } = await examineApart(context, {});
-  expect(grave(findings, 'problem', 'warning')).toEqual([]);
-  expect(said(findings, 'trust').map((line) => line.split(': ')[0])).toEqual([
+  expect(findingsAtLevel(findings, 'problem', 'warning')).toEqual([]);
+  expect(messagesOf(findings, 'trust').map((line) => line.split(': ')[0])).toEqual([
     `ok prod ${sim.endpoints[0]}`,
     `ok prod node-2 ${sim.endpoints[1]}`,
     `ok prod node-3 ${sim.endpoints[2]}`,
@@ -30,9 +36,9 @@ test('each is looked at where it is found, and none is called frozen', async (co
 });
 
 test('one that is there and out of reach is a note', async (context) => {
-  const { findings } = await examineApart(context, { outOfReach: ['node-3'] });
-  expect(grave(findings, 'problem', 'warning')).toEqual([]);
-  expect(said(findings, 'members')).toContain(
+  const { findings } = await examineApart(context, { unreachable: ['node-3'] });
+  expect(findingsAtLevel(findings, 'problem', 'warning')).toEqual([]);
+  expect(messagesOf(findings, 'members')).toContain(
     'note prod: node-3: in the cluster, but unreachable from this machine',
   );
 });
@@ -43,9 +49,9 @@ test('one that the settings give an address is looked at there, and a name that 
     {},
     ({ endpoints }) => `    members: { node-2: "${endpoints[1]}", node-9: "https://127.0.0.1:1" }\n`,
   );
-  expect(grave(findings, 'problem')).toEqual([]);
-  expect(said(findings, 'trust').join('\n')).toContain(`ok prod node-2 ${sim.endpoints[1]}`);
-  expect(said(findings, 'members')).toContain(
+  expect(findingsAtLevel(findings, 'problem')).toEqual([]);
+  expect(messagesOf(findings, 'trust').join('\n')).toContain(`ok prod node-2 ${sim.endpoints[1]}`);
+  expect(messagesOf(findings, 'members')).toContain(
     'warning prod: the members option lists "node-9", which is not on the member list',
   );
 });

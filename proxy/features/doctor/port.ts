@@ -5,55 +5,63 @@ import { type Address, formatAddress } from '../../lxd/address.ts';
 import { ConnectionError, toFailure } from '../../lxd/failure.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import type { Finding, Speaker } from './finding.ts';
+import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 
-export async function examinePort(here: Speaker, address: Address, timeoutMs: number): Promise<Finding> {
+export async function examinePort(
+  reporter: FindingReporter,
+  address: Address,
+  timeoutMs: number,
+): Promise<Finding> {
   const startedMs = performance.now();
   const outcome = await exchange(address, null, timeoutMs);
   if (outcome.ok) {
     const connectMs = performance.now() - startedMs;
-    return here.ok('tcp', `connects in ${formatMs(connectMs)}`, { connectMs });
+    return reporter.ok('tcp', `connects in ${formatMs(connectMs)}`, { connectMs });
   }
   const { kind, message } = outcome.error;
   switch (kind) {
     case 'refused':
-      return here.problem(
+      return reporter.problem(
         'tcp',
         'TCP failed: the port is closed',
         'start the daemon, or correct the port: see core.https_address on that member',
       );
     case 'unreachable':
-      return here.problem(
+      return reporter.problem(
         'tcp',
         `TCP failed: no route to host (${message})`,
         'correct the address, or the routes of this machine',
       );
     case 'timeout':
-      return here.problem(
+      return reporter.problem(
         'tcp',
         `TCP failed: no response within ${timeoutMs} ms`,
         'check that the machine is up, and that no firewall blocks the port',
       );
     default:
-      return here.problem('tcp', `TCP failed: ${message}`, 'correct the address, or check the network path');
+      return reporter.problem(
+        'tcp',
+        `TCP failed: ${message}`,
+        'correct the address, or check the network path',
+      );
   }
 }
 
 /** Sends an unencrypted request without credentials. */
 export async function speaksPlainHttp(address: Address, timeoutMs: number): Promise<boolean> {
-  const answer = await exchange(
+  const response = await exchange(
     address,
     `GET / HTTP/1.0\r\nHost: ${formatAddress(address)}\r\n\r\n`,
     timeoutMs,
   );
-  return answer.ok && answer.value.startsWith('HTTP/');
+  return response.ok && response.value.startsWith('HTTP/');
 }
 
 /** Connects and, unless `payload` is null, sends it and returns the first chunk of the response. */
 function exchange(
   { host, port }: Address,
-  words: string | null,
+  payload: string | null,
   timeoutMs: number,
 ): Promise<Result<string, Failure>> {
   const { promise, resolve } = Promise.withResolvers<Result<string, Failure>>();
@@ -69,10 +77,10 @@ function exchange(
   );
   socket.on('error', (error) => end(err(toFailure(error))));
   socket.once('connect', () => {
-    if (words === null) end(ok(''));
-    else socket.write(words);
+    if (payload === null) end(ok(''));
+    else socket.write(payload);
   });
-  socket.once('data', (piece) => end(ok(piece.toString('latin1'))));
+  socket.once('data', (chunk) => end(ok(chunk.toString('latin1'))));
   socket.once('end', () => end(err(toFailure(new ConnectionError('reset', 'the connection was closed')))));
   return promise;
 }

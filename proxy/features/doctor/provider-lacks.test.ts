@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lacksOf } from './provider-lacks.ts';
+import { missingCapabilities } from './provider-lacks.ts';
 
 const SOUND = {
   authorization_endpoint: 'https://sso.example.org/authorize',
@@ -7,7 +7,7 @@ const SOUND = {
   jwks_uri: 'https://sso.example.org/keys',
 };
 const lacked = (differs: object, mayBePlain = false): string[] =>
-  lacksOf({ ...SOUND, ...differs }, mayBePlain).map(({ kind, field }) => `${kind} ${field}`);
+  missingCapabilities({ ...SOUND, ...differs }, mayBePlain).map(({ kind, field }) => `${kind} ${field}`);
 
 test.each([
   {},

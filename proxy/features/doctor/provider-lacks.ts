@@ -4,9 +4,9 @@
  */
 
 /** `field` is the relevant field of the discovery document. */
-export type Lack = { kind: 'endpoint' | 'code-flow' | 'pkce'; field: string };
+export type MissingCapability = { kind: 'endpoint' | 'code-flow' | 'pkce'; field: string };
 
-type Description = Readonly<Record<string, unknown>>;
+type DiscoveryDocument = Readonly<Record<string, unknown>>;
 
 const ENDPOINTS = ['authorization_endpoint', 'token_endpoint', 'jwks_uri'] as const;
 /** Values that a list must contain if it is present. Many providers omit these lists. */
@@ -17,17 +17,17 @@ const LISTED = [
 ] as const;
 
 /** `description` is untrusted input. `allowHttp` permits http URLs, as for a provider on localhost. */
-export function lacksOf(description: Description, mayBePlain: boolean): Lack[] {
-  const schemes = mayBePlain ? ['https:', 'http:'] : ['https:'];
+export function missingCapabilities(description: DiscoveryDocument, allowHttp: boolean): MissingCapability[] {
+  const schemes = allowHttp ? ['https:', 'http:'] : ['https:'];
   const isAddress = (value: unknown): boolean =>
     typeof value === 'string' && schemes.includes(URL.parse(value)?.protocol ?? '');
   return [
-    ...ENDPOINTS.filter((field) => !isAddress(description[field])).map((field): Lack => ({
+    ...ENDPOINTS.filter((field) => !isAddress(description[field])).map((field): MissingCapability => ({
       kind: 'endpoint',
       field,
     })),
     ...LISTED.filter(({ field, value }) => isListWithout(description[field], value)).map(
-      ({ kind, field }): Lack => ({ kind, field }),
+      ({ kind, field }): MissingCapability => ({ kind, field }),
     ),
   ];
 }

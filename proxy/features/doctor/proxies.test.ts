@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { judgeProxies } from './proxies.ts';
-import { said } from './testing/ward.ts';
+import { checkProxies } from './proxies.ts';
+import { messagesOf } from './testing/ward.ts';
 
 const proxy = (name: string, polls = false, aheadMs = 20) => ({ name, polls, aheadMs });
-const judged = (...proxies: ReturnType<typeof proxy>[]) => said(judgeProxies('db', proxies), 'proxies');
+const judged = (...proxies: ReturnType<typeof proxy>[]) => messagesOf(checkProxies('db', proxies), 'proxies');
 
 test('who polls is told, with all that use the database', () => {
   expect(judged()).toEqual([]);

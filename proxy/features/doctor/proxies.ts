@@ -1,37 +1,42 @@
 /** Checks the Rollcall instances that share a database: one must be polling, and their clocks must agree. */
-import { formatMeasured } from '../../domain/duration.ts';
-import { type PostgresPlace, nameOfPlace } from '../../history/place.ts';
-import { type KnownProxy, readProxies } from '../../history/proxies.ts';
-import { type Finding, about } from './finding.ts';
+import { formatPreciseDuration } from '../../domain/duration.ts';
+import { type PostgresLocation, formatLocation } from '../../history/place.ts';
+import { type RegisteredProxy, readProxies } from '../../history/proxies.ts';
+import { type Finding, reporterFor } from './finding.ts';
 
 /** Clock skew distorts the age of data recorded by another instance by the same amount. */
-const MOST_SKEW_MS = 2000;
+const MAX_SKEW_MS = 2000;
 
 /**
  * Returns no findings if no instance is running or the database is unreadable. The history check reports the
  * latter.
  */
-export async function examineProxies(place: PostgresPlace): Promise<Finding[]> {
+export async function examineProxies(place: PostgresLocation): Promise<Finding[]> {
   const found = await readProxies(place);
-  return found.ok ? judgeProxies(nameOfPlace(place), found.value) : [];
+  return found.ok ? checkProxies(formatLocation(place), found.value) : [];
 }
 
-export function judgeProxies(database: string, proxies: readonly KnownProxy[]): Finding[] {
+export function checkProxies(database: string, proxies: readonly RegisteredProxy[]): Finding[] {
   if (proxies.length === 0) return [];
-  const here = about(database);
+  const reporter = reporterFor(database);
   const polling = proxies.filter(({ polls }) => polls).map(({ name }) => name);
   const figures = { proxies: proxies.length };
   const names = proxies.map(({ name }) => name).join(', ');
   const remedy = 'retry in a few seconds, then check the log of each instance';
   return [
     polling.length === 0
-      ? here.warning('proxies', `no instance is polling the clusters (running: ${names})`, remedy, figures)
-      : here.ok('proxies', `${polling.join()} polls the clusters, for ${names}`, figures),
+      ? reporter.warning(
+          'proxies',
+          `no instance is polling the clusters (running: ${names})`,
+          remedy,
+          figures,
+        )
+      : reporter.ok('proxies', `${polling.join()} polls the clusters, for ${names}`, figures),
     ...proxies.flatMap(({ name, aheadMs }) => {
-      if (Math.abs(aheadMs) < MOST_SKEW_MS) return [];
-      const what = `${name}: its clock is ${formatMeasured(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the database's`;
+      if (Math.abs(aheadMs) < MAX_SKEW_MS) return [];
+      const what = `${name}: its clock is ${formatPreciseDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the database's`;
       return [
-        here.warning('proxies', what, 'correct the clock: compare timedatectl on both machines', {
+        reporter.warning('proxies', what, 'correct the clock: compare timedatectl on both machines', {
           skewMs: aheadMs,
         }),
       ];

@@ -2,10 +2,10 @@
  * Checks the client certificate's permissions. It is used only for reading, so any write permission is
  * unnecessary.
  */
-import { type Right, type Rights, thoseWith } from '../../lxd/read/rights.ts';
+import { type PermissionResult, type PermissionReport, labelsWithResult } from '../../lxd/read/rights.ts';
 import type { Grant } from '../../wire/grant.ts';
-import { RESTRICTED_TOKEN, VIEWER_TOKEN, grantWords } from '../../domain/grant.ts';
-import { type Finding, about } from './finding.ts';
+import { RESTRICTED_TOKEN, VIEWER_TOKEN, describeGrant } from '../../domain/grant.ts';
+import { type Finding, reporterFor } from './finding.ts';
 
 const NARROWER =
   'protect its key, or enroll with a restricted certificate, which shows neither instances nor warnings';
@@ -18,36 +18,36 @@ const IDENTITY = `for more read access without write access, enroll as an identi
 type Server = { product: 'lxd' | 'incus'; hasIdentities: boolean };
 
 /** `grant` is null if the server does not report it. */
-export function judgeRights(
+export function evaluatePermissions(
   cluster: string,
-  { reads, writes }: Rights,
+  { reads, writes }: PermissionReport,
   grant: Grant | null,
   { product, hasIdentities }: Server,
 ): Finding[] {
   const narrower = `${NARROWER}: ${RESTRICTED_TOKEN[product]}`;
-  const here = about(cluster, cluster);
+  const reporter = reporterFor(cluster, cluster);
   const changes = listOf(writes, 'allowed');
-  const refused = listOf(reads, 'refused');
+  const denied = listOf(reads, 'refused');
   const better = hasIdentities && grant?.kind !== 'identity' ? IDENTITY : null;
   return [
-    judgeChanges(),
-    ...(refused === '' ? [] : [here.note('rights', `cannot read: ${refused}`, better)]),
+    checkWrites(),
+    ...(denied === '' ? [] : [reporter.note('rights', `cannot read: ${denied}`, better)]),
   ];
 
-  function judgeChanges(): Finding {
+  function checkWrites(): Finding {
     if (grant?.kind === 'unrestricted') {
       const may = changes === '' ? 'everything' : changes;
-      return here.warning(
+      return reporter.warning(
         'rights',
         `Rollcall's certificate is unrestricted: anyone with its key can change ${may}`,
         hasIdentities ? VIEWER : narrower,
       );
     }
-    const scope = `Rollcall's certificate is ${grantWords(grant)}`;
-    const untold = listOf(writes, 'unknown');
-    if (changes === '' && untold !== '')
-      return here.note('rights', `${scope}; unknown whether it can change ${untold}`, null);
-    if (changes === '') return here.ok('rights', `${scope}, and is read-only`);
+    const scope = `Rollcall's certificate is ${describeGrant(grant)}`;
+    const unknownWrites = listOf(writes, 'unknown');
+    if (changes === '' && unknownWrites !== '')
+      return reporter.note('rights', `${scope}; unknown whether it can change ${unknownWrites}`, null);
+    if (changes === '') return reporter.ok('rights', `${scope}, and is read-only`);
     // Read access to a project also grants write access to it, so only permissions outside projects are a
     // warning.
     const beyond = listOf(
@@ -55,8 +55,8 @@ export function judgeRights(
       'allowed',
     );
     return beyond === '' && grant !== null && grant.projects.length > 0
-      ? here.note('rights', `${scope}, and can change ${changes} there`, 'protect its key')
-      : here.warning(
+      ? reporter.note('rights', `${scope}, and can change ${changes} there`, 'protect its key')
+      : reporter.warning(
           'rights',
           `${scope}, but can change ${changes}`,
           grant?.kind === 'identity' ? FEWER : narrower,
@@ -66,4 +66,5 @@ export function judgeRights(
 
 const IN_PROJECTS: ReadonlySet<string> = new Set(['instances', 'profiles']);
 
-const listOf = (tried: Rights['reads'], right: Right): string => thoseWith(right, tried).join(', ');
+const listOf = (tried: PermissionReport['reads'], right: PermissionResult): string =>
+  labelsWithResult(right, tried).join(', ');

@@ -4,7 +4,13 @@ import { type Server, createServer } from 'node:net';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startSim } from '../../sim/sim.ts';
 import type { Finding } from './finding.ts';
-import { admit, clusterLines, grave, openWard, said } from './testing/ward.ts';
+import {
+  configureCluster,
+  clusterLines,
+  findingsAtLevel,
+  createInstallation,
+  messagesOf,
+} from './testing/ward.ts';
 
 /** Origins by member name. */
 const at = new Map<string, string>();
@@ -19,10 +25,10 @@ beforeAll(async () => {
 /** Checks one cluster in which each member has a different fault. */
 async function examineMembers(): Promise<Finding[]> {
   const sim = await startSim({ members: 8, instances: 0, speed: 10 });
-  const sick = await openWard();
+  const sick = await createInstallation();
   const { control, endpoints } = sim;
   for (const [index, origin] of endpoints.entries()) at.set(`node-${index + 1}`, origin);
-  await admit(sick, { ...sim, endpoints: endpoints.slice(0, 1) });
+  await configureCluster(sick, { ...sim, endpoints: endpoints.slice(0, 1) });
   await control.setClock('node-4', 300);
   await control.setClock('node-5', -300);
   await control.garbage('node-6', 'html-502');
@@ -60,11 +66,11 @@ async function examineEndpoints(): Promise<Finding[]> {
     other: await originOf(createServer((socket) => void socket.end('220 mail.example ESMTP\r\n'))),
     deaf: await originOf(createServer()),
   };
-  const misled = await openWard();
-  await admit(misled, sim);
+  const misled = await createInstallation();
+  await configureCluster(misled, sim);
   const clusters = Object.entries(endpoints).map(([name, origin]) => clusterLines(name, [origin]));
   await misled.write('rollcall.yaml', `clusters:\n${clusters.join('')}`);
-  const findings = await misled.examine({ nameMs: 100, tlsMs: 2000 }, lookup);
+  const findings = await misled.examine({ dnsMs: 100, tlsMs: 2000 }, lookup);
   for (const server of servers) server.close();
   await Promise.all([misled.dispose(), sim.close()]);
   return findings;
@@ -75,21 +81,21 @@ describe('one member', () => {
   const of = (name: string): Finding[] => ofMembers.filter((finding) => finding.subject === subject(name));
 
   test('that is well is not touched by what is wrong with others', () => {
-    expect(grave(of('node-2'), 'problem')).toEqual([]);
-    expect(said(of('node-2'), 'trust')).toHaveLength(1);
+    expect(findingsAtLevel(of('node-2'), 'problem')).toEqual([]);
+    expect(messagesOf(of('node-2'), 'trust')).toHaveLength(1);
   });
 
   test('that is frozen takes TCP and never finishes TLS, which is said in these words', () => {
-    expect(grave(of('node-8'), 'problem')).toEqual([`problem tls ${subject('node-8')}`]);
-    expect(said(of('node-8'), 'tls')).toEqual([
+    expect(findingsAtLevel(of('node-8'), 'problem')).toEqual([`problem tls ${subject('node-8')}`]);
+    expect(messagesOf(of('node-8'), 'tls')).toEqual([
       expect.stringContaining('TLS failed: the server accepted the connection but sent no data'),
     ]);
     expect(of('node-8').at(-1)?.remedy).toContain('hung');
   });
 
   test('that is stopped has its port closed', () => {
-    expect(grave(of('node-7'), 'problem')).toEqual([`problem tcp ${subject('node-7')}`]);
-    expect(said(of('node-7'), 'tcp')).toEqual([expect.stringContaining('the port is closed')]);
+    expect(findingsAtLevel(of('node-7'), 'problem')).toEqual([`problem tcp ${subject('node-7')}`]);
+    expect(messagesOf(of('node-7'), 'tcp')).toEqual([expect.stringContaining('the port is closed')]);
   });
 
   test.each([
@@ -104,7 +110,7 @@ describe('one member', () => {
   });
 
   test('that talks nonsense', () => {
-    expect(said(of('node-6'), 'trust')).toEqual([
+    expect(messagesOf(of('node-6'), 'trust')).toEqual([
       expect.stringMatching(/^problem prod node-6 .*HTTP 502, the body is not JSON/),
     ]);
   });
@@ -113,7 +119,7 @@ describe('one member', () => {
 describe('an endpoint', () => {
   /** Returns the messages about one cluster's endpoint. */
   const saidOf = (cluster: string): string[] =>
-    said(
+    messagesOf(
       ofEndpoints.filter((finding) => finding.cluster === cluster),
       ...(['dns', 'tcp', 'tls', 'pin', 'trust'] as const),
     );

@@ -2,29 +2,34 @@
 import type { ConfigResult } from '../../config/parse-config.ts';
 import type { Problem } from '../../config/problems.ts';
 import { formatListen } from '../../config/values.ts';
-import { type Finding, about } from './finding.ts';
+import { type Finding, reporterFor } from './finding.ts';
 
 export function examineSettings(settings: ConfigResult): Finding[] {
   const problems = settings.ok ? [] : settings.problems;
-  const wrong = [
-    ...problems.map((problem) => about(placeOf(problem)).problem('settings', problem.what, problem.remedy)),
+  const issues = [
+    ...problems.map((problem) =>
+      reporterFor(locationOf(problem)).problem('settings', problem.what, problem.remedy),
+    ),
     ...settings.warnings.map((warning) =>
-      about(placeOf(warning)).warning('settings', warning.what, warning.remedy),
+      reporterFor(locationOf(warning)).warning('settings', warning.what, warning.remedy),
     ),
   ];
-  if (!settings.ok) return wrong;
+  if (!settings.ok) return issues;
   const { source, clusters, listen, tls } = settings.config;
   const scheme = tls === null ? 'http' : 'https';
-  const here = about(source);
+  const reporter = reporterFor(source);
   if (clusters.length === 0) {
     const remedy = 'add one with rollcall enroll TOKEN, or see docs/configuration.md';
     return [
-      ...wrong,
-      here.note('settings', 'no cluster is configured: rollcall start shows a simulated one', remedy),
+      ...issues,
+      reporter.note('settings', 'no cluster is configured: rollcall start shows a simulated one', remedy),
     ];
   }
   const count = clusters.length === 1 ? 'one cluster' : `${clusters.length} clusters`;
-  return [...wrong, here.ok('settings', `${count}, to be served at ${scheme}://${formatListen(listen)}`)];
+  return [
+    ...issues,
+    reporter.ok('settings', `${count}, to be served at ${scheme}://${formatListen(listen)}`),
+  ];
 }
 
-const placeOf = ({ where, key }: Problem): string => (key === '' ? where : `${where} ${key}`);
+const locationOf = ({ where, key }: Problem): string => (key === '' ? where : `${where} ${key}`);

@@ -1,12 +1,12 @@
 /** Redeems a token for a separate actions certificate, and adds it to the configuration. */
 import { basename, dirname, join } from 'node:path';
-import { type Rights, mayMaintain, tryRights } from '../../lxd/read/rights.ts';
+import { type PermissionReport, mayMaintain, checkPermissions } from '../../lxd/read/rights.ts';
 import { type Result, err, ok } from '../../result.ts';
-import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { findCluster } from './known-cluster.ts';
-import { learn } from './learn.ts';
+import { discoverCluster } from './learn.ts';
 import { remedyAfterAcceptance } from './pki.ts';
-import type { Place } from './place.ts';
+import type { EnrollFileSystem } from './place.ts';
 import { clusterIn, withActions } from './settings.ts';
 import { parseToken } from './token.ts';
 import { becomeTrusted } from './trust.ts';
@@ -20,13 +20,13 @@ export type EnrollActionsRequest = {
   /** Used to find the stored pin. Null if unknown. */
   dataDir?: string | null;
   nowMs: number;
-  place: Place;
+  place: EnrollFileSystem;
   pause(ms: number): Promise<void>;
 };
 
 export type ActionsEnrolled = {
   name: string;
-  rights: Rights;
+  rights: PermissionReport;
   /** Whether the certificate can evacuate and restore members. */
   mayMaintain: boolean;
   /** Absolute paths of the files that were written. */
@@ -41,14 +41,17 @@ export async function enrollActions(
   if (!token.ok) return err({ kind: 'settings', ...token.error });
   const cluster = findCluster(place, configPath, name, dataDir);
   if (!cluster.ok) return cluster;
-  const written = clusterIn(place.read(configPath) ?? '', name);
-  if (written.ok && written.value.hasActions) {
+  const configured = clusterIn(place.read(configPath) ?? '', name);
+  if (configured.ok && configured.value.hasActions) {
     const remedy = 'to replace it, remove the "actions" section and the files that it lists';
-    return err(settings(`${name} already has an actions certificate`, remedy));
+    return err(configFailure(`${name} already has an actions certificate`, remedy));
   }
   if (token.value.fingerprint !== cluster.value.pin)
     return err(
-      settings(`this token was not issued by the cluster ${name}`, 'create one on a member of that cluster'),
+      configFailure(
+        `this token was not issued by the cluster ${name}`,
+        'create one on a member of that cluster',
+      ),
     );
   const path = join(dirname(configPath), `${cluster.value.id}-actions`);
   const filesFor = () => ({ clientCert: `${path}.crt`, clientKey: `${path}.key` });
@@ -61,12 +64,12 @@ export async function enrollActions(
         place.replace(configPath, withActions(place.read(configPath) ?? '', name, pair));
       } catch (error) {
         const remedy = `the certificate is trusted; add it manually to the actions section of ${name}: clientCert ${pair.clientCert}, clientKey ${pair.clientKey}`;
-        return err(settings(`${configPath} cannot be written: ${reasonOf(error)}`, remedy));
+        return err(configFailure(`${configPath} cannot be written: ${reasonOf(error)}`, remedy));
       }
-      const learned = await learn(client, origin, identity.clientCertPem, pause);
+      const learned = await discoverCluster(client, origin, identity.clientCertPem, pause);
       if (!learned.ok)
         return err(
-          server(
+          serverFailure(
             learned.error.message,
             remedyAfterAcceptance(
               learned.error,
@@ -74,7 +77,7 @@ export async function enrollActions(
             ),
           ),
         );
-      const rights = await tryRights(client, origin, learned.value.extensions);
+      const rights = await checkPermissions(client, origin, learned.value.extensions);
       return ok({ name, rights, mayMaintain: mayMaintain(rights), files: { config: configPath, ...files } });
     },
   );

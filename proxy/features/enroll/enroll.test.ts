@@ -1,9 +1,9 @@
 // Uses the simulator. Only LXD 5.0 and Incus 6 are also tested against real servers, in e2e/system.
 import { afterEach, describe, expect, it } from 'vitest';
-import { guiseNames } from '../../sim/guise.ts';
+import { versionNames } from '../../sim/guise.ts';
 import { type Scene, CONFIG, at, scene } from '../../testing/enrolment.ts';
 import { adviceFor, listOf } from './words.ts';
-import { grantWords } from '../../domain/grant.ts';
+import { describeGrant } from '../../domain/grant.ts';
 
 let here: Scene;
 afterEach(() => here.sim.close());
@@ -14,12 +14,12 @@ const enrolled = async (token: string, more = {}) => {
   return outcome.value;
 };
 
-describe.each(guiseNames)('enrolment at the simulated %s', (guise) => {
+describe.each(versionNames)('enrolment at the simulated %s', (version) => {
   it('with a restricted certificate reads the cluster and may change nothing', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const done = await enrolled(await here.token([]));
     expect(done.grant).toEqual({ kind: 'restricted', projects: [], groups: [] });
-    expect(grantWords(done.grant)).toBe('restricted, with no project');
+    expect(describeGrant(done.grant)).toBe('restricted, with no project');
     expect(listOf(done.rights.writes, 'allowed')).toBe('nothing');
     expect(done.rights.writes.every(({ right }) => right === 'refused')).toBe(true);
     expect(listOf(done.rights.reads, 'allowed')).toContain('members, groups, hardware');
@@ -33,9 +33,9 @@ describe.each(guiseNames)('enrolment at the simulated %s', (guise) => {
   });
 
   it('says of a certificate that names projects, or none at all, what it may change', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const named = await enrolled(await here.token(['default']), { name: 'named' });
-    expect(grantWords(named.grant)).toBe('restricted to default');
+    expect(describeGrant(named.grant)).toBe('restricted to default');
     const { warning } = adviceFor(named);
     expect(warning).toContain('can change instances, profiles of default,');
     // The dashboard recommends project access for viewing instances, so the warning must explain the
@@ -54,7 +54,7 @@ describe.each(guiseNames)('enrolment at the simulated %s', (guise) => {
   });
 
   it('leaves nothing behind where the token is worth nothing', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const token = await here.token([]);
     await enrolled(token, { name: 'first' });
     const files = [...here.place.files.keys()];
@@ -65,12 +65,12 @@ describe.each(guiseNames)('enrolment at the simulated %s', (guise) => {
   });
 });
 
-describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s', (guise) => {
+describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s', (version) => {
   it('sees what its group may view, warnings and instances too, and may change nothing', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const done = await enrolled(await here.identityToken(['viewers']));
     expect(done.grant).toEqual({ kind: 'identity', projects: [], groups: ['viewers'] });
-    expect(grantWords(done.grant)).toBe('an identity in the group viewers');
+    expect(describeGrant(done.grant)).toBe('an identity in the group viewers');
     expect(listOf(done.rights.reads, 'refused')).toBe('nothing');
     expect(done.rights.reads.every(({ right }) => right === 'allowed')).toBe(true);
     expect(done.rights.writes).toEqual([]);
@@ -78,23 +78,23 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity at the simulated %s',
   });
 
   it('may neither see nor change anything in projects while it is in no group', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const done = await enrolled(await here.identityToken([]));
-    expect(grantWords(done.grant)).toBe('an identity in no group');
+    expect(describeGrant(done.grant)).toBe('an identity in no group');
     expect(listOf(done.rights.reads, 'refused')).toBe('operations, instances of all projects, warnings');
     expect(done.rights.writes).toEqual([]);
     expect(adviceFor(done)).toEqual({ warning: null, better: null });
   });
 
   it('is what a certificate of the older kind is told of', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const done = await enrolled(await here.token([]));
     expect(done.hasIdentities).toBe(true);
     expect(adviceFor(done).better).toContain('An identity in a read-only group would also show');
   });
 
   it('is refused its token a second time', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     const token = await here.identityToken([]);
     await enrolled(token);
     const again = await here.enroll(token, { name: 'second' });

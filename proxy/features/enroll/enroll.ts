@@ -2,15 +2,15 @@
 import { basename, dirname, join } from 'node:path';
 import { idFromName, parseClusterName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../result.ts';
-import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
-import { type Learned, learn } from './learn.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import { type DiscoveredCluster, discoverCluster } from './learn.ts';
 import { remedyAfterAcceptance } from './pki.ts';
-import type { Place } from './place.ts';
+import type { EnrollFileSystem } from './place.ts';
 import { isIncus } from './redeem.ts';
-import { type Rights, tryRights } from '../../lxd/read/rights.ts';
+import { type PermissionReport, checkPermissions } from '../../lxd/read/rights.ts';
 import { clustersIn, withCluster } from './settings.ts';
 import { parseToken } from './token.ts';
-import { type Trusted, becomeTrusted } from './trust.ts';
+import { type TrustedClient, becomeTrusted } from './trust.ts';
 
 export type EnrollRequest = {
   token: string;
@@ -19,13 +19,13 @@ export type EnrollRequest = {
   /** Null names the cluster after its product. */
   name: string | null;
   nowMs: number;
-  place: Place;
+  place: EnrollFileSystem;
   pause(ms: number): Promise<void>;
 };
 
-export type Enrolled = Learned & {
+export type Enrolled = DiscoveredCluster & {
   name: string;
-  rights: Rights;
+  rights: PermissionReport;
   /** Absolute paths of the files that were written. */
   files: { config: string; clientCert: string; clientKey: string; serverCert: string };
 };
@@ -42,11 +42,11 @@ export async function enroll(request: EnrollRequest): Promise<Result<Enrolled, E
       nowMs,
       place,
       filesFor({ extensions }) {
-        const usual = isIncus(extensions) ? 'incus' : 'lxd';
-        return filesFor(configPath, request.name ?? freeName(usual, config.value.ids));
+        const baseName = isIncus(extensions) ? 'incus' : 'lxd';
+        return filesFor(configPath, request.name ?? freeName(baseName, config.value.ids));
       },
     },
-    (trusted) => settle(request, trusted),
+    (trusted) => finishEnrollment(request, trusted),
   );
 }
 
@@ -56,13 +56,13 @@ function readConfig({
   place,
 }: EnrollRequest): Result<{ text: string | null; ids: string[] }, EnrollFailure> {
   const named = name === null ? null : parseClusterName(name);
-  if (named?.ok === false) return err(settings(`--name: ${named.what}`, named.remedy));
+  if (named?.ok === false) return err(configFailure(`--name: ${named.what}`, named.remedy));
   let text: string | null;
   try {
     text = place.read(configPath);
   } catch (error) {
     return err(
-      settings(
+      configFailure(
         `${configPath} cannot be read: ${reasonOf(error)}`,
         'make it readable, or use another --config',
       ),
@@ -70,26 +70,26 @@ function readConfig({
   }
   const known = clustersIn(text);
   if (!known.ok)
-    return err(settings(`${configPath} ${known.error}`, 'correct it; run rollcall check for details'));
+    return err(configFailure(`${configPath} ${known.error}`, 'correct it; run rollcall check for details'));
   const same = name === null ? undefined : known.value.find(({ id }) => id === idFromName(name));
   if (same !== undefined) {
-    return err(settings(`${configPath} already has a cluster "${same.name}"`, 'use another --name'));
+    return err(configFailure(`${configPath} already has a cluster "${same.name}"`, 'use another --name'));
   }
   return ok({ text, ids: known.value.map(({ id }) => id) });
 }
 
 /** Returns the first unused name of `lxd`, `lxd-2`, `lxd-3` and so on. */
-function freeName(usual: string, taken: readonly string[]): string {
+function freeName(baseName: string, taken: readonly string[]): string {
   const names = Array.from({ length: taken.length + 1 }, (_, index) =>
-    index === 0 ? usual : `${usual}-${index + 1}`,
+    index === 0 ? baseName : `${baseName}-${index + 1}`,
   );
-  return names.find((name) => !taken.includes(name)) ?? usual;
+  return names.find((name) => !taken.includes(name)) ?? baseName;
 }
 
-type Files = Enrolled['files'] & { name: string };
+type EnrolledFiles = Enrolled['files'] & { name: string };
 
 /** The files are named after the cluster and stored next to the configuration file. */
-const filesFor = (config: string, name: string): Files => {
+const filesFor = (config: string, name: string): EnrolledFiles => {
   const path = join(dirname(config), idFromName(name));
   return {
     name,
@@ -101,11 +101,11 @@ const filesFor = (config: string, name: string): Files => {
 };
 
 /** Runs after the certificate is trusted. Later failures are reported but not rolled back. */
-async function settle(
+async function finishEnrollment(
   request: EnrollRequest,
-  { client, identity, origin, files: { name, ...files } }: Trusted<Files>,
+  { client, identity, origin, files: { name, ...files } }: TrustedClient<EnrolledFiles>,
 ): Promise<Result<Enrolled, EnrollFailure>> {
-  const learned = await learn(client, origin, identity.clientCertPem, request.pause);
+  const learned = await discoverCluster(client, origin, identity.clientCertPem, request.pause);
   const endpoints = learned.ok ? learned.value.endpoints : [origin];
   const cluster = {
     name,
@@ -119,12 +119,12 @@ async function settle(
     request.place.replace(files.config, withCluster(request.place.read(files.config), cluster));
   } catch (error) {
     const remedy = `the certificate is trusted; add the cluster manually: name ${name}, endpoints ${endpoints.join(', ')}`;
-    return err(settings(`${files.config} cannot be written: ${reasonOf(error)}`, remedy));
+    return err(configFailure(`${files.config} cannot be written: ${reasonOf(error)}`, remedy));
   }
   if (!learned.ok) {
     const remedy = `the token was accepted and the cluster was added to ${files.config}; Rollcall will retry once started; run rollcall doctor for details`;
-    return err(server(learned.error.message, remedyAfterAcceptance(learned.error, remedy)));
+    return err(serverFailure(learned.error.message, remedyAfterAcceptance(learned.error, remedy)));
   }
-  const rights = await tryRights(client, origin, learned.value.extensions);
+  const rights = await checkPermissions(client, origin, learned.value.extensions);
   return ok({ name, ...learned.value, rights, files });
 }

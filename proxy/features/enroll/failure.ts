@@ -4,8 +4,16 @@
  */
 export type EnrollFailure = { kind: 'settings' | 'server'; what: string; remedy: string };
 
-export const server = (what: string, remedy: string): EnrollFailure => ({ kind: 'server', what, remedy });
-export const settings = (what: string, remedy: string): EnrollFailure => ({ kind: 'settings', what, remedy });
+export const serverFailure = (what: string, remedy: string): EnrollFailure => ({
+  kind: 'server',
+  what,
+  remedy,
+});
+export const configFailure = (what: string, remedy: string): EnrollFailure => ({
+  kind: 'settings',
+  what,
+  remedy,
+});
 
 /** Describes a `node:fs` error. */
 export const reasonOf = (error: unknown): string => {

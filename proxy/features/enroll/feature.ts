@@ -1,10 +1,10 @@
 import type { Config } from '../../config/config.ts';
 import { isLoopback } from '../../config/values.ts';
 import type { Feature } from '../../http/feature.ts';
-import { registerEnrolment } from './routes.ts';
+import { registerEnrollment } from './routes.ts';
 
-export const enrollFeature: Feature = (app, { config, enrolling }) => {
-  registerEnrolment(app, allowsEnrollment(config) ? enrolling : null);
+export const enrollFeature: Feature = (app, { config, enroller }) => {
+  registerEnrollment(app, allowsEnrollment(config) ? enroller : null);
 };
 
 /**

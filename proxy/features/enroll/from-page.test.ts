@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Config } from '../../config/config.ts';
 import { fileWith, parse } from '../../config/testing/settings.ts';
-import { enrollingInto } from './from-page.ts';
+import { createBrowserEnrollment } from './from-page.ts';
 import { err, ok } from '../../result.ts';
 import { scene } from '../../testing/enrolment.ts';
 
@@ -14,7 +14,7 @@ async function begin({
 } = {}) {
   const served: Config[] = [];
   const { sim, token, enroll } = await scene('lxd-5.0');
-  const enrolling = enrollingInto({
+  const enrolling = createBrowserEnrollment({
     configFile: '/etc/rollcall/rollcall.yaml',
     endsDemo,
     enroll: async (draft) =>
@@ -27,9 +27,9 @@ async function begin({
     serveNext: (next) => void served.push(next),
   });
   try {
-    const outcome = await enrolling.enrol({ token: await token([]), name: 'prod' });
+    const outcome = await enrolling.enroll({ token: await token([]), name: 'prod' });
     const early = served.length;
-    enrolling.takeUp();
+    enrolling.apply();
     return { outcome, early, served };
   } finally {
     await sim.close();

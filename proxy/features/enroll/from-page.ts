@@ -4,12 +4,12 @@
  */
 import type { Config } from '../../config/config.ts';
 import type { ConfigResult } from '../../config/parse-config.ts';
-import { answerOf } from './response.ts';
+import { toEnrollResponse } from './response.ts';
 import type { Enrolled } from './enroll.ts';
 import type { EnrollFailure } from './failure.ts';
 import { type Result, ok } from '../../result.ts';
-import type { Enrolling } from '../../http/enroller.ts';
-import type { EnrolmentDraft } from '../../wire/enrolment.ts';
+import type { Enroller } from '../../http/enroller.ts';
+import type { EnrollmentDraft } from '../../wire/enrolment.ts';
 
 export type EnrollingDeps = {
   /** Absolute path. */
@@ -19,12 +19,12 @@ export type EnrollingDeps = {
    * one.
    */
   endsDemo: boolean;
-  enroll(draft: EnrolmentDraft): Promise<Result<Enrolled, EnrollFailure>>;
+  enroll(draft: EnrollmentDraft): Promise<Result<Enrolled, EnrollFailure>>;
   readSettings(): ConfigResult;
-} & Succession;
+} & ServerHandover;
 
 /** Replaces the running server with a new one in the same process. */
-export type Succession = {
+export type ServerHandover = {
   /**
    * Validates the new configuration and acquires its resources. Returns an error message if this process
    * cannot serve it.
@@ -35,19 +35,19 @@ export type Succession = {
 };
 
 /** Checks for every predictable failure while the demo server is still running and can report it. */
-export function enrollingInto(deps: EnrollingDeps): Enrolling {
+export function createBrowserEnrollment(deps: EnrollingDeps): Enroller {
   let next: Config | null = null;
   return {
     configFile: deps.configFile,
     endsDemo: deps.endsDemo,
-    async enrol(draft) {
+    async enroll(draft) {
       const outcome = await deps.enroll(draft);
       if (!outcome.ok) return outcome;
       const successor = deps.successor(deps.readSettings());
       next = successor.ok ? successor.value : null;
-      return ok(answerOf(outcome.value, successor.ok ? null : successor.error));
+      return ok(toEnrollResponse(outcome.value, successor.ok ? null : successor.error));
     },
-    takeUp() {
+    apply() {
       if (deps.endsDemo && next !== null) deps.serveNext(next);
     },
   };

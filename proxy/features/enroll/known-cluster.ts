@@ -1,16 +1,16 @@
 /** Looks up a configured cluster and its files, for `--renew`, `--accept` and `--actions`. */
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
-import { keptPinFile, pinInForce } from '../../config/kept-pin.ts';
+import { storedPinFile, effectivePin } from '../../config/kept-pin.ts';
 import { parseEndpoint, parseFingerprint } from '../../config/values.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { fingerprintOf } from './client-pair.ts';
-import { type EnrollFailure, reasonOf, settings } from './failure.ts';
-import type { Place } from './place.ts';
+import { type EnrollFailure, reasonOf, configFailure } from './failure.ts';
+import type { EnrollFileSystem } from './place.ts';
 import { clusterIn } from './settings.ts';
 
-export type KnownCluster = {
+export type ConfiguredCluster = {
   name: string;
   /** URL-safe, so it can be used in suggested commands. */
   id: string;
@@ -21,20 +21,20 @@ export type KnownCluster = {
   files: { config: string; clientCert: string; clientKey: string; serverCert: string | null };
 };
 
-export type ClientFiles = Pick<KnownCluster['files'], 'clientCert' | 'clientKey'>;
+export type ClientFiles = Pick<ConfiguredCluster['files'], 'clientCert' | 'clientKey'>;
 
 /** `dataDir` is used to find a stored pin that overrides the configured one. Null if unknown. */
 export function findCluster(
-  place: Place,
+  place: EnrollFileSystem,
   configPath: string,
   name: string,
   dataDir: string | null,
-): Result<KnownCluster, EnrollFailure> {
-  const text = readIn(place, configPath);
+): Result<ConfiguredCluster, EnrollFailure> {
+  const text = readRequired(place, configPath);
   if (!text.ok) return text;
   const found = clusterIn(text.value, name);
   if (!found.ok)
-    return err(settings(`${configPath} ${found.error}`, 'run rollcall check to list the clusters'));
+    return err(configFailure(`${configPath} ${found.error}`, 'run rollcall check to list the clusters'));
   const { clientCert, clientKey, serverCert, serverFingerprint } = found.value;
   const endpoints = found.value.endpoints.flatMap((each) => {
     const endpoint = parseEndpoint(each);
@@ -42,12 +42,16 @@ export function findCluster(
   });
   const directory = dirname(configPath);
   const serverFile = serverCert === null ? null : resolve(directory, serverCert);
-  const written = serverFile === null ? pinOf(serverFingerprint ?? '') : certificatePin(place, serverFile);
-  const kept = dataDir === null ? null : readIn(place, keptPinFile(dataDir, found.value.id));
-  const pin = written === null ? null : pinInForce(written, kept?.ok === true ? kept.value : null);
+  const configuredPin =
+    serverFile === null ? pinOf(serverFingerprint ?? '') : certificatePin(place, serverFile);
+  const storedPin = dataDir === null ? null : readRequired(place, storedPinFile(dataDir, found.value.id));
+  const pin =
+    configuredPin === null
+      ? null
+      : effectivePin(configuredPin, storedPin?.ok === true ? storedPin.value : null);
   if (pin === null || endpoints.length === 0 || clientCert === null || clientKey === null) {
     const what = `${configPath} has incomplete connection details for ${name}`;
-    return err(settings(what, 'correct it; run rollcall check for details'));
+    return err(configFailure(what, 'correct it; run rollcall check for details'));
   }
   return ok({
     name,
@@ -68,7 +72,7 @@ function pinOf(text: string): string | null {
   return pin.ok ? pin.value : null;
 }
 
-function certificatePin(place: Place, path: string): string | null {
+function certificatePin(place: EnrollFileSystem, path: string): string | null {
   try {
     return fingerprintOf(place.read(path) ?? '');
   } catch {
@@ -77,32 +81,32 @@ function certificatePin(place: Place, path: string): string | null {
 }
 
 /** Reads a required file. */
-function readIn(place: Place, path: string): Result<string, EnrollFailure> {
+function readRequired(place: EnrollFileSystem, path: string): Result<string, EnrollFailure> {
   try {
     const text = place.read(path);
-    return text === null ? err(settings(`${path} does not exist`, 'check the path')) : ok(text);
+    return text === null ? err(configFailure(`${path} does not exist`, 'check the path')) : ok(text);
   } catch (error) {
-    return err(settings(`${path} cannot be read: ${reasonOf(error)}`, 'make it readable'));
+    return err(configFailure(`${path} cannot be read: ${reasonOf(error)}`, 'make it readable'));
   }
 }
 
 /** Loads a client certificate and key, and verifies that they match. */
-export function identityIn(
-  place: Place,
+export function loadIdentity(
+  place: EnrollFileSystem,
   { clientCert, clientKey }: ClientFiles,
   pin: string,
 ): Result<PinnedIdentity, EnrollFailure> {
-  const [certPem, keyPem] = [readIn(place, clientCert), readIn(place, clientKey)];
+  const [certPem, keyPem] = [readRequired(place, clientCert), readRequired(place, clientKey)];
   if (!certPem.ok) return certPem;
   if (!keyPem.ok) return keyPem;
-  if (!belongTogether(certPem.value, keyPem.value)) {
+  if (!isMatchingPair(certPem.value, keyPem.value)) {
     const what = `${clientCert} and ${clientKey} are not a matching certificate and key`;
-    return err(settings(what, 'restore both files, or enroll again under another name'));
+    return err(configFailure(what, 'restore both files, or enroll again under another name'));
   }
   return ok({ clientCertPem: certPem.value, clientKeyPem: keyPem.value, serverFingerprint: pin });
 }
 
-function belongTogether(certPem: string, keyPem: string): boolean {
+function isMatchingPair(certPem: string, keyPem: string): boolean {
   try {
     return new X509Certificate(certPem).checkPrivateKey(createPrivateKey(keyPem));
   } catch {

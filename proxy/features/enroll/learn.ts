@@ -1,6 +1,6 @@
 /** Discovers a cluster's product, member addresses and granted access once the certificate is trusted. */
 import type { LxdClient } from '../../lxd/client.ts';
-import { type Listed, originOf } from '../../lxd/endpoints.ts';
+import { type ListedMember, originOf } from '../../lxd/endpoints.ts';
 import { findMember } from '../../lxd/find-member.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../lxd/read/grant.ts';
 import { type ServerInfo, fetchMembers, fetchServer } from '../../lxd/read/roll-call.ts';
@@ -9,7 +9,7 @@ import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { fingerprintOf } from './client-pair.ts';
 
-export type Learned = Pick<ServerInfo, 'product' | 'version'> & {
+export type DiscoveredCluster = Pick<ServerInfo, 'product' | 'version'> & {
   /**
    * The origin of every member, starting with the one that was contacted. A standalone server has only one.
    */
@@ -22,25 +22,25 @@ export type Learned = Pick<ServerInfo, 'product' | 'version'> & {
 };
 
 /** A longer connect timeout, because waiting is cheaper than restarting an enrollment. */
-export const PATIENT = { connectTimeoutMs: 5000 };
+export const ENROLL_CLIENT_OPTIONS = { connectTimeoutMs: 5000 };
 
 const OPTIONS = { deadlineMs: 10_000 };
 /** A member may take a few seconds to start trusting a new certificate. */
-const TRIES = 10;
-const BETWEEN_MS = 1000;
+const MAX_ATTEMPTS = 10;
+const RETRY_DELAY_MS = 1000;
 /** Probing this many members is enough, because Rollcall discovers the rest at runtime. */
-const MAX_TRIED = 16;
-const TRIED_WITHIN_MS = 2000;
+const MAX_PROBED = 16;
+const PROBE_TIMEOUT_MS = 2000;
 
-export async function learn(
+export async function discoverCluster(
   client: LxdClient,
   origin: string,
   clientCertPem: string,
   pause: (ms: number) => Promise<void>,
-): Promise<Result<Learned, Failure>> {
+): Promise<Result<DiscoveredCluster, Failure>> {
   let server = await fetchServer(client, origin, OPTIONS);
-  for (let tries = 1; tries < TRIES && !server.ok && server.error.kind === 'untrusted'; tries += 1) {
-    await pause(BETWEEN_MS);
+  for (let tries = 1; tries < MAX_ATTEMPTS && !server.ok && server.error.kind === 'untrusted'; tries += 1) {
+    await pause(RETRY_DELAY_MS);
     server = await fetchServer(client, origin, OPTIONS);
   }
   if (!server.ok) return server;
@@ -48,8 +48,10 @@ export async function learn(
   const members = clustered ? await fetchMembers(client, origin, OPTIONS) : null;
   if (members?.ok === false) return members;
   const listed = (members?.value.value ?? []).filter(({ server_name }) => server_name !== serverName);
-  const tried = await Promise.all(listed.slice(0, MAX_TRIED).map((member) => wayTo(client, origin, member)));
-  const others = [...tried, ...listed.slice(MAX_TRIED).map(({ url }) => originOf(url))];
+  const tried = await Promise.all(
+    listed.slice(0, MAX_PROBED).map((member) => reachableOrigin(client, origin, member)),
+  );
+  const others = [...tried, ...listed.slice(MAX_PROBED).map(({ url }) => originOf(url))];
   const endpoints = [...new Set([origin, ...others.filter((other) => other !== null)])];
   const fingerprint = fingerprintOf(clientCertPem);
   const grant = await fetchGrant(client, origin, { fingerprint, extensions }, OPTIONS);
@@ -67,18 +69,18 @@ export async function learn(
  * Finds a reachable origin for a member, whose listed address may be on a private network. Falls back to the
  * listed address.
  */
-async function wayTo(client: LxdClient, askAt: string, member: Listed): Promise<string | null> {
+async function reachableOrigin(client: LxdClient, via: string, member: ListedMember): Promise<string | null> {
   const listed = originOf(member.url);
-  const options = { deadlineMs: TRIED_WITHIN_MS };
+  const options = { deadlineMs: PROBE_TIMEOUT_MS };
   if (listed !== null && (await fetchServer(client, listed, options)).ok) return listed;
   const signal = AbortSignal.timeout(OPTIONS.deadlineMs);
-  const { at } = await findMember(
+  const { direct } = await findMember(
     client,
     member.server_name,
-    { askAt: [askAt], others: NOWHERE },
+    { via: [via], others: noOtherOrigins },
     { signal },
   );
-  return at?.origin ?? listed;
+  return direct?.origin ?? listed;
 }
 
-const NOWHERE = (): Promise<string[]> => Promise.resolve([]);
+const noOtherOrigins = (): Promise<string[]> => Promise.resolve([]);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { makeAuthority } from '../../lxd/testing/issued.ts';
-import { httpAnswer, startTlsServer } from '../../lxd/testing/servers.ts';
+import { httpResponse, startTlsServer } from '../../lxd/testing/servers.ts';
 import { selfSigned } from '../../self-signed.ts';
 import { enrollActions } from './enroll-actions.ts';
 import { enroll } from './enroll.ts';
 import { PKI_HINT, remedyAfterAcceptance } from './pki.ts';
 import { renew } from './renew.ts';
-import { memoryPlace } from './testing/memory-place.ts';
+import { memoryFileSystem } from './testing/memory-place.ts';
 
 const [authority, certificate] = await Promise.all([
   makeAuthority('Example CA'),
@@ -25,7 +25,9 @@ async function startPkiServer(tokens: 'accepts' | 'rejects') {
     const metadata = { ...trust, api_extensions: ['explicit_trust_token'] };
     const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
     const isRejected = tokens === 'rejects' && server.received.at(-1)?.startsWith('POST ') === true;
-    socket.write(isRejected ? httpAnswer(REJECTION).replace('200 OK', '400 Bad Request') : httpAnswer(body));
+    socket.write(
+      isRejected ? httpResponse(REJECTION).replace('200 OK', '400 Bad Request') : httpResponse(body),
+    );
   });
   return server;
 }
@@ -63,13 +65,13 @@ const configuredFiles = (origin: string) => ({
 describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s the token', (tokens) => {
   it('fails enrollment with a hint about PKI mode', async () => {
     const { origin } = await startPkiServer(tokens);
-    const outcome = await enroll({ ...request, token: tokenFor(origin), place: memoryPlace() });
+    const outcome = await enroll({ ...request, token: tokenFor(origin), place: memoryFileSystem() });
     expect(outcome).toMatchObject(failureWithHint);
   });
 
   it('fails enrollment for actions with the hint', async () => {
     const { origin } = await startPkiServer(tokens);
-    const place = memoryPlace(configuredFiles(origin));
+    const place = memoryFileSystem(configuredFiles(origin));
     expect(await enrollActions({ ...request, token: tokenFor(origin), place })).toMatchObject(
       failureWithHint,
     );
@@ -77,7 +79,7 @@ describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s th
 
   it('fails renewal with the hint and keeps the old files', async () => {
     const { origin } = await startPkiServer(tokens);
-    const place = memoryPlace(configuredFiles(origin));
+    const place = memoryFileSystem(configuredFiles(origin));
     expect(await renew({ ...request, token: tokenFor(origin), place })).toMatchObject(failureWithHint);
     expect(Object.fromEntries(place.files)).toMatchObject(configuredFiles(origin));
   });
@@ -85,7 +87,7 @@ describe.each(['accepts', 'rejects'] as const)('a cluster in PKI mode that %s th
 
 it('does not replace a CA-signed certificate without a token', async () => {
   const { origin, received } = await startPkiServer('accepts');
-  const place = memoryPlace(configuredFiles(origin));
+  const place = memoryFileSystem(configuredFiles(origin));
   expect(await renew({ ...request, token: null, place })).toMatchObject(failureWithHint);
   expect(received.filter((each) => !each.startsWith('GET '))).toEqual([]);
   expect(Object.fromEntries(place.files)).toEqual(configuredFiles(origin));

@@ -1,5 +1,5 @@
 /** The file system operations that enrollment needs. They throw `node:fs` errors, which have a `code`. */
-export type Place = {
+export type EnrollFileSystem = {
   /** Returns null if the file does not exist. */
   read(path: string): string | null;
   /** Creates a file that only its owner can read. Throws EEXIST if it exists. */

@@ -37,19 +37,22 @@ export function redemptionOf({ text, forIdentity }: EnrollToken, extensions: rea
 export const isIncus = (extensions: readonly string[]): boolean =>
   extensions.includes('certificate_description') && !extensions.includes('explicit_trust_token');
 
-const ANSWER_WITHIN_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** A server whose certificate matches the token's fingerprint. */
-export type Greeted = { origin: string; extensions: string[] };
+export type TokenIssuer = { origin: string; extensions: string[] };
 
 /** Connects to the member that issued the token, trying each address in order. Does not use up the token. */
-export async function greet(client: LxdClient, { origins }: EnrollToken): Promise<Result<Greeted, Failure>> {
+export async function findIssuer(
+  client: LxdClient,
+  { origins }: EnrollToken,
+): Promise<Result<TokenIssuer, Failure>> {
   let failure: Failure = { kind: 'unreachable', message: 'the token contains no address' };
   for (const origin of origins) {
-    const answer = await client.get(origin, '/1.0', { deadlineMs: ANSWER_WITHIN_MS });
-    const server = answer.ok
-      ? parseEnvelope(answer.value.body.toString(), answer.value.status, Server, 'GET /1.0')
-      : answer;
+    const response = await client.get(origin, '/1.0', { deadlineMs: TIMEOUT_MS });
+    const server = response.ok
+      ? parseEnvelope(response.value.body.toString(), response.value.status, Server, 'GET /1.0')
+      : response;
     if (server.ok) return ok({ origin, extensions: server.value.api_extensions });
     failure = { ...server.error, message: `${origin}: ${server.error.message}` };
   }
@@ -57,7 +60,7 @@ export async function greet(client: LxdClient, { origins }: EnrollToken): Promis
 }
 
 /** If `responded` is false, the server may or may not have accepted the token. */
-export type Unredeemed = Failure & { answered: boolean };
+export type RedeemFailure = Failure & { responded: boolean };
 
 /**
  * Redeems the token at the issuing member. On LXD 5.0, any other member rejects the token and invalidates it.
@@ -65,21 +68,21 @@ export type Unredeemed = Failure & { answered: boolean };
 export async function redeem(
   client: LxdClient,
   token: EnrollToken,
-  { origin, extensions }: Greeted,
-): Promise<Result<null, Unredeemed>> {
+  { origin, extensions }: TokenIssuer,
+): Promise<Result<null, RedeemFailure>> {
   const { path, body } = redemptionOf(token, extensions);
-  const answer = await client.send(origin, 'POST', path, body);
-  if (!answer.ok) {
-    return err({ ...answer.error, message: `${origin}: ${answer.error.message}`, answered: false });
+  const response = await client.send(origin, 'POST', path, body);
+  if (!response.ok) {
+    return err({ ...response.error, message: `${origin}: ${response.error.message}`, responded: false });
   }
   const accepted = parseEnvelope(
-    answer.value.body.toString(),
-    answer.value.status,
+    response.value.body.toString(),
+    response.value.status,
     z.unknown(),
     `POST ${path}`,
   );
   if (accepted.ok) return ok(null);
   // Redact the token in case the server echoes it.
   const message = accepted.error.message.replaceAll(token.text, '(token)');
-  return err({ ...accepted.error, message, answered: true });
+  return err({ ...accepted.error, message, responded: true });
 }

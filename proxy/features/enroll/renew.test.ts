@@ -1,7 +1,7 @@
 // Uses the simulator. Real LXD 5.0 and Incus 6 are tested in e2e/system.
 import { X509Certificate } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
-import { guiseNames } from '../../sim/guise.ts';
+import { versionNames } from '../../sim/guise.ts';
 import { type RenewRequest, renew } from './renew.ts';
 import { type Scene, CONFIG, at, scene } from '../../testing/enrolment.ts';
 
@@ -33,13 +33,13 @@ const auth = async (client: ReturnType<typeof pair>): Promise<unknown> =>
 const FILES = [CONFIG, at('prod-cluster.crt'), at('prod.crt'), at('prod.key')].toSorted();
 const files = () => [...here.place.files.keys()].toSorted();
 
-describe.each(guiseNames)('at the simulated %s', (guise) => {
+describe.each(versionNames)('at the simulated %s', (version) => {
   it.each([
     ['a restricted certificate', []],
     ['one that names projects', ['default']],
     ['an unrestricted one', null],
   ])('%s vouches for its successor, which may as much', async (_, projects) => {
-    here = await scene(guise);
+    here = await scene(version);
     await enrol(await here.token(projects));
     const old = pair();
     const settings = here.place.files.get(CONFIG);
@@ -61,9 +61,9 @@ describe.each(guiseNames)('at the simulated %s', (guise) => {
   });
 });
 
-describe.each(guiseNames)('at the simulated %s', (guise) => {
+describe.each(versionNames)('at the simulated %s', (version) => {
   it('a token of a restricted certificate makes one of an unrestricted, which still is worth something', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     await enrol(await here.token(null));
     const old = pair();
     expect(await renewed({ token: await here.token([]) })).toMatchObject({
@@ -76,9 +76,9 @@ describe.each(guiseNames)('at the simulated %s', (guise) => {
   });
 });
 
-describe.each(['lxd-5.21', 'lxd-6'] as const)('at the simulated %s', (guise) => {
+describe.each(['lxd-5.21', 'lxd-6'] as const)('at the simulated %s', (version) => {
   it('an identity vouches for its next certificate', async () => {
-    here = await scene(guise);
+    here = await scene(version);
     await enrol(await here.identityToken(['viewers']));
     const old = pair();
     expect(await renewed()).toMatchObject({

@@ -7,7 +7,7 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { createLxdClient } from '../../lxd/client.ts';
-import { mostTelling } from '../../lxd/failure.ts';
+import { mostRelevantFailure } from '../../lxd/failure.ts';
 import { fetchGrant } from '../../lxd/read/grant.ts';
 import { fetchServer } from '../../lxd/read/roll-call.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
@@ -15,14 +15,14 @@ import { type Result, err, ok } from '../../result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { fingerprintOf, makeClientPair } from './client-pair.ts';
-import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
-import { type ClientFiles, type KnownCluster, findCluster, identityIn } from './known-cluster.ts';
-import { learn, PATIENT } from './learn.ts';
-import type { Place } from './place.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './known-cluster.ts';
+import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './learn.ts';
+import type { EnrollFileSystem } from './place.ts';
 import { PKI_HINT, isSignedByCa, remedyAfterAcceptance } from './pki.ts';
-import { greet, redeem } from './redeem.ts';
+import { findIssuer, redeem } from './redeem.ts';
 import { parseToken } from './token.ts';
-import { succeed } from './succession.ts';
+import { replaceCertificate } from './succession.ts';
 
 export type RenewRequest = {
   /** The cluster's name in the configuration. */
@@ -34,11 +34,11 @@ export type RenewRequest = {
   /** Used to find the stored pin. Null if unknown. */
   dataDir?: string | null;
   nowMs: number;
-  place: Place;
+  place: EnrollFileSystem;
   pause(ms: number): Promise<void>;
 };
 
-export type Renewed = {
+export type RenewedCertificate = {
   name: string;
   /** How the new certificate was authorized. `earlier` means that an interrupted renewal was completed. */
   by: 'certificate' | 'token' | 'earlier';
@@ -50,9 +50,9 @@ export type Renewed = {
   files: ClientFiles;
 };
 
-const AGAIN = 'run the same command again to complete the renewal';
+const RETRY_HINT = 'run the same command again to complete the renewal';
 
-export async function renew(request: RenewRequest): Promise<Result<Renewed, EnrollFailure>> {
+export async function renew(request: RenewRequest): Promise<Result<RenewedCertificate, EnrollFailure>> {
   const { place, nowMs } = request;
   const token = request.token === null ? null : parseToken(request.token, nowMs);
   if (token?.ok === false) return err({ kind: 'settings', ...token.error });
@@ -60,14 +60,14 @@ export async function renew(request: RenewRequest): Promise<Result<Renewed, Enro
   if (!found.ok) return found;
   const cluster = found.value;
   const { files } = cluster;
-  const waiting = identityIn(place, beside(files), cluster.pin);
-  if (waiting.ok) {
-    const ended = await endEarlier(request, cluster, waiting.value);
+  const staged = loadIdentity(place, stagedFiles(files), cluster.pin);
+  if (staged.ok) {
+    const ended = await resumeRenewal(request, cluster, staged.value);
     if (ended !== null) return ended;
   }
-  for (const path of Object.values(beside(files))) place.remove(path);
+  for (const path of Object.values(stagedFiles(files))) place.remove(path);
 
-  const old = identityIn(place, files, cluster.pin);
+  const old = loadIdentity(place, files, cluster.pin);
   if (!old.ok && token === null) return old;
   const common = old.ok ? commonNameOf(old.value.clientCertPem) : `rollcall@${cluster.name}`;
   const pair = await makeClientPair(common, nowMs);
@@ -76,26 +76,26 @@ export async function renew(request: RenewRequest): Promise<Result<Renewed, Enro
     clientKeyPem: pair.keyPem,
     serverFingerprint: cluster.pin,
   };
-  const written = writeBeside(place, files, next);
+  const written = stagePair(place, files, next);
   if (!written.ok) return written;
   const trusted =
     token === null
-      ? await vouch(old.ok ? old.value : next, next, cluster)
-      : await redeemFor(next, token.value, cluster);
+      ? await renewWithCertificate(old.ok ? old.value : next, next, cluster)
+      : await renewWithToken(next, token.value, cluster);
   if (!trusted.ok) {
     if (trusted.error.settled) {
-      for (const path of Object.values(beside(files))) place.remove(path);
+      for (const path of Object.values(stagedFiles(files))) place.remove(path);
     }
     return err(trusted.error.failure);
   }
-  return take(request, cluster, {
+  return activate(request, cluster, {
     next,
     by: token === null ? 'certificate' : 'token',
     origin: trusted.value,
   });
 }
 
-const beside = ({ clientCert, clientKey }: ClientFiles): ClientFiles => ({
+const stagedFiles = ({ clientCert, clientKey }: ClientFiles): ClientFiles => ({
   clientCert: `${clientCert}.new`,
   clientKey: `${clientKey}.new`,
 });
@@ -103,8 +103,12 @@ const beside = ({ clientCert, clientKey }: ClientFiles): ClientFiles => ({
 const commonNameOf = (certPem: string): string =>
   /(?:^|\n)CN=([^\n]{1,60})/.exec(new X509Certificate(certPem).subject)?.[1] ?? 'rollcall';
 
-function writeBeside(place: Place, files: ClientFiles, next: PinnedIdentity): Result<null, EnrollFailure> {
-  const { clientCert, clientKey } = beside(files);
+function stagePair(
+  place: EnrollFileSystem,
+  files: ClientFiles,
+  next: PinnedIdentity,
+): Result<null, EnrollFailure> {
+  const { clientCert, clientKey } = stagedFiles(files);
   try {
     // Write the key first: the next attempt could not use a certificate without it.
     place.create(clientKey, next.clientKeyPem);
@@ -112,27 +116,29 @@ function writeBeside(place: Place, files: ClientFiles, next: PinnedIdentity): Re
     return ok(null);
   } catch (error) {
     for (const path of [clientKey, clientCert]) place.remove(path);
-    return err(settings(`${clientKey} cannot be written: ${reasonOf(error)}`, 'make its directory writable'));
+    return err(
+      configFailure(`${clientKey} cannot be written: ${reasonOf(error)}`, 'make its directory writable'),
+    );
   }
 }
 
 /** Completes an interrupted renewal. Returns null if the cluster does not trust the staged certificate. */
-async function endEarlier(
+async function resumeRenewal(
   request: RenewRequest,
-  cluster: KnownCluster,
+  cluster: ConfiguredCluster,
   next: PinnedIdentity,
-): Promise<Result<Renewed, EnrollFailure> | null> {
-  const greeted = await askFirst(next, cluster.endpoints);
-  if (!greeted.ok) {
-    return greeted.error.kind === 'untrusted'
+): Promise<Result<RenewedCertificate, EnrollFailure> | null> {
+  const issuer = await firstTrustingServer(next, cluster.endpoints);
+  if (!issuer.ok) {
+    return issuer.error.kind === 'untrusted'
       ? null
-      : err(server(greeted.error.message, `when ${cluster.name} can be reached, ${AGAIN}`));
+      : err(serverFailure(issuer.error.message, `when ${cluster.name} can be reached, ${RETRY_HINT}`));
   }
-  return take(request, cluster, { next, by: 'earlier', origin: greeted.value.origin });
+  return activate(request, cluster, { next, by: 'earlier', origin: issuer.value.origin });
 }
 
 /** Returns the first server that trusts this identity, with its API extensions. */
-async function askFirst(
+async function firstTrustingServer(
   identity: PinnedIdentity,
   endpoints: readonly string[],
 ): Promise<Result<{ origin: string; extensions: ReadonlySet<string> }, Failure>> {
@@ -140,11 +146,11 @@ async function askFirst(
   const failures: Failure[] = [];
   try {
     for (const origin of endpoints) {
-      const answer = await fetchServer(client, origin, { deadlineMs: 5000 });
-      if (answer.ok) return ok({ origin, extensions: answer.value.value.apiExtensions });
-      failures.push({ ...answer.error, message: `${origin}: ${answer.error.message}` });
+      const response = await fetchServer(client, origin, { deadlineMs: 5000 });
+      if (response.ok) return ok({ origin, extensions: response.value.value.apiExtensions });
+      failures.push({ ...response.error, message: `${origin}: ${response.error.message}` });
     }
-    return err(mostTelling(failures));
+    return err(mostRelevantFailure(failures));
   } finally {
     await client.close();
   }
@@ -154,91 +160,91 @@ async function askFirst(
 type NotTrusted = { settled: boolean; failure: EnrollFailure };
 
 /** Authenticates with the old certificate to replace it. Returns the origin that accepted the request. */
-async function vouch(
+async function renewWithCertificate(
   old: PinnedIdentity,
   next: PinnedIdentity,
-  cluster: KnownCluster,
+  cluster: ConfiguredCluster,
 ): Promise<Result<string, NotTrusted>> {
   const withToken = `create a new token on a member and run: rollcall enroll --renew ${cluster.id} TOKEN`;
-  const asked = await askFirst(old, cluster.endpoints);
-  if (!asked.ok) {
-    const { kind, message } = asked.error;
+  const trusting = await firstTrustingServer(old, cluster.endpoints);
+  if (!trusting.ok) {
+    const { kind, message } = trusting.error;
     const failure =
       kind === 'untrusted'
-        ? server(`${cluster.name} no longer trusts the old certificate`, withToken)
-        : server(message, 'check that this machine can reach the cluster');
+        ? serverFailure(`${cluster.name} no longer trusts the old certificate`, withToken)
+        : serverFailure(message, 'check that this machine can reach the cluster');
     return err({ settled: true, failure });
   }
-  const { origin, extensions } = asked.value;
+  const { origin, extensions } = trusting.value;
   // In PKI mode, replacing a CA-signed certificate with a self-signed one would lock Rollcall out. A token leaves the old one trusted.
   if (isSignedByCa(old.clientCertPem)) {
     const what = `the certificate for ${cluster.name} is signed by a CA, and its replacement would be self-signed`;
-    return err({ settled: true, failure: server(what, `${PKI_HINT}; otherwise ${withToken}`) });
+    return err({ settled: true, failure: serverFailure(what, `${PKI_HINT}; otherwise ${withToken}`) });
   }
   const fingerprint = fingerprintOf(old.clientCertPem);
   const client = createLxdClient(old);
   const grant = await fetchGrant(client, origin, { fingerprint, extensions }, { deadlineMs: 5000 });
   await client.close();
   const isIdentity = grant.ok && grant.value.value.kind === 'identity';
-  const outcome = await succeed(old, next, { origin, fingerprint, isIdentity });
+  const outcome = await replaceCertificate(old, next, { origin, fingerprint, isIdentity });
   if (outcome.ok) return ok(origin);
-  const { answered, message } = outcome.error;
+  const { responded, message } = outcome.error;
   return err({
-    settled: answered,
-    failure: answered
-      ? server(`${cluster.name} rejected the certificate replacement: ${message}`, withToken)
-      : server(message, `the new certificate may already be trusted; ${AGAIN}`),
+    settled: responded,
+    failure: responded
+      ? serverFailure(`${cluster.name} rejected the certificate replacement: ${message}`, withToken)
+      : serverFailure(message, `the new certificate may already be trusted; ${RETRY_HINT}`),
   });
 }
 
-async function redeemFor(
+async function renewWithToken(
   next: PinnedIdentity,
   token: Parameters<typeof redeem>[1],
-  cluster: KnownCluster,
+  cluster: ConfiguredCluster,
 ): Promise<Result<string, NotTrusted>> {
   if (token.fingerprint !== cluster.pin) {
     const what = `the fingerprint in this token does not match the pinned certificate of ${cluster.name}`;
     const remedy =
       'if its certificate was changed, accept that first: rollcall enroll --accept FINGERPRINT --name NAME';
-    return err({ settled: true, failure: settings(what, remedy) });
+    return err({ settled: true, failure: configFailure(what, remedy) });
   }
-  const client = createLxdClient(next, PATIENT);
+  const client = createLxdClient(next, ENROLL_CLIENT_OPTIONS);
   try {
-    const greeted = await greet(client, token);
-    if (!greeted.ok)
+    const issuer = await findIssuer(client, token);
+    if (!issuer.ok)
       return err({
         settled: true,
-        failure: server(greeted.error.message, 'check that this machine can reach that address'),
+        failure: serverFailure(issuer.error.message, 'check that this machine can reach that address'),
       });
-    const spent = await redeem(client, token, greeted.value);
-    if (spent.ok) return ok(greeted.value.origin);
-    const { answered, message } = spent.error;
-    const remedy = answered
+    const redeemed = await redeem(client, token, issuer.value);
+    if (redeemed.ok) return ok(issuer.value.origin);
+    const { responded, message } = redeemed.error;
+    const remedy = responded
       ? `create a new token (this one may be used up) and try again; ${PKI_HINT}`
-      : `the new certificate may already be trusted; ${AGAIN}`;
-    return err({ settled: answered, failure: server(message, remedy) });
+      : `the new certificate may already be trusted; ${RETRY_HINT}`;
+    return err({ settled: responded, failure: serverFailure(message, remedy) });
   } finally {
     await client.close();
   }
 }
 
-type Taking = { next: PinnedIdentity; by: Renewed['by']; origin: string };
+type Activation = { next: PinnedIdentity; by: RenewedCertificate['by']; origin: string };
 
 /** Verifies the new certificate, then replaces the old files. */
-async function take(
+async function activate(
   request: RenewRequest,
-  { name, files }: KnownCluster,
-  { next, by, origin }: Taking,
-): Promise<Result<Renewed, EnrollFailure>> {
+  { name, files }: ConfiguredCluster,
+  { next, by, origin }: Activation,
+): Promise<Result<RenewedCertificate, EnrollFailure>> {
   const { place, pause } = request;
   const client = createLxdClient(next);
-  const learned = await learn(client, origin, next.clientCertPem, pause);
+  const learned = await discoverCluster(client, origin, next.clientCertPem, pause);
   await client.close();
   if (!learned.ok) {
     return err(
-      server(
+      serverFailure(
         `the new certificate cannot be used yet: ${learned.error.message}`,
-        remedyAfterAcceptance(learned.error, AGAIN),
+        remedyAfterAcceptance(learned.error, RETRY_HINT),
       ),
     );
   }
@@ -248,10 +254,13 @@ async function take(
     place.replace(files.clientCert, next.clientCertPem);
   } catch (error) {
     return err(
-      settings(`${files.clientKey} cannot be replaced: ${reasonOf(error)}`, `make it writable, and ${AGAIN}`),
+      configFailure(
+        `${files.clientKey} cannot be replaced: ${reasonOf(error)}`,
+        `make it writable, and ${RETRY_HINT}`,
+      ),
     );
   }
-  for (const path of Object.values(beside(files))) place.remove(path);
+  for (const path of Object.values(stagedFiles(files))) place.remove(path);
   return ok({
     name,
     by,
@@ -263,7 +272,7 @@ async function take(
   });
 }
 
-function fingerprintIn(place: Place, path: string): string | null {
+function fingerprintIn(place: EnrollFileSystem, path: string): string | null {
   try {
     return fingerprintOf(place.read(path) ?? '');
   } catch {

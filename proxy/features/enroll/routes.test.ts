@@ -2,11 +2,11 @@ import { describe, expect, it, vi } from 'vitest';
 import { pino } from 'pino';
 import { err, ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
-import type { Enrolment, EnrolmentDraft } from '../../wire/enrolment.ts';
-import type { Enrolling } from '../../http/enroller.ts';
+import type { Enrollment, EnrollmentDraft } from '../../wire/enrolment.ts';
+import type { Enroller } from '../../http/enroller.ts';
 
 const TOKEN = 'c2VjcmV0LXRva2Vu'.repeat(20);
-const DONE: Enrolment = {
+const DONE: Enrollment = {
   name: 'prod',
   key: 'prod',
   product: 'lxd',
@@ -21,26 +21,26 @@ const DONE: Enrolment = {
   files: ['/etc/rollcall/rollcall.yaml'],
   restart: null,
 };
-const LATER: Enrolment = { ...DONE, restart: 'It listens elsewhere by now.' };
+const LATER: Enrollment = { ...DONE, restart: 'It listens elsewhere by now.' };
 
-async function begin(enrol: Enrolling['enrol'] | null, endsDemo = true) {
-  const drafts: EnrolmentDraft[] = [];
+async function begin(enrol: Enroller['enroll'] | null, endsDemo = true) {
+  const drafts: EnrollmentDraft[] = [];
   const takenUp = vi.fn<() => void>();
   const lines: string[] = [];
-  const enrolling: Enrolling | null =
+  const enroller: Enroller | null =
     enrol === null
       ? null
       : {
           configFile: '/etc/rollcall/rollcall.yaml',
           endsDemo,
-          enrol(draft) {
+          enroll(draft) {
             drafts.push(draft);
             return enrol(draft);
           },
-          takeUp: takenUp,
+          apply: takenUp,
         };
   const log = pino({ level: 'trace' }, { write: (line: string) => void lines.push(line) });
-  const app = await makeApp({ enrolling, log });
+  const app = await makeApp({ enroller, log });
   const post = (payload: unknown, headers: Record<string, string> = { 'x-rollcall': '1' }) =>
     app.inject({
       method: 'POST',

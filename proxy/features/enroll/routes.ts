@@ -1,19 +1,19 @@
 /** The `/api/enrolment` routes, which add a cluster from the browser. */
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
-import type { Enrolling } from '../../http/enroller.ts';
+import type { Enroller } from '../../http/enroller.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { Enrolment, EnrolmentDraft, EnrolmentOffer } from '../../wire/enrolment.ts';
+import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../wire/enrolment.ts';
 import { sentence } from './response.ts';
 
 /** Enough for a trust token and a cluster name. */
 const BODY_LIMIT = 16 * 1024;
 
 /** If `enrolling` is null, both routes return 404. */
-export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | null): void {
+export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | null): void {
   let busy = false;
-  let takenUp = false;
+  let restarting = false;
 
   app.get(
     '/api/enrolment',
@@ -24,7 +24,7 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
         summary: 'Check whether clusters can be added from the browser',
         description:
           'Returns 404 if Rollcall is reachable from other machines, requires login, or gets its clusters from environment variables.',
-        response: { 200: EnrolmentOffer, 404: ApiError },
+        response: { 200: EnrollmentOffer, 404: ApiError },
       },
     },
     async (_request, reply) => {
@@ -34,7 +34,7 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
         : reply.send({
             configFile: enrolling.configFile,
             endsDemo: enrolling.endsDemo,
-          } satisfies EnrolmentOffer);
+          } satisfies EnrollmentOffer);
     },
   );
 
@@ -49,8 +49,8 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
           'Creates a key and a certificate, adds the certificate to the cluster, and updates the configuration. Takes effect within seconds: ' +
           'the demo ends, and existing clusters remain. If restart is not null, Rollcall must be restarted. ' +
           'The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.',
-        body: EnrolmentDraft,
-        response: { 201: Enrolment, 400: ApiError, 404: ApiError, 409: ApiError, 502: ApiError },
+        body: EnrollmentDraft,
+        response: { 201: Enrollment, 400: ApiError, 404: ApiError, 409: ApiError, 502: ApiError },
       },
       bodyLimit: BODY_LIMIT,
     },
@@ -60,12 +60,12 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
       if (busy) return reply.code(409).send(BUSY);
       busy = true;
       try {
-        const outcome = await enrolling.enrol(EnrolmentDraft.parse(request.body));
+        const outcome = await enrolling.enroll(EnrollmentDraft.parse(request.body));
         if (outcome.ok) {
-          takenUp = enrolling.endsDemo && outcome.value.restart === null;
+          restarting = enrolling.endsDemo && outcome.value.restart === null;
           // Apply the result even if the client has disconnected, because the cluster already trusts the new
           // certificate.
-          finished(reply.raw, () => enrolling.takeUp());
+          finished(reply.raw, () => enrolling.apply());
           return await reply.code(201).send(outcome.value);
         }
         const { kind, what, remedy } = outcome.error;
@@ -74,7 +74,7 @@ export function registerEnrolment(app: FastifyInstance, enrolling: Enrolling | n
           .send(apiError('not-enrolled', sentence(what), sentence(remedy)));
       } finally {
         // Stay busy if the service is about to restart, so that a second single-use token is not wasted.
-        busy = takenUp;
+        busy = restarting;
       }
     },
   );

@@ -32,7 +32,7 @@ export function clustersIn(text: string | null): Result<Names[], string> {
 }
 
 /** A cluster entry in the file. Missing fields are null. */
-export type WrittenCluster = {
+export type ClusterEntry = {
   id: string;
   endpoints: string[];
   clientCert: string | null;
@@ -48,7 +48,7 @@ const indexOf = (known: readonly Names[], nameOrId: string): number =>
   known.findIndex(({ name, id }) => name === nameOrId || id === nameOrId);
 
 /** Finds a cluster by name or ID. Returns a message if the file is invalid or has no such cluster. */
-export function clusterIn(text: string, name: string): Result<WrittenCluster, string> {
+export function clusterIn(text: string, name: string): Result<ClusterEntry, string> {
   const known = clustersIn(text);
   if (!known.ok) return known;
   const index = indexOf(known.value, name);

@@ -9,14 +9,14 @@ import {
   writeSync,
 } from 'node:fs';
 import { decodeText } from '../../config/files.ts';
-import type { Place } from './place.ts';
+import type { EnrollFileSystem } from './place.ts';
 
-const OWNER_ALONE = 0o600;
+const OWNER_ONLY = 0o600;
 /** A new configuration file contains no secrets yet, but may later. */
-const NEW_SETTINGS = 0o600;
+const NEW_CONFIG_MODE = 0o600;
 
 /** The real file system. Writes are flushed to disk before they return. */
-export const systemPlace: Place = {
+export const systemFileSystem: EnrollFileSystem = {
   read(path) {
     try {
       return decodeText(readFileSync(path));
@@ -25,14 +25,14 @@ export const systemPlace: Place = {
       throw error;
     }
   },
-  create: (path, text) => write(path, text, 'wx', OWNER_ALONE),
+  create: (path, text) => write(path, text, 'wx', OWNER_ONLY),
   replace(path, text) {
-    const scratch = `${path}.${process.pid}.tmp`;
+    const tempPath = `${path}.${process.pid}.tmp`;
     try {
-      write(scratch, text, 'wx', modeOf(path) ?? NEW_SETTINGS);
-      renameSync(scratch, path);
+      write(tempPath, text, 'wx', modeOf(path) ?? NEW_CONFIG_MODE);
+      renameSync(tempPath, path);
     } catch (error) {
-      rmSync(scratch, { force: true });
+      rmSync(tempPath, { force: true });
       throw error;
     }
   },

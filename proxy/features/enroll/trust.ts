@@ -6,31 +6,36 @@ import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { makeClientPair } from './client-pair.ts';
-import { type EnrollFailure, reasonOf, server, settings } from './failure.ts';
-import { PATIENT } from './learn.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import { ENROLL_CLIENT_OPTIONS } from './learn.ts';
 import { PKI_HINT } from './pki.ts';
-import type { Place } from './place.ts';
-import { type Greeted, greet, redeem } from './redeem.ts';
+import type { EnrollFileSystem } from './place.ts';
+import { type TokenIssuer, findIssuer, redeem } from './redeem.ts';
 import type { EnrollToken } from './token.ts';
 
 /** Absolute output paths. The cluster certificate is saved only if `serverCert` is set. */
 export type PairFiles = { clientCert: string; clientKey: string; serverCert?: string };
 
-export type Trusting<Files> = {
+export type TrustRequest<Files> = {
   token: EnrollToken;
   nowMs: number;
-  place: Place;
-  filesFor(greeted: Greeted): Files;
+  place: EnrollFileSystem;
+  filesFor(issuer: TokenIssuer): Files;
 };
 
 /** The state after the token is accepted. Later failures are reported but not rolled back. */
-export type Trusted<Files> = { client: LxdClient; identity: PinnedIdentity; origin: string; files: Files };
+export type TrustedClient<Files> = {
+  client: LxdClient;
+  identity: PinnedIdentity;
+  origin: string;
+  files: Files;
+};
 
-const AGAIN = 'create a new token (this one may be used up) and try again';
+const RETRY_HINT = 'create a new token (this one may be used up) and try again';
 
 export async function becomeTrusted<Files extends PairFiles, T>(
-  { token, nowMs, place, filesFor }: Trusting<Files>,
-  settle: (trusted: Trusted<Files>) => Promise<Result<T, EnrollFailure>>,
+  { token, nowMs, place, filesFor }: TrustRequest<Files>,
+  finish: (trusted: TrustedClient<Files>) => Promise<Result<T, EnrollFailure>>,
 ): Promise<Result<T, EnrollFailure>> {
   const pair = await makeClientPair(`rollcall@${token.clientName || 'rollcall'}`, nowMs);
   const identity: PinnedIdentity = {
@@ -38,12 +43,12 @@ export async function becomeTrusted<Files extends PairFiles, T>(
     clientKeyPem: pair.keyPem,
     serverFingerprint: token.fingerprint,
   };
-  const client = createLxdClient(identity, PATIENT);
+  const client = createLxdClient(identity, ENROLL_CLIENT_OPTIONS);
   try {
-    const greeted = await greet(client, token);
-    if (!greeted.ok)
-      return err(server(greeted.error.message, 'check that this machine can reach that address'));
-    const files = filesFor(greeted.value);
+    const issuer = await findIssuer(client, token);
+    if (!issuer.ok)
+      return err(serverFailure(issuer.error.message, 'check that this machine can reach that address'));
+    const files = filesFor(issuer.value);
     const texts = new Map([
       [files.clientKey, pair.keyPem],
       [files.clientCert, pair.certPem],
@@ -51,24 +56,27 @@ export async function becomeTrusted<Files extends PairFiles, T>(
     ]);
     const written = writeAll(place, texts);
     if (!written.ok) return written;
-    const spent = await redeem(client, token, greeted.value);
-    if (!spent.ok) {
-      const { answered, message } = spent.error;
-      if (!answered)
+    const redeemed = await redeem(client, token, issuer.value);
+    if (!redeemed.ok) {
+      const { responded, message } = redeemed.error;
+      if (!responded)
         return err(
-          server(message, `the certificate may already be trusted, so ${files.clientKey} was kept; ${AGAIN}`),
+          serverFailure(
+            message,
+            `the certificate may already be trusted, so ${files.clientKey} was kept; ${RETRY_HINT}`,
+          ),
         );
       for (const path of texts.keys()) place.remove(path);
-      return err(server(message, `${AGAIN}; ${PKI_HINT}`));
+      return err(serverFailure(message, `${RETRY_HINT}; ${PKI_HINT}`));
     }
-    return await settle({ client, identity, origin: greeted.value.origin, files });
+    return await finish({ client, identity, origin: issuer.value.origin, files });
   } finally {
     await client.close();
   }
 }
 
 /** Runs before the token is redeemed, so a full disk does not waste it. */
-function writeAll(place: Place, texts: ReadonlyMap<string, string>): Result<null, EnrollFailure> {
+function writeAll(place: EnrollFileSystem, texts: ReadonlyMap<string, string>): Result<null, EnrollFailure> {
   const done: string[] = [];
   for (const [path, text] of texts) {
     try {
@@ -77,7 +85,7 @@ function writeAll(place: Place, texts: ReadonlyMap<string, string>): Result<null
     } catch (error) {
       for (const each of done) place.remove(each);
       const remedy = 'remove or move it, or use another --name or --config';
-      return err(settings(`${path} cannot be written: ${reasonOf(error)}`, remedy));
+      return err(configFailure(`${path} cannot be written: ${reasonOf(error)}`, remedy));
     }
   }
   return ok(null);

@@ -1,9 +1,9 @@
 /** Describes a certificate's permissions and suggests safer alternatives. */
 import type { Enrolled } from './enroll.ts';
-import { type Right, type Tried, thoseWith } from '../../lxd/read/rights.ts';
+import { type PermissionResult, type PermissionCheck, labelsWithResult } from '../../lxd/read/rights.ts';
 
-export const listOf = (tried: readonly Tried[], right: Right): string =>
-  thoseWith(right, tried).join(', ') || 'nothing';
+export const listOf = (tried: readonly PermissionCheck[], right: PermissionResult): string =>
+  labelsWithResult(right, tried).join(', ') || 'nothing';
 
 /**
  * `warning` is set if the certificate has write access, which a stolen key would expose. `better` suggests an
@@ -29,10 +29,10 @@ export function adviceFor({ rights, grant, hasIdentities }: Enrolled): {
       warning: `this certificate can change ${changes}${scope}, which Rollcall does not need: protect its key${instead}`,
       better: null,
     };
-  const isLess = hasIdentities && grant !== null && grant.kind !== 'identity';
+  const canImprove = hasIdentities && grant !== null && grant.kind !== 'identity';
   return {
     warning: null,
-    better: isLess
+    better: canImprove
       ? 'An identity in a read-only group would also show instances and warnings, without write access: see docs/enrollment.md.'
       : null,
   };

@@ -1,37 +1,37 @@
 /** Loads the history of a time range for all export formats. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { assessMoment } from '../../domain/recording-gap.ts';
-import type { Past, RangeQuery } from '../../history/history.ts';
-import type { HistoryStore, Page, StoreFailure, Stored } from '../../history/store.ts';
+import { assessAtTime } from '../../domain/recording-gap.ts';
+import type { HistoryReader, RangeQuery } from '../../history/history.ts';
+import type { HistoryStore, Page, StoreFailure, StoreResult } from '../../history/store.ts';
 import { type Result, err, ok } from '../../result.ts';
-import { NOT_KEPT } from '../../http/request/at.ts';
+import { NO_HISTORY } from '../../http/request/at.ts';
 import type { Range } from '../../http/request/range.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { findOutage } from './outage.ts';
 import type { Incident } from './report.ts';
 
-export type Collected = Pick<Incident, 'happenings' | 'cut' | 'start' | 'end' | 'outage'>;
+export type ExportData = Pick<Incident, 'happenings' | 'cut' | 'start' | 'end' | 'outage'>;
 
-export async function collect(
-  { key, past }: Pick<Cluster, 'key' | 'past'>,
+export async function collectExportData(
+  { key, history }: Pick<Cluster, 'key' | 'history'>,
   store: HistoryStore,
   range: Range,
   nowMs: number,
-): Promise<Result<Collected, StoreFailure>> {
+): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
-  const trails = await past.trails(fromMs, toMs, nowMs);
+  const trails = await history.trails(fromMs, toMs, nowMs);
   if (!trails.ok) return trails;
-  if (trails.value === undefined) return err(NOT_KEPT);
+  if (trails.value === undefined) return err(NO_HISTORY);
   const query = { fromMs, toMs };
-  const changes = await everyPage(query, past.changes);
+  const changes = await readAllPages(query, history.changes);
   if (!changes.ok) return changes;
-  const occurrences = await everyPage(query, past.occurrences);
+  const occurrences = await readAllPages(query, history.occurrences);
   if (!occurrences.ok) return occurrences;
   const notes = await store.notes(key, fromMs, toMs, false);
   if (!notes.ok) return notes;
-  const start = await verdictAt(past, Math.min(fromMs, nowMs));
+  const start = await verdictAt(history, Math.min(fromMs, nowMs));
   if (!start.ok) return start;
-  const end = await verdictAt(past, Math.min(toMs, nowMs));
+  const end = await verdictAt(history, Math.min(toMs, nowMs));
   if (!end.ok) return end;
   const happenings = {
     trails: trails.value,
@@ -39,7 +39,7 @@ export async function collect(
     occurrences: occurrences.value.items,
     notes: notes.value,
   };
-  const outage = await findOutage(past, happenings, range, nowMs);
+  const outage = await findOutage(history, happenings, range, nowMs);
   if (!outage.ok) return outage;
   return ok({
     happenings,
@@ -55,14 +55,14 @@ const MAX_ITEMS = 20_000;
 const PAGE_ITEMS = 1000;
 
 /** Returns the newest `MAX_ITEMS` items, sorted oldest first. */
-async function everyPage<T>(
+async function readAllPages<T>(
   query: Pick<RangeQuery, 'fromMs' | 'toMs'>,
-  ask: (query: RangeQuery) => Stored<Page<T>>,
+  readPage: (query: RangeQuery) => StoreResult<Page<T>>,
 ): Promise<Result<{ items: T[]; cut: boolean }, StoreFailure>> {
   const items: T[] = [];
   let cursor: string | undefined;
   do {
-    const page = await ask({ ...query, limit: PAGE_ITEMS, cursor });
+    const page = await readPage({ ...query, limit: PAGE_ITEMS, cursor });
     if (!page.ok) return page;
     items.push(...page.value.items);
     cursor = page.value.next ?? undefined;
@@ -71,9 +71,9 @@ async function everyPage<T>(
 }
 
 /** Returns null if recording had not started at that time. */
-async function verdictAt(past: Past, atMs: number): Promise<Result<Verdict | null, StoreFailure>> {
-  const found = await past.view(atMs);
-  if (!found.ok) return found;
-  const { view, moment } = found.value;
-  return ok(moment.state === 'before' ? null : assessMoment(view.snapshot, moment));
+async function verdictAt(past: HistoryReader, atMs: number): Promise<Result<Verdict | null, StoreFailure>> {
+  const result = await past.view(atMs);
+  if (!result.ok) return result;
+  const { view, moment } = result.value;
+  return ok(moment.state === 'before' ? null : assessAtTime(view.snapshot, moment));
 }

@@ -3,10 +3,10 @@
  */
 
 /** Invisible characters and bidirectional controls, which reorder the surrounding text. */
-const UNSEEN =
+const INVISIBLE =
   /[\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|[\u{e0000}-\u{e007f}]/gu;
 
-const spelled = (character: string): string =>
+const codePointLabel = (character: string): string =>
   `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}]`;
 
 /**
@@ -19,8 +19,8 @@ const URL_IN_TEXT = /((?:https?|wss?):\/\/[!-;=?-_a-{}~]+)/iu;
  * Characters that renderers treat inconsistently are written as numeric character references, which are
  * always literal. This includes `@`, `#` and the colon of other URLs, which could become mentions or links.
  */
-const BY_NUMBER = /[&<>|\\`@#$]|:(?=\/\/)|(?<=\bwww)\./giu;
-const WITH_BACKSLASH = /[*_[\]~!]/gu;
+const ESCAPE_AS_ENTITY = /[&<>|\\`@#$]|:(?=\/\/)|(?<=\bwww)\./giu;
+const ESCAPE_WITH_BACKSLASH = /[*_[\]~!]/gu;
 
 /** At the start of a line, these would begin a list or turn the previous line into a heading. */
 const AT_START = /^(?:[-+=]|\d{1,9}(?=[.)](?: |$)))/u;
@@ -31,20 +31,20 @@ export const markdownText = (text: string): string =>
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim()
     .split(URL_IN_TEXT)
-    .map((piece, index) => (index % 2 === 1 ? `\`${piece}\`` : withoutMeaning(piece)))
+    .map((piece, index) => (index % 2 === 1 ? `\`${piece}\`` : escapeInline(piece)))
     .join('')
     .replace(AT_START, (start) => (/\d/.test(start) ? `${start}\\` : `\\${start}`));
 
-const withoutMeaning = (text: string): string =>
+const escapeInline = (text: string): string =>
   text
-    .replaceAll(BY_NUMBER, (character) => `&#${character.codePointAt(0)};`)
-    .replaceAll(WITH_BACKSLASH, String.raw`\$&`)
-    .replaceAll(UNSEEN, (character) => spelled(character).replaceAll(/[[\]]/g, String.raw`\$&`));
+    .replaceAll(ESCAPE_AS_ENTITY, (character) => `&#${character.codePointAt(0)};`)
+    .replaceAll(ESCAPE_WITH_BACKSLASH, String.raw`\$&`)
+    .replaceAll(INVISIBLE, (character) => codePointLabel(character).replaceAll(/[[\]]/g, String.raw`\$&`));
 
 /** Wraps user-written Markdown in a block quote that its content cannot end. HTML is escaped. */
 export const markdownQuote = (markdown: string): string =>
   markdown
-    .replaceAll(UNSEEN, spelled)
+    .replaceAll(INVISIBLE, codePointLabel)
     .replaceAll(/<(?=[a-z/!?])/giu, '&lt;')
     .split(/\r\n|[\r\n]/)
     .map((line) =>

@@ -1,38 +1,38 @@
 /** Writes the opening paragraph of a report, which summarizes the worst outage. */
 import { describeAction } from '../../domain/action.ts';
 import { availability } from '../../domain/availability.ts';
-import type { Entry } from '../../domain/chronicle.ts';
-import { formatMeasured } from '../../domain/duration.ts';
-import { listed } from '../../domain/summary.ts';
+import type { ChronicleEntry } from '../../domain/chronicle.ts';
+import { formatPreciseDuration } from '../../domain/duration.ts';
+import { formatNameList } from '../../domain/summary.ts';
 import { markdownText } from './markdown-text.ts';
 import type { Period } from './outage.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { Incident } from './report.ts';
 import { formatUtc } from './zoned.ts';
 
-const MOST_PERIODS = 3;
-const MOST_BEFORE = 3;
+const MAX_PERIODS = 3;
+const MAX_PRECEDING = 3;
 
 /**
  * Describes the outage, its duration, the affected members and the preceding events, followed by operator
  * actions.
  */
-export const opening = (incident: Incident): string =>
-  [outageIn(incident), actionsIn(incident)].filter((text) => text !== '').join(' ');
+export const openingParagraph = (incident: Incident): string =>
+  [summarizeOutage(incident), summarizeActions(incident)].filter((text) => text !== '').join(' ');
 
-const MOST_ACTIONS = 6;
+const MAX_ACTIONS = 6;
 
-function actionsIn({ happenings, fromMs, toMs }: Incident): string {
+function summarizeActions({ happenings, fromMs, toMs }: Incident): string {
   const actions = happenings.occurrences
     .filter((each) => each.kind === 'action')
     .filter(({ atMs }) => atMs >= fromMs && atMs < toMs)
     .toSorted((a, b) => a.action.startedAtMs - b.action.startedAtMs);
-  const left = actions.length - MOST_ACTIONS;
+  const omitted = actions.length - MAX_ACTIONS;
   const firstMs = Math.min(fromMs, ...actions.map(({ action }) => action.startedAtMs));
   const isOneDay = dayOf(firstMs) === dayOf(toMs - 1);
   return [
-    ...actions.slice(0, MOST_ACTIONS).map((each) => actionIn(each, isOneDay)),
-    ...(left > 0 ? [`${left} more actions are listed below.`] : []),
+    ...actions.slice(0, MAX_ACTIONS).map((each) => summarizeAction(each, isOneDay)),
+    ...(omitted > 0 ? [`${omitted} more actions are listed below.`] : []),
   ].join(' ');
 }
 
@@ -40,7 +40,10 @@ const dayOf = (atMs: number): string => formatUtc(atMs).slice(0, 10);
 const timeOf = (atMs: number): string => formatUtc(atMs).slice(11, 19);
 
 /** `From 03:05:00 to 03:07:12 UTC ana evacuated node-3: 5 instances moved, 2 stopped (db-1 and mail).` */
-function actionIn({ atMs, action }: Extract<Occurrence, { kind: 'action' }>, isOneDay: boolean): string {
+function summarizeAction(
+  { atMs, action }: Extract<Occurrence, { kind: 'action' }>,
+  isOneDay: boolean,
+): string {
   const { startedAtMs, message, instances, stopped = [] } = action;
   const day = isOneDay ? '' : `${dayOf(startedAtMs)} `;
   const endDay = dayOf(startedAtMs) === dayOf(atMs) ? '' : `${dayOf(atMs)} `;
@@ -49,28 +52,28 @@ function actionIn({ atMs, action }: Extract<Occurrence, { kind: 'action' }>, isO
   const what = describeAction({ ...action, by: action.by ?? 'an operator' });
   const more = (instances?.stopped ?? 0) - stopped.length;
   const names = more > 0 ? [...stopped, `${more} more`] : stopped;
-  const who = stopped.length === 0 ? '' : ` (${new Intl.ListFormat('en-GB').format(names)})`;
+  const stoppedNames = stopped.length === 0 ? '' : ` (${new Intl.ListFormat('en-GB').format(names)})`;
   const why = message === null ? '' : ` Reason: ${message.replace(/\.$/, '')}.`;
-  return `${time} UTC ${markdownText(`${what}${who}.${why}`)}`;
+  return `${time} UTC ${markdownText(`${what}${stoppedNames}.${why}`)}`;
 }
 
-function outageIn({ outage, fromMs, toMs, happenings }: Incident): string {
+function summarizeOutage({ outage, fromMs, toMs, happenings }: Incident): string {
   if (outage === null) {
     const { unrecordedMs, recordedShare } = availability(happenings.trails, fromMs, toMs).cluster;
     if (recordedShare === 0) return 'No data for this time range.';
-    const missing = unrecordedMs === 0 ? '' : ` There is no data for ${formatMeasured(unrecordedMs)}.`;
+    const missing = unrecordedMs === 0 ? '' : ` There is no data for ${formatPreciseDuration(unrecordedMs)}.`;
     return `No outage was recorded.${missing}`;
   }
-  const { what, why, others, running, periods, before } = outage;
+  const { headline, statusSentence, others, running, periods, before } = outage;
   const ms = periods.reduce((sum, period) => sum + period.ms, 0);
   const often = periods.length === 1 ? '' : ` ${periods.length} times,`;
   const isLonger = periods.some((period) => period.fromMs < fromMs || period.toMs > toMs);
   return [
-    `**${markdownText(`${what}${often} for ${formatMeasured(ms)}`)}**, ${when(periods)} UTC.`,
-    why !== null && `Rollcall reported: ${markdownText(why)}`,
-    others.length > 0 && `No response from ${markdownText(listed(others))}.`,
+    `**${markdownText(`${headline}${often} for ${formatPreciseDuration(ms)}`)}**, ${formatPeriods(periods)} UTC.`,
+    statusSentence !== null && `Rollcall reported: ${markdownText(statusSentence)}`,
+    others.length > 0 && `No response from ${markdownText(formatNameList(others))}.`,
     running > 0 && `${running} ${running === 1 ? 'instance was' : 'instances were'} running there.`,
-    before.length > 0 && `Just before: ${before.slice(-MOST_BEFORE).map(brief).join('; ')}.`,
+    before.length > 0 && `Just before: ${before.slice(-MAX_PRECEDING).map(formatEntry).join('; ')}.`,
     isLonger && 'This report covers only part of the outage.',
   ]
     .filter((sentence) => sentence !== false)
@@ -80,22 +83,22 @@ function outageIn({ outage, fromMs, toMs, happenings }: Incident): string {
 /**
  * For example `from 2026-11-20 03:01:00 to 03:02:00`. A long list is reduced to its first and last period.
  */
-function when(periods: readonly Period[]): string {
+function formatPeriods(periods: readonly Period[]): string {
   let day = '';
-  const moment = (atMs: number): string => {
+  const formatTime = (atMs: number): string => {
     const [date = '', time = ''] = formatUtc(atMs).slice(0, 19).split(' ');
-    const told = date === day ? time : `${date} ${time}`;
+    const formatted = date === day ? time : `${date} ${time}`;
     day = date;
-    return told;
+    return formatted;
   };
-  const isLong = periods.length > MOST_PERIODS;
+  const isLong = periods.length > MAX_PERIODS;
   const [first, ...others] = (isLong ? [...periods.slice(0, 1), ...periods.slice(-1)] : periods).map(
     ({ fromMs, toMs, began, ended }) =>
-      `from ${moment(fromMs)}${began ? '' : ' (or earlier)'} to ${moment(toMs)}${ended ? '' : ' (or later)'}`,
+      `from ${formatTime(fromMs)}${began ? '' : ' (or earlier)'} to ${formatTime(toMs)}${ended ? '' : ' (or later)'}`,
   );
   return isLong ? `first ${first}, last ${others.join()}` : [first, ...others].join(', ');
 }
 
 /** `03:05:00 node-1: Migrating instance: Failure`. */
-const brief = ({ atMs, member, text }: Entry): string =>
+const formatEntry = ({ atMs, member, text }: ChronicleEntry): string =>
   `${formatUtc(atMs).slice(11, 19)} ${markdownText(`${member === null ? '' : `${member}: `}${text}`)}`;

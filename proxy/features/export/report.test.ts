@@ -6,10 +6,10 @@ import { findOutage } from './outage.ts';
 import { type Incident, incidentReport } from './report.ts';
 import { change, happened, note, operationEnded, warned } from '../../domain/testing/happenings.ts';
 import { NO_HEARTBEAT, offline, online, snapshotOf, vitals } from '../../domain/testing/scenes.ts';
-import { span, trailsOf } from '../../domain/testing/trails.ts';
-import type { Happenings } from '../../domain/summary.ts';
+import { span, statusHistoryOf } from '../../domain/testing/trails.ts';
+import type { RangeHistory } from '../../domain/summary.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
-import type { Trails } from '../../wire/series.ts';
+import type { StatusHistory } from '../../wire/series.ts';
 
 const MINUTE = 60_000;
 const FROM_MS = Date.UTC(2026, 10, 20, 3);
@@ -27,7 +27,7 @@ function incident(differs: Partial<Incident> = {}): Incident {
     toMs: TO_MS,
     zone: 'Europe/Berlin',
     happenings: {
-      trails: trailsOf({
+      trails: statusHistoryOf({
         fromMs: FROM_MS,
         toMs: TO_MS,
         nowMs: TO_MS,
@@ -235,7 +235,7 @@ describe('a report', () => {
   });
 
   it('says what it does not know, what is left out, and that a demo is one', () => {
-    const empty = trailsOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: null });
+    const empty = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: null });
     const report = incidentReport(
       incident({
         happenings: { trails: empty, changes: [change(FROM_MS)], occurrences: [], notes: [] },
@@ -255,7 +255,7 @@ describe('a report', () => {
   });
 
   it('says so where nothing happened', () => {
-    const quiet = trailsOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: 0 });
+    const quiet = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: 0 });
     const happenings = { trails: quiet, changes: [], occurrences: [], notes: [] };
     const report = incidentReport(incident({ happenings }));
     expect(report).toContain('Nothing happened, and no data is missing.');
@@ -265,8 +265,13 @@ describe('a report', () => {
 
 describe('the first paragraph', () => {
   const at = (minutes: number, seconds = 0): number => FROM_MS + minutes * MINUTE + seconds * 1000;
-  const first = async (trails: Partial<Trails>, differs: Partial<Happenings> = {}, range = {}) => {
-    const all = trailsOf({ nowMs: TO_MS + 60 * MINUTE, toMs: TO_MS + 60 * MINUTE, firstMs: 0, ...trails });
+  const first = async (trails: Partial<StatusHistory>, differs: Partial<RangeHistory> = {}, range = {}) => {
+    const all = statusHistoryOf({
+      nowMs: TO_MS + 60 * MINUTE,
+      toMs: TO_MS + 60 * MINUTE,
+      firstMs: 0,
+      ...trails,
+    });
     const happenings = { trails: all, changes: [], occurrences: [], notes: [], ...differs };
     return (await reportOf({ happenings, ...range })).split('\n\n')[1];
   };
@@ -277,7 +282,7 @@ describe('the first paragraph', () => {
   const verdict = (atMs: number, before: string, after: string, sentence: string) =>
     change(atMs, { kind: 'verdict', member: null, before, after, note: sentence });
 
-  const lost: Partial<Trails> = {
+  const lost: Partial<StatusHistory> = {
     members: {
       'node-1': away([at(12), at(13, 25)]),
       'node-2': [span(0)],
@@ -357,14 +362,14 @@ describe('the first paragraph', () => {
 
   it('says where an end was not seen, and that nobody answered', async () => {
     const silent = [span(0), span(at(10), null, 'silent')];
-    const blind: Trails['blind'] = [{ fromMs: at(15), toMs: null, cause: 'not-running' }];
+    const blind: StatusHistory['blind'] = [{ fromMs: at(15), toMs: null, cause: 'not-running' }];
     expect(await first({ members: { a: silent, b: silent }, blind })).toBe(
       '**No member of the cluster responded for 5 min**, from 2026-11-20 03:10:00 to 03:15:00 (or later) UTC.',
     );
   });
 
   it('is of what else was wrong where everybody was there', async () => {
-    const levels: Trails['levels'] = [
+    const levels: StatusHistory['levels'] = [
       { fromMs: 0, level: 'ok' },
       { fromMs: at(5), level: 'degraded' },
       { fromMs: at(9), level: 'ok' },
@@ -426,8 +431,8 @@ it('keeps its form whatever a cluster says', () => {
         cluster: { ...well.cluster, name: text, serverVersion: text },
         start: { ...assess(well, well.observedAtMs), sentence: text },
         outage: {
-          what: `${text} did not respond`,
-          why: text,
+          headline: `${text} did not respond`,
+          statusSentence: text,
           others: [text],
           running: 1,
           periods: [{ fromMs: FROM_MS, toMs: TO_MS, ms: MINUTE, began: true, ended: true }],

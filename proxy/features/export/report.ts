@@ -1,14 +1,19 @@
 /** Renders a time range as a Markdown incident report. All text from the cluster is escaped. */
-import { type Availability, availability, formatPart, formatShare } from '../../domain/availability.ts';
-import { type Entry, chronicle } from '../../domain/chronicle.ts';
-import { formatMeasured } from '../../domain/duration.ts';
+import {
+  type Availability,
+  availability,
+  formatDurationShare,
+  formatShare,
+} from '../../domain/availability.ts';
+import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
+import { formatPreciseDuration } from '../../domain/duration.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
-import { type Happenings, summarise } from '../../domain/summary.ts';
+import { type RangeHistory, summarize } from '../../domain/summary.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { productName } from '../../domain/witness.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
-import { opening } from './opening.ts';
+import { openingParagraph } from './opening.ts';
 import { type Outage, isChange } from './outage.ts';
 import { formatUtc, zonedFormatter } from './zoned.ts';
 
@@ -18,7 +23,7 @@ export type Incident = {
   toMs: number;
   /** A valid IANA time zone, such as `Europe/Berlin`. */
   zone: string;
-  happenings: Happenings;
+  happenings: RangeHistory;
   /** Whether older entries were omitted because there are too many. */
   cut: boolean;
   /** The verdicts at the start and end of the range. Null if recording had not started. */
@@ -38,14 +43,14 @@ export function incidentReport(incident: Incident): string {
   const clock = clockOf(zone);
   const sections = [
     `# ${markdownText(incident.cluster.name)}: ${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`,
-    opening(incident),
+    openingParagraph(incident),
     head(incident, clock),
     section('Summary', summary(happenings, fromMs, toMs)),
     section('Changes', changes(incident, clock)),
     section('Notes', notes(happenings, clock)),
     section('Status at start and end', verdicts(incident, clock)),
-    section('Availability', available(availability(happenings.trails, fromMs, toMs))),
-    section('Data collection', observed(incident, clock)),
+    section('Availability', availabilitySection(availability(happenings.trails, fromMs, toMs))),
+    section('Data collection', dataCollection(incident, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
 }
@@ -87,7 +92,7 @@ function head({ cluster, fromMs, toMs, zone }: Incident, clock: Clock): string {
     [
       `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
       `- From: ${clock.both(fromMs)}`,
-      `- To: ${clock.both(toMs)}, ${formatMeasured(toMs - fromMs)} later`,
+      `- To: ${clock.both(toMs)}, ${formatPreciseDuration(toMs - fromMs)} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
     ].join('\n'),
   ];
@@ -95,8 +100,8 @@ function head({ cluster, fromMs, toMs, zone }: Incident, clock: Clock): string {
   return lines.join('\n\n');
 }
 
-function summary(happenings: Happenings, fromMs: number, toMs: number): string {
-  const lines = summarise(happenings, fromMs, toMs);
+function summary(happenings: RangeHistory, fromMs: number, toMs: number): string {
+  const lines = summarize(happenings, fromMs, toMs);
   if (lines.length === 0) return 'Nothing happened, and no data is missing.';
   return lines.map(({ text }) => `- ${markdownText(text)}`).join('\n');
 }
@@ -118,7 +123,7 @@ function changes({ happenings, fromMs, toMs, cut }: Incident, clock: Clock): str
   const rows = entries.map((entry) => [
     ...clock.cells(entry.atMs),
     markdownText(entry.member ?? 'cluster'),
-    ...words(entry).map(markdownText),
+    ...changeCells(entry).map(markdownText),
   ]);
   const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows);
   return cut
@@ -126,11 +131,12 @@ function changes({ happenings, fromMs, toMs, cut }: Incident, clock: Clock): str
     : whole;
 }
 
-function words(entry: Entry): [what: string, why: string] {
+function changeCells(entry: ChronicleEntry): [what: string, why: string] {
   const { text, atMs, untilMs } = entry;
   const evidence = entry.evidence === null ? null : plainMessage(entry.evidence);
   if (entry.source === 'blind') {
-    const long = untilMs === null ? 'until the end of the range' : `for ${formatMeasured(untilMs - atMs)}`;
+    const long =
+      untilMs === null ? 'until the end of the range' : `for ${formatPreciseDuration(untilMs - atMs)}`;
     return [`${text} ${long}`, evidence ?? ''];
   }
   if (entry.source !== 'change' || entry.item.sinceMs === null) return [text, evidence ?? ''];
@@ -138,9 +144,9 @@ function words(entry: Entry): [what: string, why: string] {
   return [text, evidence === null || evidence === '' ? since : `${evidence} (${since})`];
 }
 
-function notes({ notes: all }: Happenings, clock: Clock): string {
-  const written = all.filter(({ deleted }) => !deleted).toSorted((a, b) => a.fromMs - b.fromMs);
-  return written
+function notes({ notes: all }: RangeHistory, clock: Clock): string {
+  const sorted = all.filter(({ deleted }) => !deleted).toSorted((a, b) => a.fromMs - b.fromMs);
+  return sorted
     .map(({ fromMs, toMs, author, text }) => {
       const until = toMs === null ? '' : ` to ${clock.both(toMs)}`;
       const by = author === null ? '' : `, by ${markdownText(author)}`;
@@ -149,25 +155,25 @@ function notes({ notes: all }: Happenings, clock: Clock): string {
     .join('\n\n');
 }
 
-function available({ members, cluster, allMs }: Availability): string {
+function availabilitySection({ members, cluster, allMs }: Availability): string {
   if (cluster.availableShare === null) return 'No data for this time range.';
   const rows = members.map(({ member, presentMs, ours, upShare, onlineShare }) => [
     markdownText(member),
     formatShare(upShare),
-    formatMeasured(ours.silent + ours.wrong),
-    formatPart(ours.unknown, presentMs),
+    formatPreciseDuration(ours.silent + ours.wrong),
+    formatDurationShare(ours.unknown, presentMs),
     formatShare(onlineShare),
   ]);
   const titles = ['Member', 'Reachable', 'Unreachable for', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole =
     `The cluster was available for ${formatShare(availableShare)} of the recorded time: degraded for ` +
-    `${formatMeasured(levels.degraded)}, critical for ${formatMeasured(levels.critical)}, unknown for ` +
-    `${formatMeasured(levels.unknown)}. There is no data for ${formatPart(unrecordedMs, allMs)} of ${formatMeasured(allMs)}.`;
+    `${formatPreciseDuration(levels.degraded)}, critical for ${formatPreciseDuration(levels.critical)}, unknown for ` +
+    `${formatPreciseDuration(levels.unknown)}. There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`;
   return members.length === 0 ? whole : `${whole}\n\n${table(titles, rows)}`;
 }
 
-function observed(
+function dataCollection(
   { happenings, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Incident,
   clock: Clock,
 ): string {

@@ -4,10 +4,10 @@ import { ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
 import { ApiError } from '../../wire/api.ts';
-import { ExportAnswer } from '../../wire/export.ts';
+import { ExportResponse } from '../../wire/export.ts';
 import { change, happened, warned } from '../../domain/testing/happenings.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
-import { span, trailsOf } from '../../domain/testing/trails.ts';
+import { span, statusHistoryOf } from '../../domain/testing/trails.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;
@@ -23,7 +23,7 @@ beforeEach(async () => {
   history = await makeHistory({
     trails: async (fromMs, toMs, nowMs) =>
       ok(
-        trailsOf({
+        statusHistoryOf({
           fromMs,
           toMs,
           nowMs,
@@ -88,7 +88,7 @@ describe('an export', () => {
   });
 
   it('as JSON has all that was recorded, as it was', async () => {
-    const answer = ExportAnswer.parse((await get('&format=json')).json());
+    const answer = ExportResponse.parse((await get('&format=json')).json());
     expect(answer).toMatchObject({
       cluster: { key: 'prod' },
       fromMs: START_MS,
@@ -105,7 +105,7 @@ describe('an export', () => {
   });
 
   it('as CSV loses nothing of it', async () => {
-    const json = ExportAnswer.parse((await get('&format=json')).json());
+    const json = ExportResponse.parse((await get('&format=json')).json());
     const [header, ...rows] = parseCsv((await get('&format=csv')).body);
     expect(header).toEqual(['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data']);
     const of = (source: string): unknown[] =>
@@ -191,7 +191,7 @@ describe('an export', () => {
       occurrences: [],
     };
     await history.store.write({ ...batch, changes: many });
-    const json = ExportAnswer.parse((await get('&format=json')).json());
+    const json = ExportResponse.parse((await get('&format=json')).json());
     expect([json.cut, json.changes.at(-1)?.member]).toEqual([true, '| x']);
     expect((await get('')).body).toContain('**The oldest changes are omitted');
     expect(parseCsv((await get('&format=csv')).body)[1]?.slice(2, 4)).toEqual(['rollcall', 'cut']);

@@ -6,28 +6,28 @@ import type { HistoryStore } from '../../history/store.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { err, ok } from '../../result.ts';
 import { ApiError } from '../../wire/api.ts';
-import { type Entry, chronicle } from '../../domain/chronicle.ts';
-import { ExportAnswer } from '../../wire/export.ts';
-import { collect } from './collect.ts';
+import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
+import { ExportResponse } from '../../wire/export.ts';
+import { collectExportData } from './collect.ts';
 import { type Incident, incidentReport } from './report.ts';
-import { summarise } from '../../domain/summary.ts';
-import { zoneOf } from './zoned.ts';
+import { summarize } from '../../domain/summary.ts';
+import { resolveTimeZone } from './zoned.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
-import { type Asked, One, quoted } from '../../http/request/query.ts';
-import { type Range, rangeAsked } from '../../http/request/range.ts';
+import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
+import { type Range, parseRangeParams } from '../../http/request/range.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
-import { clusterAsked } from '../../http/request/cluster.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
-const ExportQuery = z.object({ from: One, to: One, format: One, zone: One });
+const ExportQuery = z.object({ from: SingleParam, to: SingleParam, format: SingleParam, zone: SingleParam });
 
-const TYPES = {
+const CONTENT_TYPES = {
   md: 'text/markdown; charset=utf-8',
   csv: 'text/csv; charset=utf-8',
   json: 'application/json; charset=utf-8',
 } as const;
-type Format = keyof typeof TYPES;
+type Format = keyof typeof CONTENT_TYPES;
 
 /** `root` is the base path of the public URL. */
 export type ExportRoutesDeps = { clusters: Clusters; store: HistoryStore; root: string; now(): number };
@@ -48,19 +48,19 @@ export function registerExport(app: FastifyInstance, { clusters, store, root, no
       },
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const { key, view } = cluster.value;
       const nowMs = now();
-      const asked = exportAsked(ExportQuery.parse(request.query), nowMs);
-      if (!asked.ok) return reply.code(400).send(asked.error);
-      const { format, zone, ...range } = asked.value;
-      const found = await collect(cluster.value, store, range, nowMs);
-      if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
+      const parsed = parseExportQuery(ExportQuery.parse(request.query), nowMs);
+      if (!parsed.ok) return reply.code(400).send(parsed.error);
+      const { format, zone, ...range } = parsed.value;
+      const collected = await collectExportData(cluster.value, store, range, nowMs);
+      if (!collected.ok) return reply.code(503).send(historyUnavailable(collected.error));
       const { snapshot } = view();
       const incident: Incident = {
         ...range,
-        ...found.value,
+        ...collected.value,
         zone,
         cluster: snapshot.cluster,
         rollCallIntervalMs: snapshot.rollCallIntervalMs,
@@ -71,7 +71,7 @@ export function registerExport(app: FastifyInstance, { clusters, store, root, no
       return reply
         .header('cache-control', 'no-store')
         .header('content-disposition', `attachment; filename="${fileName(key, range, format)}"`)
-        .type(TYPES[format])
+        .type(CONTENT_TYPES[format])
         .send(Buffer.from(WRITERS[format](incident)));
     },
   );
@@ -82,22 +82,22 @@ const FILE = {
   content: {
     'text/markdown': { schema: z.string() },
     'text/csv': { schema: z.string() },
-    'application/json': { schema: ExportAnswer },
+    'application/json': { schema: ExportResponse },
   },
 };
 
-function exportAsked(
+function parseExportQuery(
   { format = 'md', zone: named = 'UTC', ...ends }: z.infer<typeof ExportQuery>,
   nowMs: number,
-): Asked<Range & { format: Format; zone: string }> {
-  const range = rangeAsked(ends, nowMs);
+): ApiResult<Range & { format: Format; zone: string }> {
+  const range = parseRangeParams(ends, nowMs);
   if (!range.ok) return range;
   if (format !== 'md' && format !== 'csv' && format !== 'json') {
     return err(
       apiError('bad-format', `The format ${quoted(format)} is not supported.`, 'Use md, csv or json.'),
     );
   }
-  const zone = zoneOf(named);
+  const zone = resolveTimeZone(named);
   if (zone === null) {
     return err(
       apiError(
@@ -113,10 +113,19 @@ function exportAsked(
 const WRITERS: Readonly<Record<Format, (incident: Incident) => string>> = {
   md: incidentReport,
   csv: (incident) => csvOf(csvOfEntries(incident)),
-  json: (incident) => `${JSON.stringify(answerOf(incident), null, 2)}\n`,
+  json: (incident) => `${JSON.stringify(toExportResponse(incident), null, 2)}\n`,
 };
 
-function answerOf({ happenings, cluster, fromMs, toMs, madeAtMs, cut, start, end }: Incident): ExportAnswer {
+function toExportResponse({
+  happenings,
+  cluster,
+  fromMs,
+  toMs,
+  madeAtMs,
+  cut,
+  start,
+  end,
+}: Incident): ExportResponse {
   const { trails, changes, occurrences, notes } = happenings;
   return {
     cluster,
@@ -126,7 +135,7 @@ function answerOf({ happenings, cluster, fromMs, toMs, madeAtMs, cut, start, end
     cut,
     start,
     end,
-    summary: summarise(happenings, fromMs, toMs).map(({ text }) => text),
+    summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
     trails,
     changes: [...changes],
     events: foldMoveOccurrences(occurrences),
@@ -146,7 +155,7 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
     entry.evidence,
     dataOf(entry),
   ]);
-  const left = [
+  const truncationRow = [
     timeCell(fromMs),
     null,
     'rollcall',
@@ -158,11 +167,11 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
   ];
   return {
     header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
-    rows: cut ? [left, ...rows] : rows,
+    rows: cut ? [truncationRow, ...rows] : rows,
   };
 }
 
-const dataOf = ({ item }: Entry): string => JSON.stringify(item);
+const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
 
 /**
  * For example `rollcall-prod-20261120T0300Z-20261120T0330Z.md`. Uses only characters that never need
@@ -170,9 +179,9 @@ const dataOf = ({ item }: Entry): string => JSON.stringify(item);
  */
 function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): string {
   const name = cluster.replaceAll(/[^\w.-]+/g, '-').slice(0, 60);
-  const moment = (atMs: number): string =>
+  const formatTime = (atMs: number): string =>
     `${new Date(atMs).toISOString().slice(0, 16).replaceAll(/[-:]/g, '')}Z`;
-  return `rollcall-${name}-${moment(fromMs)}-${moment(toMs)}.${format}`;
+  return `rollcall-${name}-${formatTime(fromMs)}-${formatTime(toMs)}.${format}`;
 }
 
 /** Links to the dashboard pages for the range, based on the request's host. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatUtc, zoneOf, zonedFormatter } from './zoned.ts';
+import { formatUtc, resolveTimeZone, zonedFormatter } from './zoned.ts';
 
 describe('a moment', () => {
   const AUTUMN_MS = Date.UTC(2026, 9, 25, 0, 30);
@@ -38,13 +38,15 @@ describe('a moment', () => {
 
 it('knows which zones there are', () => {
   const zones = ['UTC', 'Europe/Berlin', 'Asia/Kolkata', '+02:00'];
-  expect(zones.map(zoneOf)).toEqual(zones);
-  expect(['', 'Mars/Olympus', 'Europe', '../etc', '__proto__'].map(zoneOf)).toEqual(Array(5).fill(null));
+  expect(zones.map(resolveTimeZone)).toEqual(zones);
+  expect(['', 'Mars/Olympus', 'Europe', '../etc', '__proto__'].map(resolveTimeZone)).toEqual(
+    Array(5).fill(null),
+  );
 });
 
 it.each(['Etc/Unknown', 'Factory', 'undefined'])(
   'takes UTC for %s, which a browser says that does not know',
   (name) => {
-    expect(zoneOf(name)).toBe('UTC');
+    expect(resolveTimeZone(name)).toBe('UTC');
   },
 );

@@ -11,7 +11,7 @@ const UNKNOWN_ZONES: ReadonlySet<string> = new Set(['Etc/Unknown', 'Factory', 'u
  * Validates a time zone name such as `Europe/Berlin`. Returns UTC for the placeholders in `UNKNOWN_ZONES`,
  * and null for an invalid name.
  */
-export function zoneOf(name: string): string | null {
+export function resolveTimeZone(name: string): string | null {
   if (UNKNOWN_ZONES.has(name)) return 'UTC';
   try {
     new Intl.DateTimeFormat('en', { timeZone: name }).format();

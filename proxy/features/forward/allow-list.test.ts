@@ -6,7 +6,7 @@ import { parseForward } from './allow-list.ts';
  */
 function sent(url: string): string | number {
   const parsed = parseForward(url);
-  if (!parsed.ok) return parsed.refusal.status;
+  if (!parsed.ok) return parsed.rejection.status;
   return parsed.request.kind === 'read' ? parsed.request.path : 'listen';
 }
 
@@ -299,6 +299,6 @@ describe('query parameters that are not forwarded', () => {
 
   it('names the parameter that is in the way, and no more of it than fits a line', () => {
     const parsed = parseForward(`/1.0/cluster/members?${'k'.repeat(5000)}=1`);
-    expect(parsed.ok ? '' : parsed.refusal.error).toContain(`"${'k'.repeat(40)}"`);
+    expect(parsed.ok ? '' : parsed.rejection.error).toContain(`"${'k'.repeat(40)}"`);
   });
 });

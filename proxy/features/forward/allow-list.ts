@@ -4,7 +4,7 @@
  */
 import { isName } from '../../lxd/names.ts';
 import { UUID } from './redact/operation.ts';
-import { type Parameter, formatQuery, parametersOf } from './query.ts';
+import { type Parameter, formatQuery, parseParameters } from './query.ts';
 
 /** The kind, path and allowed query parameters of each endpoint. NAME and UUID are placeholders. */
 const ENDPOINTS = [
@@ -47,8 +47,10 @@ export type ForwardRequest = Addressed & {
 
 export type EventsRequest = Addressed & { kind: 'listen'; filter: EventFilter };
 
-export type Refusal = { status: number; error: string };
-export type Parsed = { ok: true; request: ForwardRequest | EventsRequest } | { ok: false; refusal: Refusal };
+export type ForwardRejection = { status: number; error: string };
+export type ParsedForward =
+  | { ok: true; request: ForwardRequest | EventsRequest }
+  | { ok: false; rejection: ForwardRejection };
 
 /** The only characters and percent escapes that these endpoint paths need. */
 const PLAIN_PATH = /^(?:\/(?:[A-Za-z0-9._~!$'()*+,;=:@-]|%[0-9A-Fa-f]{2})+)+$/;
@@ -57,23 +59,26 @@ const PLAIN_PATH = /^(?:\/(?:[A-Za-z0-9._~!$'()*+,;=:@-]|%[0-9A-Fa-f]{2})+)+$/;
 const DEFAULT_TYPES = 'lifecycle,operation';
 const DEFAULT_PROJECT = 'default';
 
-const refused = (status: number, error: string): Parsed => ({ ok: false, refusal: { status, error } });
-const NOT_FOUND = refused(404, 'not found');
+const reject = (status: number, error: string): ParsedForward => ({
+  ok: false,
+  rejection: { status, error },
+});
+const NOT_FOUND = reject(404, 'not found');
 
 /** Parses and validates a raw request URL (`req.url`). */
-export function parseForward(rawUrl: string): Parsed {
+export function parseForward(rawUrl: string): ParsedForward {
   const mark = rawUrl.indexOf('?');
   const rawPath = mark < 0 ? rawUrl : rawUrl.slice(0, mark);
   if (!PLAIN_PATH.test(rawPath)) return NOT_FOUND;
   const segments = rawPath.split('/').slice(1);
-  const isOfCluster = segments[0] === 'lxd';
-  const cluster = isOfCluster ? nameIn(segments[1]) : null;
-  const endpoint = endpointOf(isOfCluster ? segments.slice(2) : segments);
-  if (endpoint === null || (isOfCluster && cluster === null)) return NOT_FOUND;
+  const hasClusterPrefix = segments[0] === 'lxd';
+  const cluster = hasClusterPrefix ? decodeName(segments[1]) : null;
+  const endpoint = endpointOf(hasClusterPrefix ? segments.slice(2) : segments);
+  if (endpoint === null || (hasClusterPrefix && cluster === null)) return NOT_FOUND;
   const { kind, name, path } = endpoint;
-  const parameters = parametersOf(mark < 0 ? '' : rawUrl.slice(mark + 1), endpoint.parameters);
-  if (!parameters.ok) return refused(400, parameters.error);
-  if (kind === 'events') return listening(cluster, parameters.value);
+  const parameters = parseParameters(mark < 0 ? '' : rawUrl.slice(mark + 1), endpoint.parameters);
+  if (!parameters.ok) return reject(400, parameters.error);
+  if (kind === 'events') return parseEventsRequest(cluster, parameters.value);
   const key = path + formatQuery(parameters.value);
   if (kind !== 'resources')
     return { ok: true, request: { kind: 'read', cluster, resource: { kind, name }, path: key, key } };
@@ -83,18 +88,18 @@ export function parseForward(rawUrl: string): Parsed {
   return { ok: true, request: { kind: 'read', cluster, resource: { kind, name: target }, path, key } };
 }
 
-function listening(cluster: string | null, parameters: Map<Parameter, string>): Parsed {
+function parseEventsRequest(cluster: string | null, parameters: Map<Parameter, string>): ParsedForward {
   const project = parameters.get('project');
   const all = parameters.has('all-projects');
   if (all && project !== undefined)
-    return refused(400, 'Cannot specify a project when requesting all projects');
+    return reject(400, 'Cannot specify a project when requesting all projects');
   const types = new Set((parameters.get('type') ?? DEFAULT_TYPES).split(','));
   const filter = { types, project: all ? null : (project ?? DEFAULT_PROJECT) };
   return { ok: true, request: { kind: 'listen', cluster, filter } };
 }
 
 /** Decodes a path segment. Returns null unless it is a plain name. */
-function nameIn(segment = ''): string | null {
+function decodeName(segment = ''): string | null {
   try {
     const name = decodeURIComponent(segment);
     return isName(name) ? name : null;
@@ -109,12 +114,13 @@ function endpointOf(
 ): { kind: Kind; name: string | null; path: string; parameters: readonly Parameter[] } | null {
   for (const [kind, pattern, ...parameters] of ENDPOINTS) {
     const parts = pattern.slice(1).split('/');
-    const open = parts.findIndex((part) => part === 'NAME' || part === 'UUID');
-    const isLike = parts.every((part, index) => index === open || part === segments[index]);
-    if (!isLike || parts.length !== segments.length) continue;
-    if (open < 0) return { kind, name: null, path: pattern, parameters };
-    const name = nameIn(segments[open]);
-    if (name === null || (parts[open] === 'UUID' && !UUID.test(segments[open] ?? ''))) return null;
+    const placeholderIndex = parts.findIndex((part) => part === 'NAME' || part === 'UUID');
+    const isMatch = parts.every((part, index) => index === placeholderIndex || part === segments[index]);
+    if (!isMatch || parts.length !== segments.length) continue;
+    if (placeholderIndex < 0) return { kind, name: null, path: pattern, parameters };
+    const name = decodeName(segments[placeholderIndex]);
+    if (name === null || (parts[placeholderIndex] === 'UUID' && !UUID.test(segments[placeholderIndex] ?? '')))
+      return null;
     return { kind, name, path: pattern.replace(/NAME|UUID/, () => encodeURIComponent(name)), parameters };
   }
   return null;

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { createAnswerCache } from './cache.ts';
+import { createResponseCache } from './cache.ts';
 
 const TTL_MS = 2000;
 
 function start(maxEntries = 10, maxBytes = 1000) {
   let nowMs = 1_000_000;
   const asked: string[] = [];
-  const cache = createAnswerCache<string>(
+  const cache = createResponseCache<string>(
     { maxEntries, maxBytes },
     (answer) => answer.length,
     () => nowMs,
@@ -43,11 +43,11 @@ it('keeps an answer for its time from its end, and asks anew then', async () => 
   const { get, asked, advance, cache } = start();
   await get('a');
   advance(TTL_MS - 1);
-  expect(cache.holds('a')).toBe(true);
+  expect(cache.has('a')).toBe(true);
   await get('a');
   expect(asked).toEqual(['a']);
   advance(1);
-  expect(cache.holds('a')).toBe(false);
+  expect(cache.has('a')).toBe(false);
   await get('a');
   expect(asked).toEqual(['a', 'a']);
 });
@@ -56,9 +56,9 @@ it('keeps each answer for a time of its own', async () => {
   const { get, advance, cache } = start();
   await Promise.all([get('a'), get('b', Promise.resolve('b'), TTL_MS * 30)]);
   advance(TTL_MS);
-  expect([cache.holds('a'), cache.holds('b')]).toEqual([false, true]);
+  expect([cache.has('a'), cache.has('b')]).toEqual([false, true]);
   advance(TTL_MS * 29);
-  expect(cache.holds('b')).toBe(false);
+  expect(cache.has('b')).toBe(false);
 });
 
 it('keeps different questions apart', async () => {
@@ -86,9 +86,9 @@ it('holds no more than so many bytes: the oldest go first, and one that is too b
   const { get, cache } = start(10, 10);
   await get('a', Promise.resolve('12345'));
   await get('b', Promise.resolve('12345'));
-  expect([cache.holds('a'), cache.holds('b')]).toEqual([true, true]);
+  expect([cache.has('a'), cache.has('b')]).toEqual([true, true]);
   await get('c', Promise.resolve('1'));
-  expect([cache.holds('a'), cache.holds('b'), cache.holds('c')]).toEqual([false, true, true]);
+  expect([cache.has('a'), cache.has('b'), cache.has('c')]).toEqual([false, true, true]);
   expect(await get('d', Promise.resolve('12345678901'))).toBe('12345678901');
-  expect([cache.holds('b'), cache.holds('c'), cache.holds('d')]).toEqual([false, false, false]);
+  expect([cache.has('b'), cache.has('c'), cache.has('d')]).toEqual([false, false, false]);
 });

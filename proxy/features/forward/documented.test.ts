@@ -35,7 +35,7 @@ it.each(['forwarding.md', 'api.md'])('docs/%s tells of what is forwarded, and of
       const query = index > 0 ? [] : parameters.map((name) => `${name}=${VALUES.get(name)}`);
       const url = path.replace('NAME', 'node-1').replace('UUID', UUID);
       const parsed = parseForward(query.length === 0 ? url : `${url}?${query.join('&')}`);
-      if (!parsed.ok) throw new Error(`${url} ${query.join()}: ${parsed.refusal.error}`);
+      if (!parsed.ok) throw new Error(`${url} ${query.join()}: ${parsed.rejection.error}`);
       return parsed.request.kind === 'listen' ? 'events' : parsed.request.resource.kind;
     }),
   );

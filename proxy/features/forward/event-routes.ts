@@ -4,88 +4,88 @@
  */
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import { createQuota } from '../../http/quota.ts';
-import { type Viewer, allows, inSight } from '../../auth/viewer.ts';
-import { type EventFilter, type Refusal, parseForward } from './allow-list.ts';
+import { type Viewer, allows, findVisibleCluster } from '../../auth/viewer.ts';
+import { type EventFilter, type ForwardRejection, parseForward } from './allow-list.ts';
 import { createEventSockets } from './event-sockets.ts';
 import { isSameOrigin } from '../../http/plugins/same-origin.ts';
 import { errorEnvelope } from '../../lxd/envelope.ts';
-import { NOT_ALLOWED, unknownTo } from '../../http/plugins/authorize.ts';
-import { answerOnSocket } from '../../http/plugins/errors.ts';
-import { MISDIRECTED, foreignHost, isOurs, namesOneHost } from '../../http/plugins/host.ts';
+import { NOT_ALLOWED, unauthenticatedError } from '../../http/plugins/authorize.ts';
+import { respondOnSocket } from '../../http/plugins/errors.ts';
+import { MISDIRECTED, unknownHostMessage, isAllowedHost, hasSingleHost } from '../../http/plugins/host.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { EventFrames } from '../../cluster/event-frames.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
-export type EventsDoor = {
+export type EventsEndpoint = {
   /** The HTTP server's `shouldUpgradeCallback`. A request that is not upgraded is routed normally. */
-  opensFor(request: IncomingMessage): boolean;
+  shouldUpgrade(request: IncomingMessage): boolean;
   /** Returns the error for an events request that was not upgraded. */
-  refusalOf(request: IncomingMessage): Refusal;
+  rejectionFor(request: IncomingMessage): ForwardRejection;
   register(app: FastifyInstance): void;
   close(): void;
 };
 
 const MAX_SOCKETS = 200;
-const MAX_SOCKETS_OF_AN_ADDRESS = 50;
+const MAX_SOCKETS_PER_ADDRESS = 50;
 /** Matches LXD's interval. */
-const PING_EVERY_MS = 10_000;
+const PING_INTERVAL_MS = 10_000;
 /** Enough for a few hundred events. */
-const MAX_WAITING_BYTES = 1024 * 1024;
+const MAX_BUFFERED_BYTES = 1024 * 1024;
 /** LXD's response to a request without a WebSocket upgrade. */
-const BAD_REQUEST: Refusal = { status: 400, error: 'Bad Request' };
+const BAD_REQUEST: ForwardRejection = { status: 400, error: 'Bad Request' };
 
-export type EventsDoorDeps = {
+export type EventsEndpointDeps = {
   clusters: Clusters;
   /**
    * The allowed Host values. They are checked here too, because browsers can open a WebSocket to any host.
    */
   hosts: ReadonlySet<string>;
-  access: Access;
+  access: Authenticator;
 };
 
-export function createEventsDoor({ clusters, hosts, access }: EventsDoorDeps): EventsDoor {
+export function createEventsEndpoint({ clusters, hosts, access }: EventsEndpointDeps): EventsEndpoint {
   const sockets = createEventSockets({
     maxSockets: MAX_SOCKETS,
-    pingEveryMs: PING_EVERY_MS,
-    maxWaitingBytes: MAX_WAITING_BYTES,
+    pingIntervalMs: PING_INTERVAL_MS,
+    maxBufferedBytes: MAX_BUFFERED_BYTES,
     onBadHandshake: (socket) =>
-      answerOnSocket(socket, BAD_REQUEST.status, errorEnvelope(BAD_REQUEST.status, BAD_REQUEST.error)),
+      respondOnSocket(socket, BAD_REQUEST.status, errorEnvelope(BAD_REQUEST.status, BAD_REQUEST.error)),
   });
 
-  const quota = createQuota(MAX_SOCKETS_OF_AN_ADDRESS);
+  const quota = createQuota(MAX_SOCKETS_PER_ADDRESS);
 
   const admit = (
     request: IncomingMessage,
-  ): Result<{ events: EventFrames; filter: EventFilter; viewer: Viewer }, Refusal> => {
+  ): Result<{ events: EventFrames; filter: EventFilter; viewer: Viewer }, ForwardRejection> => {
     const parsed = parseForward(request.url ?? '');
-    if (!parsed.ok) return err(parsed.refusal);
+    if (!parsed.ok) return err(parsed.rejection);
     if (parsed.request.kind !== 'listen' || request.method !== 'GET') return err(BAD_REQUEST);
     const { cluster, filter } = parsed.request;
     const { origin, host } = request.headers;
-    if (host !== undefined && !isOurs(host, hosts))
-      return err({ status: MISDIRECTED, error: foreignHost(host) });
+    if (host !== undefined && !isAllowedHost(host, hosts))
+      return err({ status: MISDIRECTED, error: unknownHostMessage(host) });
     const viewer = access.viewerOf(request);
     if (viewer === null) {
-      const { status, error } = unknownTo(access, request);
+      const { status, error } = unauthenticatedError(access, request);
       return err({ status, error: error.message });
     }
     if (!allows('viewer', viewer)) return err({ status: 403, error: NOT_ALLOWED.message });
-    const found = inSight(clusters, cluster, viewer.clusters);
-    if (found === undefined) return err({ status: 404, error: 'not found' });
+    const target = findVisibleCluster(clusters, cluster, viewer.clusters);
+    if (target === undefined) return err({ status: 404, error: 'not found' });
     if (!isSameOrigin(origin, host, access.clientOf(request).secure))
       return err({ status: 403, error: 'cross-origin requests for events are not allowed' });
     if (quota.isFull(access.clientOf(request).address))
-      return err({ status: 429, error: `${quota.most} sockets are already open from your address` });
+      return err({ status: 429, error: `${quota.limit} sockets are already open from your address` });
     if (sockets.isFull()) return err({ status: 503, error: `${MAX_SOCKETS} sockets are already open` });
-    return ok({ events: found.events, filter, viewer });
+    return ok({ events: target.events, filter, viewer });
   };
 
   return {
-    opensFor: (request) =>
-      request.headers.upgrade?.toLowerCase() === 'websocket' && namesOneHost(request) && admit(request).ok,
-    refusalOf(request) {
+    shouldUpgrade: (request) =>
+      request.headers.upgrade?.toLowerCase() === 'websocket' && hasSingleHost(request) && admit(request).ok,
+    rejectionFor(request) {
       const admission = admit(request);
       return admission.ok ? BAD_REQUEST : admission.error;
     },
@@ -97,13 +97,13 @@ export function createEventsDoor({ clusters, hosts, access }: EventsDoorDeps): E
         const admission = admit(request);
         if (admission.ok) {
           const { events, filter, viewer } = admission.value;
-          socket.on('close', quota.take(access.clientOf(request).address));
+          socket.on('close', quota.acquire(access.clientOf(request).address));
           const end = sockets.accept({ request, socket, head }, events, filter);
-          socket.on('close', access.whenEnded(viewer, end));
+          socket.on('close', access.onSessionEnd(viewer, end));
           return;
         }
         const { status, error } = admission.error;
-        answerOnSocket(socket, status, errorEnvelope(status, error));
+        respondOnSocket(socket, status, errorEnvelope(status, error));
       });
     },
     close: sockets.close,

@@ -33,8 +33,8 @@ let clients: WebSocket[] = [];
 const begin = async (options: Partial<EventSocketsOptions> = {}): Promise<void> => {
   sockets = createEventSockets({
     maxSockets: 10,
-    pingEveryMs: 1000,
-    maxWaitingBytes: 64 * 1024,
+    pingIntervalMs: 1000,
+    maxBufferedBytes: 64 * 1024,
     onBadHandshake: (socket) => socket.destroy(),
     ...options,
   });
@@ -147,7 +147,7 @@ describe('what a client hears', () => {
   });
 
   it('is a ping at once, and again and again', async () => {
-    await begin({ pingEveryMs: 20 });
+    await begin({ pingIntervalMs: 20 });
     const client = await connect();
     await until(() => client.pings > 10);
     expect(client.code).toBeNull();
@@ -156,7 +156,7 @@ describe('what a client hears', () => {
 
 describe('a client is dropped', () => {
   it('that answers no pings', async () => {
-    await begin({ pingEveryMs: 20 });
+    await begin({ pingIntervalMs: 20 });
     const [mute, other] = [await connect(ALL, { autoPong: false }), await connect()];
     await until(() => mute.code !== null);
     // The client is disconnected after three missed pongs.

@@ -11,9 +11,9 @@ import type { EventFrames } from '../../cluster/event-frames.ts';
 
 export type EventSocketsOptions = {
   maxSockets: number;
-  pingEveryMs: number;
+  pingIntervalMs: number;
   /** A client whose send buffer exceeds this size is disconnected. */
-  maxWaitingBytes: number;
+  maxBufferedBytes: number;
   /** Called for an invalid handshake. Must send a response and close the socket. */
   onBadHandshake(socket: Duplex): void;
 };
@@ -35,15 +35,15 @@ export type EventSockets = {
 const MAX_MESSAGE_BYTES = 1024;
 const CLOSING_GRACE_MS = 1000;
 /** Matches LXD's limit. */
-const MAX_UNANSWERED_PINGS = 2;
+const MAX_MISSED_PONGS = 2;
 const GOING_AWAY = 1001;
 const POLICY_VIOLATION = 1008;
 
-type Client = { socket: WebSocket; filter: EventFilter; unansweredPings: number };
-type Audience = { clients: Set<Client>; stopListening(): void };
+type Client = { socket: WebSocket; filter: EventFilter; missedPongs: number };
+type Subscription = { clients: Set<Client>; stopListening(): void };
 
 export function createEventSockets(options: EventSocketsOptions): EventSockets {
-  const { maxSockets, pingEveryMs, maxWaitingBytes, onBadHandshake } = options;
+  const { maxSockets, pingIntervalMs, maxBufferedBytes, onBadHandshake } = options;
   const server = new WebSocketServer({
     noServer: true,
     clientTracking: false,
@@ -51,53 +51,53 @@ export function createEventSockets(options: EventSocketsOptions): EventSockets {
     maxPayload: MAX_MESSAGE_BYTES,
   });
   server.on('wsClientError', (_error, socket) => onBadHandshake(socket));
-  const audiences = new Map<EventFrames, Audience>();
+  const subscriptions = new Map<EventFrames, Subscription>();
   const clients = new Set<Client>();
 
   const dropIfStuck = ({ socket }: Client): void => {
-    if (socket.bufferedAmount > maxWaitingBytes) socket.terminate();
+    if (socket.bufferedAmount > maxBufferedBytes) socket.terminate();
   };
 
   const ping = (client: Client): void => {
-    if (client.unansweredPings > MAX_UNANSWERED_PINGS) {
+    if (client.missedPongs > MAX_MISSED_PONGS) {
       client.socket.terminate();
       return;
     }
-    client.unansweredPings += 1;
+    client.missedPongs += 1;
     if (client.socket.readyState === WebSocket.OPEN) client.socket.ping();
     dropIfStuck(client);
   };
   const pingTimer = setInterval(() => {
     for (const client of clients) ping(client);
-  }, pingEveryMs);
+  }, pingIntervalMs);
 
-  const audienceOf = (events: EventFrames): Audience => {
-    const present = audiences.get(events);
+  const subscriptionFor = (events: EventFrames): Subscription => {
+    const present = subscriptions.get(events);
     if (present !== undefined) return present;
-    const those = new Set<Client>();
+    const subscribers = new Set<Client>();
     const send = (raw: unknown): void => {
       const frame = redactFrame(raw);
       if (frame === null) return;
       const text = Buffer.from(JSON.stringify(frame));
-      for (const client of those) {
-        if (client.socket.readyState !== WebSocket.OPEN || !passes(frame, client.filter)) continue;
+      for (const client of subscribers) {
+        if (client.socket.readyState !== WebSocket.OPEN || !matchesFilter(frame, client.filter)) continue;
         client.socket.send(text, { binary: false });
         dropIfStuck(client);
       }
     };
-    const stopListening = events.listen(send, () => sayGoodbye(those));
-    const audience = { clients: those, stopListening };
-    audiences.set(events, audience);
-    return audience;
+    const stopListening = events.listen(send, () => closeAll(subscribers));
+    const subscription = { clients: subscribers, stopListening };
+    subscriptions.set(events, subscription);
+    return subscription;
   };
 
   const leave = (events: EventFrames, client: Client): void => {
     clients.delete(client);
-    const audience = audiences.get(events);
-    audience?.clients.delete(client);
-    if (audience?.clients.size !== 0) return;
-    audience.stopListening();
-    audiences.delete(events);
+    const subscription = subscriptions.get(events);
+    subscription?.clients.delete(client);
+    if (subscription?.clients.size !== 0) return;
+    subscription.stopListening();
+    subscriptions.delete(events);
   };
 
   return {
@@ -109,14 +109,14 @@ export function createEventSockets(options: EventSocketsOptions): EventSockets {
           socket.close(POLICY_VIOLATION);
           setTimeout(() => socket.terminate(), CLOSING_GRACE_MS).unref();
         };
-        const client: Client = { socket, filter, unansweredPings: 0 };
+        const client: Client = { socket, filter, missedPongs: 0 };
         clients.add(client);
-        audienceOf(events).clients.add(client);
+        subscriptionFor(events).clients.add(client);
         // Errors, such as an oversized message, are always followed by a close event, which cleans up.
         socket.on('error', () => {});
         socket.on('close', () => leave(events, client));
         socket.on('pong', () => {
-          client.unansweredPings = 0;
+          client.missedPongs = 0;
         });
         // A client that sends pings without reading the pongs would fill the send buffer.
         socket.on('ping', () => dropIfStuck(client));
@@ -126,21 +126,21 @@ export function createEventSockets(options: EventSocketsOptions): EventSockets {
     },
     close() {
       clearInterval(pingTimer);
-      sayGoodbye(clients);
+      closeAll(clients);
     },
   };
 }
 
-function sayGoodbye(clients: ReadonlySet<Client>): void {
+function closeAll(clients: ReadonlySet<Client>): void {
   for (const { socket } of clients) socket.close(GOING_AWAY);
-  const cutOff = (): void => {
+  const terminateAll = (): void => {
     for (const { socket } of clients) socket.terminate();
   };
-  setTimeout(cutOff, CLOSING_GRACE_MS).unref();
+  setTimeout(terminateAll, CLOSING_GRACE_MS).unref();
 }
 
 /** As in LXD, events without a project pass every project filter. */
-function passes({ type, project }: RedactedFrame, filter: EventFilter): boolean {
+function matchesFilter({ type, project }: RedactedFrame, filter: EventFilter): boolean {
   if (!filter.types.has(type)) return false;
   return filter.project === null || project === undefined || project === '' || project === filter.project;
 }

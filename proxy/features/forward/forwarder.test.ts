@@ -38,7 +38,7 @@ function requestFor(url: string): ForwardRequest {
 }
 
 async function get(url: string): Promise<{ status: number; json: unknown }> {
-  const { status, body } = await forwarder.answer(requestFor(url));
+  const { status, body } = await forwarder.forward(requestFor(url));
   return { status, json: JSON.parse(body.toString()) };
 }
 
@@ -112,7 +112,7 @@ describe('what is asked', () => {
   });
 
   it('lets 501 be 501, as LXD 5.0 says of the state of members', async () => {
-    await start({ guise: 'lxd-5.0' });
+    await start({ version: 'lxd-5.0' });
     expect(await get('/1.0/cluster/members/node-2/state')).toEqual({
       status: 501,
       json: error(501, 'not implemented'),
@@ -175,7 +175,7 @@ describe('the hardware of members', () => {
 describe('operations', () => {
   it('are given as the server lists them', async () => {
     // LXD 5.21 and later hide operations without a project from a restricted certificate.
-    await start({ guise: 'lxd-5.0' });
+    await start({ version: 'lxd-5.0' });
     const done = upstream.sim.control.evacuate('node-2');
     const isListed = async (): Promise<unknown> => {
       nowMs += TTL_MS;
@@ -206,7 +206,7 @@ describe('operations', () => {
       [`/1.0/operations/${JOIN_TOKEN.id}`, JOIN_TOKEN],
     ] as const) {
       forwarder = answering(metadata);
-      const { status, body, etag } = await forwarder.answer(requestFor(url));
+      const { status, body, etag } = await forwarder.forward(requestFor(url));
       expect([status, etag]).toEqual([200, null]);
       expect(body.toString()).toContain(JOIN_TOKEN.id);
       expect(body.toString()).not.toContain(SECRET);
@@ -239,7 +239,7 @@ describe('warnings', () => {
   });
 
   it('are refused as the server refuses them', async () => {
-    await start({ guise: 'incus-6' });
+    await start({ version: 'incus-6' });
     await raise();
     expect(await get('/1.0/warnings?recursion=1')).toEqual({
       status: 403,
@@ -278,7 +278,7 @@ describe('trouble upstream', () => {
   it('turns to another member when the first is gone', async () => {
     await start();
     await upstream.sim.control.kill('node-2');
-    upstream.endpoints.answered(upstream.sim.endpoints[1] ?? '');
+    upstream.endpoints.markResponding(upstream.sim.endpoints[1] ?? '');
     expect(await get('/1.0')).toMatchObject({
       status: 200,
       json: { metadata: { environment: { server_name: 'node-1' } } },

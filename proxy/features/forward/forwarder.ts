@@ -3,13 +3,13 @@ import { errorEnvelope } from '../../lxd/envelope.ts';
 import { areGroupsFresh, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { ForwardRequest, Resource } from './allow-list.ts';
-import { createAnswerCache } from './cache.ts';
+import { createResponseCache } from './cache.ts';
 import { REDACTIONS, redactBody } from './redact/answer.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-export type ForwardAnswer = { status: number; body: Buffer; etag: string | null };
+export type ForwardResponse = { status: number; body: Buffer; etag: string | null };
 
-export type Forwarder = { answer(request: ForwardRequest): Promise<ForwardAnswer> };
+export type Forwarder = { forward(request: ForwardRequest): Promise<ForwardResponse> };
 
 export type ForwarderDeps = { cluster: Pick<Cluster, 'view' | 'get'>; now(): number };
 
@@ -18,23 +18,23 @@ export type ForwarderDeps = { cluster: Pick<Cluster, 'view' | 'get'>; now(): num
  * unavailable. The size limit bounds requests with many different filters.
  */
 const CACHE_LIMITS = { maxEntries: 512, maxBytes: 64 * 1024 * 1024 };
-const MAX_UNDER_WAY = 16;
+const MAX_IN_FLIGHT = 16;
 /** Hardware rarely changes, and a member spends 20 ms collecting it for each request. */
 const RESOURCES_TTL_MS = 60_000;
 
 export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
-  const cache = createAnswerCache<ForwardAnswer>(CACHE_LIMITS, ({ body }) => body.length, now);
-  let underWay = 0;
+  const cache = createResponseCache<ForwardResponse>(CACHE_LIMITS, ({ body }) => body.length, now);
+  let inFlight = 0;
 
-  const load = async ({ resource, path }: ForwardRequest): Promise<ForwardAnswer> => {
-    const answer = await cluster.get(path, memberAsked(resource));
-    if (!answer.ok) {
-      const { kind, message } = answer.error;
+  const load = async ({ resource, path }: ForwardRequest): Promise<ForwardResponse> => {
+    const response = await cluster.get(path, targetMember(resource));
+    if (!response.ok) {
+      const { kind, message } = response.error;
       return kind === 'garbage'
         ? envelope(502, message)
         : envelope(503, `no member of the cluster is responding: ${message}`);
     }
-    const { status, body, etag } = answer.value;
+    const { status, body, etag } = response.value;
     const redaction = REDACTIONS[resource.kind];
     if (redaction === undefined) return { status, body, etag };
     const redacted = redactBody(body, redaction);
@@ -44,22 +44,22 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
   };
 
   return {
-    async answer(request) {
+    async forward(request) {
       const { snapshot } = cluster.view();
       const ttlMs = snapshot.rollCallIntervalMs;
       const unknown = unknownName(request, snapshot, now());
       if (unknown !== null) return envelope(404, unknown);
-      if (underWay >= MAX_UNDER_WAY && !cache.holds(request.key)) {
+      if (inFlight >= MAX_IN_FLIGHT && !cache.has(request.key)) {
         return envelope(503, 'too many concurrent requests, try again');
       }
       const isHardware = request.resource.kind === 'resources';
       return cache.get(request.key, {
         async load() {
-          underWay += 1;
+          inFlight += 1;
           try {
             return await load(request);
           } finally {
-            underWay -= 1;
+            inFlight -= 1;
           }
         },
         ttlMsOf: ({ status }) => (isHardware && status === 200 ? Math.max(ttlMs, RESOURCES_TTL_MS) : ttlMs),
@@ -69,7 +69,7 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
 }
 
 /** The member that must serve the request, or null if any member can. */
-const memberAsked = ({ kind, name }: Resource): string | null =>
+const targetMember = ({ kind, name }: Resource): string | null =>
   kind === 'state' || kind === 'resources' ? name : null;
 
 /**
@@ -78,18 +78,18 @@ const memberAsked = ({ kind, name }: Resource): string | null =>
  */
 function unknownName({ resource }: ForwardRequest, snapshot: ClusterSnapshot, nowMs: number): string | null {
   if (resource.kind === 'group') {
-    const known = snapshot.groups.some(({ name }) => name === resource.name);
-    return known || !areGroupsFresh(snapshot.parts.groups, snapshot, nowMs)
+    const exists = snapshot.groups.some(({ name }) => name === resource.name);
+    return exists || !areGroupsFresh(snapshot.parts.groups, snapshot, nowMs)
       ? null
       : 'Cluster group not found';
   }
-  const member = resource.kind === 'member' ? resource.name : memberAsked(resource);
-  const known = member === null || snapshot.members.some(({ server_name }) => server_name === member);
-  return known || !isFresh(snapshot.parts.members, snapshot, nowMs) ? null : 'Cluster member not found';
+  const member = resource.kind === 'member' ? resource.name : targetMember(resource);
+  const exists = member === null || snapshot.members.some(({ server_name }) => server_name === member);
+  return exists || !isFresh(snapshot.parts.members, snapshot, nowMs) ? null : 'Cluster member not found';
 }
 
 /** Builds an error response in LXD's format. */
-export const envelope = (status: number, error: string): ForwardAnswer => ({
+export const envelope = (status: number, error: string): ForwardResponse => ({
   status,
   body: Buffer.from(`${JSON.stringify(errorEnvelope(status, error))}\n`),
   etag: null,

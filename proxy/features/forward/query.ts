@@ -14,7 +14,7 @@ const MAX_FILTER = 512;
 const EVENT_TYPES = ['lifecycle', 'operation'];
 
 /** Normalizes each parameter's value. An empty result means that the parameter is omitted. */
-const READ: Record<Parameter, (value: string) => Result<string, string>> = {
+const PARSERS: Record<Parameter, (value: string) => Result<string, string>> = {
   // Level 2 only adds instance details, which are not forwarded. It is accepted because the LXD UI uses it to
   // list members.
   recursion: (value) =>
@@ -23,8 +23,8 @@ const READ: Record<Parameter, (value: string) => Result<string, string>> = {
     value.length > MAX_FILTER ? err(`filter is longer than ${MAX_FILTER} characters`) : ok(value),
   // As in LXD, any other value means false.
   'all-projects': (value) => ok(/^(?:true|1|yes|on)$/i.test(value) ? 'true' : ''),
-  target: (value) => nameOrNone(value, 'target is not a valid member name'),
-  project: (value) => nameOrNone(value, 'project is not a valid project name'),
+  target: (value) => optionalName(value, 'target is not a valid member name'),
+  project: (value) => optionalName(value, 'project is not a valid project name'),
   type(value) {
     const types = value === '' ? [] : value.split(',');
     const unknown = types.find((type) => !EVENT_TYPES.includes(type));
@@ -33,14 +33,14 @@ const READ: Record<Parameter, (value: string) => Result<string, string>> = {
   },
 };
 
-const nameOrNone = (value: string, error: string): Result<string, string> =>
+const optionalName = (value: string, error: string): Result<string, string> =>
   value === '' || isName(value) ? ok(value) : err(error);
 
 /** Clients add their project to every request, and LXD ignores it where it does not apply. */
-const PASSED_OVER: ReadonlySet<string> = new Set<Parameter>(['project']);
+const IGNORED: ReadonlySet<string> = new Set<Parameter>(['project']);
 
 /** Returns the parameters in the order of `allowed`, omitting default values, or a validation error. */
-export function parametersOf(
+export function parseParameters(
   rawQuery: string,
   allowed: readonly Parameter[],
 ): Result<Map<Parameter, string>, string> {
@@ -49,17 +49,17 @@ export function parametersOf(
   const given = new URLSearchParams(rawQuery);
   const names: readonly string[] = allowed;
   for (const key of new Set(given.keys())) {
-    if (!names.includes(key) && !PASSED_OVER.has(key))
+    if (!names.includes(key) && !IGNORED.has(key))
       return err(`query parameter "${key.slice(0, 40)}" is not forwarded for this endpoint`);
     if (given.getAll(key).length > 1) return err(`query parameter "${key}" is given more than once`);
   }
-  const recognised = new Map<Parameter, string>();
+  const recognized = new Map<Parameter, string>();
   for (const key of allowed) {
-    const value = READ[key](given.get(key) ?? '');
+    const value = PARSERS[key](given.get(key) ?? '');
     if (given.has(key) && !value.ok) return value;
-    if (value.ok && value.value !== '') recognised.set(key, value.value);
+    if (value.ok && value.value !== '') recognized.set(key, value.value);
   }
-  return ok(recognised);
+  return ok(recognized);
 }
 
 /** Includes the leading `?`. Returns an empty string if there are no parameters. */

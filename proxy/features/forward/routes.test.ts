@@ -11,7 +11,7 @@ let nowMs = 0;
 beforeAll(async () => {
   [prod, lab] = await Promise.all([
     startUpstream({ key: 'prod', memberNames: ['p1', 'p2'] }),
-    startUpstream({ key: 'lab', memberNames: ['l1'], guise: 'incus-6' }),
+    startUpstream({ key: 'lab', memberNames: ['l1'], version: 'incus-6' }),
   ]);
   app = await makeForwardingApp({ prod, lab }, { now: () => nowMs });
 });

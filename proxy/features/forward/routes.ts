@@ -4,25 +4,25 @@
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { parseForward } from './allow-list.ts';
-import { type ForwardAnswer, type Forwarder, envelope, createForwarder } from './forwarder.ts';
-import { inSight } from '../../auth/viewer.ts';
+import { type ForwardResponse, type Forwarder, envelope, createForwarder } from './forwarder.ts';
+import { findVisibleCluster } from '../../auth/viewer.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { isLxdPath } from '../../http/plugins/errors.ts';
-import type { EventsDoor } from './event-routes.ts';
+import type { EventsEndpoint } from './event-routes.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-export type ForwardDeps = { clusters: Clusters; events: EventsDoor; now(): number };
+export type ForwardDeps = { clusters: Clusters; events: EventsEndpoint; now(): number };
 
 export function registerForward(app: FastifyInstance, { clusters, events, now }: ForwardDeps): void {
-  const send = (reply: FastifyReply, { status, body, etag }: ForwardAnswer): FastifyReply => {
+  const send = (reply: FastifyReply, { status, body, etag }: ForwardResponse): FastifyReply => {
     void reply.code(status).header('cache-control', 'no-store').type('application/json');
     if (etag !== null) void reply.header('etag', etag);
     return reply.send(body);
   };
   const forwarders = new WeakMap<Cluster, Forwarder>();
   const forwarderOf = (key: string | null, request: FastifyRequest): Forwarder | undefined => {
-    const cluster = inSight(clusters, key, viewerOf(request).clusters);
+    const cluster = findVisibleCluster(clusters, key, viewerOf(request).clusters);
     if (cluster === undefined) return undefined;
     const forwarder = forwarders.get(cluster) ?? createForwarder({ cluster, now });
     forwarders.set(cluster, forwarder);
@@ -43,14 +43,14 @@ export function registerForward(app: FastifyInstance, { clusters, events, now }:
 
   const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const parsed = parseForward(request.raw.url ?? '');
-    if (!parsed.ok) return send(reply, envelope(parsed.refusal.status, parsed.refusal.error));
+    if (!parsed.ok) return send(reply, envelope(parsed.rejection.status, parsed.rejection.error));
     if (parsed.request.kind === 'listen') {
-      const { status, error } = events.refusalOf(request.raw);
+      const { status, error } = events.rejectionFor(request.raw);
       return send(reply, envelope(status, error));
     }
     const forwarder = forwarderOf(parsed.request.cluster, request);
     if (forwarder === undefined) return send(reply, envelope(404, 'not found'));
-    return send(reply, await forwarder.answer(parsed.request));
+    return send(reply, await forwarder.forward(parsed.request));
   };
   events.register(app);
   for (const url of ['/1.0', '/1.0/*', '/lxd', '/lxd/*']) {

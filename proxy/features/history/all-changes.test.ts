@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { openAccess } from '../../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { RecordedChange } from '../../wire/change.ts';
-import { AllChangesAnswer } from '../../wire/history.ts';
+import { AllChangesResponse } from '../../wire/history.ts';
 import { change } from '../../domain/testing/happenings.ts';
 import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
 
@@ -39,9 +39,9 @@ const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInst
     ),
     partsOf: (cluster) => ({
       labels: () => LABELS[cluster],
-      past: { ...history.past(cluster), changes: (query) => history.store.changes({ cluster, ...query }) },
+      history: { ...history.past(cluster), changes: (query) => history.store.changes({ cluster, ...query }) },
     }),
-    access: { ...openAccess(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
+    access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
   });
 beforeEach(async () => {
   history = await makeHistory();
@@ -57,8 +57,8 @@ afterEach(async () => {
   await history.store.close();
 });
 
-const ask = async (query = '', of = app): Promise<AllChangesAnswer> =>
-  AllChangesAnswer.parse((await of.inject(`/api/changes${query}`)).json());
+const ask = async (query = '', of = app): Promise<AllChangesResponse> =>
+  AllChangesResponse.parse((await of.inject(`/api/changes${query}`)).json());
 const idsOf = async (query = '', of = app): Promise<number[]> =>
   (await ask(query, of)).changes.map(({ id }) => id);
 

@@ -1,35 +1,36 @@
 /** Merges the changes of several clusters into one paginated list. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { type Position, formatCursor, parseCursor } from '../../history/sql/cursor.ts';
+import { type CursorPosition, formatCursor, parseCursor } from '../../history/sql/cursor.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../result.ts';
-import type { Past } from '../../history/history.ts';
+import type { HistoryReader } from '../../history/history.ts';
 import type { ClusterChange } from '../../wire/history.ts';
 import type { Level } from '../../wire/verdict.ts';
 
-type ChangesQuery = Parameters<Past['changes']>[0];
+type ChangesQuery = Parameters<HistoryReader['changes']>[0];
 type Page = { changes: ClusterChange[]; next: string | null; unreadable: number };
 
 /** Newest first. Change IDs are unique across clusters. */
-const compare = (a: Position, b: Position): number => b.atMs - a.atMs || b.id - a.id;
+const compare = (a: CursorPosition, b: CursorPosition): number => b.atMs - a.atMs || b.id - a.id;
 
 /** If `level` is set, returns only verdict changes to that level. */
 export async function allChanges(
-  clusters: readonly Pick<Cluster, 'key' | 'past'>[],
+  clusters: readonly Pick<Cluster, 'key' | 'history'>[],
   query: ChangesQuery,
   level: Level | null,
 ): Promise<Result<Page, StoreFailure>> {
   const { kinds = ['verdict'] } = query;
-  const asked = level === null ? query : { ...query, kinds: kinds.filter((kind) => kind === 'verdict') };
+  const clusterQuery =
+    level === null ? query : { ...query, kinds: kinds.filter((kind) => kind === 'verdict') };
   const pages = await Promise.all(
-    clusters.map(async ({ key, past }) => ({ cluster: key, found: await past.changes(asked) })),
+    clusters.map(async ({ key, history }) => ({ cluster: key, found: await history.changes(clusterQuery) })),
   );
-  const known: ClusterChange[] = [];
+  const merged: ClusterChange[] = [];
   /**
    * The last position of each cluster that has more pages. The merged page must stop at the newest of these,
    * or it could skip changes.
    */
-  const ends: Position[] = [];
+  const ends: CursorPosition[] = [];
   let unreadable = 0;
   for (const { cluster, found } of pages) {
     if (!found.ok) return found;
@@ -37,10 +38,10 @@ export async function allChanges(
     unreadable += found.value.unreadable.length;
     if (next !== null) ends.push(parseCursor(next));
     for (const change of items)
-      if (level === null || change.after === level) known.push({ ...change, cluster });
+      if (level === null || change.after === level) merged.push({ ...change, cluster });
   }
   const [end] = ends.toSorted(compare);
-  const ordered = known.filter((change) => end === undefined || compare(change, end) <= 0).toSorted(compare);
+  const ordered = merged.filter((change) => end === undefined || compare(change, end) <= 0).toSorted(compare);
   const changes = ordered.slice(0, query.limit);
   const last = ordered.length > changes.length ? changes.at(-1) : end;
   return ok({ changes, next: last === undefined ? null : formatCursor(last), unreadable });

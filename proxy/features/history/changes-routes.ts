@@ -1,12 +1,12 @@
 /** `/api/clusters/:cluster/changes`: the changes in a cluster, newest first. */
 import type { FastifyInstance } from 'fastify';
 import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
-import { ChangesAnswer } from '../../wire/history.ts';
-import { type Cell, timeCell } from '../../domain/csv.ts';
-import { LIST_REFUSALS, ListQuery, csvOr } from '../../http/request/list.ts';
-import { type PastRoutesDeps, answerList } from './past-list.ts';
+import { ChangesResponse } from '../../wire/history.ts';
+import { type CsvCell, timeCell } from '../../domain/csv.ts';
+import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
+import { type HistoryRoutesDeps, sendHistoryList } from './past-list.ts';
 
-export function registerChanges(app: FastifyInstance, deps: PastRoutesDeps): void {
+export function registerChanges(app: FastifyInstance, deps: HistoryRoutesDeps): void {
   app.get(
     '/api/clusters/:cluster/changes',
     {
@@ -18,14 +18,14 @@ export function registerChanges(app: FastifyInstance, deps: PastRoutesDeps): voi
           `from and to (RFC 3339) select up to 400 days; the default is the last day. Values for kind: ${ChangeKind.options.join(', ')}. ` +
           'text searches the displayed text of each change. limit is 1 to 1000.',
         querystring: ListQuery,
-        response: { 200: csvOr(ChangesAnswer), ...LIST_REFUSALS },
+        response: { 200: csvOr(ChangesResponse), ...LIST_RESPONSES },
       },
     },
     (request, reply) =>
-      answerList(request, reply, deps, {
+      sendHistoryList(request, reply, deps, {
         kinds: ChangeKind.options,
         read: (past, query) => past.changes(query),
-        json: (changes, page): ChangesAnswer => ({ ...page, changes }),
+        json: (changes, page): ChangesResponse => ({ ...page, changes }),
         csv: (changes) => ({ header: CHANGE_COLUMNS, rows: changes.map(cellsOfChange) }),
       }),
   );
@@ -33,7 +33,7 @@ export function registerChanges(app: FastifyInstance, deps: PastRoutesDeps): voi
 
 export const CHANGE_COLUMNS = ['id', 'at', 'since', 'kind', 'member', 'before', 'after', 'note'] as const;
 
-export const cellsOfChange = (change: RecordedChange): Cell[] => {
+export const cellsOfChange = (change: RecordedChange): CsvCell[] => {
   const { id, atMs, sinceMs, kind, member, before, after, note } = change;
   return [id, timeCell(atMs), timeCell(sinceMs), kind, member, before, after, note];
 };

@@ -4,13 +4,13 @@
  */
 import type { FastifyInstance } from 'fastify';
 import { describeAction } from '../../domain/action.ts';
-import { EventsAnswer } from '../../wire/history.ts';
+import { EventsResponse } from '../../wire/history.ts';
 import { OCCURRENCE_KINDS, type Occurrence } from '../../wire/occurrence.ts';
-import { type Cell, type Csv, timeCell } from '../../domain/csv.ts';
-import { LIST_REFUSALS, ListQuery, csvOr } from '../../http/request/list.ts';
-import { type PastRoutesDeps, answerList } from './past-list.ts';
+import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
+import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
+import { type HistoryRoutesDeps, sendHistoryList } from './past-list.ts';
 
-export function registerEvents(app: FastifyInstance, deps: PastRoutesDeps): void {
+export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): void {
   app.get(
     '/api/clusters/:cluster/events',
     {
@@ -23,14 +23,14 @@ export function registerEvents(app: FastifyInstance, deps: PastRoutesDeps): void
           `from and to (RFC 3339) select up to 400 days; the default is the last day. Values for kind: ${OCCURRENCE_KINDS.join(', ')}. ` +
           'text searches the displayed text of each event. limit is 1 to 1000.',
         querystring: ListQuery,
-        response: { 200: csvOr(EventsAnswer), ...LIST_REFUSALS },
+        response: { 200: csvOr(EventsResponse), ...LIST_RESPONSES },
       },
     },
     (request, reply) =>
-      answerList(request, reply, deps, {
+      sendHistoryList(request, reply, deps, {
         kinds: OCCURRENCE_KINDS,
         read: (past, query) => past.occurrences(query),
-        json: (events, page): EventsAnswer => ({ ...page, events }),
+        json: (events, page): EventsResponse => ({ ...page, events }),
         csv: csvOfEvents,
       }),
   );
@@ -42,7 +42,7 @@ const csvOfEvents = (events: readonly Occurrence[]): Csv => ({
   rows: events.map((event) => [event.id, timeCell(event.atMs), event.kind, event.member, ...cellsOf(event)]),
 });
 
-function cellsOf(event: Occurrence): Cell[] {
+function cellsOf(event: Occurrence): CsvCell[] {
   if (event.kind === 'lifecycle') return [event.event.action, null, JSON.stringify(event.event)];
   if (event.kind === 'operation') {
     return [event.operation.description, event.operation.status, JSON.stringify(event.operation)];

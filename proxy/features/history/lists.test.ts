@@ -4,8 +4,8 @@ import type { NewOccurrence } from '../../history/store.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
 import { ApiError } from '../../wire/api.ts';
-import { ChangesAnswer, EventsAnswer } from '../../wire/history.ts';
-import { Trails } from '../../wire/series.ts';
+import { ChangesResponse, EventsResponse } from '../../wire/history.ts';
+import { StatusHistory } from '../../wire/series.ts';
 import { change, happened, operationEnded, warned } from '../../domain/testing/happenings.ts';
 import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/scenes.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
@@ -44,11 +44,11 @@ afterEach(async () => {
 
 const BASE = '/api/clusters/prod';
 const idsOf = async (url: string): Promise<number[]> =>
-  ChangesAnswer.parse((await app.inject(`${BASE}/changes${url}`)).json()).changes.map(({ id }) => id);
+  ChangesResponse.parse((await app.inject(`${BASE}/changes${url}`)).json()).changes.map(({ id }) => id);
 
 describe('changes', () => {
   it('are those of the last day, the newest first', async () => {
-    const answer = ChangesAnswer.parse((await app.inject(`${BASE}/changes`)).json());
+    const answer = ChangesResponse.parse((await app.inject(`${BASE}/changes`)).json());
     expect(answer).toEqual({
       fromMs: NOW_MS - DAY,
       toMs: NOW_MS,
@@ -82,13 +82,13 @@ describe('changes', () => {
     let link = `${BASE}/changes?limit=3&text=`;
     while (cursor !== null) {
       const page = await app.inject(`${BASE}/changes?limit=3${cursor === '' ? '' : `&cursor=${cursor}`}`);
-      const answer = ChangesAnswer.parse(page.json());
+      const answer = ChangesResponse.parse(page.json());
       byCursor.push(...answer.changes.map(({ id }) => id));
       cursor = answer.next;
     }
     for (;;) {
       const page = await app.inject(link);
-      byLink.push(...ChangesAnswer.parse(page.json()).changes.map(({ id }) => id));
+      byLink.push(...ChangesResponse.parse(page.json()).changes.map(({ id }) => id));
       const target = /^<(\?.*)>; rel="next"$/.exec(String(page.headers.link))?.[1];
       if (target === undefined) break;
       link = `${BASE}/changes${target}`;
@@ -132,7 +132,7 @@ describe('changes', () => {
 
 describe('events', () => {
   it('are all that the cluster told of', async () => {
-    const answer = EventsAnswer.parse((await app.inject(`${BASE}/events`)).json());
+    const answer = EventsResponse.parse((await app.inject(`${BASE}/events`)).json());
     expect(answer.events.map(({ kind, atMs, member }) => [kind, atMs, member])).toEqual([
       ['lifecycle', START_MS + 2, 'node-1'],
       ['warning', START_MS + 1, 'node-2'],
@@ -154,7 +154,7 @@ describe('events', () => {
 describe('trails', () => {
   it('are of the range that is asked for', async () => {
     const answer = await app.inject(`${BASE}/trails?from=${formatRfc3339(START_MS)}&member=node-1`);
-    expect(Trails.parse(answer.json())).toMatchObject({
+    expect(StatusHistory.parse(answer.json())).toMatchObject({
       fromMs: START_MS,
       toMs: NOW_MS,
       members: { 'node-1': [{ fromMs: FIRST_MS, status: 'Online' }] },

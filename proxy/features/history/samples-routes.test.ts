@@ -4,7 +4,7 @@ import type { Sample } from '../../history/store.ts';
 import { makeApp } from '../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
 import { ApiError } from '../../wire/api.ts';
-import { SamplesAnswer } from '../../wire/history.ts';
+import { SamplesResponse } from '../../wire/history.ts';
 import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/scenes.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
@@ -58,7 +58,8 @@ afterEach(async () => {
 
 const RANGE = `from=${formatRfc3339(START_MS)}&to=${formatRfc3339(END_MS)}`;
 const get = (query: string) => app.inject(`/api/clusters/prod/samples?${query}`);
-const read = async (query: string): Promise<SamplesAnswer> => SamplesAnswer.parse((await get(query)).json());
+const read = async (query: string): Promise<SamplesResponse> =>
+  SamplesResponse.parse((await get(query)).json());
 
 describe('samples', () => {
   it('are columns in the units of the metric, with gaps', async () => {
@@ -141,7 +142,7 @@ describe('samples', () => {
     let pages = 0;
     for (;;) {
       const answer = await get(link);
-      const { fromMs, toMs, series, next } = SamplesAnswer.parse(answer.json());
+      const { fromMs, toMs, series, next } = SamplesResponse.parse(answer.json());
       expect(fromMs).toBe(untilMs);
       const steps = (toMs - fromMs) / STEP;
       for (const { member, count } of series) {

@@ -4,26 +4,26 @@ import * as z from 'zod/mini';
 import type { SampleRow } from '../../history/store.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { err, ok } from '../../result.ts';
-import { type SampleColumns, SamplesAnswer } from '../../wire/history.ts';
-import { METRICS, fromKept, isMetric } from '../../domain/metrics.ts';
+import { type SampleColumns, SamplesResponse } from '../../wire/history.ts';
+import { METRICS, fromStoredValue, isMetric } from '../../domain/metrics.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import type { PastRoutesDeps } from './past-list.ts';
-import { type Cell, type Csv, timeCell } from '../../domain/csv.ts';
-import { formatAsked } from '../../http/request/format.ts';
-import { LIST_REFUSALS, badCursor, csvOr, sendPage } from '../../http/request/list.ts';
-import { type Asked, Many, One, quoted, valuesOf } from '../../http/request/query.ts';
-import { type Range, rangeAsked } from '../../http/request/range.ts';
-import { clusterAsked } from '../../http/request/cluster.ts';
+import type { HistoryRoutesDeps } from './past-list.ts';
+import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
+import { parseResponseFormat } from '../../http/request/format.ts';
+import { LIST_RESPONSES, badCursor, csvOr, sendPage } from '../../http/request/list.ts';
+import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
+import { type Range, parseRangeParams } from '../../http/request/range.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 
 const SamplesQuery = z.object({
-  from: One,
-  to: One,
-  member: Many,
-  metric: Many,
-  step: One,
-  cursor: One,
-  format: One,
+  from: SingleParam,
+  to: SingleParam,
+  member: MultiParam,
+  metric: MultiParam,
+  step: SingleParam,
+  cursor: SingleParam,
+  format: SingleParam,
 });
 
 const STEPS = {
@@ -40,9 +40,9 @@ const MAX_CELLS = 100_000;
 /**
  * The estimated number of series per member without a metric filter: the standard metrics plus a few pools.
  */
-const USUAL_METRICS = Object.keys(METRICS).length + 4;
+const ESTIMATED_METRICS = Object.keys(METRICS).length + 4;
 
-export function registerSamples(app: FastifyInstance, { clusters, now }: PastRoutesDeps): void {
+export function registerSamples(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
   app.get(
     '/api/clusters/:cluster/samples',
     {
@@ -55,39 +55,39 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: PastRou
           `${Object.keys(METRICS).join(', ')}, pool:NAME. Values for step: ${Object.keys(STEPS).join(', ')}, or auto, which selects the ` +
           `smallest step that gives at most ${MAX_STEPS} steps.`,
         querystring: SamplesQuery,
-        response: { 200: csvOr(SamplesAnswer), ...LIST_REFUSALS },
+        response: { 200: csvOr(SamplesResponse), ...LIST_RESPONSES },
       },
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const nowMs = now();
-      const asked = samplesAsked(SamplesQuery.parse(request.query), nowMs);
-      if (!asked.ok) return reply.code(400).send(asked.error);
-      const as = formatAsked(request, SamplesQuery.parse(request.query).format);
+      const parsed = parseSamplesQuery(SamplesQuery.parse(request.query), nowMs);
+      if (!parsed.ok) return reply.code(400).send(parsed.error);
+      const as = parseResponseFormat(request, SamplesQuery.parse(request.query).format);
       if (!as.ok) return reply.code(400).send(as.error);
-      const { fromMs, toMs, stepMs, startMs, members, metrics } = asked.value;
+      const { fromMs, toMs, stepMs, startMs, members, metrics } = parsed.value;
       const expected =
         (members?.length ?? cluster.value.view().snapshot.members.length) *
-        (metrics?.length ?? USUAL_METRICS);
+        (metrics?.length ?? ESTIMATED_METRICS);
       const pageMs = stepMs * Math.max(1, Math.floor(MAX_CELLS / Math.max(1, expected)));
       const endMs = Math.min(toMs, startMs + pageMs);
-      const found = await cluster.value.past.samples({
+      const result = await cluster.value.history.samples({
         members,
         metrics,
         stepMs,
         fromMs: startMs,
         toMs: endMs,
       });
-      if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
-      const page = pageOf(found.value, { fromMs: startMs, toMs: endMs }, stepMs);
+      if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
+      const page = pageOf(result.value, { fromMs: startMs, toMs: endMs }, stepMs);
       const next = page.toMs < toMs ? String(page.toMs) : null;
       return sendPage(
         request,
         reply,
         { fromMs, toMs, format: as.value, next, nowMs },
         {
-          json: (): SamplesAnswer => ({ ...page, stepMs, next }),
+          json: (): SamplesResponse => ({ ...page, stepMs, next }),
           csv: () => csvOfSamples(page, stepMs),
         },
       );
@@ -95,7 +95,7 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: PastRou
   );
 }
 
-type SamplesAsked = Range & {
+type SamplesRequest = Range & {
   stepMs: number;
   /** The start of the current page. */
   startMs: number;
@@ -104,10 +104,10 @@ type SamplesAsked = Range & {
 };
 
 /** Steps are aligned to the Unix epoch, so the range is widened to whole steps. */
-function samplesAsked(query: z.infer<typeof SamplesQuery>, nowMs: number): Asked<SamplesAsked> {
-  const range = rangeAsked(query, nowMs);
+function parseSamplesQuery(query: z.infer<typeof SamplesQuery>, nowMs: number): ApiResult<SamplesRequest> {
+  const range = parseRangeParams(query, nowMs);
   if (!range.ok) return range;
-  const step = stepAsked(query.step, range.value);
+  const step = parseStep(query.step, range.value);
   if (!step.ok) return step;
   const stepMs = step.value;
   const fromMs = Math.floor(range.value.fromMs / stepMs) * stepMs;
@@ -116,8 +116,8 @@ function samplesAsked(query: z.infer<typeof SamplesQuery>, nowMs: number): Asked
   const metrics = valuesOf(query.metric);
   const unknown = metrics.find((metric) => !isMetric(metric));
   if (unknown !== undefined) {
-    const known = `Use ${Object.keys(METRICS).join(', ')} or pool:NAME.`;
-    return err(apiError('unknown-metric', `There is no metric ${quoted(unknown)}.`, known));
+    const hint = `Use ${Object.keys(METRICS).join(', ')} or pool:NAME.`;
+    return err(apiError('unknown-metric', `There is no metric ${quoted(unknown)}.`, hint));
   }
   const startMs =
     query.cursor === undefined ? fromMs : /^\d{1,15}$/.test(query.cursor) ? Number(query.cursor) : NaN;
@@ -132,7 +132,7 @@ function samplesAsked(query: z.infer<typeof SamplesQuery>, nowMs: number): Asked
   });
 }
 
-function stepAsked(step: string | undefined, { fromMs, toMs }: Range): Asked<number> {
+function parseStep(step: string | undefined, { fromMs, toMs }: Range): ApiResult<number> {
   const steps = Object.entries(STEPS);
   if (step === undefined || step === 'auto') {
     const fitting = steps.find(([, stepMs]) => (toMs - fromMs) / stepMs <= MAX_STEPS);
@@ -140,8 +140,8 @@ function stepAsked(step: string | undefined, { fromMs, toMs }: Range): Asked<num
   }
   const named = steps.find(([name]) => name === step);
   if (named !== undefined) return ok(named[1]);
-  const known = `Use ${Object.keys(STEPS).join(', ')} or auto.`;
-  return err(apiError('bad-step', `There is no step ${quoted(step)}.`, known));
+  const hint = `Use ${Object.keys(STEPS).join(', ')} or auto.`;
+  return err(apiError('bad-step', `There is no step ${quoted(step)}.`, hint));
 }
 
 type SamplesPage = Range & { series: SampleColumns[] };
@@ -150,10 +150,14 @@ type SamplesPage = Range & { series: SampleColumns[] };
 function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: number): SamplesPage {
   const byMember = Map.groupBy(rows, ({ member }) => member);
   const groups = [...byMember].flatMap(([member, own]) =>
-    [...Map.groupBy(own, ({ metric }) => metric)].map(([metric, those]) => ({ member, metric, rows: those })),
+    [...Map.groupBy(own, ({ metric }) => metric)].map(([metric, metricRows]) => ({
+      member,
+      metric,
+      rows: metricRows,
+    })),
   );
-  const most = Math.max(1, Math.floor(MAX_CELLS / Math.max(1, groups.length)));
-  const steps = Math.min(most, Math.round((toMs - fromMs) / stepMs));
+  const maxSteps = Math.max(1, Math.floor(MAX_CELLS / Math.max(1, groups.length)));
+  const steps = Math.min(maxSteps, Math.round((toMs - fromMs) / stepMs));
   const column = <T>(value: T): T[] => Array.from({ length: steps }, () => value);
   const series = groups.map(({ member, metric, rows: own }): SampleColumns => {
     const columns: SampleColumns = {
@@ -168,9 +172,9 @@ function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: num
       const index = Math.floor((atMs - fromMs) / stepMs);
       if (index < 0 || index >= steps || count === 0) continue;
       columns.count[index] = count;
-      columns.min[index] = fromKept(metric, min);
-      columns.mean[index] = fromKept(metric, sum / count);
-      columns.max[index] = fromKept(metric, max);
+      columns.min[index] = fromStoredValue(metric, min);
+      columns.mean[index] = fromStoredValue(metric, sum / count);
+      columns.max[index] = fromStoredValue(metric, max);
     }
     return columns;
   });
@@ -181,7 +185,7 @@ function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: num
 const csvOfSamples = ({ fromMs, series }: SamplesPage, stepMs: number): Csv => ({
   header: ['at', 'member', 'metric', 'count', 'min', 'mean', 'max'],
   rows: series.flatMap(({ member, metric, count, min, mean, max }) =>
-    count.flatMap((measured, index): Cell[][] => {
+    count.flatMap((measured, index): CsvCell[][] => {
       if (measured === 0) return [];
       const at = timeCell(fromMs + index * stepMs);
       return [[at, member, metric, measured, min[index] ?? null, mean[index] ?? null, max[index] ?? null]];

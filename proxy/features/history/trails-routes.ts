@@ -4,20 +4,25 @@
  */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { Trails } from '../../wire/series.ts';
+import { StatusHistory } from '../../wire/series.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import type { PastRoutesDeps } from './past-list.ts';
-import { type Cell, type Csv, timeCell } from '../../domain/csv.ts';
-import { formatAsked } from '../../http/request/format.ts';
-import { LIST_REFUSALS, csvOr, sendPage } from '../../http/request/list.ts';
-import { One } from '../../http/request/query.ts';
-import { rangeAsked } from '../../http/request/range.ts';
+import type { HistoryRoutesDeps } from './past-list.ts';
+import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
+import { parseResponseFormat } from '../../http/request/format.ts';
+import { LIST_RESPONSES, csvOr, sendPage } from '../../http/request/list.ts';
+import { SingleParam } from '../../http/request/query.ts';
+import { parseRangeParams } from '../../http/request/range.ts';
 import { unknownMember } from '../../http/plugins/errors.ts';
-import { clusterAsked } from '../../http/request/cluster.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 
-const TrailsQuery = z.object({ from: One, to: One, member: One, format: One });
+const TrailsQuery = z.object({
+  from: SingleParam,
+  to: SingleParam,
+  member: SingleParam,
+  format: SingleParam,
+});
 
-export function registerTrails(app: FastifyInstance, { clusters, now }: PastRoutesDeps): void {
+export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
   app.get(
     '/api/clusters/:cluster/trails',
     {
@@ -27,22 +32,22 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: PastRout
         summary: 'Get the status history of all members, or of one, within a time range',
         description: 'from and to (RFC 3339) select up to 400 days; the default is the last day.',
         querystring: TrailsQuery,
-        response: { 200: csvOr(Trails), ...LIST_REFUSALS },
+        response: { 200: csvOr(StatusHistory), ...LIST_RESPONSES },
       },
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const { member, format, ...ends } = TrailsQuery.parse(request.query);
       const nowMs = now();
-      const range = rangeAsked(ends, nowMs);
+      const range = parseRangeParams(ends, nowMs);
       if (!range.ok) return reply.code(400).send(range.error);
-      const as = formatAsked(request, format);
+      const as = parseResponseFormat(request, format);
       if (!as.ok) return reply.code(400).send(as.error);
       const { fromMs, toMs } = range.value;
-      const found = await cluster.value.past.trails(fromMs, toMs, nowMs, member);
-      if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
-      const trails = found.value;
+      const result = await cluster.value.history.trails(fromMs, toMs, nowMs, member);
+      if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
+      const trails = result.value;
       if (trails === undefined) return reply.code(404).send(unknownMember(member ?? '', cluster.value.key));
       return sendPage(
         request,
@@ -58,7 +63,7 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: PastRout
 }
 
 /** One row per interval. The last interval of each series ends at the end of the response's range. */
-const csvOfTrails = (trails: Trails): Csv => ({
+const csvOfTrails = (trails: StatusHistory): Csv => ({
   header: ['trail', 'member', 'from', 'to', 'status', 'ours'],
   rows: [
     ...Object.entries(trails.members).flatMap(([member, spans]) =>
@@ -66,7 +71,7 @@ const csvOfTrails = (trails: Trails): Csv => ({
     ),
     ...rowsOf('leader', trails.leaders, trails, ({ member }) => [member, null, null]),
     ...rowsOf('verdict', trails.levels, trails, ({ level }) => [null, level, null]),
-    ...trails.blind.map(({ fromMs, toMs, cause }): Cell[] => [
+    ...trails.blind.map(({ fromMs, toMs, cause }): CsvCell[] => [
       'blind',
       null,
       timeCell(fromMs),
@@ -80,11 +85,11 @@ const csvOfTrails = (trails: Trails): Csv => ({
 function rowsOf<T extends { fromMs: number }>(
   trail: string,
   spans: readonly T[],
-  { toMs }: Trails,
-  wordsOf: (span: T) => [member: Cell, status: Cell, ours: Cell],
-): Cell[][] {
+  { toMs }: StatusHistory,
+  cellsOf: (span: T) => [member: CsvCell, status: CsvCell, ours: CsvCell],
+): CsvCell[][] {
   return spans.map((span, index) => {
-    const [member, status, ours] = wordsOf(span);
+    const [member, status, ours] = cellsOf(span);
     const endMs = spans[index + 1]?.fromMs ?? toMs;
     return [trail, member, timeCell(span.fromMs), timeCell(endMs), status, ours];
   });

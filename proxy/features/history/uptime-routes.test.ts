@@ -4,7 +4,7 @@ import { makeApp } from '../../testing/app.ts';
 import { createTestClusters } from '../../testing/clusters.ts';
 import { makeHistory } from '../../testing/past.ts';
 import { NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
-import { span, trailsOf } from '../../domain/testing/trails.ts';
+import { span, statusHistoryOf } from '../../domain/testing/trails.ts';
 import { ok } from '../../result.ts';
 import { Uptime } from '../../wire/uptime.ts';
 
@@ -25,7 +25,7 @@ async function begin(firstMs = NOW_MS - 45 * DAY) {
     trails: async (fromMs, toMs, nowMs) => {
       reads += 1;
       return ok(
-        trailsOf({
+        statusHistoryOf({
           fromMs,
           toMs,
           nowMs,
@@ -43,7 +43,7 @@ async function begin(firstMs = NOW_MS - 45 * DAY) {
     },
   });
   const recording = { ...snapshotOf().recording, firstMs };
-  const clusters = createTestClusters([snapshotOf({ recording })], () => ({ past: history.past('prod') }));
+  const clusters = createTestClusters([snapshotOf({ recording })], () => ({ history: history.past('prod') }));
   app = await makeApp({ clusters, store: history.store });
   return { reads: () => reads };
 }

@@ -5,37 +5,37 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { availability } from '../../domain/availability.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, err, ok } from '../../result.ts';
-import { NOT_KEPT } from '../../http/request/at.ts';
-import { AtQuery, answerNowOrThen } from '../../http/request/live-or-historical.ts';
+import { NO_HISTORY } from '../../http/request/at.ts';
+import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Uptime } from '../../wire/uptime.ts';
-import type { PastRoutesDeps } from './past-list.ts';
+import type { HistoryRoutesDeps } from './past-list.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
 const DAYS = [1, 30, 90];
-const LONGEST_DAYS = 90;
+const MAX_DAYS = 90;
 /**
  * Reading 90 days is expensive and every cluster page requests it, so cache the result. The TTL is also
  * limited to a fraction of the recorded time, because percentages change quickly in a short history.
  */
-const GOOD_FOR_MS = 60_000;
-const GOOD_FOR_PART = 0.01;
+const CACHE_TTL_MS = 60_000;
+const CACHE_TTL_FRACTION = 0.01;
 
-type Found = Promise<Result<Uptime, StoreFailure>>;
+type UptimeResult = Promise<Result<Uptime, StoreFailure>>;
 
-export function registerUptime(app: FastifyInstance, { clusters, now }: PastRoutesDeps): void {
-  const made = new WeakMap<Cluster, { atMs: number; found: Found }>();
-  const uptimeOf = (cluster: Cluster, atMs: number, nowMs: number): Found => {
+export function registerUptime(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
+  const cache = new WeakMap<Cluster, { atMs: number; result: UptimeResult }>();
+  const uptimeOf = (cluster: Cluster, atMs: number, nowMs: number): UptimeResult => {
     if (atMs !== nowMs) return uptimeAt(cluster, atMs, nowMs);
-    const known = made.get(cluster);
-    if (known !== undefined && isGood(known.atMs, cluster, nowMs)) return known.found;
-    const found = uptimeAt(cluster, nowMs, nowMs).then((uptime) => {
+    const cached = cache.get(cluster);
+    if (cached !== undefined && isCacheValid(cached.atMs, cluster, nowMs)) return cached.result;
+    const result = uptimeAt(cluster, nowMs, nowMs).then((uptime) => {
       // Do not cache failures.
-      if (!uptime.ok) made.delete(cluster);
+      if (!uptime.ok) cache.delete(cluster);
       return uptime;
     });
-    made.set(cluster, { atMs: nowMs, found });
-    return found;
+    cache.set(cluster, { atMs: nowMs, result });
+    return result;
   };
 
   app.get(
@@ -53,20 +53,20 @@ export function registerUptime(app: FastifyInstance, { clusters, now }: PastRout
       },
     },
     (request, reply) =>
-      answerNowOrThen(request, reply, { clusters, now }, { live: () => null, past: uptimeOf }),
+      sendLiveOrHistorical(request, reply, { clusters, now }, { live: () => null, past: uptimeOf }),
   );
 }
 
-function isGood(atMs: number, { view }: Cluster, nowMs: number): boolean {
+function isCacheValid(atMs: number, { view }: Cluster, nowMs: number): boolean {
   const recordedMs = nowMs - (view().snapshot.recording.firstMs ?? nowMs);
-  return nowMs >= atMs && nowMs - atMs < Math.min(GOOD_FOR_MS, recordedMs * GOOD_FOR_PART);
+  return nowMs >= atMs && nowMs - atMs < Math.min(CACHE_TTL_MS, recordedMs * CACHE_TTL_FRACTION);
 }
 
-async function uptimeAt({ past }: Cluster, atMs: number, nowMs: number): Found {
-  const trails = await past.trails(atMs - LONGEST_DAYS * DAY_MS, atMs, nowMs);
+async function uptimeAt({ history }: Cluster, atMs: number, nowMs: number): UptimeResult {
+  const trails = await history.trails(atMs - MAX_DAYS * DAY_MS, atMs, nowMs);
   if (!trails.ok) return trails;
   const { value } = trails;
-  if (value === undefined) return err(NOT_KEPT);
+  if (value === undefined) return err(NO_HISTORY);
   return ok({
     nowMs: atMs,
     ranges: DAYS.map((days) => {

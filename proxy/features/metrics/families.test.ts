@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { assess } from '../../domain/assess.ts';
 import {
   NOW_MS,
-  type SceneDiffers,
+  type SnapshotOverrides,
   TOO_OLD_MS,
   evacuated,
   failed,
@@ -13,13 +13,13 @@ import {
   snapshotOf,
   vitals,
 } from '../../domain/testing/scenes.ts';
-import { FAMILIES } from './families.ts';
+import { METRIC_FAMILIES } from './families.ts';
 
 /** Returns the cluster's samples that match `about`, formatted as `name{label="value"} number`. */
-function told(differs: SceneDiffers, about: RegExp): string[] {
+function told(differs: SnapshotOverrides, about: RegExp): string[] {
   const snapshot = snapshotOf(differs);
   const scene = { snapshot, verdict: assess(snapshot, NOW_MS), nowMs: NOW_MS };
-  return FAMILIES.flatMap(({ name, of }) =>
+  return METRIC_FAMILIES.flatMap(({ name, of }) =>
     of(scene).map(({ labels = {}, value }) => {
       const pairs = Object.entries(labels).map(([label, text]) => `${label}="${text}"`);
       return `${name}{${pairs.join(',')}} ${value}`;
@@ -77,5 +77,5 @@ it('is all in the manual, and nothing else', () => {
   const written = [...manual.matchAll(/^\| `(rollcall_(?:cluster|pool|member)_\w+)`(.*?) \|/gm)].map(
     ([, name = '', labels = '']) => [name, [...labels.matchAll(/`(\w+)`/g)].map(([, label]) => label)],
   );
-  expect(written).toEqual(FAMILIES.map(({ name, labels }) => [name, labels]));
+  expect(written).toEqual(METRIC_FAMILIES.map(({ name, labels }) => [name, labels]));
 });

@@ -3,46 +3,49 @@
  * treat them as current.
  */
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
-import { lxdWord, ourWord } from '../../domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '../../domain/witness.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { Level, type Verdict } from '../../wire/verdict.ts';
 
-export type Scene = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
+export type MetricsContext = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
 
-export type Sample = { labels?: Readonly<Record<string, string>>; value: number };
+export type MetricSample = { labels?: Readonly<Record<string, string>>; value: number };
 
-export type Family = {
+export type MetricFamily = {
   name: string;
   help: string;
   /** Labels in addition to `cluster`, which every metric has. */
   labels: readonly string[];
-  of(scene: Scene): readonly Sample[];
+  of(context: MetricsContext): readonly MetricSample[];
 };
 
 /** Returns no sample if the value is unknown. */
-const known = (value: number | null | undefined, labels?: Sample['labels']): Sample[] =>
+const optionalSample = (value: number | null | undefined, labels?: MetricSample['labels']): MetricSample[] =>
   value === null || value === undefined ? [] : [{ value, ...(labels && { labels }) }];
 
-const hasList = ({ snapshot, nowMs }: Scene): boolean => isFresh(snapshot.parts.members, snapshot, nowMs);
+const hasList = ({ snapshot, nowMs }: MetricsContext): boolean =>
+  isFresh(snapshot.parts.members, snapshot, nowMs);
 
-const ofMembers = (
+const memberMetric = (
   name: string,
   help: string,
-  of: (member: Member, scene: Scene) => number | null | undefined,
-): Family => ({
+  of: (member: Member, context: MetricsContext) => number | null | undefined,
+): MetricFamily => ({
   name,
   help,
   labels: ['member'],
-  of: (scene) =>
-    scene.snapshot.members.flatMap((member) => known(of(member, scene), { member: member.server_name })),
+  of: (context) =>
+    context.snapshot.members.flatMap((member) =>
+      optionalSample(of(member, context), { member: member.server_name }),
+    ),
 });
 
-const hasState = ({ vitals }: Member, { snapshot, nowMs }: Scene): boolean =>
+const hasState = ({ vitals }: Member, { snapshot, nowMs }: MetricsContext): boolean =>
   isReadingFresh(vitals.stateAtMs, snapshot.rings.state, nowMs);
-const hasResources = ({ vitals }: Member, { snapshot, nowMs }: Scene): boolean =>
+const hasResources = ({ vitals }: Member, { snapshot, nowMs }: MetricsContext): boolean =>
   isReadingFresh(vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
 
-const pools = (name: string, help: string, of: 'usedBytes' | 'totalBytes'): Family => ({
+const pools = (name: string, help: string, of: 'usedBytes' | 'totalBytes'): MetricFamily => ({
   name,
   help,
   labels: ['pool'],
@@ -52,7 +55,7 @@ const pools = (name: string, help: string, of: 'usedBytes' | 'totalBytes'): Fami
       : [],
 });
 
-const voters = (name: string, help: string, of: 'voters' | 'present' | 'headroom'): Family => ({
+const voters = (name: string, help: string, of: 'voters' | 'present' | 'headroom'): MetricFamily => ({
   name,
   help,
   labels: [],
@@ -61,7 +64,7 @@ const voters = (name: string, help: string, of: 'voters' | 'present' | 'headroom
 
 const STATUSES = ['running', 'stopped', 'frozen', 'error', 'other'] as const;
 
-export const FAMILIES: readonly Family[] = [
+export const METRIC_FAMILIES: readonly MetricFamily[] = [
   {
     name: 'rollcall_cluster_level',
     help: 'Cluster status: 1 for the current level, 0 for the others.',
@@ -105,7 +108,7 @@ export const FAMILIES: readonly Family[] = [
     of: ({ snapshot: { certificates } }) =>
       (['client', 'server'] as const).flatMap((certificate) => {
         const endMs = certificates[`${certificate}NotAfterMs`];
-        return endMs === null ? [] : known(endMs / 1000, { certificate });
+        return endMs === null ? [] : optionalSample(endMs / 1000, { certificate });
       }),
   },
   pools('rollcall_pool_used_bytes', 'Used space in a storage pool across all members.', 'usedBytes'),
@@ -116,64 +119,64 @@ export const FAMILIES: readonly Family[] = [
     labels: ['member', 'status'],
     of: ({ snapshot, nowMs }) =>
       snapshot.members.flatMap((member) => {
-        const { word, stale } = lxdWord(member, snapshot, nowMs);
+        const { word, stale } = reportedStatusOf(member, snapshot, nowMs);
         return stale ? [] : [{ labels: { member: member.server_name, status: word }, value: 1 }];
       }),
   },
-  ofMembers(
+  memberMetric(
     'rollcall_member_online',
     'Whether the cluster reports the member as Online.',
     (member, { snapshot, nowMs }) => {
-      const { shape, stale } = lxdWord(member, snapshot, nowMs);
+      const { shape, stale } = reportedStatusOf(member, snapshot, nowMs);
       return stale ? null : Number(shape === 'online');
     },
   ),
-  ofMembers(
+  memberMetric(
     'rollcall_member_reachable',
     'Whether the member returns a valid response to Rollcall probes.',
     (member, { snapshot, nowMs }) => {
-      const { state } = ourWord(member.probe, snapshot, nowMs);
+      const { state } = probeStatusOf(member.probe, snapshot, nowMs);
       return state === 'unknown' || state === 'pending' ? null : Number(state === 'answering');
     },
   ),
-  ofMembers(
+  memberMetric(
     'rollcall_member_response_seconds',
     'Latency of the last probe response from the member.',
     (member, { snapshot, nowMs }) => {
-      const isAnswering = ourWord(member.probe, snapshot, nowMs).state === 'answering';
+      const isAnswering = probeStatusOf(member.probe, snapshot, nowMs).state === 'answering';
       return isAnswering && member.probe.latencyMs !== null ? member.probe.latencyMs / 1000 : null;
     },
   ),
-  ofMembers('rollcall_member_leader', 'Whether the member is the database leader.', (member, scene) => {
-    const leader = scene.snapshot.leadership?.member;
-    return hasList(scene) && leader !== undefined ? Number(leader === member.server_name) : null;
+  memberMetric('rollcall_member_leader', 'Whether the member is the database leader.', (member, context) => {
+    const leader = context.snapshot.leadership?.member;
+    return hasList(context) && leader !== undefined ? Number(leader === member.server_name) : null;
   }),
   {
     name: 'rollcall_member_role',
     help: 'Member roles, one series per role. Always 1.',
     labels: ['member', 'role'],
-    of: (scene) =>
-      hasList(scene)
-        ? scene.snapshot.members.flatMap(({ server_name: member, roles }) =>
+    of: (context) =>
+      hasList(context)
+        ? context.snapshot.members.flatMap(({ server_name: member, roles }) =>
             [...new Set(roles)].map((role) => ({ labels: { member, role }, value: 1 })),
           )
         : [],
   },
-  ofMembers('rollcall_member_load1', 'One-minute load average of the member.', (member, scene) =>
-    hasState(member, scene) ? member.vitals.load?.[0] : null,
+  memberMetric('rollcall_member_load1', 'One-minute load average of the member.', (member, context) =>
+    hasState(member, context) ? member.vitals.load?.[0] : null,
   ),
-  ofMembers(
+  memberMetric(
     'rollcall_member_cpus',
     'Number of logical CPUs of the member.',
     ({ vitals }) => vitals.cpuThreads,
   ),
-  ofMembers(
+  memberMetric(
     'rollcall_member_memory_used_bytes',
     'Used memory of the member, excluding the page cache.',
-    (member, scene) => (hasResources(member, scene) ? member.vitals.memory?.usedBytes : null),
+    (member, context) => (hasResources(member, context) ? member.vitals.memory?.usedBytes : null),
   ),
-  ofMembers('rollcall_member_memory_size_bytes', 'Total memory of the member.', (member, scene) =>
-    hasResources(member, scene) ? member.vitals.memory?.totalBytes : null,
+  memberMetric('rollcall_member_memory_size_bytes', 'Total memory of the member.', (member, context) =>
+    hasResources(member, context) ? member.vitals.memory?.totalBytes : null,
   ),
   {
     name: 'rollcall_member_instances',

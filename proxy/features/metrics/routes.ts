@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { clustersSeen } from '../../auth/viewer.ts';
+import { listVisibleClusters } from '../../auth/viewer.ts';
 import { writeMetrics } from './write.ts';
 
 const TEXT = {
@@ -28,7 +28,7 @@ export function registerMetrics(
       },
     },
     async (request, reply) => {
-      const { type, text } = await writeMetrics(clustersSeen(clusters, viewerOf(request).clusters), {
+      const { type, text } = await writeMetrics(listVisibleClusters(clusters, viewerOf(request).clusters), {
         version,
         nowMs: now(),
         isOpenMetrics: request.headers.accept?.includes('application/openmetrics-text') === true,

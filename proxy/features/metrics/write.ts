@@ -2,7 +2,7 @@
 import type * as Prometheus from 'prom-client';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { assess } from '../../domain/assess.ts';
-import { FAMILIES, type Scene } from './families.ts';
+import { METRIC_FAMILIES, type MetricsContext } from './families.ts';
 
 type Format = Prometheus.PrometheusContentType | Prometheus.OpenMetricsContentType;
 type Registry = Prometheus.Registry<Format>;
@@ -10,29 +10,29 @@ type Registry = Prometheus.Registry<Format>;
 /** Loaded on the first scrape, because most installations do not use Prometheus. */
 type Library = typeof Prometheus;
 
-export type Written = { type: Format; text: string };
+export type MetricsOutput = { type: Format; text: string };
 
 export async function writeMetrics(
   clusters: readonly Cluster[],
   { version, nowMs, isOpenMetrics }: { version: string; nowMs: number; isOpenMetrics: boolean },
-): Promise<Written> {
+): Promise<MetricsOutput> {
   const library = await import('prom-client');
   const { Registry } = library;
   const type: Format = isOpenMetrics ? Registry.OPENMETRICS_CONTENT_TYPE : Registry.PROMETHEUS_CONTENT_TYPE;
   const registry = new Registry<Format>();
   registry.setContentType(type);
-  tellClusters(library, registry, clusters, nowMs);
-  tellProcess(library, registry, version);
+  addClusterMetrics(library, registry, clusters, nowMs);
+  addProcessMetrics(library, registry, version);
   return { type, text: await registry.metrics() };
 }
 
-function tellClusters(
+function addClusterMetrics(
   { Counter, Gauge }: Library,
   registry: Registry,
   clusters: readonly Cluster[],
   nowMs: number,
 ): void {
-  const scenes = clusters.map(({ key, view }): [string, Scene] => {
+  const contexts = clusters.map(({ key, view }): [string, MetricsContext] => {
     const { snapshot } = view();
     return [key, { snapshot, verdict: assess(snapshot, nowMs), nowMs }];
   });
@@ -44,15 +44,15 @@ function tellClusters(
   });
   for (const cluster of clusters)
     for (const [result, count] of cluster.requests()) requests.inc({ cluster: cluster.key, result }, count);
-  for (const { name, help, labels, of } of FAMILIES) {
+  for (const { name, help, labels, of } of METRIC_FAMILIES) {
     const gauge = new Gauge({ name, help, labelNames: ['cluster', ...labels], registers: [registry] });
-    for (const [cluster, scene] of scenes)
-      for (const { labels: own = {}, value } of of(scene)) gauge.set({ cluster, ...own }, value);
+    for (const [cluster, context] of contexts)
+      for (const { labels: own = {}, value } of of(context)) gauge.set({ cluster, ...own }, value);
   }
 }
 
 /** Uses the standard Prometheus names for process metrics. */
-function tellProcess({ Counter, Gauge }: Library, registry: Registry, version: string): void {
+function addProcessMetrics({ Counter, Gauge }: Library, registry: Registry, version: string): void {
   const registers = [registry];
   const { user, system } = process.cpuUsage();
   new Counter({

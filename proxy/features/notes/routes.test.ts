@@ -4,7 +4,7 @@ import { unavailable } from '../../history/testing/unavailable.ts';
 import { makeApp } from '../../testing/app.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
 import { ApiError } from '../../wire/api.ts';
-import { MAX_NOTE_LENGTH, Note, NotesAnswer, RevisionsAnswer } from '../../wire/history.ts';
+import { MAX_NOTE_LENGTH, Note, NotesResponse, RevisionsResponse } from '../../wire/history.ts';
 import { NoteConflict } from '../../wire/note-draft.ts';
 import { DAY, MINUTE, NOW_MS } from '../../domain/testing/scenes.ts';
 
@@ -35,7 +35,7 @@ const send = (method: 'POST' | 'PUT' | 'DELETE', url: string, body?: unknown, he
 const add = async (draft: object = DRAFT): Promise<Note> =>
   Note.parse((await send('POST', BASE, draft)).json());
 const list = async (query = ''): Promise<Note[]> =>
-  NotesAnswer.parse((await app.inject(BASE + query)).json()).notes;
+  NotesResponse.parse((await app.inject(BASE + query)).json()).notes;
 
 describe('a note', () => {
   it('is written and read', async () => {
@@ -71,7 +71,7 @@ describe('a note', () => {
     ]);
     expect(await list()).toEqual([]);
     expect((await list('?deleted=true')).map(({ revision }) => revision)).toEqual([3]);
-    const { revisions } = RevisionsAnswer.parse((await app.inject(`${BASE}/${id}/revisions`)).json());
+    const { revisions } = RevisionsResponse.parse((await app.inject(`${BASE}/${id}/revisions`)).json());
     expect(revisions.map(({ revision, text, deleted }) => [revision, text, deleted])).toEqual([
       [3, 'It was the right one.', true],
       [2, 'It was the right one.', false],

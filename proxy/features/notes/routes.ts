@@ -8,23 +8,27 @@ import { viewerOf } from '../../http/plugins/authorize.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { AuditKind } from '../../wire/audit.ts';
 import { ApiError } from '../../wire/api.ts';
-import { Note, NotesAnswer, RevisionsAnswer } from '../../wire/history.ts';
+import { Note, NotesResponse, RevisionsResponse } from '../../wire/history.ts';
 import { NoteConflict, NoteDraft, NoteEdit } from '../../wire/note-draft.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import { jsonBody, sendTagged } from '../../http/request/conditional.ts';
-import { type Asked, One, quoted } from '../../http/request/query.ts';
-import { rangeAsked } from '../../http/request/range.ts';
-import { clusterAsked } from '../../http/request/cluster.ts';
+import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
+import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
+import { parseRangeParams } from '../../http/request/range.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
 const NoteParams = z.object({ cluster: z.string(), id: z.string() });
-const NotesQuery = z.object({ from: One, to: One, deleted: z.optional(z.enum(['true', 'false'])) });
-const DeleteQuery = z.object({ revision: One });
+const NotesQuery = z.object({
+  from: SingleParam,
+  to: SingleParam,
+  deleted: z.optional(z.enum(['true', 'false'])),
+});
+const DeleteQuery = z.object({ revision: SingleParam });
 
 /** Large enough for the longest note in multibyte characters. */
 const BODY_LIMIT = 64 * 1024;
-const REFUSED = { 400: ApiError, 404: ApiError, 503: ApiError };
-const WRITES =
+const ERROR_RESPONSES = { 400: ApiError, 404: ApiError, 503: ApiError };
+const WRITE_NOTE =
   ' The body is JSON. Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
 
 export type NotesRoutesDeps = { clusters: Clusters; store: HistoryStore; audit: Audit; now(): number };
@@ -32,14 +36,14 @@ export type NotesRoutesDeps = { clusters: Clusters; store: HistoryStore; audit: 
 export function registerNotes(app: FastifyInstance, { clusters, store, audit, now }: NotesRoutesDeps): void {
   const base = '/api/clusters/:cluster/notes';
 
-  const clusterOf = (request: FastifyRequest): Asked<string> => {
-    const cluster = clusterAsked(request, clusters);
+  const clusterOf = (request: FastifyRequest): ApiResult<string> => {
+    const cluster = resolveCluster(request, clusters);
     return cluster.ok ? ok(cluster.value.key) : cluster;
   };
-  const tell = (request: FastifyRequest, kind: AuditKind, cluster: string, { id }: Note): void =>
+  const writeAudit = (request: FastifyRequest, kind: AuditKind, cluster: string, { id }: Note): void =>
     audit.add(kind, viewerOf(request), request.raw, `note ${id} of ${cluster}`);
   /** Sends the result of a write. A conflict response includes the latest revision of the note. */
-  const answerWrite = async (
+  const sendWriteResult = async (
     request: FastifyRequest,
     reply: FastifyReply,
     cluster: string,
@@ -48,11 +52,11 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
   ): Promise<FastifyReply> => {
     void reply.header('cache-control', 'no-store');
     if (written.ok) {
-      tell(request, written.value.deleted ? 'note-deleted' : 'note-edited', cluster, written.value);
+      writeAudit(request, written.value.deleted ? 'note-deleted' : 'note-edited', cluster, written.value);
       return reply.send(written.value);
     }
     if (written.error.kind === 'not-found') return reply.code(404).send(unknownNote(id));
-    if (written.error.kind !== 'conflict') return reply.code(503).send(notWritten(written.error));
+    if (written.error.kind !== 'conflict') return reply.code(503).send(saveFailed(written.error));
     const revisions = await store.revisions(cluster, id);
     if (!revisions.ok) return reply.code(503).send(historyUnavailable(revisions.error));
     const [note] = revisions.value;
@@ -71,19 +75,19 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
         description:
           'from and to (RFC 3339) default to the last 24 hours. Set deleted=true to include deleted notes.',
         querystring: NotesQuery,
-        response: { 200: NotesAnswer, 304: z.null(), ...REFUSED },
+        response: { 200: NotesResponse, 304: z.null(), ...ERROR_RESPONSES },
       },
     },
     async (request, reply) => {
       const cluster = clusterOf(request);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const { deleted, ...ends } = NotesQuery.parse(request.query);
-      const range = rangeAsked(ends, now());
+      const { deleted, ...bounds } = NotesQuery.parse(request.query);
+      const range = parseRangeParams(bounds, now());
       if (!range.ok) return reply.code(400).send(range.error);
       const { fromMs, toMs } = range.value;
       const found = await store.notes(cluster.value, fromMs, toMs, deleted === 'true');
       if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
-      return sendTagged(request, reply, jsonBody({ notes: found.value } satisfies NotesAnswer));
+      return sendWithEtag(request, reply, jsonBody({ notes: found.value } satisfies NotesResponse));
     },
   );
 
@@ -94,7 +98,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'List the revisions of a note, newest first',
-        response: { 200: RevisionsAnswer, 304: z.null(), 404: ApiError, 503: ApiError },
+        response: { 200: RevisionsResponse, 304: z.null(), 404: ApiError, 503: ApiError },
       },
     },
     async (request, reply) => {
@@ -106,7 +110,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
         return reply.code(503).send(historyUnavailable(found.error));
       }
       if (!found.ok || found.value.length === 0) return reply.code(404).send(unknownNote(id));
-      return sendTagged(request, reply, jsonBody({ revisions: found.value } satisfies RevisionsAnswer));
+      return sendWithEtag(request, reply, jsonBody({ revisions: found.value } satisfies RevisionsResponse));
     },
   );
 
@@ -117,22 +121,22 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Create a note',
-        description: `The text is Markdown. The note covers a time range, or a point in time if toMs is null.${WRITES}`,
+        description: `The text is Markdown. The note covers a time range, or a point in time if toMs is null.${WRITE_NOTE}`,
         body: NoteDraft,
-        response: { 201: Note, ...REFUSED },
+        response: { 201: Note, ...ERROR_RESPONSES },
       },
       bodyLimit: BODY_LIMIT,
     },
     async (request, reply) => {
       const cluster = clusterOf(request);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const draft = draftOf(NoteDraft.parse(request.body));
+      const draft = validateDraft(NoteDraft.parse(request.body));
       if (!draft.ok) return reply.code(400).send(draft.error);
       const atMs = now();
       const note = { ...draft.value, author: viewerOf(request).name, createdAtMs: atMs, editedAtMs: atMs };
       const written = await store.addNote(cluster.value, note);
-      if (!written.ok) return reply.code(503).send(notWritten(written.error));
-      tell(request, 'note-written', cluster.value, written.value);
+      if (!written.ok) return reply.code(503).send(saveFailed(written.error));
+      writeAudit(request, 'note-written', cluster.value, written.value);
       return reply.code(201).header('cache-control', 'no-store').send(written.value);
     },
   );
@@ -144,9 +148,9 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Update a note',
-        description: `revision is the revision being edited. Returns 409 if it is not the latest. Updating a deleted note restores it.${WRITES}`,
+        description: `revision is the revision being edited. Returns 409 if it is not the latest. Updating a deleted note restores it.${WRITE_NOTE}`,
         body: NoteEdit,
-        response: { 200: Note, 409: NoteConflict, ...REFUSED },
+        response: { 200: Note, 409: NoteConflict, ...ERROR_RESPONSES },
       },
       bodyLimit: BODY_LIMIT,
     },
@@ -154,11 +158,11 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       const cluster = clusterOf(request);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const { revision, ...rest } = NoteEdit.parse(request.body);
-      const draft = draftOf(rest);
+      const draft = validateDraft(rest);
       if (!draft.ok) return reply.code(400).send(draft.error);
       const id = idOf(request);
       const edit = { ...draft.value, author: viewerOf(request).name, editedAtMs: now(), deleted: false };
-      return answerWrite(
+      return sendWriteResult(
         request,
         reply,
         cluster.value,
@@ -175,15 +179,15 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Delete a note and keep its revisions',
-        description: `Returns 409 unless revision is the latest revision.${WRITES}`,
+        description: `Returns 409 unless revision is the latest revision.${WRITE_NOTE}`,
         querystring: DeleteQuery,
-        response: { 200: Note, 409: NoteConflict, 413: ApiError, 415: ApiError, ...REFUSED },
+        response: { 200: Note, 409: NoteConflict, 413: ApiError, 415: ApiError, ...ERROR_RESPONSES },
       },
     },
     async (request, reply) => {
       const cluster = clusterOf(request);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const revision = revisionAsked(DeleteQuery.parse(request.query).revision);
+      const revision = parseRevision(DeleteQuery.parse(request.query).revision);
       if (!revision.ok) return reply.code(400).send(revision.error);
       const id = idOf(request);
       const revisions = await store.revisions(cluster.value, id);
@@ -192,12 +196,19 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
         const failure: StoreFailure = revisions.ok
           ? { kind: 'not-found', message: 'no such note' }
           : revisions.error;
-        return answerWrite(request, reply, cluster.value, id, err(failure));
+        return sendWriteResult(request, reply, cluster.value, id, err(failure));
       }
       const { fromMs, toMs, text } = last;
-      const gone = { fromMs, toMs, text, author: viewerOf(request).name, editedAtMs: now(), deleted: true };
-      const written = await store.reviseNote(cluster.value, id, revision.value, gone);
-      return answerWrite(request, reply, cluster.value, id, written);
+      const tombstone = {
+        fromMs,
+        toMs,
+        text,
+        author: viewerOf(request).name,
+        editedAtMs: now(),
+        deleted: true,
+      };
+      const written = await store.reviseNote(cluster.value, id, revision.value, tombstone);
+      return sendWriteResult(request, reply, cluster.value, id, written);
     },
   );
 }
@@ -211,7 +222,7 @@ const CONFLICT = apiError(
 const unknownNote = (id: number): ApiError =>
   apiError('unknown-note', id === NO_NOTE ? 'There is no such note.' : `There is no note ${id}.`);
 
-const notWritten = (failure: StoreFailure): ApiError =>
+const saveFailed = (failure: StoreFailure): ApiError =>
   apiError('history-unavailable', `The note could not be saved: ${failure.message}`, 'Try again later.');
 
 /** Notes are numbered from 1. */
@@ -222,7 +233,7 @@ function idOf(request: FastifyRequest): number {
   return /^\d{1,15}$/.test(id) ? Number(id) : NO_NOTE;
 }
 
-function revisionAsked(revision: string | undefined): Asked<number> {
+function parseRevision(revision: string | undefined): ApiResult<number> {
   if (revision !== undefined && /^\d{1,15}$/.test(revision)) return ok(Number(revision));
   const given =
     revision === undefined ? 'The revision is missing.' : `${quoted(revision)} is not a valid revision.`;
@@ -231,10 +242,10 @@ function revisionAsked(revision: string | undefined): Asked<number> {
 
 /** The last millisecond of the year 9999. */
 const MAX_MS = 253_402_300_799_999;
-const isMoment = (ms: number): boolean => Number.isInteger(ms) && ms >= 0 && ms <= MAX_MS;
+const isTimestamp = (ms: number): boolean => Number.isInteger(ms) && ms >= 0 && ms <= MAX_MS;
 
-function draftOf({ fromMs, toMs, text }: NoteDraft): Asked<NoteDraft> {
-  if (!isMoment(fromMs) || (toMs !== null && !isMoment(toMs))) {
+function validateDraft({ fromMs, toMs, text }: NoteDraft): ApiResult<NoteDraft> {
+  if (!isTimestamp(fromMs) || (toMs !== null && !isTimestamp(toMs))) {
     return err(
       apiError(
         'bad-range',

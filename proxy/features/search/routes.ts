@@ -3,14 +3,14 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { textAsked } from '../../http/request/list.ts';
-import { Many, One, knownOnly, valuesOf } from '../../http/request/query.ts';
-import { clustersSeen } from '../../auth/viewer.ts';
+import { parseSearchText } from '../../http/request/list.ts';
+import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '../../http/request/query.ts';
+import { listVisibleClusters } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
-import { SearchAnswer } from '../../wire/search.ts';
+import { SearchResponse } from '../../wire/search.ts';
 import { search } from './search.ts';
 
-const Query = z.object({ text: One, except: Many });
+const Query = z.object({ text: SingleParam, except: MultiParam });
 
 export function registerSearch(app: FastifyInstance, clusters: Clusters): void {
   app.get(
@@ -24,22 +24,22 @@ export function registerSearch(app: FastifyInstance, clusters: Clusters): void {
           'Each word in text must occur in the name, or be a prefix of a word in the cluster, member or project name. ' +
           'except lists clusters to exclude. Returns the 50 best matches and the number of remaining matches.',
         querystring: Query,
-        response: { 200: SearchAnswer, 400: ApiError },
+        response: { 200: SearchResponse, 400: ApiError },
       },
-      preValidation: knownOnly(Query),
+      preValidation: rejectUnknownParams(Query),
     },
     (request, reply) => {
       const { text, except } = Query.parse(request.query);
-      const asked = textAsked(text);
-      if (!asked.ok) return reply.code(400).send(asked.error);
+      const parsed = parseSearchText(text);
+      if (!parsed.ok) return reply.code(400).send(parsed.error);
       void reply.header('cache-control', 'no-store');
-      if (asked.value.trim() === '') return reply.send({ members: [], instances: [], more: 0 });
-      const left = new Set(valuesOf(except));
-      const seen = clustersSeen(clusters, viewerOf(request).clusters);
+      if (parsed.value.trim() === '') return reply.send({ members: [], instances: [], more: 0 });
+      const excluded = new Set(valuesOf(except));
+      const visible = listVisibleClusters(clusters, viewerOf(request).clusters);
       return reply.send(
         search(
-          seen.filter(({ key }) => !left.has(key)),
-          asked.value,
+          visible.filter(({ key }) => !excluded.has(key)),
+          parsed.value,
         ),
       );
     },

@@ -2,11 +2,11 @@ import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { instance, online, snapshotOf } from '../../domain/testing/scenes.ts';
-import { openAccess } from '../../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { makeApp } from '../../testing/app.ts';
 import { ApiError } from '../../wire/api.ts';
-import { SearchAnswer } from '../../wire/search.ts';
+import { SearchResponse } from '../../wire/search.ts';
 
 const INSTANCES = {
   wien: [instance('web-1', 'w-1'), instance('shop', 'w-2', { project: 'sales' })],
@@ -33,16 +33,16 @@ const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInst
       if (known !== undefined) members.instances.replace(known);
       return { members };
     },
-    access: { ...openAccess(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
+    access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
   });
 beforeEach(async () => {
   app = await startApp();
 });
 afterEach(() => app.close());
 
-const find = async (query: string, of = app): Promise<SearchAnswer> =>
-  SearchAnswer.parse((await of.inject(`/api/search?${query}`)).json());
-const namesIn = ({ members, instances }: SearchAnswer): string[] =>
+const find = async (query: string, of = app): Promise<SearchResponse> =>
+  SearchResponse.parse((await of.inject(`/api/search?${query}`)).json());
+const namesIn = ({ members, instances }: SearchResponse): string[] =>
   [...members, ...instances].map(({ cluster, name }) => `${cluster}/${name}`);
 
 it('finds members and instances of any cluster, and says where they are', async () => {

@@ -1,38 +1,38 @@
 /** Searches cached members and instances by name, and by their cluster, member and project. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { rankingBy, toTarget } from '../../domain/rank.ts';
-import type { SearchAnswer } from '../../wire/search.ts';
+import { createRanker, toRankTarget } from '../../domain/rank.ts';
+import type { SearchResponse } from '../../wire/search.ts';
 
-const MOST_FOUND = 50;
+const MAX_RESULTS = 50;
 
-type Searched = Pick<Cluster, 'view'> & {
+type SearchableCluster = Pick<Cluster, 'view'> & {
   members: { instances: Pick<Cluster['members']['instances'], 'all'> };
 };
 
-type Put = (answer: SearchAnswer) => void;
+type AddResult = (response: SearchResponse) => void;
 
-export function search(clusters: readonly Searched[], text: string): SearchAnswer {
-  const rankOf = rankingBy(text);
+export function search(clusters: readonly SearchableCluster[], text: string): SearchResponse {
+  const rankOf = createRanker(text);
   /** Bucketed by rank, in cluster order. Sorting thousands of matches by name would block the event loop. */
-  const found: Put[][] = [];
-  const consider = (name: string, around: string, put: Put): void => {
-    const rank = rankOf(toTarget(name, around));
-    if (rank !== null) (found[rank] ??= []).push(put);
+  const byRank: AddResult[][] = [];
+  const consider = (name: string, context: string, addResult: AddResult): void => {
+    const rank = rankOf(toRankTarget(name, context));
+    if (rank !== null) (byRank[rank] ??= []).push(addResult);
   };
   for (const { view, members } of clusters) {
     const { snapshot } = view();
     const { key: cluster, name: clusterName } = snapshot.cluster;
     for (const { server_name: name } of snapshot.members) {
-      consider(name, `${clusterName} members`, (answer) => answer.members.push({ cluster, name }));
+      consider(name, `${clusterName} members`, (response) => response.members.push({ cluster, name }));
     }
     for (const { name, project, location } of members.instances.all() ?? []) {
-      consider(name, `${location} ${clusterName} ${project} instances`, (answer) =>
-        answer.instances.push({ cluster, name, project, location }),
+      consider(name, `${location} ${clusterName} ${project} instances`, (response) =>
+        response.instances.push({ cluster, name, project, location }),
       );
     }
   }
-  const fitting = found.flat();
-  const answer: SearchAnswer = { members: [], instances: [], more: 0 };
-  for (const put of fitting.slice(0, MOST_FOUND)) put(answer);
-  return { ...answer, more: Math.max(0, fitting.length - MOST_FOUND) };
+  const matches = byRank.flat();
+  const response: SearchResponse = { members: [], instances: [], more: 0 };
+  for (const addResult of matches.slice(0, MAX_RESULTS)) addResult(response);
+  return { ...response, more: Math.max(0, matches.length - MAX_RESULTS) };
 }

@@ -7,9 +7,9 @@ const PATH = /^\/1\.0\/instances\/([^/?]+)(?:\?project=([^&]+))?$/;
 export function instancesIn(usedBy: readonly string[], all: readonly Instance[]): Instance[] {
   return usedBy.flatMap((path) => {
     const [, name, project = 'default'] = PATH.exec(path) ?? [];
-    const isIt = (each: Instance): boolean =>
+    const isMatch = (each: Instance): boolean =>
       encodeURIComponent(each.name) === name && encodeURIComponent(each.project) === project;
-    return all.find(isIt) ?? [];
+    return all.find(isMatch) ?? [];
   });
 }
 
@@ -17,15 +17,19 @@ export function instancesIn(usedBy: readonly string[], all: readonly Instance[])
  * Describes the policy violation, or returns null if there is none. `spread` allows instances to share a
  * member if they outnumber the members.
  */
-export function brokenBy(policy: string, instances: readonly Instance[], members: number): string | null {
+export function policyViolation(
+  policy: string,
+  instances: readonly Instance[],
+  members: number,
+): string | null {
   const byMember = Map.groupBy(instances, ({ location }) => location);
   if (policy === 'compact')
     return byMember.size > 1
       ? `The instances are on ${byMember.size} members: ${[...byMember.keys()].join(', ')}.`
       : null;
   if (policy !== 'spread') return null;
-  const most = Math.ceil(instances.length / Math.max(1, members));
-  const crowded = [...byMember].filter(([, each]) => each.length > most);
+  const maxPerMember = Math.ceil(instances.length / Math.max(1, members));
+  const crowded = [...byMember].filter(([, each]) => each.length > maxPerMember);
   if (crowded.length === 0) return null;
   return `${crowded.map(([member, each]) => `${each.map(({ name }) => name).join(', ')} are all on ${member}`).join('; ')}.`;
 }

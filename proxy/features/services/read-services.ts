@@ -10,7 +10,7 @@ import { type Result } from '../../result.ts';
 import type { ClusterLink, PlacementGroup, Rebalancing, Replicator, Services } from '../../wire/services.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { isOverdue } from './overdue.ts';
-import { brokenBy, instancesIn } from './placement.ts';
+import { policyViolation, instancesIn } from './placement.ts';
 
 const LINKS = '/1.0/cluster/links';
 const Link = z.object({ name: z.string(), description: text() });
@@ -18,7 +18,7 @@ const LinkState = z.object({
   cluster_link_members: z.array(z.object({ address: text(), status: text('Unknown') })).nullish(),
 });
 const Group = z.object({ name: z.string(), project: text('default'), config: stringMap, used_by: strings });
-const Copying = z.object({
+const LxdReplicator = z.object({
   name: z.string(),
   project: text('default'),
   config: stringMap,
@@ -43,9 +43,9 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
   const isRestricted =
     snapshot.trust.grant?.kind === 'restricted' || snapshot.rings.instances.status === 'refused';
   const read: Read = async (path, schema) => {
-    const answer = await cluster.get(path);
-    if (!answer.ok) return answer;
-    const { body, status } = answer.value;
+    const response = await cluster.get(path);
+    if (!response.ok) return response;
+    const { body, status } = response.value;
     return parseEnvelope(body.toString('utf8'), status, schema, `GET ${path}`);
   };
   /** A restricted client receives an empty list instead of an error, so report that as denied. */
@@ -54,38 +54,38 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
     schema: z.core.$ZodType<T>,
     toItem: (one: T) => Item | Promise<Item>,
   ): Promise<Part<Item>> => {
-    const found = await read(path, z.array(schema).nullish());
-    if (!found.ok) return { state: stateOf(found.error), value: [] };
-    const value = await Promise.all((found.value ?? []).map(toItem));
+    const result = await read(path, z.array(schema).nullish());
+    if (!result.ok) return { state: stateOf(result.error), value: [] };
+    const value = await Promise.all((result.value ?? []).map(toItem));
     return { state: value.length === 0 && isRestricted ? 'refused' : 'ok', value };
   };
-  const whereOffered = <T>(offered: boolean, ask: () => Promise<Part<T>>): Promise<Part<T>> =>
-    offered ? ask() : Promise.resolve({ state: 'unsupported', value: [] });
-  const where = <T>(extension: string, ask: () => Promise<Part<T>>): Promise<Part<T>> =>
-    whereOffered(extensions.has(extension), ask);
+  const ifSupported = <T>(isSupported: boolean, load: () => Promise<Part<T>>): Promise<Part<T>> =>
+    isSupported ? load() : Promise.resolve({ state: 'unsupported', value: [] });
+  const ifExtension = <T>(extension: string, load: () => Promise<Part<T>>): Promise<Part<T>> =>
+    ifSupported(extensions.has(extension), load);
   const instances = cluster.members.allInstances().value ?? [];
 
   const [links, placementGroups, replicators, rebalancing] = await Promise.all([
-    where('cluster_links', () =>
+    ifExtension('cluster_links', () =>
       list(`${LINKS}?recursion=1`, Link, async ({ name, description }): Promise<ClusterLink> => {
         const state = await read(`${LINKS}/${encodeURIComponent(name)}/state`, LinkState);
         return { name, description, members: state.ok ? (state.value.cluster_link_members ?? []) : [] };
       }),
     ),
-    whereOffered(isNewLxd, () =>
+    ifSupported(isNewLxd, () =>
       list(
         '/1.0/placement-groups?recursion=1&all-projects=true',
         Group,
         ({ name, project, config, used_by }): PlacementGroup => {
           const policy = config['policy'] ?? '';
           const inGroup = instancesIn(used_by, instances);
-          const broken = brokenBy(policy, inGroup, snapshot.members.length);
+          const broken = policyViolation(policy, inGroup, snapshot.members.length);
           return { name, project, policy, rigor: config['rigor'] ?? '', instances: used_by.length, broken };
         },
       ),
     ),
-    where('replicators', () =>
-      list('/1.0/replicators?recursion=1&all-projects=true', Copying, (one): Replicator => {
+    ifExtension('replicators', () =>
+      list('/1.0/replicators?recursion=1&all-projects=true', LxdReplicator, (one): Replicator => {
         const { name, project, config, last_run_at: lastRunAtMs, last_run_status: lastRunStatus } = one;
         const schedule = config['schedule'] ?? '';
         const overdue = lastRunAtMs !== null && isOverdue(schedule, lastRunAtMs, nowMs);
@@ -100,13 +100,13 @@ export async function readServices(cluster: Cluster, nowMs: number): Promise<Ser
         };
       }),
     ),
-    where('cluster_rebalance', async (): Promise<Part<Rebalancing>> => {
+    ifExtension('cluster_rebalance', async (): Promise<Part<Rebalancing>> => {
       // The server returns its configuration only to clients with write access.
       if (snapshot.trust.grant?.kind !== 'unrestricted') return { state: 'refused', value: [] };
       const server = await read('/1.0', ServerConfig);
       if (!server.ok) return { state: stateOf(server.error), value: [] };
-      const numberOf = (key: string, otherwise: number): number =>
-        Number(server.value.config[`cluster.rebalance.${key}`] ?? otherwise);
+      const numberOf = (key: string, fallback: number): number =>
+        Number(server.value.config[`cluster.rebalance.${key}`] ?? fallback);
       const everyMin = numberOf('interval', 0);
       return {
         state: 'ok',

@@ -2,19 +2,19 @@
 import type { FastifyInstance } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { clusterAsked } from '../../http/request/cluster.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Services } from '../../wire/services.ts';
 import { readServices } from './read-services.ts';
 
 /** Reading a link's state sends a request to the linked cluster, so all viewers share a cached result. */
-const GOOD_FOR_MS = 30_000;
+const CACHE_TTL_MS = 30_000;
 
 export function registerServices(
   app: FastifyInstance,
   { clusters, now }: { clusters: Clusters; now(): number },
 ): void {
-  const read = new WeakMap<Cluster, { atMs: number; services: Promise<Services> }>();
+  const cache = new WeakMap<Cluster, { atMs: number; services: Promise<Services> }>();
   app.get(
     '/api/clusters/:cluster/services',
     {
@@ -27,13 +27,13 @@ export function registerServices(
       },
     },
     async (request, reply) => {
-      const cluster = clusterAsked(request, clusters);
+      const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const nowMs = now();
-      const known = read.get(cluster.value);
-      const isGood = known !== undefined && nowMs >= known.atMs && nowMs - known.atMs < GOOD_FOR_MS;
-      const services = isGood ? known.services : readServices(cluster.value, nowMs);
-      if (!isGood) read.set(cluster.value, { atMs: nowMs, services });
+      const cached = cache.get(cluster.value);
+      const isCacheValid = cached !== undefined && nowMs >= cached.atMs && nowMs - cached.atMs < CACHE_TTL_MS;
+      const services = isCacheValid ? cached.services : readServices(cluster.value, nowMs);
+      if (!isCacheValid) cache.set(cluster.value, { atMs: nowMs, services });
       return reply.header('cache-control', 'no-store').send(await services);
     },
   );

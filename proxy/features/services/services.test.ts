@@ -7,7 +7,7 @@ import { serverFacts } from '../../testing/server-facts.ts';
 import type { Grant } from '../../wire/grant.ts';
 import { Services } from '../../wire/services.ts';
 import { isOverdue } from './overdue.ts';
-import { brokenBy } from './placement.ts';
+import { policyViolation } from './placement.ts';
 
 /** Responses from an LXD 6.9 server with all services configured. */
 const ANSWERS: Readonly<Record<string, unknown>> = {
@@ -110,7 +110,7 @@ test.each([
   ['later', ['a', 'b'], null],
 ])('%s, instances on %j: %s', (policy, members, broken) => {
   const instances = members.map((member, index) => instance(`i${index}`, member));
-  expect(brokenBy(policy, instances, 3)).toBe(broken);
+  expect(policyViolation(policy, instances, 3)).toBe(broken);
 });
 
 test.each([

@@ -1,13 +1,13 @@
-import { type Place, bytesOnDisk, nameOfPlace } from '../../history/place.ts';
+import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/place.ts';
 import type { Feature } from '../../http/feature.ts';
 import { registerSettings } from './routes.ts';
-import { type Running, tellSettings } from './settings-answer.ts';
+import { type RuntimeState, buildSettingsResponse } from './settings-answer.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;
   registerSettings(app, () => {
     const address = app.server.address();
-    return tellSettings(config, {
+    return buildSettingsResponse(config, {
       version,
       startedAtMs,
       nowMs: now(),
@@ -15,14 +15,14 @@ export const settingsFeature: Feature = (app, deps) => {
         const view = clusters.get(cluster.key)?.view();
         return view === undefined ? [] : { cluster, snapshot: view.snapshot };
       }),
-      pair: tls?.presented() ?? null,
+      pair: tls?.currentCertificate() ?? null,
       port: typeof address === 'string' ? null : (address?.port ?? null),
       file: storeLocation === null ? null : describeStore(storeLocation),
     });
   });
 };
 
-const describeStore = (location: Place): Running['file'] => ({
-  path: nameOfPlace(location),
+const describeStore = (location: StoreLocation): RuntimeState['file'] => ({
+  path: formatLocation(location),
   bytes: typeof location === 'string' ? bytesOnDisk(location) : null,
 });

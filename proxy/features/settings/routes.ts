@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { sees } from '../../auth/viewer.ts';
-import { SettingsAnswer } from '../../wire/settings.ts';
+import { canSeeCluster } from '../../auth/viewer.ts';
+import { SettingsResponse } from '../../wire/settings.ts';
 
-export function registerSettings(app: FastifyInstance, tell: () => SettingsAnswer): void {
+export function registerSettings(app: FastifyInstance, getSettings: () => SettingsResponse): void {
   app.get(
     '/api/settings',
     {
@@ -12,15 +12,15 @@ export function registerSettings(app: FastifyInstance, tell: () => SettingsAnswe
         tags: ['settings'],
         summary: 'Get the configuration of clusters, access, history and the service',
         description: 'Requires the operator role. Returns the active configuration without secrets.',
-        response: { 200: SettingsAnswer },
+        response: { 200: SettingsResponse },
       },
     },
     (request, reply) => {
-      const told = tell();
+      const settings = getSettings();
       const { clusters } = viewerOf(request);
       return reply
         .header('cache-control', 'no-store')
-        .send({ ...told, clusters: told.clusters.filter(({ key }) => sees(clusters, key)) });
+        .send({ ...settings, clusters: settings.clusters.filter(({ key }) => canSeeCluster(clusters, key)) });
     },
   );
 }

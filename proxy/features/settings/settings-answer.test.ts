@@ -3,9 +3,9 @@ import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import type { Config } from '../../config/config.ts';
 import { SECRETS, client, fileWith, own, parse } from '../../config/testing/settings.ts';
 import { remnantFinder } from '../../testing/key-remnants.ts';
-import { type Running, tellSettings } from './settings-answer.ts';
+import { type RuntimeState, buildSettingsResponse } from './settings-answer.ts';
 import { NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
-import { SettingsAnswer } from '../../wire/settings.ts';
+import { SettingsResponse } from '../../wire/settings.ts';
 
 const HASH = cheapHash('correct horse');
 const CLIENT_SECRET = 'the-client-secret-of-the-provider';
@@ -37,7 +37,7 @@ function configOf(yaml: string | null, env: Record<string, string> = {}): Config
 }
 const full = (): Config => configOf(FULL, { ROLLCALL_OIDC_CLIENT_SECRET: CLIENT_SECRET });
 
-const runningWith = (config: Config, differs: Partial<Running> = {}): Running => ({
+const runningWith = (config: Config, differs: Partial<RuntimeState> = {}): RuntimeState => ({
   version: '1.2.3',
   startedAtMs: NOW_MS - 60_000,
   nowMs: NOW_MS,
@@ -56,7 +56,7 @@ describe('what is told of the settings', () => {
     expect(config.access?.accounts[0]?.password).toBe(HASH);
     expect(config.tls?.pair.keyPem).toBe(own.key);
     expect(config.clusters[0]?.clientKeyPem).toBe(client.key);
-    const told = JSON.stringify(tellSettings(config, runningWith(config)));
+    const told = JSON.stringify(buildSettingsResponse(config, runningWith(config)));
     for (const secret of [...SECRETS, HASH, HASH.split('$').at(-1) ?? HASH, CLIENT_SECRET, 'PRIVATE KEY'])
       expect(told).not.toContain(secret);
     for (const { key } of [client, own]) expect(remnantFinder(key)(told)).toBeNull();
@@ -93,13 +93,13 @@ describe('what is told of the settings', () => {
       tls: { ...tls, pair: { ...tls.pair, ...more } },
     };
     expect(JSON.stringify(fuller)).toContain('LEAK');
-    expect(JSON.stringify(tellSettings(fuller, runningWith(fuller)))).not.toContain('LEAK');
+    expect(JSON.stringify(buildSettingsResponse(fuller, runningWith(fuller)))).not.toContain('LEAK');
   });
 
   it('is all of what operators ask for, in the shape of the contract', () => {
     const config = full();
-    const told = tellSettings(config, runningWith(config));
-    expect(SettingsAnswer.parse(told)).toEqual(told);
+    const told = buildSettingsResponse(config, runningWith(config));
+    expect(SettingsResponse.parse(told)).toEqual(told);
     expect(told).toMatchObject({
       nowMs: NOW_MS,
       clusters: [{ key: 'prod', from: 'file', endpoints: ['https://10.0.0.1:8443'] }],
@@ -132,7 +132,7 @@ describe('what is told of the settings', () => {
     if (cluster === undefined) throw new Error('no cluster');
     const pin = 'cd'.repeat(32);
     const grant = { kind: 'unrestricted' as const, projects: [], groups: [] };
-    const told = tellSettings(config, {
+    const told = buildSettingsResponse(config, {
       ...runningWith(config),
       clusters: [
         {
@@ -153,7 +153,7 @@ describe('what is told of the settings', () => {
       LXD_CLIENT_KEY: 'client.key',
       LXD_SERVER_CERT: 'cluster.crt',
     });
-    expect(tellSettings(config, runningWith(config, { file: null }))).toMatchObject({
+    expect(buildSettingsResponse(config, runningWith(config, { file: null }))).toMatchObject({
       clusters: [{ key: 'lxd', from: 'environment' }],
       access: { logIn: null, loopback: true, tls: null },
       record: { store: 'memory', file: null, bytes: null },

@@ -6,10 +6,10 @@ import { toFingerprint } from '../../config/certificates.ts';
 import type { AccessConfig, ClusterConfig, Config, TlsPair } from '../../config/config.ts';
 import { formatListen, isLoopback } from '../../config/values.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { ClusterSettings, LogInSettings, SettingsAnswer } from '../../wire/settings.ts';
+import type { ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
 
 /** Runtime state that can differ from the configuration at startup. */
-export type Running = {
+export type RuntimeState = {
   version: string;
   startedAtMs: number;
   nowMs: number;
@@ -23,7 +23,7 @@ export type Running = {
   file: { path: string; bytes: number | null } | null;
 };
 
-export function tellSettings(config: Config, running: Running): SettingsAnswer {
+export function buildSettingsResponse(config: Config, running: RuntimeState): SettingsResponse {
   const { listen, publicUrl, trustedProxies, hosts, access } = config;
   const { pair, file } = running;
   const { changesMs, rawMs, minuteMs, quarterMs, maxBytes } = config.history.retention;
@@ -31,7 +31,7 @@ export function tellSettings(config: Config, running: Running): SettingsAnswer {
     nowMs: running.nowMs,
     clusters: running.clusters.map(({ cluster, snapshot }) => clusterOf(cluster, snapshot)),
     access: {
-      logIn: access === null ? null : logInOf(access),
+      logIn: access === null ? null : loginSettingsOf(access),
       listen: formatListen({ host: listen.host, port: running.port ?? listen.port }),
       loopback: isLoopback(listen.host),
       publicUrl,
@@ -80,7 +80,7 @@ function clusterOf(cluster: ClusterConfig, snapshot: ClusterSnapshot): ClusterSe
   };
 }
 
-function logInOf({ accounts, oidc, header, sessions }: AccessConfig): LogInSettings {
+function loginSettingsOf({ accounts, oidc, header, sessions }: AccessConfig): LoginSettings {
   const numberOf = (role: 'operator' | 'viewer'): number =>
     accounts.filter((account) => account.role === role).length;
   return {

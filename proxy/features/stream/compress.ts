@@ -3,21 +3,21 @@ import { constants, deflateRawSync } from 'node:zlib';
 import type { Sink } from './hub.ts';
 
 /** The gzip header. The trailer is never sent. Source: RFC 1952, 2.3. */
-const HEAD = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff]);
+const GZIP_HEADER = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff]);
 
 const compressed = new WeakMap<Buffer, Buffer>();
 
 /** A full flush makes each frame self-contained and byte-aligned, so it fits into any client's stream. */
 function compress(frame: Buffer): Buffer {
-  const known = compressed.get(frame);
-  if (known !== undefined) return known;
-  const made = deflateRawSync(frame, { finishFlush: constants.Z_FULL_FLUSH });
-  compressed.set(frame, made);
-  return made;
+  const cached = compressed.get(frame);
+  if (cached !== undefined) return cached;
+  const deflated = deflateRawSync(frame, { finishFlush: constants.Z_FULL_FLUSH });
+  compressed.set(frame, deflated);
+  return deflated;
 }
 
 export function compressInto(sink: Sink): Sink {
-  sink.write(HEAD);
+  sink.write(GZIP_HEADER);
   return {
     write: (frame) => sink.write(compress(frame)),
     on: (event, listener) => sink.on(event, listener),

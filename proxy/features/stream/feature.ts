@@ -1,5 +1,5 @@
 import type { Feature } from '../../http/feature.ts';
-import { buildOf } from '../../http/plugins/static.ts';
+import { readBuildId } from '../../http/plugins/static.ts';
 import { createQuota } from '../../http/quota.ts';
 import { createHub } from './hub.ts';
 import { registerStream } from './routes.ts';
@@ -9,7 +9,7 @@ const MAX_STREAMS_PER_ADDRESS = 100;
 
 export const streamFeature: Feature = (app, { config, clusters, access, staticDir, run, version, now }) => {
   const beatMs = config.rollCallIntervalMs;
-  const hub = createHub({ clusters, run, version, build: buildOf(staticDir), beatMs, now });
+  const hub = createHub({ clusters, run, version, build: readBuildId(staticDir), beatMs, now });
   const quota = createQuota(MAX_STREAMS_PER_ADDRESS);
   registerStream(app, { clusters, hub, access, maxReaders: MAX_STREAMS, quota });
   return { stop: hub.close };

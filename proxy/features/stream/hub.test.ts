@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Heard, parseEvents, viewAfter } from '../../testing/sse.ts';
+import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../testing/sse.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { NOW_MS, member, memberRow, offline, online, snapshotOf } from '../../domain/testing/scenes.ts';
 import { type Hub, createHub } from './hub.ts';
@@ -31,7 +31,7 @@ class FakeSink extends EventEmitter {
     this.full = false;
     this.emit('drain');
   }
-  events(): Heard[] {
+  events(): ReceivedSseEvent[] {
     return parseEvents(Buffer.concat(this.#chunks).toString());
   }
   /** Names of the events since the last call. */
@@ -60,7 +60,7 @@ afterEach(() => {
 
 function join(keys: string[] = ['prod'], lastEventId?: string): FakeSink {
   const sink = new FakeSink();
-  hub.join(sink, { keys, sight: 'all', lastEventId });
+  hub.join(sink, { keys, visibleClusters: 'all', lastEventId });
   return sink;
 }
 const publish = (key = 'prod', members = memberRow(3, (name) => online(name))): void => {
@@ -68,8 +68,8 @@ const publish = (key = 'prod', members = memberRow(3, (name) => online(name))): 
 };
 
 describe('who can keep no stream open', () => {
-  const ask = (lastEventId?: string): Heard[] =>
-    parseEvents(hub.framesNow({ keys: ['prod'], sight: 'all', lastEventId }).toString());
+  const ask = (lastEventId?: string): ReceivedSseEvent[] =>
+    parseEvents(hub.framesNow({ keys: ['prod'], visibleClusters: 'all', lastEventId }).toString());
 
   it('is told all, and then what came since', () => {
     const first = ask();
@@ -210,7 +210,7 @@ describe('a reader that comes back', () => {
   });
 
   it('hears the whole view after a time in which nobody read, and every step again from then on', () => {
-    hub.framesNow({ keys: ['prod'], sight: 'all', lastEventId: undefined });
+    hub.framesNow({ keys: ['prod'], visibleClusters: 'all', lastEventId: undefined });
     vi.advanceTimersByTime(BEAT_MS * 61);
     steps(3);
     expect(join(['prod'], `${RUN}/prod/2`).news()).toEqual(['hello', 'clusters', 'view']);
@@ -267,7 +267,7 @@ describe('a reader that can not keep up', () => {
   it('hears of each of its clusters in turn, though every view fills its socket', () => {
     const sink = new FakeSink();
     sink.full = true;
-    hub.join(sink, { keys: ['prod', 'lab'], sight: 'all', lastEventId: undefined });
+    hub.join(sink, { keys: ['prod', 'lab'], visibleClusters: 'all', lastEventId: undefined });
     const drainOnce = (): string[] => {
       sink.emit('drain');
       return sink.news();

@@ -2,7 +2,7 @@
  * Broadcasts cluster state to SSE clients. Each frame is serialized once and shared. A slow client receives
  * no frames until its socket drains and then gets only the latest state, so its backlog is bounded.
  */
-import { type VisibleClusters, clustersSeen } from '../../auth/viewer.ts';
+import { type VisibleClusters, listVisibleClusters } from '../../auth/viewer.ts';
 import type { SessionViewer } from '../../wire/session.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { formatPosition, parsePosition, sseFrame } from './frame.ts';
@@ -32,10 +32,10 @@ export type HubDeps = {
   now(): number;
 };
 
-export type Wanted = {
+export type StreamSubscription = {
   keys: readonly string[];
   /** The clusters to include in the cluster list. */
-  sight: VisibleClusters;
+  visibleClusters: VisibleClusters;
   /** Undefined if login is disabled. */
   viewer?: SessionViewer | undefined;
   lastEventId: string | undefined;
@@ -46,65 +46,68 @@ export type Hub = {
    * Sends `hello`, the cluster list and the subscribed clusters, resuming from the client's position if
    * possible, and then streams updates. Returns a function that disconnects the client.
    */
-  join(sink: Sink, wanted: Wanted): () => void;
+  join(sink: Sink, subscription: StreamSubscription): () => void;
   /** Returns the initial frames of `join` in one buffer, for clients that poll instead of streaming. */
-  framesNow(wanted: Wanted): Buffer;
+  framesNow(subscription: StreamSubscription): Buffer;
   readers(): number;
   close(): void;
 };
 
 /** Deltas retained for reconnecting clients. This covers one minute at the default interval. */
-const KEPT_DELTAS = 60;
+const MAX_BUFFERED_DELTAS = 60;
 /** A client whose socket does not drain for this long is disconnected. */
 const STUCK_MS = 60_000;
 /**
  * Send a heartbeat at least this often, regardless of the poll interval, so reverse proxies can detect a hung
  * server.
  */
-const MOST_SILENT_MS = 2000;
+const MAX_HEARTBEAT_MS = 2000;
 /** Throttles updates of the cluster list, which changes with every snapshot of any cluster. */
-const LIST_EVERY_MS = 1000;
+const LIST_INTERVAL_MS = 1000;
 
 /** Marks a missed cluster list. Missed views are marked by their cluster key. */
 const LIST = Symbol('list');
-type Missable = string | typeof LIST;
+type Topic = string | typeof LIST;
 
 type Reader = {
   sink: Sink;
   keys: ReadonlySet<string>;
-  sight: VisibleClusters;
+  visibleClusters: VisibleClusters;
   /** When the socket's buffer filled up, or null if it is writable. */
   fullSinceMs: number | null;
   /** Updates skipped while the buffer was full, oldest first. */
-  missedWhileFull: Set<Missable>;
+  missedWhileFull: Set<Topic>;
 };
-type Step = { from: number; frame: Buffer };
-type Missed = { key: string; steps: Step[] };
+type DeltaFrame = { from: number; frame: Buffer };
+type MissedDeltas = { key: string; steps: DeltaFrame[] };
 
 export function createHub({ clusters, run, version, build, beatMs, now }: HubDeps): Hub {
   const readers = new Set<Reader>();
-  const steps = new Map<string, Step[]>();
-  const wholes = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
+  const steps = new Map<string, DeltaFrame[]>();
+  const viewFrames = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
   let listTimer: NodeJS.Timeout | undefined;
   /** When each cluster last had a subscriber. */
   const readAtMs = new Map<string, number>();
 
   const idOf = (key: string, seq: number): string => formatPosition({ run, key, seq });
 
-  const wholeOf = (key: string): Buffer | null => {
+  const viewFrameOf = (key: string): Buffer | null => {
     const view = clusters.get(key)?.view();
     if (view === undefined) return null;
-    const made = wholes.get(key);
+    const cached = viewFrames.get(key);
     const madeAtMs = now();
     // Frames include the server time, so a cached frame expires even if the view has not changed.
-    if (made?.seq === view.seq && madeAtMs - made.madeAtMs < beatMs) return made.frame;
+    if (cached?.seq === view.seq && madeAtMs - cached.madeAtMs < beatMs) return cached.frame;
     const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, view }, idOf(key, view.seq));
-    wholes.set(key, { seq: view.seq, madeAtMs, frame });
+    viewFrames.set(key, { seq: view.seq, madeAtMs, frame });
     return frame;
   };
 
-  const listFrame = (sight: VisibleClusters): Buffer =>
-    sseFrame('clusters', { nowMs: now(), clusters: summariesOf(clustersSeen(clusters, sight), now()) });
+  const listFrame = (visibleClusters: VisibleClusters): Buffer =>
+    sseFrame('clusters', {
+      nowMs: now(),
+      clusters: summariesOf(listVisibleClusters(clusters, visibleClusters), now()),
+    });
 
   /** Returns false if the frame was skipped because the buffer is full. */
   const send = (reader: Reader, frame: Buffer): boolean => {
@@ -114,66 +117,67 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   };
 
   /** Sends a frame, or marks its topic to be resent in full after the socket drains. */
-  const tell = (reader: Reader, what: Missable, frame: Buffer): void => {
-    if (!send(reader, frame)) reader.missedWhileFull.add(what);
+  const sendOrDefer = (reader: Reader, topic: Topic, frame: Buffer): void => {
+    if (!send(reader, frame)) reader.missedWhileFull.add(topic);
   };
 
   const sendMissed = (reader: Reader): void => {
-    for (const what of [...reader.missedWhileFull]) {
-      const frame = what === LIST ? listFrame(reader.sight) : wholeOf(what);
+    for (const topic of [...reader.missedWhileFull]) {
+      const frame = topic === LIST ? listFrame(reader.visibleClusters) : viewFrameOf(topic);
       if (frame !== null && !send(reader, frame)) return;
-      reader.missedWhileFull.delete(what);
+      reader.missedWhileFull.delete(topic);
     }
   };
 
   /** Returns the deltas since `lastEventId`, or null if the client needs a full view. */
-  const missedSince = (keys: ReadonlySet<string>, lastEventId: string | undefined): Missed | null => {
+  const missedSince = (keys: ReadonlySet<string>, lastEventId: string | undefined): MissedDeltas | null => {
     const position = parsePosition(lastEventId);
     if (position === null || position.run !== run || keys.size !== 1 || !keys.has(position.key)) return null;
     const { key, seq } = position;
     if (clusters.get(key)?.view().seq === seq) return { key, steps: [] };
-    const kept = steps.get(key) ?? [];
-    const index = kept.findIndex((step) => step.from === seq);
-    return index < 0 ? null : { key, steps: kept.slice(index) };
+    const buffered = steps.get(key) ?? [];
+    const index = buffered.findIndex((step) => step.from === seq);
+    return index < 0 ? null : { key, steps: buffered.slice(index) };
   };
 
   const sendListSoon = (): void => {
     listTimer ??= setTimeout(() => {
       listTimer = undefined;
       if (readers.size === 0) return;
-      for (const [sight, those] of Map.groupBy(readers, (reader) => reader.sight)) {
-        const list = listFrame(sight);
-        for (const reader of those) tell(reader, LIST, list);
+      for (const [visibleClusters, group] of Map.groupBy(readers, (reader) => reader.visibleClusters)) {
+        const list = listFrame(visibleClusters);
+        for (const reader of group) sendOrDefer(reader, LIST, list);
       }
-    }, LIST_EVERY_MS);
+    }, LIST_INTERVAL_MS);
   };
 
-  const onView = (key: string, view: ClusterView, delta: Delta, leads: boolean): void => {
+  const onView = (key: string, view: ClusterView, delta: Delta, isContiguous: boolean): void => {
     sendListSoon();
-    if (!leads) {
+    if (!isContiguous) {
       steps.delete(key);
-      const whole = wholeOf(key);
-      for (const reader of readers) if (whole !== null && reader.keys.has(key)) tell(reader, key, whole);
+      const viewFrame = viewFrameOf(key);
+      for (const reader of readers)
+        if (viewFrame !== null && reader.keys.has(key)) sendOrDefer(reader, key, viewFrame);
       return;
     }
     if ([...readers].some(({ keys }) => keys.has(key))) readAtMs.set(key, now());
     // Skip deltas if the cluster has had no subscriber for the whole retention window. A returning client
     // gets a full view.
-    if (now() - (readAtMs.get(key) ?? -Infinity) > KEPT_DELTAS * beatMs) {
+    if (now() - (readAtMs.get(key) ?? -Infinity) > MAX_BUFFERED_DELTAS * beatMs) {
       steps.delete(key);
       return;
     }
     const frame = sseFrame('delta', { nowMs: now(), cluster: key, delta }, idOf(key, view.seq));
-    steps.set(key, [...(steps.get(key) ?? []), { from: delta.from, frame }].slice(-KEPT_DELTAS));
+    steps.set(key, [...(steps.get(key) ?? []), { from: delta.from, frame }].slice(-MAX_BUFFERED_DELTAS));
     for (const reader of readers) {
-      if (reader.keys.has(key)) tell(reader, key, frame);
+      if (reader.keys.has(key)) sendOrDefer(reader, key, frame);
     }
   };
 
   /** Disconnects the cluster's subscribers. They get a 404 when they reconnect. */
   const onRemoved = (key: string): void => {
     steps.delete(key);
-    wholes.delete(key);
+    viewFrames.delete(key);
     readAtMs.delete(key);
     for (const reader of readers) {
       if (reader.keys.has(key)) end(reader);
@@ -208,15 +212,15 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
         else send(reader, frame);
       }
     },
-    Math.min(beatMs, MOST_SILENT_MS),
+    Math.min(beatMs, MAX_HEARTBEAT_MS),
   );
 
   return {
-    join(sink, { keys, sight, viewer, lastEventId }) {
+    join(sink, { keys, visibleClusters, viewer, lastEventId }) {
       const reader: Reader = {
         sink,
         keys: new Set(keys),
-        sight,
+        visibleClusters,
         fullSinceMs: null,
         missedWhileFull: new Set(),
       };
@@ -231,15 +235,17 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       const missed = missedSince(reader.keys, lastEventId);
       reader.missedWhileFull = new Set(missed === null ? [LIST, ...reader.keys] : [LIST]);
       sendMissed(reader);
-      if (missed !== null) for (const { frame } of missed.steps) tell(reader, missed.key, frame);
+      if (missed !== null) for (const { frame } of missed.steps) sendOrDefer(reader, missed.key, frame);
       return () => end(reader);
     },
-    framesNow({ keys, sight, viewer, lastEventId }) {
+    framesNow({ keys, visibleClusters, viewer, lastEventId }) {
       for (const key of keys) readAtMs.set(key, now());
       const missed = missedSince(new Set(keys), lastEventId);
-      const news =
-        missed === null ? keys.flatMap((key) => wholeOf(key) ?? []) : missed.steps.map(({ frame }) => frame);
-      return Buffer.concat([helloFrame(viewer), listFrame(sight), ...news]);
+      const updates =
+        missed === null
+          ? keys.flatMap((key) => viewFrameOf(key) ?? [])
+          : missed.steps.map(({ frame }) => frame);
+      return Buffer.concat([helloFrame(viewer), listFrame(visibleClusters), ...updates]);
     },
     readers: () => readers.size,
     close() {

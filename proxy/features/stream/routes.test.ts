@@ -4,13 +4,13 @@ import { createGunzip } from 'node:zlib';
 import fastify, { type FastifyInstance } from 'fastify';
 import { serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { openAccess } from '../../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { createQuota } from '../../http/quota.ts';
-import { registerAccess } from '../../http/plugins/authorize.ts';
+import { registerAuthorization } from '../../http/plugins/authorize.ts';
 import { createHub } from './hub.ts';
 import { RUN, listen, makeApp, makeForwardingApp } from '../../testing/app.ts';
 import { exchange } from '../../testing/raw-http.ts';
-import { type Heard, parseEvents, viewAfter } from '../../testing/sse.ts';
+import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../testing/sse.ts';
 import { type StreamClient, openStream } from '../../testing/stream-client.ts';
 import { startUpstream } from '../../testing/upstream.ts';
 import { ApiError } from '../../wire/api.ts';
@@ -30,7 +30,7 @@ beforeEach(async () => {
 afterEach(() => app.close());
 
 /** Opens a gzip stream and returns a getter for the events decompressed so far. */
-async function openCompressed(of: number): Promise<() => Heard[]> {
+async function openCompressed(of: number): Promise<() => ReceivedSseEvent[]> {
   const path = '/api/stream?cluster=prod&compress=1';
   const response = await new Promise<IncomingMessage>((resolve) =>
     get({ port: of, path, headers: { 'accept-encoding': 'gzip' } }, resolve),
@@ -132,8 +132,14 @@ describe('how many', () => {
       now: () => NOW_MS,
     });
     small.addHook('preClose', async () => hub.close());
-    registerAccess(small, { access: openAccess(), clusters: clusters.keys });
-    registerStream(small, { clusters, hub, access: openAccess(), maxReaders, quota: createQuota(1) });
+    registerAuthorization(small, { access: createOpenAuthenticator(), clusters: clusters.keys });
+    registerStream(small, {
+      clusters,
+      hub,
+      access: createOpenAuthenticator(),
+      maxReaders,
+      quota: createQuota(1),
+    });
     return { small, hub, smallPort: await listen(small) };
   };
 

@@ -1,9 +1,9 @@
 /** `/api/stream`: server-sent events, see `STREAM_EVENTS`. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import type { Access } from '../../auth/authenticator.ts';
+import type { Authenticator } from '../../auth/authenticator.ts';
 import type { Quota } from '../../http/quota.ts';
-import { shown, clustersSeen } from '../../auth/viewer.ts';
+import { toSessionViewer, listVisibleClusters } from '../../auth/viewer.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
@@ -15,7 +15,7 @@ import type { Clusters } from '../../cluster/clusters.ts';
 export type StreamRoutesDeps = {
   clusters: Clusters;
   hub: Hub;
-  access: Access;
+  access: Authenticator;
   maxReaders: number;
   quota: Quota;
 };
@@ -63,14 +63,14 @@ export function registerStream(
       const { cluster, once, compress } = Query.parse(request.query);
       const keys = cluster === undefined ? [] : Array.isArray(cluster) ? cluster : [cluster];
       const viewer = viewerOf(request);
-      const known = clustersSeen(clusters, viewer.clusters).map(({ key }) => key);
-      const unknown = keys.find((key) => !known.includes(key));
-      if (unknown !== undefined) return reply.code(404).send(unknownCluster(unknown, known));
+      const visibleKeys = listVisibleClusters(clusters, viewer.clusters).map(({ key }) => key);
+      const unknown = keys.find((key) => !visibleKeys.includes(key));
+      if (unknown !== undefined) return reply.code(404).send(unknownCluster(unknown, visibleKeys));
       const lastEventId = request.headers['last-event-id'];
       const reader = {
         keys,
-        sight: viewer.clusters,
-        viewer: viewer.by === 'open' ? undefined : shown(viewer),
+        visibleClusters: viewer.clusters,
+        viewer: viewer.by === 'open' ? undefined : toSessionViewer(viewer),
         lastEventId: typeof lastEventId === 'string' ? lastEventId : undefined,
       };
       if (once !== undefined) {
@@ -91,7 +91,7 @@ export function registerStream(
       if (quota.isFull(address)) {
         const error = apiError(
           'too-many-streams',
-          `Your IP address already has ${quota.most} open streams.`,
+          `Your IP address already has ${quota.limit} open streams.`,
           'Close some Rollcall tabs.',
         );
         return reply.code(429).header('retry-after', '10').send(error);
@@ -104,15 +104,15 @@ export function registerStream(
       }
       reply.hijack();
       const renewed = reply.getHeader('set-cookie');
-      const packed = compress !== undefined && /\bgzip\b/.test(String(request.headers['accept-encoding']));
+      const useGzip = compress !== undefined && /\bgzip\b/.test(String(request.headers['accept-encoding']));
       reply.raw.writeHead(200, {
         ...HEADERS,
         ...(renewed !== undefined && { 'set-cookie': String(renewed) }),
-        ...(packed && { 'content-encoding': 'gzip' }),
+        ...(useGzip && { 'content-encoding': 'gzip' }),
       });
-      reply.raw.on('close', quota.take(address));
-      const leave = hub.join(packed ? compressInto(reply.raw) : reply.raw, reader);
-      reply.raw.on('close', access.whenEnded(viewer, leave));
+      reply.raw.on('close', quota.acquire(address));
+      const leave = hub.join(useGzip ? compressInto(reply.raw) : reply.raw, reader);
+      reply.raw.on('close', access.onSessionEnd(viewer, leave));
       return reply;
     },
   );

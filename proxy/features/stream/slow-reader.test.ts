@@ -24,7 +24,7 @@ let port = 0;
 const responses: ServerResponse[] = [];
 const server = createServer((_request, response) => {
   response.writeHead(200);
-  hub.join(response, { keys: ['prod'], sight: 'all', lastEventId: undefined });
+  hub.join(response, { keys: ['prod'], visibleClusters: 'all', lastEventId: undefined });
   responses.push(response);
 });
 beforeEach(async () => {

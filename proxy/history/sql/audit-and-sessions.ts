@@ -1,11 +1,11 @@
 import type { AuditEntry } from '../../wire/audit.ts';
-import type { AuditQuery, Ending, Page } from '../store.ts';
+import type { AuditQuery, SessionRevocation, Page } from '../store.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import type { Sql } from './tables.ts';
 
 /** Anonymous clients can cause failed logins, so the number of these entries is capped. */
-export const MAX_REFUSED = 10_000;
-const ROWS = 1000;
+export const MAX_FAILED_LOGINS = 10_000;
+const DELETE_BATCH_SIZE = 1000;
 
 export async function addAudit(db: Sql, { atMs, ...entry }: Omit<AuditEntry, 'id'>): Promise<void> {
   // Every write uses a transaction, because starting one checks whether a newer Rollcall has migrated the
@@ -45,24 +45,24 @@ export async function listAudit(
 
 /** Deletes expired entries and failed logins above the cap. Returns true if more remain. */
 export async function expireAudit(db: Sql, fromMs: number): Promise<boolean> {
-  const old = db.selectFrom('audit').select('id').where('at_ms', '<', fromMs).limit(ROWS);
-  const refused = db
+  const old = db.selectFrom('audit').select('id').where('at_ms', '<', fromMs).limit(DELETE_BATCH_SIZE);
+  const failedLogins = db
     .selectFrom('audit')
     .select('id')
     .where('kind', '=', 'log-in-refused')
     .orderBy('id', 'desc')
-    .offset(MAX_REFUSED)
-    .limit(ROWS);
+    .offset(MAX_FAILED_LOGINS)
+    .limit(DELETE_BATCH_SIZE);
   let more = false;
-  for (const those of [old, refused]) {
-    const { numDeletedRows } = await db.deleteFrom('audit').where('id', 'in', those).executeTakeFirst();
-    if (Number(numDeletedRows) >= ROWS) more = true;
+  for (const ids of [old, failedLogins]) {
+    const { numDeletedRows } = await db.deleteFrom('audit').where('id', 'in', ids).executeTakeFirst();
+    if (Number(numDeletedRows) >= DELETE_BATCH_SIZE) more = true;
   }
   return more;
 }
 
 /** Also deletes the revocations of sessions that have expired anyway. */
-export async function addEnding(db: Sql, { kind, subject, atMs, untilMs }: Ending): Promise<void> {
+export async function addEnding(db: Sql, { kind, subject, atMs, untilMs }: SessionRevocation): Promise<void> {
   await db.transaction().execute(async (trx) => {
     await trx.deleteFrom('access_endings').where('until_ms', '<', atMs).execute();
     const times = { at_ms: atMs, until_ms: untilMs };
@@ -74,7 +74,7 @@ export async function addEnding(db: Sql, { kind, subject, atMs, untilMs }: Endin
   });
 }
 
-export const listEndings = (db: Sql): Promise<Ending[]> =>
+export const listEndings = (db: Sql): Promise<SessionRevocation[]> =>
   db
     .selectFrom('access_endings')
     .select(['kind', 'subject', 'at_ms as atMs', 'until_ms as untilMs'])

@@ -57,8 +57,8 @@ const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: str
 export async function checkLists(db: Sql): Promise<string[]> {
   const problems: string[] = [];
   for (const { problem, rows } of RULES) {
-    const found = await rows.execute(db);
-    problems.push(...found.rows.map(({ what }) => `${problem}: ${what}`));
+    const result = await rows.execute(db);
+    problems.push(...result.rows.map(({ what }) => `${problem}: ${what}`));
   }
   return problems;
 }

@@ -1,6 +1,6 @@
 /** Checks that samples can be decoded and that each rollup matches the finer samples it was built from. */
 import { type Point, rollUp } from './points.ts';
-import { keptFrom, readChunks } from './sample-chunks.ts';
+import { readTierCutoffs, readChunks } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
 
@@ -14,17 +14,17 @@ export async function checkSamples(db: Sql): Promise<string[]> {
     .where('samples.series', 'not in', db.selectFrom('series').select('id'))
     .execute();
   const problems = orphans.map(({ series }) => `samples refer to an unknown series: ${series}`);
-  const kept = await keptFrom(db);
+  const tierStart = await readTierCutoffs(db);
   for (const series of await db.selectFrom('series').selectAll().orderBy('id').execute())
-    problems.push(...(await checkSeries(db, series, kept)));
+    problems.push(...(await checkSeries(db, series, tierStart)));
   return problems;
 }
 
-async function checkSeries(db: Sql, series: Series, kept: (tier: Tier) => number): Promise<string[]> {
+async function checkSeries(db: Sql, series: Series, tierStart: (tier: Tier) => number): Promise<string[]> {
   const { id, member, metric, cluster } = series;
   const problems: string[] = [];
-  const tell = (what: string, atMs: number): void => {
-    problems.push(`${cluster}, ${member}, ${metric}, ${new Date(atMs).toISOString()}: ${what}`);
+  const report = (problem: string, atMs: number): void => {
+    problems.push(`${cluster}, ${member}, ${metric}, ${new Date(atMs).toISOString()}: ${problem}`);
   };
   const due = await dueOf(db, id);
   const read = new Map<Tier, Point[]>();
@@ -38,7 +38,7 @@ async function checkSeries(db: Sql, series: Series, kept: (tier: Tier) => number
         Number.MIN_SAFE_INTEGER,
         Number.MAX_SAFE_INTEGER,
       )) {
-        if (!isSound(chunk.points, chunk.fromMs, tier)) tell('invalid sample values', chunk.fromMs);
+        if (!isValidChunk(chunk.points, chunk.fromMs, tier)) report('invalid sample values', chunk.fromMs);
         points.push(...chunk.points);
       }
     } catch (error) {
@@ -48,13 +48,14 @@ async function checkSeries(db: Sql, series: Series, kept: (tier: Tier) => number
     read.set(tier, points);
     const finer = finerThan(tier);
     if (finer === undefined) continue;
-    const atMs = differsAt(tier, points, read.get(finer) ?? [], kept(finer), due);
-    if (atMs !== undefined) tell(`the ${tier.stepMs / 1000} s rollup does not match the finer samples`, atMs);
+    const atMs = firstMismatch(tier, points, read.get(finer) ?? [], tierStart(finer), due);
+    if (atMs !== undefined)
+      report(`the ${tier.stepMs / 1000} s rollup does not match the finer samples`, atMs);
   }
   return problems;
 }
 
-function isSound(points: readonly Point[], fromMs: number, { stepMs, chunkMs }: Tier): boolean {
+function isValidChunk(points: readonly Point[], fromMs: number, { stepMs, chunkMs }: Tier): boolean {
   let lastMs = fromMs - stepMs;
   for (const { atMs, count, min, sum, max } of points) {
     if (atMs <= lastMs || atMs % stepMs !== 0 || atMs >= fromMs + chunkMs) return false;
@@ -68,20 +69,20 @@ function isSound(points: readonly Point[], fromMs: number, { stepMs, chunkMs }: 
  * Returns the time of the first step that differs from the rollup of the finer tier. Skips steps whose finer
  * samples have expired or whose rollup is pending.
  */
-function differsAt(
+function firstMismatch(
   { stepMs, chunkMs }: Tier,
   points: readonly Point[],
   finer: readonly Point[],
-  keptFromMs: number,
+  finerStartMs: number,
   due: ReadonlySet<string>,
 ): number | undefined {
-  const counts = ({ atMs }: Point): boolean =>
-    atMs >= keptFromMs && !due.has(dueKey(stepMs, floorTo(atMs, chunkMs)));
-  const expected = rollUp(finer, stepMs).filter(counts);
-  const found = points.filter(counts);
-  const index = expected.findIndex((point, at) => !isSame(point, found[at]));
+  const isComparable = ({ atMs }: Point): boolean =>
+    atMs >= finerStartMs && !due.has(dueKey(stepMs, floorTo(atMs, chunkMs)));
+  const expected = rollUp(finer, stepMs).filter(isComparable);
+  const actual = points.filter(isComparable);
+  const index = expected.findIndex((point, at) => !isSame(point, actual[at]));
   if (index >= 0) return expected[index]?.atMs;
-  return found[expected.length]?.atMs;
+  return actual[expected.length]?.atMs;
 }
 
 const isSame = (a: Point, b: Point | undefined): boolean =>

@@ -2,17 +2,17 @@ import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { migrate, olderVersionOf, refuseOthers, requireCurrent } from './migrations.ts';
+import { migrate, olderVersionOf, requireSupported, requireCurrent } from './migrations.ts';
 import type { Sql, Tables } from './tables.ts';
-import { wordsOfRow } from './words.ts';
+import { rowSearchText } from './words.ts';
 
 export const MEMORY = ':memory:';
 
 /** How long a write waits for another process, such as an import. */
 const BUSY_TIMEOUT_MS = 5000;
-const PREPARED = 200;
+const STATEMENT_CACHE_SIZE = 200;
 /** The write-ahead log is truncated to this size after a large transaction. */
-const LOG_BYTES = 64 * 1024 * 1024;
+const MAX_WAL_BYTES = 64 * 1024 * 1024;
 
 export type Connection = { sql: Sql; database: Database.Database };
 
@@ -23,8 +23,8 @@ export function connect(path: string): Connection {
   }
   const database = new Database(path, { timeout: BUSY_TIMEOUT_MS });
   try {
-    refuseOthers(database);
-    keepOlder(database, path);
+    requireSupported(database);
+    backUpBeforeMigration(database, path);
     prepare(database);
     migrate(database);
     // Detect a read-only file now rather than at the first write.
@@ -37,7 +37,7 @@ export function connect(path: string): Connection {
 }
 
 /** Copies a file in an older format before migrating it, so that the user can downgrade. */
-function keepOlder(database: Database.Database, path: string): void {
+function backUpBeforeMigration(database: Database.Database, path: string): void {
   const version = olderVersionOf(database);
   if (version === null) return;
   const copy = `${path}.format-${version}`;
@@ -72,7 +72,7 @@ export function connectToRead(path: string): Connection {
 }
 
 function connectionOf(database: Database.Database): Connection {
-  database.function('words_of_change', { deterministic: true }, wordsOfRow);
+  database.function('words_of_change', { deterministic: true }, rowSearchText);
   return {
     database,
     sql: new Kysely<Tables>({ dialect: new SqliteDialect({ database: forKysely(database) }) }),
@@ -85,7 +85,7 @@ function prepare(database: Database.Database): void {
   database.pragma('journal_mode = WAL');
   // Committed transactions must survive a power failure.
   database.pragma('synchronous = FULL');
-  database.pragma(`journal_size_limit = ${LOG_BYTES}`);
+  database.pragma(`journal_size_limit = ${MAX_WAL_BYTES}`);
   // In kB. Kept small because SQLite never frees this cache, whereas the OS caches the same pages and can
   // reclaim them.
   database.pragma('cache_size = -2000');
@@ -110,7 +110,7 @@ function forKysely(database: Database.Database): SqliteDatabase {
       prepared.delete(sql);
       prepared.set(sql, statement);
       const [oldest] = prepared.keys();
-      if (prepared.size > PREPARED && oldest !== undefined) prepared.delete(oldest);
+      if (prepared.size > STATEMENT_CACHE_SIZE && oldest !== undefined) prepared.delete(oldest);
       return statement;
     },
   };

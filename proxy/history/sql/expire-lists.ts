@@ -1,6 +1,6 @@
 import type { Sql } from './tables.ts';
 
-const ROWS = 1000;
+const DELETE_BATCH_SIZE = 1000;
 
 type List = 'changes' | 'occurrences';
 
@@ -8,7 +8,7 @@ type List = 'changes' | 'occurrences';
 export async function expireLists(db: Sql, fromMs: number): Promise<boolean> {
   const changes = await drop(db, 'changes', fromMs);
   const occurrences = await drop(db, 'occurrences', fromMs);
-  return changes >= ROWS || occurrences >= ROWS;
+  return changes >= DELETE_BATCH_SIZE || occurrences >= DELETE_BATCH_SIZE;
 }
 
 /** Deletes the oldest rows regardless of age. Returns true if any were deleted. */
@@ -27,7 +27,7 @@ async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
     .where('at_ms', '<', beforeMs)
     .where('id', '<', last?.id ?? 0)
     .orderBy('at_ms')
-    .limit(ROWS);
+    .limit(DELETE_BATCH_SIZE);
   const { numDeletedRows } = await db.deleteFrom(list).where('id', 'in', old).executeTakeFirst();
   return Number(numDeletedRows);
 }

@@ -3,11 +3,11 @@
  * rebuilt from partial data.
  */
 import type { Retention } from '../store.ts';
-import { keptFrom } from './sample-chunks.ts';
+import { readTierCutoffs } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { MINUTE, QUARTER, RAW, TIERS, type Tier, coarserThan, floorTo } from './tiers.ts';
 
-const CHUNKS = 2000;
+const DELETE_BATCH_SIZE = 2000;
 
 /** Returns true if more remain. */
 export async function expireSamples(db: Sql, retention: Retention, nowMs: number): Promise<boolean> {
@@ -16,20 +16,20 @@ export async function expireSamples(db: Sql, retention: Retention, nowMs: number
     [MINUTE, retention.minuteMs],
     [QUARTER, retention.quarterMs],
   ];
-  for (const [tier, lengthMs] of lengths) await keepFrom(db, tier, nowMs - lengthMs);
-  const kept = await keptFrom(db);
+  for (const [tier, lengthMs] of lengths) await advanceCutoff(db, tier, nowMs - lengthMs);
+  const tierStart = await readTierCutoffs(db);
   let more = false;
-  for (const tier of TIERS) more = (await deleteBefore(db, tier, kept(tier))) || more;
+  for (const tier of TIERS) more = (await deleteBefore(db, tier, tierStart(tier))) || more;
   return more;
 }
 
 /**
  * Advances the tier's retention cutoff toward `atMs`, but not past samples that still need to be rolled up.
  */
-export async function keepFrom(db: Sql, tier: Tier, atMs: number): Promise<void> {
+export async function advanceCutoff(db: Sql, tier: Tier, atMs: number): Promise<void> {
   await db.transaction().execute(async (trx) => {
-    const fromMs = await limitOf(trx, tier, atMs);
-    if (fromMs <= (await keptFrom(trx))(tier)) return;
+    const fromMs = await safeCutoff(trx, tier, atMs);
+    if (fromMs <= (await readTierCutoffs(trx))(tier)) return;
     await trx
       .insertInto('kept')
       .values({ step_ms: tier.stepMs, from_ms: fromMs })
@@ -38,16 +38,16 @@ export async function keepFrom(db: Sql, tier: Tier, atMs: number): Promise<void>
   });
 }
 
-async function limitOf(db: Sql, tier: Tier, atMs: number): Promise<number> {
+async function safeCutoff(db: Sql, tier: Tier, atMs: number): Promise<number> {
   const [coarser] = coarserThan(tier);
-  const wanted = floorTo(atMs, (coarser ?? tier).chunkMs);
-  if (coarser === undefined) return wanted;
+  const aligned = floorTo(atMs, (coarser ?? tier).chunkMs);
+  if (coarser === undefined) return aligned;
   const due = await db
     .selectFrom('due')
     .select((eb) => eb.fn.min('from_ms').as('from_ms'))
     .where('step_ms', '=', coarser.stepMs)
     .executeTakeFirst();
-  return Math.min(wanted, due?.from_ms ?? wanted);
+  return Math.min(aligned, due?.from_ms ?? aligned);
 }
 
 async function deleteBefore(db: Sql, { stepMs }: Tier, fromMs: number): Promise<boolean> {
@@ -57,9 +57,9 @@ async function deleteBefore(db: Sql, { stepMs }: Tier, fromMs: number): Promise<
     .where('step_ms', '=', stepMs)
     .where('from_ms', '<', fromMs)
     .orderBy('from_ms')
-    .limit(CHUNKS);
+    .limit(DELETE_BATCH_SIZE);
   const { numDeletedRows } = await db.deleteFrom('samples').where('id', 'in', old).executeTakeFirst();
-  return numDeletedRows >= CHUNKS;
+  return numDeletedRows >= DELETE_BATCH_SIZE;
 }
 
 /**
@@ -67,7 +67,7 @@ async function deleteBefore(db: Sql, { stepMs }: Tier, fromMs: number): Promise<
  * there is none.
  */
 export async function oldestChunk(db: Sql): Promise<{ tier: Tier; untilMs: number } | undefined> {
-  const found: { tier: Tier; fromMs: number; untilMs: number }[] = [];
+  const candidates: { tier: Tier; fromMs: number; untilMs: number }[] = [];
   for (const tier of TIERS) {
     const row = await db
       .selectFrom('samples')
@@ -76,8 +76,8 @@ export async function oldestChunk(db: Sql): Promise<{ tier: Tier; untilMs: numbe
       .executeTakeFirst();
     const fromMs = row?.from_ms;
     if (fromMs === undefined || fromMs === null) continue;
-    const untilMs = await limitOf(db, tier, fromMs + (coarserThan(tier)[0] ?? tier).chunkMs);
-    if (untilMs > fromMs) found.push({ tier, fromMs, untilMs });
+    const untilMs = await safeCutoff(db, tier, fromMs + (coarserThan(tier)[0] ?? tier).chunkMs);
+    if (untilMs > fromMs) candidates.push({ tier, fromMs, untilMs });
   }
-  return found.toSorted((a, b) => a.fromMs - b.fromMs)[0];
+  return candidates.toSorted((a, b) => a.fromMs - b.fromMs)[0];
 }

@@ -1,71 +1,77 @@
 /** The export format. Tables and columns are written in the order in which they are declared here. */
 import * as z from 'zod/mini';
 import { OCCURRENCE_KINDS } from '../../wire/occurrence.ts';
-import { StoredAuditKind, StoredWay } from '../stored/audit.ts';
+import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import { StoredChangeKind } from '../stored/change.ts';
 import type { Tables } from './tables.ts';
 
-const whole = z.int();
+const integer = z.int();
 const text = z.string();
-const wholeOrNull = z.nullable(z.int());
+const integerOrNull = z.nullable(z.int());
 const textOrNull = z.nullable(z.string());
 
 export const EXPORTED = {
-  recorded: z.strictObject({ cluster: text, first_ms: whole, at_ms: whole }),
-  writers: z.strictObject({ cluster: text, run: text, seq: whole, at_ms: whole }),
-  kept: z.strictObject({ step_ms: whole, from_ms: whole }),
+  recorded: z.strictObject({ cluster: text, first_ms: integer, at_ms: integer }),
+  writers: z.strictObject({ cluster: text, run: text, seq: integer, at_ms: integer }),
+  kept: z.strictObject({ step_ms: integer, from_ms: integer }),
   entities: z.strictObject({
-    id: whole,
+    id: integer,
     cluster: text,
     kind: text,
     name: text,
-    first_ms: whole,
-    last_ms: whole,
-    gone_ms: wholeOrNull,
+    first_ms: integer,
+    last_ms: integer,
+    gone_ms: integerOrNull,
   }),
-  facts: z.strictObject({ id: whole, entity: whole, from_ms: whole, value: textOrNull }),
+  facts: z.strictObject({ id: integer, entity: integer, from_ms: integer, value: textOrNull }),
   changes: z.strictObject({
-    id: whole,
+    id: integer,
     cluster: text,
-    at_ms: whole,
+    at_ms: integer,
     kind: StoredChangeKind,
     member: textOrNull,
     before: textOrNull,
     after: textOrNull,
     note: textOrNull,
-    since_ms: wholeOrNull,
+    since_ms: integerOrNull,
     shown: text,
   }),
   occurrences: z.strictObject({
-    id: whole,
+    id: integer,
     cluster: text,
-    at_ms: whole,
-    since_ms: wholeOrNull,
+    at_ms: integer,
+    since_ms: integerOrNull,
     kind: z.enum(OCCURRENCE_KINDS),
     member: textOrNull,
     shown: text,
     body: text,
   }),
-  series: z.strictObject({ id: whole, cluster: text, member: text, metric: text }),
-  samples: z.strictObject({ id: whole, series: whole, step_ms: whole, from_ms: whole, data: z.base64() }),
-  due: z.strictObject({ step_ms: whole, from_ms: whole, series: whole }),
-  notes: z.strictObject({ id: whole, cluster: text, created_ms: whole }),
+  series: z.strictObject({ id: integer, cluster: text, member: text, metric: text }),
+  samples: z.strictObject({
+    id: integer,
+    series: integer,
+    step_ms: integer,
+    from_ms: integer,
+    data: z.base64(),
+  }),
+  due: z.strictObject({ step_ms: integer, from_ms: integer, series: integer }),
+  notes: z.strictObject({ id: integer, cluster: text, created_ms: integer }),
   note_revisions: z.strictObject({
-    note: whole,
-    revision: whole,
-    from_ms: whole,
-    to_ms: wholeOrNull,
+    note: integer,
+    revision: integer,
+    from_ms: integer,
+    to_ms: integerOrNull,
     text,
     author: textOrNull,
-    edited_ms: whole,
-    deleted: whole,
+    edited_ms: integer,
+    deleted: integer,
   }),
   audit: z.strictObject({
-    id: whole,
-    at_ms: whole,
+    id: integer,
+    at_ms: integer,
     kind: StoredAuditKind,
     name: textOrNull,
-    by: StoredWay,
+    by: StoredAuthMethod,
     address: text,
     detail: textOrNull,
   }),
@@ -75,7 +81,7 @@ export const EXPORTED = {
 export type ExportedTable = keyof typeof EXPORTED;
 export const isExportedTable = (name: string): name is ExportedTable => Object.hasOwn(EXPORTED, name);
 
-export const Header = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
+export const ExportHeader = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
 /** The last line. An export without it is truncated. */
-export const Footer = z.strictObject({ rows: whole });
-export const Line = z.strictObject({ table: text, row: z.record(z.string(), z.unknown()) });
+export const ExportFooter = z.strictObject({ rows: integer });
+export const ExportLine = z.strictObject({ table: text, row: z.record(z.string(), z.unknown()) });

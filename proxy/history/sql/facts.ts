@@ -111,7 +111,7 @@ export async function factsOver(
   toMs: number,
 ): Promise<Fact[]> {
   if (kinds.length === 0) return [];
-  const held = await factsAt(db, cluster, kinds, fromMs);
+  const initial = await factsAt(db, cluster, kinds, fromMs);
   const rows = await db
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
@@ -123,7 +123,7 @@ export async function factsOver(
     .where('from_ms', '>', fromMs)
     .where('from_ms', '<', toMs)
     .execute();
-  return [...held, ...rows.map(toFact)].toSorted(byKindNameTime);
+  return [...initial, ...rows.map(toFact)].toSorted(byKindNameTime);
 }
 
 type Row = { kind: string; name: string; from_ms: number; value: string | null };

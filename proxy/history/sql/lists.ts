@@ -2,14 +2,14 @@ import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type * as z from 'zod/mini';
 import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
 import type { Occurrence, OccurrenceKind } from '../../wire/occurrence.ts';
-import type { ListQuery, NewOccurrence, Page, Rows } from '../store.ts';
+import type { ListQuery, NewOccurrence, Page, ParsedRows } from '../store.ts';
 import { StoredChange } from '../stored/change.ts';
 import { StoredOccurrence } from '../stored/occurrence.ts';
-import { type Unreadable, readRow } from '../stored/read.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
-import { patternOf, wordsOfChange, wordsOfOccurrence } from './words.ts';
+import { likePattern, changeSearchText, occurrenceSearchText } from './words.ts';
 
 export async function writeChanges(
   db: Sql,
@@ -28,7 +28,7 @@ export async function writeChanges(
       after,
       note,
       since_ms: sinceMs,
-      shown: wordsOfChange(change),
+      shown: changeSearchText(change),
     };
   });
   for (const values of slices(rows)) await db.insertInto('changes').values(values).execute();
@@ -47,7 +47,7 @@ export async function writeOccurrences(
       since_ms: occurrence.kind === 'operation' ? occurrence.operation.createdAtMs : null,
       kind,
       member,
-      shown: wordsOfOccurrence(occurrence),
+      shown: occurrenceSearchText(occurrence),
       body: JSON.stringify(body),
     };
   });
@@ -57,11 +57,11 @@ export async function writeOccurrences(
 export async function listChanges(
   db: Sql,
   query: ListQuery & { kinds?: readonly ChangeKind[] | undefined },
-): Promise<Page<RecordedChange> & Rows<RecordedChange>> {
+): Promise<Page<RecordedChange> & ParsedRows<RecordedChange>> {
   const rows = await db
     .selectFrom('changes')
     .select(['id', 'at_ms as atMs', 'kind', 'member', 'before', 'after', 'note', 'since_ms as sinceMs'])
-    .where((eb) => eb.and(conditions(query, CHANGE_WORDS)))
+    .where((eb) => eb.and(conditions(query, CHANGE_SEARCH_TEXT)))
     .orderBy('at_ms', 'desc')
     .orderBy('id', 'desc')
     .limit(query.limit + 1)
@@ -73,7 +73,7 @@ export async function listChanges(
 export async function listOccurrences(
   db: Sql,
   query: ListQuery & { kinds?: readonly OccurrenceKind[] | undefined },
-): Promise<Page<Occurrence> & Rows<Occurrence>> {
+): Promise<Page<Occurrence> & ParsedRows<Occurrence>> {
   const rows = await db
     .selectFrom('occurrences')
     .select(['id', 'at_ms', 'kind', 'member', 'body'])
@@ -89,7 +89,11 @@ export async function listOccurrences(
 /** Operations that ran longer than this are not found. */
 const LONGEST_OPERATION_MS = 24 * 60 * 60 * 1000;
 
-export async function operationsUnderWay(db: Sql, cluster: string, atMs: number): Promise<Rows<Occurrence>> {
+export async function operationsUnderWay(
+  db: Sql,
+  cluster: string,
+  atMs: number,
+): Promise<ParsedRows<Occurrence>> {
   const rows = await db
     .selectFrom('occurrences')
     .select(['id', 'at_ms', 'kind', 'member', 'body'])
@@ -108,14 +112,14 @@ export async function operationsUnderWay(db: Sql, cluster: string, atMs: number)
  * Searches both the stored text and the current description, because an older version may have worded the
  * change differently.
  */
-const CHANGE_WORDS = sql`shown || '\n' || words_of_change(kind, member, before, after, note)`;
+const CHANGE_SEARCH_TEXT = sql`shown || '\n' || words_of_change(kind, member, before, after, note)`;
 
 /**
  * Builds the filters for either table. `searchText` is the expression that a text query is matched against.
  */
 function conditions(
   query: ListQuery & { kinds?: readonly string[] | undefined },
-  words = sql`shown`,
+  searchText = sql`shown`,
 ): RawBuilder<SqlBool>[] {
   const { cluster, fromMs, toMs, member, kinds, text, cursor } = query;
   const all: RawBuilder<SqlBool>[] = [
@@ -125,7 +129,7 @@ function conditions(
   ];
   if (member !== undefined) all.push(sql`member = ${member}`);
   if (kinds !== undefined) all.push(kinds.length === 0 ? sql`1 = 0` : sql`kind in (${sql.join(kinds)})`);
-  if (text !== undefined && text !== '') all.push(sql`${words} like ${patternOf(text)} escape '!'`);
+  if (text !== undefined && text !== '') all.push(sql`${searchText} like ${likePattern(text)} escape '!'`);
   if (cursor !== undefined) {
     const { atMs, id } = parseCursor(cursor);
     all.push(sql`at_ms <= ${atMs}`, sql`(at_ms < ${atMs} or id < ${id})`);
@@ -150,8 +154,8 @@ const withBody = ({ id, at_ms, kind, member, body }: OccurrenceRow): { id: numbe
   ...JSON.parse(body),
 });
 
-function readRows<T>(kind: string, schema: z.ZodMiniType<T>, rows: readonly { id: number }[]): Rows<T> {
-  const unreadable: Unreadable[] = [];
+function readRows<T>(kind: string, schema: z.ZodMiniType<T>, rows: readonly { id: number }[]): ParsedRows<T> {
+  const unreadable: UnreadableRow[] = [];
   const items = rows.flatMap((value) => {
     const item = readRow(schema, { kind, name: String(value.id), value }, unreadable);
     return item === undefined ? [] : [item];

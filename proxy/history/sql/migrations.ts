@@ -102,21 +102,21 @@ export function olderVersionOf(database: Database): number | null {
 }
 
 /** Throws if the file belongs to a newer Rollcall or to another program. */
-export function refuseOthers(database: Database): void {
-  const found = versionOf(database);
-  if (found > SCHEMA_VERSION)
+export function requireSupported(database: Database): void {
+  const version = versionOf(database);
+  if (version > SCHEMA_VERSION)
     throw new StoreError(
       'newer',
-      `the file was created by a newer Rollcall (format ${found}; this version supports up to ${SCHEMA_VERSION})`,
+      `the file was created by a newer Rollcall (format ${version}; this version supports up to ${SCHEMA_VERSION})`,
     );
-  if (found === 0 && isUsed(database)) throw notOurs();
+  if (version === 0 && hasTables(database)) throw notRollcallError();
 }
 
 export function requireCurrent(database: Database): void {
-  refuseOthers(database);
-  const found = versionOf(database);
-  if (found === 0) throw notOurs();
-  if (found < SCHEMA_VERSION)
+  requireSupported(database);
+  const version = versionOf(database);
+  if (version === 0) throw notRollcallError();
+  if (version < SCHEMA_VERSION)
     throw new StoreError(
       'cannot-open',
       'the file was created by an older Rollcall; start this version once to migrate it',
@@ -138,7 +138,8 @@ export function migrate(database: Database): void {
   }
 }
 
-const notOurs = (): StoreError => new StoreError('cannot-open', 'this file is not a Rollcall database');
+const notRollcallError = (): StoreError =>
+  new StoreError('cannot-open', 'this file is not a Rollcall database');
 
-const isUsed = (database: Database): boolean =>
+const hasTables = (database: Database): boolean =>
   database.prepare('SELECT 1 FROM sqlite_schema LIMIT 1').get() !== undefined;

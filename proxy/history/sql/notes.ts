@@ -46,7 +46,7 @@ export async function listNotes(
 export async function addNote(
   db: Sql,
   cluster: string,
-  { createdAtMs, ...said }: Omit<Note, 'id' | 'revision' | 'deleted'>,
+  { createdAtMs, ...content }: Omit<Note, 'id' | 'revision' | 'deleted'>,
 ): Promise<Note> {
   return db.transaction().execute(async (trx) => {
     const { id } = await trx
@@ -54,7 +54,7 @@ export async function addNote(
       .values({ cluster, created_ms: createdAtMs })
       .returning('id')
       .executeTakeFirstOrThrow();
-    return write(trx, { id, revision: 1, createdAtMs, ...said, deleted: false });
+    return write(trx, { id, revision: 1, createdAtMs, ...content, deleted: false });
   });
 }
 
@@ -63,7 +63,7 @@ export async function reviseNote(
   cluster: string,
   id: number,
   basedOn: number,
-  said: Revision,
+  content: Revision,
 ): Promise<Note> {
   return db.transaction().execute(async (trx) => {
     const [last] = await readRevisions(trx, cluster, id);
@@ -73,7 +73,7 @@ export async function reviseNote(
         'conflict',
         `note ${id} has changed since it was loaded: the latest revision is ${last.revision}`,
       );
-    return write(trx, { id, createdAtMs: last.createdAtMs, ...said, revision: basedOn + 1 });
+    return write(trx, { id, createdAtMs: last.createdAtMs, ...content, revision: basedOn + 1 });
   });
 }
 

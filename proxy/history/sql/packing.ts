@@ -5,7 +5,7 @@
  */
 import type { Point } from './points.ts';
 
-const MORE = 0x80;
+const CONTINUATION_BIT = 0x80;
 
 /** `points` must be sorted by time and lie within the chunk. Throws if a value is not a safe integer. */
 export function pack(points: readonly Point[], fromMs: number, stepMs: number): Uint8Array {
@@ -72,16 +72,16 @@ function pushSigned(bytes: number[], value: number): void {
   if (!Number.isSafeInteger(value)) throw new RangeError(`not a safe integer: ${value}`);
   // Uses arithmetic because bitwise operators truncate to 32 bits.
   let rest = value < 0 ? -2 * value - 1 : 2 * value;
-  while (rest >= MORE) {
-    bytes.push((rest % MORE) + MORE);
-    rest = Math.floor(rest / MORE);
+  while (rest >= CONTINUATION_BIT) {
+    bytes.push((rest % CONTINUATION_BIT) + CONTINUATION_BIT);
+    rest = Math.floor(rest / CONTINUATION_BIT);
   }
   bytes.push(rest);
 }
 
 function readerOf(data: Uint8Array): { next(): number; atEnd(): boolean } {
   let at = 0;
-  const byteHere = (): number => {
+  const readByte = (): number => {
     const byte = data[at];
     if (byte === undefined) throw new RangeError('the packed sample data is truncated');
     at += 1;
@@ -89,15 +89,15 @@ function readerOf(data: Uint8Array): { next(): number; atEnd(): boolean } {
   };
   return {
     next() {
-      let byte = byteHere();
+      let byte = readByte();
       // Fast path: most values fit in one or two bytes.
-      if (byte < MORE) return toSigned(byte);
-      let [value, unit] = [byte - MORE, MORE];
+      if (byte < CONTINUATION_BIT) return toSigned(byte);
+      let [value, unit] = [byte - CONTINUATION_BIT, CONTINUATION_BIT];
       for (;;) {
-        byte = byteHere();
-        if (byte < MORE) return toSigned(value + byte * unit);
-        value += (byte - MORE) * unit;
-        unit *= MORE;
+        byte = readByte();
+        if (byte < CONTINUATION_BIT) return toSigned(value + byte * unit);
+        value += (byte - CONTINUATION_BIT) * unit;
+        unit *= CONTINUATION_BIT;
       }
     },
     atEnd: () => at >= data.length,

@@ -5,13 +5,13 @@
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
 import { MIGRATIONS, SCHEMA_VERSION } from './migrations.ts';
-import { makePeerTables } from './postgres-peers.ts';
+import { createPeerTables } from './postgres-peers.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 
 /** Advisory lock keys are shared by all applications. The first number is "roll" in ASCII. */
-const USING = '1919904876, 1';
-export const WRITING = '1919904876, 2';
+const USAGE_LOCK = '1919904876, 1';
+export const WRITE_LOCK = '1919904876, 2';
 
 /**
  * The purpose of a connection:
@@ -21,13 +21,13 @@ export const WRITING = '1919904876, 2';
  * - `read`: a read-only command.
  * - `replace`: a command that rewrites the history and needs exclusive access.
  */
-export type Use = 'keep' | 'peers' | 'read' | 'replace';
+export type ConnectionPurpose = 'keep' | 'peers' | 'read' | 'replace';
 
 /**
  * These timeouts release the locks of a disconnected or frozen proxy, so that another can take over within
  * seconds.
  */
-const FOR_LOCKS = `
+const LOCK_SETTINGS = `
   set idle_in_transaction_session_timeout to '3s';
   set lock_timeout to '8s';
   set tcp_keepalives_idle to 5;
@@ -36,15 +36,15 @@ const FOR_LOCKS = `
 `;
 
 /** Prepares a new connection. Creates or migrates the tables unless `use` is `read`. */
-export async function prepare(client: ClientBase, use: Use): Promise<void> {
+export async function prepare(client: ClientBase, use: ConnectionPurpose): Promise<void> {
   await client.query('set search_path to rollcall');
   if (use !== 'read') {
-    await client.query(FOR_LOCKS);
+    await client.query(LOCK_SETTINGS);
     await claim(client, use);
   }
   const { version, copy } = await formatOf(client);
   if (use === 'peers' && version > SCHEMA_VERSION) return;
-  requireKnown(version);
+  requireSupportedVersion(version);
   if (version < SCHEMA_VERSION) {
     if (version === 0 && use === 'read')
       throw new StoreError('not-found', 'the database has no history yet; start Rollcall');
@@ -61,10 +61,10 @@ export async function prepare(client: ClientBase, use: Use): Promise<void> {
   if (use === 'read') return;
   // The copy is now in use, so a later move must not overwrite it.
   if (copy !== null) await client.query('update format set copy = null');
-  await makePeerTables(client, WRITING);
+  await createPeerTables(client, WRITE_LOCK);
 }
 
-const madeByNewer = (version: number): StoreError =>
+const newerFormatError = (version: number): StoreError =>
   new StoreError(
     'newer',
     `the history was created by a newer Rollcall (format ${version}; this version supports up to ${SCHEMA_VERSION})`,
@@ -74,22 +74,22 @@ const madeByNewer = (version: number): StoreError =>
  * Starts a write transaction. The lock allows one writer at a time, as in SQLite, so the data that it reads
  * stays valid.
  */
-export const BEGIN = `begin; select pg_advisory_xact_lock(${WRITING}); select version from format`;
+export const BEGIN = `begin; select pg_advisory_xact_lock(${WRITE_LOCK}); select version from format`;
 
 /** Throws if a newer Rollcall has migrated the schema, which can happen while a connection is open. */
-export function requireKnown(version: number): void {
-  if (version > SCHEMA_VERSION) throw madeByNewer(version);
+export function requireSupportedVersion(version: number): void {
+  if (version > SCHEMA_VERSION) throw newerFormatError(version);
 }
 
-async function claim(client: ClientBase, use: Exclude<Use, 'read'>): Promise<void> {
+async function claim(client: ClientBase, use: Exclude<ConnectionPurpose, 'read'>): Promise<void> {
   if (use !== 'replace') {
-    const { rows } = await client.query(`select pg_try_advisory_lock_shared(${USING}) as free`);
+    const { rows } = await client.query(`select pg_try_advisory_lock_shared(${USAGE_LOCK}) as free`);
     if (rows[0]?.free === true) return;
     throw new StoreError('busy', 'a history is being moved or imported into the database');
   }
   try {
     // Wait for the lock, because a proxy that is locked out holds it briefly on each reconnection attempt.
-    await client.query(`select pg_advisory_lock(${USING})`);
+    await client.query(`select pg_advisory_lock(${USAGE_LOCK})`);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === LOCK_TIMEOUT)
       throw new StoreError('busy', 'a running Rollcall is using the database; stop it first');
@@ -116,7 +116,7 @@ async function formatOf(client: ClientBase): Promise<{ version: number; copy: 'b
  * `words_of_change` returns the current description of a change. Here it is a stub, so searches match only
  * the stored text.
  */
-const FIRST = `
+const INITIAL_SCHEMA = `
   do $$ begin
     if to_regnamespace('rollcall') is null then create schema rollcall; end if;
   end $$;
@@ -127,14 +127,14 @@ const FIRST = `
 `;
 
 async function migrate(client: ClientBase): Promise<void> {
-  await client.query(`begin; select pg_advisory_xact_lock(${WRITING})`);
+  await client.query(`begin; select pg_advisory_xact_lock(${WRITE_LOCK})`);
   // Another process may have migrated already.
   const { version } = await formatOf(client);
   if (version === 0) {
     await requireUnicode(client);
-    await client.query(FIRST);
+    await client.query(INITIAL_SCHEMA);
   }
-  for (const step of MIGRATIONS.slice(version)) await client.query(inPostgres(step));
+  for (const step of MIGRATIONS.slice(version)) await client.query(toPostgres(step));
   await client.query('update format set version = $1', [SCHEMA_VERSION]);
   await client.query('commit');
 }
@@ -148,7 +148,7 @@ async function requireUnicode(client: ClientBase): Promise<void> {
 }
 
 /** Translates a SQLite migration to PostgreSQL. Text is sorted bytewise, as in SQLite. */
-const inPostgres = (step: string): string =>
+const toPostgres = (step: string): string =>
   step
     .replaceAll(
       /\bid INTEGER PRIMARY KEY(?: AUTOINCREMENT)?/g,
@@ -162,7 +162,7 @@ const inPostgres = (step: string): string =>
 /**
  * Inserting rows with explicit IDs does not advance the sequences, so restart each one after the highest ID.
  */
-export async function continueNumbers(db: Sql): Promise<void> {
+export async function resetSequences(db: Sql): Promise<void> {
   for (const table of ['entities', 'facts', 'changes', 'occurrences', 'series', 'samples', 'notes', 'audit'])
     await sql`select setval(pg_get_serial_sequence(${table}, 'id'), coalesce(max(id), 0) + 1, false)
       from ${sql.table(table)}`.execute(db);

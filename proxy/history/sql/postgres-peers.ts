@@ -4,7 +4,7 @@ import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 
 /** The lease held by the proxy that polls and records the clusters. */
-export const POLLING = 'polling';
+export const POLLING_LEASE = 'polling';
 /** The NOTIFY channel for writes. The payload is the table name. */
 export const CHANNEL = 'rollcall';
 
@@ -39,15 +39,15 @@ const TABLES = `
 `;
 
 /** Creates the tables if they are missing. `lock` is the advisory lock for schema changes. */
-export async function makePeerTables(client: ClientBase, lock: string): Promise<void> {
-  if (await isThere(client)) return;
+export async function createPeerTables(client: ClientBase, lock: string): Promise<void> {
+  if (await tablesExist(client)) return;
   await client.query(`begin; select pg_advisory_xact_lock(${lock})`);
   // Another process may have created them already.
-  if (!(await isThere(client))) await client.query(TABLES);
+  if (!(await tablesExist(client))) await client.query(TABLES);
   await client.query('commit');
 }
 
-async function isThere(client: ClientBase): Promise<boolean> {
+async function tablesExist(client: ClientBase): Promise<boolean> {
   const { rows } =
     await client.query(`select from pg_class join pg_namespace on pg_namespace.oid = relnamespace
     where nspname = 'rollcall' and relname = 'leases'`);
@@ -61,7 +61,7 @@ async function isThere(client: ClientBase): Promise<boolean> {
  */
 export async function requireLease(trx: Sql, run: string): Promise<void> {
   const { rows } = await sql<{ holder: string }>`
-    select holder from leases where name = ${POLLING} for key share`.execute(trx);
+    select holder from leases where name = ${POLLING_LEASE} for key share`.execute(trx);
   if (rows.some(({ holder }) => holder !== run))
     throw new StoreError('elsewhere', 'another Rollcall is recording to the database');
 }

@@ -1,19 +1,19 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
-const LARGE = {
+const LARGE_TABLES = {
   facts: ['value'],
   changes: ['shown', 'note'],
   occurrences: ['shown', 'body'],
   samples: ['data'],
 } as const;
-const ROW_BYTES = 150;
+const ROW_OVERHEAD_BYTES = 150;
 /** Only this much of each table is sampled. The rest is extrapolated. */
-const LOOKED_AT_BYTES = 16 * 1024 * 1024;
+const SAMPLE_BYTES = 16 * 1024 * 1024;
 
 /** Size on disk, including free space. */
 export const bytesOf = (db: Sql): Promise<number> =>
-  numberOf(
+  queryNumber(
     db,
     sql<{ value: number }>`select coalesce(sum(pg_total_relation_size(oid)), 0)::bigint as value from pg_class
       where relnamespace = 'rollcall'::regnamespace and relkind = 'r'`,
@@ -22,27 +22,27 @@ export const bytesOf = (db: Sql): Promise<number> =>
 /** Compares the estimated size of the live rows. Space from deleted rows is reusable and does not count. */
 export async function exceeds(db: Sql, maxBytes: number): Promise<boolean> {
   if ((await bytesOf(db)) <= maxBytes) return false;
-  let kept = 0;
-  for (const [table, columns] of Object.entries(LARGE)) {
-    const bytes = await numberOf(
+  let liveBytes = 0;
+  for (const [table, columns] of Object.entries(LARGE_TABLES)) {
+    const bytes = await queryNumber(
       db,
       sql<{ value: number }>`select pg_relation_size(${table}::regclass) as value`,
     );
-    const share = Math.min(1, LOOKED_AT_BYTES / bytes);
+    const share = Math.min(1, SAMPLE_BYTES / bytes);
     const sizes = columns.map((name) => sql`coalesce(pg_column_size(${sql.ref(name)}), 0)`);
-    const found = await numberOf(
+    const sampledBytes = await queryNumber(
       db,
       sql<{
         value: number;
-      }>`select coalesce(sum(${ROW_BYTES}::int + ${sql.join(sizes, sql` + `)}), 0)::bigint as value
+      }>`select coalesce(sum(${ROW_OVERHEAD_BYTES}::int + ${sql.join(sizes, sql` + `)}), 0)::bigint as value
         from ${sql.table(table)} tablesample system (${100 * share})`,
     );
-    kept += found / share;
+    liveBytes += sampledBytes / share;
   }
-  return kept > maxBytes;
+  return liveBytes > maxBytes;
 }
 
-async function numberOf(db: Sql, query: RawBuilder<{ value: number }>): Promise<number> {
+async function queryNumber(db: Sql, query: RawBuilder<{ value: number }>): Promise<number> {
   const { rows } = await query.execute(db);
   return rows[0]?.value ?? 0;
 }

@@ -13,35 +13,35 @@ import {
   PostgresQueryCompiler,
 } from 'kysely';
 import type { Pool, PoolClient } from 'pg';
-import type { PostgresPlace, PostgresTls } from '../place.ts';
-import { BEGIN, requireKnown } from './postgres-format.ts';
+import type { PostgresLocation, PostgresTls } from '../place.ts';
+import { BEGIN, requireSupportedVersion } from './postgres-format.ts';
 import { StoreError, isSqlState } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';
 
 export type PostgresOptions = {
-  most: number;
+  maxConnections: number;
   /** A query that times out also discards its connection. 0 disables the timeout. */
-  withinMs: number;
-  keepsIdle: boolean;
+  queryTimeoutMs: number;
+  keepIdleConnections: boolean;
   /** Runs once per connection. If it throws, the connection is discarded. */
   prepare(client: PoolClient): Promise<void>;
 };
 
-const CONNECT_WITHIN_MS = 5000;
-const IDLE_MS = 60_000;
+const CONNECT_TIMEOUT_MS = 5000;
+const IDLE_TIMEOUT_MS = 60_000;
 
 /** Connects on the first query and reconnects as needed. */
-export const connectPostgres = (place: PostgresPlace, options: PostgresOptions): Sql =>
+export const connectPostgres = (location: PostgresLocation, options: PostgresOptions): Sql =>
   new Kysely<Tables>({
     dialect: {
       createAdapter: () => new PostgresAdapter(),
       createQueryCompiler: () => new PostgresQueryCompiler(),
       createIntrospector: (db) => new PostgresIntrospector(db),
-      createDriver: () => createDriver(place, options),
+      createDriver: () => createDriver(location, options),
     },
   });
 
-function createDriver(place: PostgresPlace, options: PostgresOptions): Driver {
+function createDriver(location: PostgresLocation, options: PostgresOptions): Driver {
   let pool: Pool;
   const prepared = new WeakMap<PoolClient, Connection>();
   const run = async (connection: DatabaseConnection, sql: string): Promise<void> => {
@@ -49,12 +49,12 @@ function createDriver(place: PostgresPlace, options: PostgresOptions): Driver {
   };
   return {
     async init() {
-      pool = await openPool(place, options);
+      pool = await openPool(location, options);
     },
     async acquireConnection() {
-      const client = await reach(pool);
-      const known = prepared.get(client);
-      if (known !== undefined) return known;
+      const client = await acquireClient(pool);
+      const existing = prepared.get(client);
+      if (existing !== undefined) return existing;
       // Create this first: its error listener prevents a connection error from crashing the process.
       const connection = new Connection(client);
       try {
@@ -71,7 +71,7 @@ function createDriver(place: PostgresPlace, options: PostgresOptions): Driver {
         return run(connection, 'begin isolation level repeatable read read only');
       try {
         const { rows } = await connection.executeQuery<{ version: number }>(CompiledQuery.raw(BEGIN));
-        requireKnown(rows[0]?.version ?? 0);
+        requireSupportedVersion(rows[0]?.version ?? 0);
       } catch (error) {
         // The transaction may have started, and no caller would end it.
         if (connection instanceof Connection) connection.isLost = true;
@@ -102,15 +102,15 @@ class Connection implements DatabaseConnection {
   }
 
   readonly executeQuery: DatabaseConnection['executeQuery'] = async ({ sql, parameters }) => {
-    if (this.isLost) throw disconnected(new Error('connection lost'));
+    if (this.isLost) throw connectionError(new Error('connection lost'));
     try {
-      const answer = await this.#client.query(sql, parameters.map(withoutNul));
+      const result = await this.#client.query(sql, parameters.map(withoutNul));
       // A query with several statements returns one result per statement.
-      const last = [answer].flat().at(-1);
+      const last = [result].flat().at(-1);
       return { rows: last?.rows ?? [], numAffectedRows: BigInt(last?.rowCount ?? 0) };
     } catch (error) {
-      this.isLost ||= isEndOf(error);
-      throw isAnswer(error) ? error : disconnected(error);
+      this.isLost ||= isConnectionFatal(error);
+      throw isServerError(error) ? error : connectionError(error);
     }
   };
 
@@ -134,16 +134,20 @@ const codeOf = (error: unknown): string =>
  * True if the server returned the error. Otherwise the state of the statement and of the connection is
  * unknown.
  */
-const isAnswer = (error: unknown): boolean => isSqlState(codeOf(error));
+const isServerError = (error: unknown): boolean => isSqlState(codeOf(error));
 
 /** SQLSTATEs that end the connection, or that require preparing a new one because the tables are missing. */
-const ENDS = /^(?:08|57P|25P03|42P01|3F)/;
-const isEndOf = (error: unknown): boolean => !isAnswer(error) || ENDS.test(codeOf(error));
+const FATAL_SQLSTATES = /^(?:08|57P|25P03|42P01|3F)/;
+const isConnectionFatal = (error: unknown): boolean =>
+  !isServerError(error) || FATAL_SQLSTATES.test(codeOf(error));
 
-async function openPool(place: PostgresPlace, { most, withinMs, keepsIdle }: PostgresOptions): Promise<Pool> {
+async function openPool(
+  location: PostgresLocation,
+  { maxConnections, queryTimeoutMs, keepIdleConnections }: PostgresOptions,
+): Promise<Pool> {
   // Loaded lazily, because SQLite installations do not need it.
   const { Pool: PgPool, types } = await import('pg');
-  const { host, port, database, user, password, tls } = place;
+  const { host, port, database, user, password, tls } = location;
   const pool = new PgPool({
     host,
     port,
@@ -151,10 +155,10 @@ async function openPool(place: PostgresPlace, { most, withinMs, keepsIdle }: Pos
     user,
     ...(password === null ? {} : { password }),
     ssl: tls === null ? false : tlsOptions(host, tls),
-    max: most,
-    connectionTimeoutMillis: CONNECT_WITHIN_MS,
-    idleTimeoutMillis: keepsIdle ? 0 : IDLE_MS,
-    query_timeout: withinMs,
+    max: maxConnections,
+    connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
+    idleTimeoutMillis: keepIdleConnections ? 0 : IDLE_TIMEOUT_MS,
+    query_timeout: queryTimeoutMs,
     keepAlive: true,
     application_name: 'rollcall',
     types: {
@@ -177,7 +181,7 @@ const tlsOptions = (host: string, { check, caPem, certPem, keyPem }: PostgresTls
     check === 'name' ? checkServerIdentity(host, certificate) : undefined,
 });
 
-const REMEDIES: readonly (readonly [RegExp, string])[] = [
+const CONNECTION_HINTS: readonly (readonly [RegExp, string])[] = [
   [/timeout/i, 'the server is not responding'],
   [/password must be a/, 'the server requires a password; configure a password file'],
   [
@@ -190,18 +194,18 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-async function reach(pool: Pool): Promise<PoolClient> {
+async function acquireClient(pool: Pool): Promise<PoolClient> {
   try {
     return await pool.connect();
   } catch (error) {
-    throw disconnected(error);
+    throw connectionError(error);
   }
 }
 
-function disconnected(error: unknown): StoreError {
+function connectionError(error: unknown): StoreError {
   const code = codeOf(error);
   // The error has no message if the host has several addresses and all of them refuse the connection.
   const message = error instanceof Error && error.message !== '' ? error.message : code;
-  const known = REMEDIES.find(([pattern]) => pattern.test(code) || pattern.test(message));
-  return new StoreError('cannot-open', `no connection to the database: ${known?.[1] ?? message}`);
+  const existing = CONNECTION_HINTS.find(([pattern]) => pattern.test(code) || pattern.test(message));
+  return new StoreError('cannot-open', `no connection to the database: ${existing?.[1] ?? message}`);
 }

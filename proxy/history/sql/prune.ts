@@ -5,23 +5,23 @@
 import { sql } from 'kysely';
 import type { Sql } from './tables.ts';
 
-const ENTITIES = 300;
-const EVERY_MS = 60 * 60 * 1000;
+const BATCH_SIZE = 300;
+const INTERVAL_MS = 60 * 60 * 1000;
 
 /** The returned function processes one batch and returns true if more remain. */
-export function createPruning(db: Sql): (fromMs: number, nowMs: number) => Promise<boolean> {
+export function createPruner(db: Sql): (fromMs: number, nowMs: number) => Promise<boolean> {
   let doneAtMs = Number.NEGATIVE_INFINITY;
   /** The ID of the last entity processed. */
   let after = 0;
 
   return async (fromMs, nowMs) => {
-    if (nowMs - doneAtMs < EVERY_MS) return false;
+    if (nowMs - doneAtMs < INTERVAL_MS) return false;
     const rows = await db
       .selectFrom('entities')
       .select(['id', 'gone_ms'])
       .where('id', '>', after)
       .orderBy('id')
-      .limit(ENTITIES)
+      .limit(BATCH_SIZE)
       .execute();
     const last = rows.at(-1);
     if (last === undefined) {

@@ -11,7 +11,7 @@ import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
 /** Waits this long after a chunk ends for late samples, so that most chunks are rolled up only once. */
 const GRACE_MS = 5 * 60 * 1000;
 /** A batch of this size takes tens of milliseconds. */
-const SERIES = 150;
+const SERIES_PER_BATCH = 150;
 
 /** Returns true if more may remain. */
 export async function rollUpDue(db: Sql, nowMs: number): Promise<boolean> {
@@ -63,12 +63,12 @@ async function nextDue(
       .where('from_ms', '<=', nowMs - tier.chunkMs - GRACE_MS)
       .orderBy('from_ms')
       .orderBy('series')
-      .limit(SERIES)
+      .limit(SERIES_PER_BATCH)
       .execute(),
     await db.selectFrom('due').select(['from_ms']).where('step_ms', '=', finer.stepMs).distinct().execute(),
   ];
-  const waits = new Set(unready.map((row) => floorTo(row.from_ms, tier.chunkMs)));
-  const fromMs = rows.find((row) => !waits.has(row.from_ms))?.from_ms;
+  const blocked = new Set(unready.map((row) => floorTo(row.from_ms, tier.chunkMs)));
+  const fromMs = rows.find((row) => !blocked.has(row.from_ms))?.from_ms;
   const series = rows.filter((row) => row.from_ms === fromMs).map((row) => row.series);
   return { fromMs: fromMs ?? 0, series };
 }

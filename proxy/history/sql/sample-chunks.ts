@@ -96,7 +96,7 @@ export async function markDue(
 }
 
 /** Returns a lookup for each tier's retention cutoff. The tier is complete from that time on. */
-export async function keptFrom(db: Sql): Promise<(tier: Tier) => number> {
+export async function readTierCutoffs(db: Sql): Promise<(tier: Tier) => number> {
   const rows = await db.selectFrom('kept').selectAll().execute();
   return ({ stepMs }) => rows.find(({ step_ms }) => step_ms === stepMs)?.from_ms ?? Number.MIN_SAFE_INTEGER;
 }

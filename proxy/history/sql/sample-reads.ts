@@ -1,11 +1,11 @@
 import { isMetric } from '../../domain/metrics.ts';
 import type { SampleRow, SamplesQuery } from '../store.ts';
 import { type Point, rollUp } from './points.ts';
-import { keptFrom, readChunks, readLastPoints } from './sample-chunks.ts';
+import { readTierCutoffs, readChunks, readLastPoints } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { RAW, TIERS, type Tier, ceilTo, finerThan, floorTo } from './tiers.ts';
 
-type Kept = (tier: Tier) => number;
+type TierCutoffs = (tier: Tier) => number;
 
 /** The range is widened to whole steps. */
 export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleRow[]> {
@@ -13,7 +13,7 @@ export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleR
   const fromMs = floorTo(query.fromMs, stepMs);
   const toMs = ceilTo(query.toMs, stepMs);
   const series = await seriesOf(db, query);
-  const tier = coarsestFor(stepMs, fromMs, await keptFrom(db));
+  const tier = coarsestFor(stepMs, fromMs, await readTierCutoffs(db));
   const points = await pointsOf(
     db,
     tier,
@@ -30,11 +30,11 @@ export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleR
  * Sums are exact, so any tier whose step divides `stepMs` gives the same result. Prefers the coarsest tier
  * that covers the range, because it has the fewest points.
  */
-function coarsestFor(stepMs: number, fromMs: number, kept: Kept): Tier {
+function coarsestFor(stepMs: number, fromMs: number, cutoff: TierCutoffs): Tier {
   const fitting = TIERS.filter((tier) => stepMs % tier.stepMs === 0);
   return (
-    fitting.findLast((tier) => kept(tier) <= fromMs) ??
-    fitting.toSorted((a, b) => kept(a) - kept(b))[0] ??
+    fitting.findLast((tier) => cutoff(tier) <= fromMs) ??
+    fitting.toSorted((a, b) => cutoff(a) - cutoff(b))[0] ??
     RAW
   );
 }
@@ -138,9 +138,9 @@ export async function readSamplesAt(
   withinMs: number,
   member: string | undefined,
 ): Promise<SampleRow[]> {
-  const kept = await keptFrom(db);
+  const cutoff = await readTierCutoffs(db);
   const sinceMs = atMs - withinMs;
-  const tier = TIERS.find((each) => kept(each) <= sinceMs) ?? TIERS.at(-1) ?? RAW;
+  const tier = TIERS.find((each) => cutoff(each) <= sinceMs) ?? TIERS.at(-1) ?? RAW;
   const series = await seriesOf(db, { cluster, members: member === undefined ? undefined : [member] });
   const last = new Map<number, Point>();
   const oldestMs = floorTo(sinceMs - tier.stepMs, tier.chunkMs);

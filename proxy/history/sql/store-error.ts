@@ -14,7 +14,7 @@ export class StoreError extends Error {
 }
 
 /** SQLite error code prefixes. The first match wins. */
-const KINDS: readonly (readonly [string, StoreFailureKind])[] = [
+const SQLITE_CODES: readonly (readonly [string, StoreFailureKind])[] = [
   ['SQLITE_FULL', 'disk-full'],
   ['SQLITE_READONLY', 'read-only'],
   ['SQLITE_CANTOPEN', 'cannot-open'],
@@ -39,14 +39,14 @@ const SQLSTATES: readonly (readonly [string, StoreFailureKind])[] = [
   ['57P', 'cannot-open'],
 ];
 
-const CODES_OF_FILES: ReadonlyMap<string, StoreFailureKind> = new Map([
+const FILE_ERROR_CODES: ReadonlyMap<string, StoreFailureKind> = new Map([
   ['ENOSPC', 'disk-full'],
   ['EDQUOT', 'disk-full'],
   ['EROFS', 'read-only'],
 ]);
 
 /** Plain descriptions for errors whose SQLite message is hard to understand. */
-const WORDS: Partial<Record<StoreFailureKind, string>> = {
+const DESCRIPTIONS: Partial<Record<StoreFailureKind, string>> = {
   'disk-full': 'the disk is full',
   'read-only': 'the history cannot be written',
   busy: 'another program is using the history',
@@ -56,8 +56,8 @@ function toStoreFailure(error: unknown): StoreFailure {
   if (error instanceof StoreError) return { kind: error.kind, message: error.message };
   if (!(error instanceof Error)) return { kind: 'failed', message: String(error) };
   const kind = kindOf(error);
-  const words = WORDS[kind];
-  return { kind, message: words === undefined ? error.message : `${words} (${error.message})` };
+  const description = DESCRIPTIONS[kind];
+  return { kind, message: description === undefined ? error.message : `${description} (${error.message})` };
 }
 
 /** Distinguishes a SQLSTATE from a system error code such as ECONNREFUSED. */
@@ -65,10 +65,10 @@ export const isSqlState = (code: string): boolean => /^[0-9A-Z]{5}$/.test(code) 
 
 function kindOf(error: Error): StoreFailureKind {
   if (error instanceof Database.SqliteError)
-    return KINDS.find(([prefix]) => error.code.startsWith(prefix))?.[1] ?? 'failed';
+    return SQLITE_CODES.find(([prefix]) => error.code.startsWith(prefix))?.[1] ?? 'failed';
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
   if (isSqlState(code)) return SQLSTATES.find(([prefix]) => code.startsWith(prefix))?.[1] ?? 'failed';
-  return CODES_OF_FILES.get(code) ?? (code === '' ? 'failed' : 'cannot-open');
+  return FILE_ERROR_CODES.get(code) ?? (code === '' ? 'failed' : 'cannot-open');
 }
 
 export async function attempt<T>(work: () => Promise<T> | T): Promise<Result<T, StoreFailure>> {

@@ -15,14 +15,14 @@ import { readSamples, readSamplesAt } from './sample-reads.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
 import type { Sql } from './tables.ts';
-import { type Space, createUpkeep } from './upkeep.ts';
+import { type StoreSpace, createUpkeep } from './upkeep.ts';
 import { writeBatch } from './write.ts';
 
-export type Host = Space & {
+export type StoreBackend = StoreSpace & {
   /** Size on disk. */
   bytes(): number | Promise<number>;
   /** Runs several reads against one consistent snapshot. */
-  reading<T>(work: (undisturbed: Sql) => Promise<T>): Promise<T>;
+  reading<T>(work: (snapshot: Sql) => Promise<T>): Promise<T>;
   /**
    * Calls `write` with the connection used for recording. `admit` runs inside the transaction and throws to
    * reject the batch.
@@ -35,15 +35,16 @@ export type Host = Space & {
   close(): void | Promise<void>;
 };
 
-export function createSqlStore(db: Sql, host: Host): HistoryStore {
+export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
   let closed = false;
-  const upkeep = createUpkeep(db, host);
+  const upkeep = createUpkeep(db, backend);
   const run = async <T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> =>
     closed ? err({ kind: 'closed', message: 'the history is closed' }) : attempt(work);
-  const reading = <T>(work: (undisturbed: Sql) => Promise<T>) => run(() => host.reading(work));
+  const reading = <T>(work: (snapshot: Sql) => Promise<T>) => run(() => backend.reading(work));
 
   return {
-    write: (batch) => run(() => host.recording(batch, (own, admit) => writeBatch(own, batch, admit))),
+    write: (batch) =>
+      run(() => backend.recording(batch, (connection, admit) => writeBatch(connection, batch, admit))),
     last: (cluster) =>
       run(async () => {
         const row = await db
@@ -63,13 +64,13 @@ export function createSqlStore(db: Sql, host: Host): HistoryStore {
       }),
     at: (cluster, kinds, atMs) => run(() => factsAt(db, cluster, kinds, atMs)),
     over: (cluster, kinds, fromMs, toMs) =>
-      reading((undisturbed) => factsOver(undisturbed, cluster, kinds, fromMs, toMs)),
+      reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs)),
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
-    samples: (query) => reading((undisturbed) => readSamples(undisturbed, query)),
+    samples: (query) => reading((snapshot) => readSamples(snapshot, query)),
     samplesAt: (cluster, atMs, withinMs, member) =>
-      reading((undisturbed) => readSamplesAt(undisturbed, cluster, atMs, withinMs, member)),
+      reading((snapshot) => readSamplesAt(snapshot, cluster, atMs, withinMs, member)),
     notes: (cluster, fromMs, toMs, deleted) => run(() => listNotes(db, cluster, fromMs, toMs, deleted)),
     addNote: (cluster, note) => run(() => addNote(db, cluster, note)),
     reviseNote: (cluster, id, basedOn, revision) => run(() => reviseNote(db, cluster, id, basedOn, revision)),
@@ -83,13 +84,13 @@ export function createSqlStore(db: Sql, host: Host): HistoryStore {
     records: () => run(() => listRecords(db)),
     putRecords: (records, nowMs) => run(() => putRecords(db, records, nowMs)),
     upkeep: (retention, nowMs) => run(() => upkeep(retention, nowMs)),
-    size: () => reading(async (undisturbed) => sizeOf(undisturbed, await host.bytes())),
-    backup: (path) => run(() => host.backup(path)),
+    size: () => reading(async (snapshot) => sizeOf(snapshot, await backend.bytes())),
+    backup: (path) => run(() => backend.backup(path)),
     async close() {
       if (closed) return;
       closed = true;
       await db.destroy();
-      await host.close();
+      await backend.close();
     },
   };
 }

@@ -3,7 +3,7 @@
  * Unix milliseconds.
  */
 import type { Generated, Kysely } from 'kysely';
-import type { StoredAuditKind, StoredWay } from '../stored/audit.ts';
+import type { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import type { StoredChange } from '../stored/change.ts';
 import type { StoredOccurrence } from '../stored/occurrence.ts';
 
@@ -64,7 +64,7 @@ type Samples = { id: Generated<number>; series: number; step_ms: number; from_ms
 type Due = { step_ms: number; from_ms: number; series: number };
 
 /** The retention cutoff of each tier. A tier without a row is complete. */
-type Kept = { step_ms: number; from_ms: number };
+type TierCutoffRow = { step_ms: number; from_ms: number };
 
 type Notes = { id: Generated<number>; cluster: string; created_ms: number };
 
@@ -85,7 +85,7 @@ type Audit = {
   at_ms: number;
   kind: StoredAuditKind;
   name: string | null;
-  by: StoredWay;
+  by: StoredAuthMethod;
   address: string;
   detail: string | null;
 };
@@ -123,7 +123,7 @@ export type Tables = {
   series: Series;
   samples: Samples;
   due: Due;
-  kept: Kept;
+  kept: TierCutoffRow;
   notes: Notes;
   note_revisions: NoteRevisions;
   audit: Audit;
@@ -135,7 +135,7 @@ export type Tables = {
 export type Sql = Kysely<Tables>;
 
 /** The primary key of each table. Sorting by it gives the same order in every database. */
-export const KEYS: Record<keyof Tables, readonly string[]> = {
+export const PRIMARY_KEYS: Record<keyof Tables, readonly string[]> = {
   recorded: ['cluster'],
   writers: ['cluster', 'run'],
   kept: ['step_ms'],

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import type { KeptToken } from '../store.ts';
+import type { StoredToken } from '../store.ts';
 import type { Sql } from './tables.ts';
 
 const Keys = z.array(z.string());
 
-export async function listTokens(db: Sql): Promise<KeptToken[]> {
+export async function listTokens(db: Sql): Promise<StoredToken[]> {
   const rows = await db.selectFrom('displays').selectAll().orderBy('made_ms').orderBy('id').execute();
   return rows.map((row) => ({
     id: row.id,
@@ -21,9 +21,9 @@ export async function listTokens(db: Sql): Promise<KeptToken[]> {
   }));
 }
 
-export async function putToken(db: Sql, token: KeptToken, forgetBeforeMs: number): Promise<void> {
+export async function putToken(db: Sql, token: StoredToken, forgetBeforeMs: number): Promise<void> {
   const { id, name, clusters, tokenSha256, madeAtMs, madeBy, role, expiresAtMs, revokedAtMs } = token;
-  const made = { name, clusters: clusters === 'all' ? null : JSON.stringify(clusters), role };
+  const fields = { name, clusters: clusters === 'all' ? null : JSON.stringify(clusters), role };
   const used = { first_used_ms: token.firstUsedAtMs, last_seen_ms: token.lastSeenAtMs };
   await db.transaction().execute(async (trx) => {
     await trx
@@ -34,7 +34,7 @@ export async function putToken(db: Sql, token: KeptToken, forgetBeforeMs: number
       .insertInto('displays')
       .values({
         id,
-        ...made,
+        ...fields,
         token_sha256: tokenSha256,
         made_ms: madeAtMs,
         made_by: madeBy,

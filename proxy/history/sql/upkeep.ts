@@ -2,12 +2,12 @@
 import type { Retention } from '../store.ts';
 import { expireAudit } from './audit-and-sessions.ts';
 import { dropOldest, expireLists, expireRuns } from './expire-lists.ts';
-import { expireSamples, keepFrom, oldestChunk } from './expire-samples.ts';
-import { createPruning } from './prune.ts';
+import { expireSamples, advanceCutoff, oldestChunk } from './expire-samples.ts';
+import { createPruner } from './prune.ts';
 import { rollUpDue } from './roll-up-due.ts';
 import type { Sql } from './tables.ts';
 
-export type Space = {
+export type StoreSpace = {
   /** Reusable free space does not count toward the limit. */
   exceeds(maxBytes: number): boolean | Promise<boolean>;
   /** Releases some free space. Returns true if more should be released. */
@@ -17,15 +17,15 @@ export type Space = {
 /** The returned function resolves to true if more work remains. */
 export function createUpkeep(
   db: Sql,
-  space: Space,
+  space: StoreSpace,
 ): (retention: Retention, nowMs: number) => Promise<boolean> {
-  const prune = createPruning(db);
+  const prune = createPruner(db);
 
-  const makeRoom = async ({ maxBytes }: Retention): Promise<boolean> => {
+  const enforceSizeLimit = async ({ maxBytes }: Retention): Promise<boolean> => {
     if (!(await space.exceeds(maxBytes))) return false;
     const oldest = await oldestChunk(db);
     if (oldest !== undefined) {
-      await keepFrom(db, oldest.tier, oldest.untilMs);
+      await advanceCutoff(db, oldest.tier, oldest.untilMs);
       return true;
     }
     return (await dropOldest(db, 'occurrences')) || dropOldest(db, 'changes');
@@ -33,16 +33,16 @@ export function createUpkeep(
 
   return async (retention, nowMs) => {
     const changesFromMs = nowMs - retention.changesMs;
-    const pieces = [
+    const hasMore = [
       await rollUpDue(db, nowMs),
       await expireSamples(db, retention, nowMs),
       await expireLists(db, changesFromMs),
       await expireAudit(db, changesFromMs),
       await prune(changesFromMs, nowMs),
-      await makeRoom(retention),
+      await enforceSizeLimit(retention),
       space.shrink(),
     ];
     await expireRuns(db, changesFromMs);
-    return pieces.includes(true);
+    return hasMore.includes(true);
   };
 }

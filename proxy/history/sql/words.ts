@@ -4,21 +4,21 @@ import { describeChange } from '../../domain/change.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
 import type { NewOccurrence } from '../store.ts';
 
-export const wordsOfChange = (change: ChangeText): string =>
+export const changeSearchText = (change: ChangeText): string =>
   join([change.member, change.kind, describeChange(change), change.note]);
 
 type ChangeText = Pick<Change, 'kind' | 'member' | 'before' | 'after' | 'note'>;
 
 /** Implements the SQL function `words_of_change`. */
-export const wordsOfRow = (
+export const rowSearchText = (
   kind: ChangeText['kind'],
   member: string | null,
   before: string | null,
   after: string | null,
   note: string | null,
-): string => wordsOfChange({ kind, member, before, after, note: note && plainMessage(note) });
+): string => changeSearchText({ kind, member, before, after, note: note && plainMessage(note) });
 
-export function wordsOfOccurrence(occurrence: NewOccurrence): string {
+export function occurrenceSearchText(occurrence: NewOccurrence): string {
   switch (occurrence.kind) {
     case 'lifecycle': {
       const { action, source, subject, project, location, requestor } = occurrence.event;
@@ -56,4 +56,4 @@ const join = (words: readonly (string | null | undefined)[]): string =>
     .toLowerCase();
 
 /** Returns a substring pattern for `like ... escape '!'`. */
-export const patternOf = (text: string): string => `%${text.toLowerCase().replaceAll(/[!%_]/g, '!$&')}%`;
+export const likePattern = (text: string): string => `%${text.toLowerCase().replaceAll(/[!%_]/g, '!$&')}%`;

@@ -10,7 +10,7 @@ export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Pr
   await db.transaction().execute(async (trx) => {
     await admit?.(trx);
     if (!(await isNew(trx, batch))) return;
-    await vouch(trx, batch);
+    await updateRecordedRange(trx, batch);
     await writeFacts(trx, batch.cluster, batch.facts);
     await writeChanges(trx, batch.cluster, batch.changes);
     await writeOccurrences(trx, batch.cluster, batch.occurrences);
@@ -39,7 +39,7 @@ async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boole
   return written.length > 0;
 }
 
-async function vouch(db: Sql, { cluster, atMs, beginsMs, facts }: Batch): Promise<void> {
+async function updateRecordedRange(db: Sql, { cluster, atMs, beginsMs, facts }: Batch): Promise<void> {
   const firstMs = facts.reduce((earliest, { fromMs }) => Math.min(earliest, fromMs), atMs);
   await db
     .insertInto('recorded')

@@ -29,17 +29,26 @@ async function loadNext() {
     const now = await load();
     return { ...now, StoredEvent: z.extend(now.StoredEvent, { reason: z._default(z.string(), '') }) };
   });
-  const [{ ClusterView }, { openSqlite }, { createPast }, { knownSnapshot, readLast }] = await Promise.all([
-    import('../../wire/delta.ts'),
-    import('../sqlite.ts'),
-    import('../past.ts'),
-    import('../recall.ts'),
-  ]);
+  const [{ ClusterView }, { openSqlite }, { createHistoryReader }, { restoreSnapshot, readSavedState }] =
+    await Promise.all([
+      import('../../wire/delta.ts'),
+      import('../sqlite.ts'),
+      import('../past.ts'),
+      import('../recall.ts'),
+    ]);
   const [{ createClusterViews }, { firstSnapshot }] = await Promise.all([
     import('../../cluster/state/cluster-views.ts'),
     import('../../cluster/state/snapshot.ts'),
   ]);
-  return { ClusterView, openSqlite, createPast, knownSnapshot, readLast, createClusterViews, firstSnapshot };
+  return {
+    ClusterView,
+    openSqlite,
+    createPast: createHistoryReader,
+    knownSnapshot: restoreSnapshot,
+    readLast: readSavedState,
+    createClusterViews,
+    firstSnapshot,
+  };
 }
 
 let scratch: Scratch;
@@ -65,15 +74,15 @@ it('a field that is added to members and events leaves old moments and live page
     store,
     cluster: 'lxd',
     empty,
-    underWay: () => [],
+    runningOperations: () => [],
     onUnreadable: (rows) => expect(rows).toEqual([]),
     now: () => endMs,
   });
   const then = valueOf(await past.view(endMs)).view;
 
   // The state at startup, before the first poll.
-  const { changes = [], events = [], holding = null } = (await next.readLast(store, 'lxd')) ?? {};
-  const first = next.knownSnapshot(empty(endMs), holding);
+  const { changes = [], events = [], resumeState = null } = (await next.readLast(store, 'lxd')) ?? {};
+  const first = next.knownSnapshot(empty(endMs), resumeState);
   const views = next.createClusterViews();
   views.add(first, { changes, events, judged: null });
   const live = views.view('lxd');

@@ -18,5 +18,5 @@ export const StoredAuditKind = z.enum([
 ]);
 export type StoredAuditKind = z.infer<typeof StoredAuditKind>;
 
-export const StoredWay = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
-export type StoredWay = z.infer<typeof StoredWay>;
+export const StoredAuthMethod = z.enum(['open', 'account', 'oidc', 'header', 'display', 'token']);
+export type StoredAuthMethod = z.infer<typeof StoredAuthMethod>;

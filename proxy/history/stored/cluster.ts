@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { StoredSince, SteadyPart, SteadyRing } from './part.ts';
+import { StoredSince, SteadyPart, SteadySlowPoll } from './part.ts';
 
 const text = z.string();
 const number = z.number();
@@ -47,16 +47,16 @@ export const FrameFact = z.object({
 export type FrameFact = z.infer<typeof FrameFact>;
 
 /** Kind `rings`, with an empty name: the state of each slow poll. */
-export const RingsFact = z.object({
-  state: SteadyRing,
-  resources: SteadyRing,
-  pools: SteadyRing,
-  instances: SteadyRing,
-  operations: SteadyRing,
-  warnings: SteadyRing,
-  events: SteadyRing,
+export const SlowPollsFact = z.object({
+  state: SteadySlowPoll,
+  resources: SteadySlowPoll,
+  pools: SteadySlowPoll,
+  instances: SteadySlowPoll,
+  operations: SteadySlowPoll,
+  warnings: SteadySlowPoll,
+  events: SteadySlowPoll,
 });
-export type RingsFact = z.infer<typeof RingsFact>;
+export type SlowPollsFact = z.infer<typeof SlowPollsFact>;
 
 /** Kind `watch`, with an empty name: marks the start or end of a data gap. */
 export const WatchFact = z.union([

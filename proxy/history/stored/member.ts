@@ -1,6 +1,6 @@
 /** Schemas of per-member facts. Each fact is named after its member. */
 import * as z from 'zod/mini';
-import { Dated, StoredFailure, StoredSince, SteadyPart } from './part.ts';
+import { ObservedTime, StoredFailure, StoredSince, SteadyPart } from './part.ts';
 
 const text = z.string();
 const texts = z.array(z.string());
@@ -42,7 +42,7 @@ export const MemberFact = z.object({
     version: z.nullable(text),
     failure: z.nullable(StoredFailure),
     since: StoredSince,
-    observed: Dated,
+    observed: ObservedTime,
     /** The URL at which the member responded, if it differs from the member's `url`. */
     url: z.exactOptional(text),
     /** Set if the member was slow compared with its usual latency. */

@@ -8,8 +8,8 @@ import * as z from 'zod/mini';
  * The time of the last observation, or null if there was none. `fresh` means that the value was up to date
  * for as long as the fact is valid.
  */
-export const Dated = z.union([z.literal('fresh'), z.nullable(z.number())]);
-export type Dated = z.infer<typeof Dated>;
+export const ObservedTime = z.union([z.literal('fresh'), z.nullable(z.number())]);
+export type ObservedTime = z.infer<typeof ObservedTime>;
 
 export const StoredSince = z.object({ atMs: z.number(), witnessed: z.boolean() });
 
@@ -41,9 +41,9 @@ export const SteadyPart = z.object({
   status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
   failure: z.nullable(StoredFailure),
   failingSinceMs: z.nullable(z.number()),
-  observed: Dated,
+  observed: ObservedTime,
 });
 export type SteadyPart = z.infer<typeof SteadyPart>;
 
-export const SteadyRing = z.extend(SteadyPart, { everyMs: z.number() });
-export type SteadyRing = z.infer<typeof SteadyRing>;
+export const SteadySlowPoll = z.extend(SteadyPart, { everyMs: z.number() });
+export type SteadySlowPoll = z.infer<typeof SteadySlowPoll>;

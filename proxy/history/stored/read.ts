@@ -1,17 +1,17 @@
 import * as z from 'zod/mini';
 
 /** A row that this version cannot parse. `name` identifies it within its kind. */
-export type Unreadable = { kind: string; name: string; problem: string };
+export type UnreadableRow = { kind: string; name: string; problem: string };
 
 /** If the row fails to parse, appends it to `unreadable` and returns undefined. */
 export function readRow<T>(
   schema: z.ZodMiniType<T>,
   { kind, name, value }: { kind: string; name: string; value: unknown },
-  unreadable: Unreadable[],
+  unreadable: UnreadableRow[],
 ): T | undefined {
-  const read = z.safeParse(schema, value);
-  if (read.success) return read.data;
-  const [issue] = read.error.issues;
+  const parsed = z.safeParse(schema, value);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
   const problem = `${issue?.path.join('.') ?? ''}: ${issue?.message ?? 'invalid'}`;
   unreadable.push({ kind, name, problem });
   return undefined;

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { readReleased } from '../../testing/released.ts';
 import { assess } from '../../domain/assess.ts';
-import type { Past } from '../history.ts';
-import { readLast } from '../recall.ts';
+import type { HistoryReader } from '../history.ts';
+import { readSavedState } from '../recall.ts';
 import { connect } from '../sql/connect.ts';
 import { openSqlite } from '../sqlite.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
@@ -32,7 +32,7 @@ const RANGE = { fromMs: 0, toMs: Number.MAX_SAFE_INTEGER, limit: 1000 };
 let scratch: Scratch;
 let recording: ClusterRecording;
 let store: HistoryStore;
-let past: Past;
+let history: HistoryReader;
 let endMs: number;
 const logged: string[] = [];
 beforeAll(async () => {
@@ -55,8 +55,8 @@ beforeAll(async () => {
     log: pino({ base: null }, { write: (line: string) => void logged.push(line) }),
     now: () => endMs,
   });
-  recording.begin('run', await readLast(store, 'lxd'));
-  ({ past } = recording);
+  recording.start('run', await readSavedState(store, 'lxd'));
+  ({ history } = recording);
 });
 afterAll(async () => {
   await recording.stop();
@@ -65,7 +65,7 @@ afterAll(async () => {
 });
 
 it('a moment says how much of it cannot be read, and is not called well without it', async () => {
-  const { view, moment } = valueOf(await past.view(endMs));
+  const { view, moment } = valueOf(await history.view(endMs));
   expect(view.snapshot.members.map(({ server_name }) => server_name)).toEqual([
     'node-1',
     'node-2',
@@ -77,22 +77,22 @@ it('a moment says how much of it cannot be read, and is not called well without 
 });
 
 it('a part of a member that cannot be read is told as one that failed', async () => {
-  expect(valueOf(await past.detail('node-1', endMs))).toMatchObject({
+  expect(valueOf(await history.detail('node-1', endMs))).toMatchObject({
     server: { part: { status: 'failed', failure: { kind: 'garbage' } }, value: null },
     state: { part: { status: 'ok' } },
   });
 });
 
 it('lists say how much of them cannot be read, and the timeline that it does not know', async () => {
-  expect(valueOf(await past.changes(RANGE)).unreadable).toHaveLength(1);
-  expect(valueOf(await past.occurrences(RANGE)).unreadable).toHaveLength(1);
-  const trails = valueOf(await past.trails(endMs - 1000, endMs, endMs));
+  expect(valueOf(await history.changes(RANGE)).unreadable).toHaveLength(1);
+  expect(valueOf(await history.occurrences(RANGE)).unreadable).toHaveLength(1);
+  const trails = valueOf(await history.trails(endMs - 1000, endMs, endMs));
   expect(trails?.members['node-3']).toEqual([{ fromMs: endMs - 1000, status: null, ours: 'unknown' }]);
 });
 
 it('the log says so once, with the first that was found', async () => {
-  await past.view(endMs);
-  await past.changes(RANGE);
+  await history.view(endMs);
+  await history.changes(RANGE);
   expect(logged.map((line): unknown => JSON.parse(line))).toMatchObject([
     { level: 40, cluster: 'lxd', first: { kind: 'member', name: 'node-3', problem: /^url: / } },
   ]);

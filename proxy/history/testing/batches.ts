@@ -1,6 +1,6 @@
 /** Fixtures for store tests. */
 import type { RecordedChange } from '../../wire/change.ts';
-import type { Batch, Fact, Json, KeptToken, NewOccurrence, Sample } from '../store.ts';
+import type { Batch, Fact, Json, StoredToken, NewOccurrence, Sample } from '../store.ts';
 
 /** Midnight UTC. */
 export const DAY_0 = Date.UTC(2026, 0, 1);
@@ -22,7 +22,7 @@ export const batch = (seq: number, atMs: number, more: Partial<Batch> = {}): Bat
 });
 
 /** An unused display link. */
-export const DISPLAY: KeptToken = {
+export const DISPLAY: StoredToken = {
   id: 'hall',
   name: 'Hall',
   clusters: 'all',

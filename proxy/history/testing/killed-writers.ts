@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { checkHistory } from '../check.ts';
 import { openStore } from '../open.ts';
-import type { Place } from '../place.ts';
+import type { StoreLocation } from '../place.ts';
 import { DAY, DAY_0 } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';
 import { valueOf } from './store-suite.ts';
@@ -20,10 +20,18 @@ const WRITER = fileURLToPath(new URL('writer-process.ts', import.meta.url));
  * Starts a writer and kills it shortly after `killAfter` more acknowledgments. Returns the last acknowledged
  * number.
  */
-async function writeAndKill(place: Place, acknowledged: number, killAfter: number): Promise<number> {
-  const child = spawn(process.execPath, [WRITER, JSON.stringify(place), String(acknowledged + 1), '100000'], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+async function writeAndKill(
+  location: StoreLocation,
+  acknowledged: number,
+  killAfter: number,
+): Promise<number> {
+  const child = spawn(
+    process.execPath,
+    [WRITER, JSON.stringify(location), String(acknowledged + 1), '100000'],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
   let last = acknowledged;
   const ended = once(child, 'close');
   for await (const line of createInterface({ input: child.stdout })) {
@@ -37,17 +45,17 @@ async function writeAndKill(place: Place, acknowledged: number, killAfter: numbe
 }
 
 /** Kills a series of writers, then checks that every acknowledged batch is stored exactly once. */
-export async function expectNothingLost(place: Place, kills: readonly number[]): Promise<void> {
+export async function expectNothingLost(location: StoreLocation, kills: readonly number[]): Promise<void> {
   let acknowledged = 0;
-  for (const killAfter of kills) acknowledged = await writeAndKill(place, acknowledged, killAfter);
-  const store = valueOf(await openStore(place));
+  for (const killAfter of kills) acknowledged = await writeAndKill(location, acknowledged, killAfter);
+  const store = valueOf(await openStore(location));
   for (let more = 0; more < LAST; more += 1) {
     acknowledged += 1;
     valueOf(await writeNumber(store, acknowledged));
   }
   const expected = Array.from({ length: acknowledged }, (_, index) => index + 1);
 
-  expect(valueOf(await checkHistory(place))).toEqual([]);
+  expect(valueOf(await checkHistory(location))).toEqual([]);
   const range = { cluster: 'prod', fromMs: 0, toMs: DAY_0 + 400 * DAY };
   const changes = valueOf(await store.changes({ ...range, limit: 100_000 })).items;
   expect(changes.map(({ id }) => id).toReversed()).toEqual(expected);

@@ -6,10 +6,10 @@ import type {
   Batch,
   Fact,
   HistoryStore,
-  Last,
+  RecordedRange,
   ListQuery,
   Page,
-  Rows,
+  ParsedRows,
   Sample,
   StoreFailure,
 } from '../store.ts';
@@ -23,21 +23,21 @@ export type MemoryStore = HistoryStore & {
   facts(cluster: string): readonly Fact[];
 };
 
-type Kept = {
+type ClusterData = {
   facts: Fact[];
   changes: RecordedChange[];
   occurrences: Occurrence[];
   samples: Sample[];
-  last: Last | null;
+  last: RecordedRange | null;
   written: Map<string, number>;
 };
 
 export function openMemory(): MemoryStore {
-  const clusters = new Map<string, Kept>();
+  const clusters = new Map<string, ClusterData>();
   let failure: StoreFailure | null = null;
   let occurrenceId = 0;
-  const of = (cluster: string): Kept => {
-    const kept = clusters.get(cluster) ?? {
+  const of = (cluster: string): ClusterData => {
+    const data = clusters.get(cluster) ?? {
       facts: [],
       changes: [],
       occurrences: [],
@@ -45,38 +45,38 @@ export function openMemory(): MemoryStore {
       last: null,
       written: new Map(),
     };
-    clusters.set(cluster, kept);
-    return kept;
+    clusters.set(cluster, data);
+    return data;
   };
 
   const write = (batch: Batch): Result<void, StoreFailure> => {
     if (failure !== null) return err(failure);
-    const kept = of(batch.cluster);
-    if (batch.seq > 1 && !kept.written.has(batch.run))
+    const data = of(batch.cluster);
+    if (batch.seq > 1 && !data.written.has(batch.run))
       return err({ kind: 'forgotten', message: 'the store was cleared' });
-    if (batch.seq <= (kept.written.get(batch.run) ?? 0)) return ok(undefined);
-    kept.written.set(batch.run, batch.seq);
+    if (batch.seq <= (data.written.get(batch.run) ?? 0)) return ok(undefined);
+    data.written.set(batch.run, batch.seq);
     // Clone the values, so that tests notice data that would not survive storage.
-    kept.facts.push(...structuredClone(batch.facts));
-    kept.changes.push(...structuredClone(batch.changes));
+    data.facts.push(...structuredClone(batch.facts));
+    data.changes.push(...structuredClone(batch.changes));
     for (const occurrence of batch.occurrences) {
       occurrenceId += 1;
-      kept.occurrences.push({ ...structuredClone(occurrence), id: occurrenceId });
+      data.occurrences.push({ ...structuredClone(occurrence), id: occurrenceId });
     }
-    kept.samples.push(...batch.samples);
-    const earliestMs = Math.min(kept.last?.firstMs ?? batch.atMs, ...batch.facts.map(({ fromMs }) => fromMs));
-    kept.last = { firstMs: batch.beginsMs ?? earliestMs, atMs: batch.atMs };
+    data.samples.push(...batch.samples);
+    const earliestMs = Math.min(data.last?.firstMs ?? batch.atMs, ...batch.facts.map(({ fromMs }) => fromMs));
+    data.last = { firstMs: batch.beginsMs ?? earliestMs, atMs: batch.atMs };
     return ok(undefined);
   };
   /** Returns the facts that are valid at `atMs`, including null facts. */
-  const holding = (cluster: string, kinds: readonly string[], atMs: number): Fact[] => {
-    const found = new Map<string, Fact>();
+  const validFacts = (cluster: string, kinds: readonly string[], atMs: number): Fact[] => {
+    const matches = new Map<string, Fact>();
     for (const fact of of(cluster).facts) {
       if (!kinds.includes(fact.kind) || fact.fromMs > atMs) continue;
       const key = JSON.stringify([fact.kind, fact.name]);
-      if (fact.fromMs >= (found.get(key)?.fromMs ?? 0)) found.set(key, fact);
+      if (fact.fromMs >= (matches.get(key)?.fromMs ?? 0)) matches.set(key, fact);
     }
-    return [...found.values()];
+    return [...matches.values()];
   };
   const stored = async <T>(value: T): Promise<Result<T, StoreFailure>> =>
     failure === null ? ok(value) : err(failure);
@@ -95,11 +95,12 @@ export function openMemory(): MemoryStore {
     last: (cluster) => stored(of(cluster).last),
     lastChangeId: () =>
       stored(Math.max(0, ...[...clusters.values()].flatMap(({ changes }) => changes.map(({ id }) => id)))),
-    at: (cluster, kinds, atMs) => stored(holding(cluster, kinds, atMs).filter(({ value }) => value !== null)),
+    at: (cluster, kinds, atMs) =>
+      stored(validFacts(cluster, kinds, atMs).filter(({ value }) => value !== null)),
     over: (cluster, kinds, fromMs, toMs) =>
       stored(
         [
-          ...holding(cluster, kinds, fromMs).filter(({ value }) => value !== null),
+          ...validFacts(cluster, kinds, fromMs).filter(({ value }) => value !== null),
           ...of(cluster).facts.filter(
             (fact) => kinds.includes(fact.kind) && fact.fromMs > fromMs && fact.fromMs < toMs,
           ),
@@ -144,13 +145,13 @@ export function openMemory(): MemoryStore {
         ),
       ),
     samplesAt: (cluster, atMs, withinMs, wanted) => {
-      const found = new Map<string, Sample>();
+      const matches = new Map<string, Sample>();
       for (const sample of of(cluster).samples) {
         if (sample.atMs > atMs || sample.atMs < atMs - withinMs) continue;
         if (wanted === undefined || sample.member === wanted)
-          found.set(JSON.stringify([sample.member, sample.metric]), sample);
+          matches.set(JSON.stringify([sample.member, sample.metric]), sample);
       }
-      return stored([...found.values()]);
+      return stored([...matches.values()]);
     },
     notes: () => stored([]),
     addNote: missing,
@@ -176,7 +177,7 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 function page<T extends { atMs: number; member: string | null }>(
   rows: readonly T[],
   query: ListQuery,
-): Page<T> & Rows<T> {
+): Page<T> & ParsedRows<T> {
   const { fromMs, toMs, member, limit } = query;
   const items = rows.filter(
     (row) => row.atMs >= fromMs && row.atMs < toMs && (member === undefined || row.member === member),

@@ -1,5 +1,5 @@
 /** Numbered batches, for tests that check that each one was stored. */
-import type { Batch, HistoryStore, Stored } from '../store.ts';
+import type { Batch, HistoryStore, StoreResult } from '../store.ts';
 import { DAY_0, MINUTE, batch, change, fact, lifecycle, sample } from './batches.ts';
 
 /** Far enough apart that roll-ups become due. */
@@ -16,7 +16,7 @@ const numberedBatch = (number: number): Batch =>
 /**
  * Retries on `elsewhere`, because the server may take a moment to notice that the previous writer was killed.
  */
-export async function writeNumber(store: HistoryStore, number: number): Stored<void> {
+export async function writeNumber(store: HistoryStore, number: number): StoreResult<void> {
   const written = await store.write(numberedBatch(number));
   return written.ok || written.error.kind !== 'elsewhere' ? written : writeNumber(store, number);
 }

@@ -29,7 +29,7 @@ export function valueOf<T>(result: Result<T, StoreFailure>): T {
 }
 
 /** Runs upkeep until no work remains. */
-export async function keepUp(
+export async function runUpkeep(
   store: HistoryStore,
   nowMs: number,
   retention = DEFAULT_RETENTION,
@@ -86,7 +86,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
 
     test('who did what is kept as long as changes are', async () => {
       for (const atMs of [DAY_0, DAY_0 + DAY]) valueOf(await store.addAudit(audited(atMs)));
-      await keepUp(store, DAY_0 + 1 + DEFAULT_RETENTION.changesMs);
+      await runUpkeep(store, DAY_0 + 1 + DEFAULT_RETENTION.changesMs);
       expect((await auditOf()).items.map(({ atMs }) => atMs)).toEqual([DAY_0 + DAY]);
     });
 
@@ -155,7 +155,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.at('prod', [], DAY_0))).toEqual([]);
       expect(valueOf(await store.changes(everything))).toEqual({ items: [], next: null, unreadable: [] });
       expect(valueOf(await store.samplesAt('prod', DAY_0, DAY))).toEqual([]);
-      await keepUp(store, DAY_0);
+      await runUpkeep(store, DAY_0);
     });
 
     test('a batch that comes a second time changes nothing', async () => {
@@ -343,7 +343,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
         facts: [fact('a', DAY_0 + DAY, 2), fact('a', DAY_0 + 20 * DAY, 3)],
       });
       const retention = { ...DEFAULT_RETENTION, changesMs: 10 * DAY };
-      await keepUp(store, DAY_0 + 21 * DAY, retention);
+      await runUpkeep(store, DAY_0 + 21 * DAY, retention);
       expect(valueOf(await store.changes(everything)).items.map(({ id }) => id)).toEqual([3, 2]);
       expect(valueOf(await store.occurrences(everything)).items).toHaveLength(1);
       expect(valueOf(await store.at('prod', ['member'], DAY_0 + 11 * DAY))).toEqual([
@@ -353,7 +353,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.last('prod'))).toMatchObject({ firstMs: DAY_0 + 11 * DAY });
       expect(valueOf(await store.size()).rows).toMatchObject({ entities: 1, facts: 2 });
       // The last change ID survives expiry.
-      await keepUp(store, DAY_0 + 100 * DAY, retention);
+      await runUpkeep(store, DAY_0 + 100 * DAY, retention);
       expect(valueOf(await store.lastChangeId())).toBe(3);
     });
 
@@ -368,7 +368,7 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       }
       const nowMs = DAY_0 + 21 * DAY + HOUR;
       const left = async (maxBytes: number) => {
-        await keepUp(store, nowMs, { ...DEFAULT_RETENTION, maxBytes });
+        await runUpkeep(store, nowMs, { ...DEFAULT_RETENTION, maxBytes });
         const { rows } = valueOf(await store.size());
         const { samples_900s: samples = 0, occurrences = 0, changes = 0 } = rows;
         return { samples, occurrences, changes };

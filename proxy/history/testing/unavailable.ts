@@ -1,9 +1,9 @@
 /** A store whose methods all return the given failure. */
 import { err } from '../../result.ts';
-import type { HistoryStore, StoreFailure, Stored } from '../store.ts';
+import type { HistoryStore, StoreFailure, StoreResult } from '../store.ts';
 
 export function unavailable(failure: StoreFailure): HistoryStore {
-  const refuse = async <T>(): Stored<T> => err(failure);
+  const refuse = async <T>(): StoreResult<T> => err(failure);
   return {
     write: refuse,
     last: refuse,

@@ -6,9 +6,9 @@ import { MEMORY } from '../sql/connect.ts';
 import type { HistoryStore, StoreFailure, StoreFailureKind } from '../store.ts';
 
 /** Failures that require a new connection, for example if the disk was read-only when the file was opened. */
-const OVER_WITH_ANOTHER: readonly StoreFailureKind[] = ['read-only', 'cannot-open', 'corrupt', 'failed'];
+const REOPEN_AFTER: readonly StoreFailureKind[] = ['read-only', 'cannot-open', 'corrupt', 'failed'];
 
-export type Keeper = {
+export type StoreHandle = {
   use<T>(
     method: string,
     work: (store: HistoryStore) => Promise<Result<T, StoreFailure>>,
@@ -16,10 +16,10 @@ export type Keeper = {
   close(): Promise<void>;
 };
 
-export function createKeeper(path: string): Keeper {
+export function createStoreHandle(path: string): StoreHandle {
   let store: HistoryStore | undefined;
   let identity: string | undefined;
-  let suspect = false;
+  let needsReopen = false;
   /** Concurrent calls share one attempt to open the file. */
   let opening: Promise<Result<HistoryStore, StoreFailure>> | undefined;
 
@@ -35,13 +35,13 @@ export function createKeeper(path: string): Keeper {
     const before = store;
     store = opened.value;
     identity = identityOf(path);
-    suspect = false;
+    needsReopen = false;
     await before?.close();
     return opened;
   };
 
   const current = async (): Promise<Result<HistoryStore, StoreFailure>> => {
-    if (store !== undefined && !suspect) return { ok: true, value: store };
+    if (store !== undefined && !needsReopen) return { ok: true, value: store };
     opening ??= open().finally(() => {
       opening = undefined;
     });
@@ -51,11 +51,11 @@ export function createKeeper(path: string): Keeper {
   return {
     async use(method, work) {
       // Writes to a deleted or replaced file succeed but are lost, so check for that periodically.
-      if (method === 'upkeep' && store !== undefined && identityOf(path) !== identity) suspect = true;
+      if (method === 'upkeep' && store !== undefined && identityOf(path) !== identity) needsReopen = true;
       const opened = await current();
       if (!opened.ok) return err(opened.error);
       const result = await work(opened.value);
-      if (!result.ok && path !== MEMORY && OVER_WITH_ANOTHER.includes(result.error.kind)) suspect = true;
+      if (!result.ok && path !== MEMORY && REOPEN_AFTER.includes(result.error.kind)) needsReopen = true;
       return result;
     },
     async close() {

@@ -5,25 +5,25 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Result } from '../../result.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
-import type { Place } from '../place.ts';
+import type { StoreLocation } from '../place.ts';
 import { openPostgres } from '../postgres.ts';
 import type { Args, Call, Method } from './calls.ts';
-import { type Keeper, createKeeper } from './keeper.ts';
+import { type StoreHandle, createStoreHandle } from './keeper.ts';
 
-const place: Place = workerData;
-const keeper = typeof place === 'string' ? createKeeper(place) : keeperOf(openPostgres(place));
+const location: StoreLocation = workerData;
+const handle = typeof location === 'string' ? createStoreHandle(location) : wrapStore(openPostgres(location));
 
-function keeperOf(store: HistoryStore): Keeper {
+function wrapStore(store: HistoryStore): StoreHandle {
   return { use: (_method, work) => work(store), close: store.close };
 }
 
-async function answer(call: Call): Promise<Result<unknown, StoreFailure>> {
+async function handleCall(call: Call): Promise<Result<unknown, StoreFailure>> {
   if (call.method === 'close') {
-    await keeper.close();
+    await handle.close();
     return { ok: true, value: undefined };
   }
   const { method, args } = call;
-  return keeper.use(method, (store) => run(store, method, args));
+  return handle.use(method, (store) => run(store, method, args));
 }
 
 function run<M extends Method>(
@@ -35,7 +35,7 @@ function run<M extends Method>(
 }
 
 parentPort?.on('message', (call: Call) => {
-  void answer(call).then((result) => {
+  void handleCall(call).then((result) => {
     parentPort?.postMessage({ id: call.id, result });
     if (call.method === 'close') parentPort?.close();
   });

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { summaryOf } from '../../domain/cluster-summary.ts';
-import { NOW_MS, offline, snapshotOf, threeWell } from '../../domain/testing/scenes.ts';
-import { firstWords } from './fallback-html.ts';
+import { NOW_MS, offline, snapshotOf, threeHealthy } from '../../domain/testing/scenes.ts';
+import { fallbackHtml } from './fallback-html.ts';
 
-const summary = (name: string, members = threeWell()) => {
+const summary = (name: string, members = threeHealthy()) => {
   const snapshot = snapshotOf({ members });
   return summaryOf({ ...snapshot, cluster: { ...snapshot.cluster, name } }, NOW_MS);
 };
 
 test('the worst comes first, with its time, and a name stays text', () => {
-  const html = firstWords([summary('lab'), summary('<b>"a" & b', [offline('node-1')])], NOW_MS);
+  const html = fallbackHtml([summary('lab'), summary('<b>"a" & b', [offline('node-1')])], NOW_MS);
   expect(html).toMatch(/^<p>At 2026-11-23 03:12:07 UTC:<\/p><ul><li><strong>Degraded: /);
   expect(html).toContain('<bdi>&#60;b&#62;&#34;a&#34; &#38; b</bdi>');
   expect(html).toContain('OK: <bdi>lab</bdi></strong> <bdi>All 3 members are online and reachable.</bdi>');
 });
 
 test('of many clusters it names ten and says how many more there are', () => {
-  const html = firstWords(
+  const html = fallbackHtml(
     Array.from({ length: 12 }, (_, index) => summary(`c-${index}`)),
     NOW_MS,
   );

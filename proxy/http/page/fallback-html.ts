@@ -3,22 +3,22 @@ import { LEVEL_RANK } from '../../domain/assess.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
 
-const MOST = 10;
+const MAX_CLUSTERS = 10;
 
-const WORDS: Readonly<Record<Level, string>> = {
+const LEVEL_LABELS: Readonly<Record<Level, string>> = {
   ok: 'OK',
   degraded: 'Degraded',
   critical: 'Critical',
   unknown: 'Unknown',
 };
 
-export function firstWords(clusters: readonly ClusterSummary[], nowMs: number): string {
+export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number): string {
   const worstFirst = clusters.toSorted((a, b) => LEVEL_RANK[b.level] - LEVEL_RANK[a.level]);
   const items = worstFirst
-    .slice(0, MOST)
+    .slice(0, MAX_CLUSTERS)
     .map(
       ({ name, level, sentence, demo }) =>
-        `<li><strong>${WORDS[level]}: <bdi>${escaped(name)}</bdi>${demo ? ' (DEMO)' : ''}</strong> <bdi>${escaped(sentence)}</bdi></li>`,
+        `<li><strong>${LEVEL_LABELS[level]}: <bdi>${escapeHtml(name)}</bdi>${demo ? ' (DEMO)' : ''}</strong> <bdi>${escapeHtml(sentence)}</bdi></li>`,
     );
   const more = clusters.length - items.length;
   if (more > 0) items.push(`<li>and ${more} more</li>`);
@@ -26,5 +26,5 @@ export function firstWords(clusters: readonly ClusterSummary[], nowMs: number): 
   return `<p>At ${time} UTC:</p><ul>${items.join('')}</ul>`;
 }
 
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replaceAll(/[&<>"']/g, (character) => `&#${character.codePointAt(0)};`);

@@ -2,7 +2,7 @@ import { text } from 'node:stream/consumers';
 import { constants, gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';
-import { firstAnswer, gzipped, replayed } from './html-stream.ts';
+import { streamPage, gzipped, replayable } from './html-stream.ts';
 
 const DOCUMENT =
   '<html lang="en"><head><title>a</title></head><body><div id="root"></div><!-- first words -->' +
@@ -16,10 +16,10 @@ const PAGE: FirstPage = {
 };
 
 const answer = (render: () => Promise<RenderedPage | null>) =>
-  firstAnswer(
+  streamPage(
     DOCUMENT,
     { page: PAGE, attributes: { 'data-theme': 'dark' }, render },
-    { nonce: 'n', words: () => 'words' },
+    { nonce: 'n', fallback: () => 'words' },
   );
 
 it('begins before anything is rendered, and ends with what it was made from', async () => {
@@ -58,7 +58,7 @@ it('is the page without what it shows where that can not be rendered', async () 
 
 it('is made once for all who read it', async () => {
   let made = 0;
-  const read = replayed(
+  const read = replayable(
     (async function* () {
       for (; made < 3; made += 1) yield String(made);
     })(),

@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { constants, createGzip } from 'node:zlib';
 import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';
 
-export type FirstRendering = {
+export type PageRendering = {
   /** The data that the browser needs for hydration. */
   page: FirstPage;
   /** Attributes of the html element. */
@@ -15,38 +15,38 @@ export type FirstRendering = {
 };
 
 /** Placeholder in index.html for the status summary. A server-rendered page leaves it empty. */
-export const FIRST_WORDS = '<!-- first words -->';
+export const FALLBACK_PLACEHOLDER = '<!-- first words -->';
 /** Placeholder for the hydration data, which must precede the scripts. */
-const FIRST_PAGE = '<!-- first page -->';
+const DATA_PLACEHOLDER = '<!-- first page -->';
 
 /** Reloads live pages in browsers without JavaScript. */
-const AGAIN = '<noscript><meta http-equiv="refresh" content="10"></noscript>';
+const NOSCRIPT_REFRESH = '<noscript><meta http-equiv="refresh" content="10"></noscript>';
 
-type Besides = {
+type PageStreamOptions = {
   /** Content security policy nonce for the extracted inline styles. */
   nonce: string;
   /** Returns the status summary to show if rendering fails. */
-  words(): string;
+  fallback(): string;
 };
 
-export async function* firstAnswer(
+export async function* streamPage(
   document: string,
-  { page, attributes, render }: FirstRendering,
-  { nonce, words }: Besides,
+  { page, attributes, render }: PageRendering,
+  { nonce, fallback }: PageStreamOptions,
 ): AsyncGenerator<string> {
   const [head, body] = splitBefore('</head>', document);
-  const named = Object.entries(attributes).map(([name, value]) => `${name}="${value}" `);
-  const again = page.cluster?.moment === undefined ? AGAIN : '';
-  yield head.replace('<html ', `<html ${named.join('')}`) + again;
+  const htmlAttributes = Object.entries(attributes).map(([name, value]) => `${name}="${value}" `);
+  const refresh = page.cluster?.moment === undefined ? NOSCRIPT_REFRESH : '';
+  yield head.replace('<html ', `<html ${htmlAttributes.join('')}`) + refresh;
   // Rendering blocks the event loop, so let the head be sent first.
   await nextTurn();
   const rendered = await render();
-  if (rendered === null) return yield body.replace(FIRST_WORDS, words);
+  if (rendered === null) return yield body.replace(FALLBACK_PLACEHOLDER, fallback);
   const { html, css } = rendered;
-  const [shown, end] = splitBefore(FIRST_PAGE, body.replace(FIRST_WORDS, ''));
+  const [content, end] = splitBefore(DATA_PLACEHOLDER, body.replace(FALLBACK_PLACEHOLDER, ''));
   yield (
     `<style id="first-styles" nonce="${nonce}">${css}</style>` +
-      shown.replace('<div id="root">', (root) => root + html)
+      content.replace('<div id="root">', (root) => root + html)
   );
   await nextTurn();
   const data = JSON.stringify(page).replaceAll('<', '\\u003c');
@@ -63,24 +63,24 @@ function splitBefore(tag: string, text: string): [string, string] {
  */
 export async function* gzipped(texts: AsyncIterable<string>): AsyncGenerator<Buffer> {
   const gzip = createGzip({ flush: constants.Z_SYNC_FLUSH });
-  const made: Buffer[] = [];
-  gzip.on('data', (part: Buffer) => made.push(part));
+  const output: Buffer[] = [];
+  gzip.on('data', (part: Buffer) => output.push(part));
   for await (const text of texts) {
     await new Promise((resolve) => gzip.write(text, resolve));
-    yield Buffer.concat(made.splice(0));
+    yield Buffer.concat(output.splice(0));
   }
   await new Promise((resolve) => gzip.once('end', resolve).end());
-  yield Buffer.concat(made);
+  yield Buffer.concat(output);
 }
 
 /**
  * Buffers an iterator so that several consumers can each read it from the start while it is still producing.
  */
-export function replayed<Part>(parts: AsyncIterator<Part>): () => AsyncGenerator<Part> {
-  const known: Promise<IteratorResult<Part>>[] = [];
+export function replayable<Part>(parts: AsyncIterator<Part>): () => AsyncGenerator<Part> {
+  const results: Promise<IteratorResult<Part>>[] = [];
   return async function* () {
     for (let index = 0; ; index += 1) {
-      const part = await (known[index] ??= parts.next());
+      const part = await (results[index] ??= parts.next());
       if (part.done === true) return;
       yield part.value;
     }

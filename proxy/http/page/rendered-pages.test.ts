@@ -41,7 +41,7 @@ beforeEach(async () => {
   await writeFile(join(dist.dir, 'index.html'), PAGE);
   await writeFile(join(dist.dir, 'render.js'), RENDER);
   history = await makeHistory();
-  clusters = createTestClusters([cluster('prod'), cluster('lab')], (key) => ({ past: history.past(key) }));
+  clusters = createTestClusters([cluster('prod'), cluster('lab')], (key) => ({ history: history.past(key) }));
 });
 afterEach(async () => {
   await app.close();

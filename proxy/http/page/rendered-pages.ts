@@ -8,9 +8,9 @@ import type { FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { summariesOf, worstFirst } from '../../domain/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
-import type { FirstRendering } from './html-stream.ts';
-import { momentAsked } from '../request/at.ts';
-import { type Viewer, clustersSeen, shown } from '../../auth/viewer.ts';
+import type { PageRendering } from './html-stream.ts';
+import { parseAtParam } from '../request/at.ts';
+import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/viewer.ts';
 
 /** Resolves to null if the URL is not server-rendered for this viewer, or if rendering fails. */
 type Renderer<Result> = (request: FastifyRequest) => Promise<Result | null>;
@@ -36,7 +36,7 @@ type RendererDeps<Result> = {
   clusters: Clusters;
   now(): number;
   /** Builds the response, which identical requests share. */
-  toResponse(rendering: FirstRendering, request: FastifyRequest): Result;
+  toResponse(rendering: PageRendering, request: FastifyRequest): Result;
 };
 
 export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Result> {
@@ -53,7 +53,7 @@ export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Res
     if (page === null || !budget.hasTimeLeft()) return null;
     bundle ??= import(pathToFileURL(file).href);
     const { attributesOf, renderPage } = await bundle;
-    const render = (): ReturnType<FirstRendering['render']> =>
+    const render = (): ReturnType<PageRendering['render']> =>
       nullOnFailure(
         request,
         budget.spend(() => renderPage(page, root)),
@@ -64,8 +64,8 @@ export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Res
   return async (request) => {
     const { viewer, url } = request;
     if (viewer === null || request.method !== 'GET') return null;
-    const views = clustersSeen(clusters, viewer.clusters).map((cluster) => cluster.view());
-    const key = JSON.stringify([url, appearanceOf(request), shown(viewer), viewer.clusters]);
+    const views = listVisibleClusters(clusters, viewer.clusters).map((cluster) => cluster.view());
+    const key = JSON.stringify([url, appearanceOf(request), toSessionViewer(viewer), viewer.clusters]);
     const cached = cache.get(key);
     if (cached !== undefined && isSame(cached.views, views)) return cached.response;
     const response = nullOnFailure(request, createResponse(request, viewer));
@@ -142,14 +142,14 @@ async function firstPageOf(
   const params = new URLSearchParams(query);
   // Legacy URLs contain appearance parameters, which the browser removes.
   if (matched === undefined || (!isWall && (params.has('zone') || params.has('theme')))) return null;
-  const visible = clustersSeen(clusters, viewer.clusters);
+  const visible = listVisibleClusters(clusters, viewer.clusters);
   const list = { nowMs, clusters: summariesOf(visible, nowMs) };
   const page = {
     clusters: list,
-    viewer: viewer.by === 'open' ? null : shown(viewer),
+    viewer: viewer.by === 'open' ? null : toSessionViewer(viewer),
     appearance: appearanceOf(request),
   };
-  const requestedTime = momentAsked(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
+  const requestedTime = parseAtParam(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
   if (!requestedTime.ok || (requestedTime.value !== null && viewer.by === 'display')) return null;
   const keyInPath = pageKey ?? wallKey;
   const [worst, ...others] = list.clusters.toSorted(worstFirst);
@@ -162,7 +162,7 @@ async function firstPageOf(
   const url =
     path === '/' ? `/clusters/${encodeURIComponent(cluster.key)}${query && `?${query}`}` : request.url;
   if (requestedTime.value === null) return { ...page, url, cluster: cluster.view() };
-  const historical = await cluster.past.view(requestedTime.value);
+  const historical = await cluster.history.view(requestedTime.value);
   return historical.ok
     ? { ...page, url, cluster: { ...historical.value.view, moment: historical.value.moment } }
     : null;

@@ -1,16 +1,16 @@
 import fastify, { type FastifyInstance } from 'fastify';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { openAccess } from '../../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { VIEWERS, VIEWER_HEADER, namedAccess } from '../../auth/testing/named-authenticator.ts';
 import { LIFECYCLE_FRAME } from '../../features/forward/redact/testing/frames.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { type TestHistory, makeHistory } from '../../testing/past.ts';
 import { openStream } from '../../testing/stream-client.ts';
 import { type Dist, makeDist } from '../../testing/dist.ts';
-import { ApiError, ClustersAnswer } from '../../wire/api.ts';
+import { ApiError, ClustersResponse } from '../../wire/api.ts';
 import { snapshotOf } from '../../domain/testing/scenes.ts';
-import { registerAccess } from './authorize.ts';
+import { registerAuthorization } from './authorize.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 import { ok } from '../../result.ts';
 
@@ -37,7 +37,7 @@ afterAll(() => dist.remove());
 beforeEach(async () => {
   history = await makeHistory();
   clusters = createTestClusters([cluster('prod'), cluster('lab')], (key) => ({
-    ...(key === 'prod' && { past: history.past(key) }),
+    ...(key === 'prod' && { history: history.past(key) }),
     get: async () => ok(answerOf(key)),
   }));
   named = namedAccess(VIEWERS);
@@ -180,7 +180,7 @@ describe('a cluster that somebody may not see', () => {
 
   it('is in no list', async () => {
     const names = async (who: Who) =>
-      ClustersAnswer.parse((await get('/api/clusters', who)).json()).clusters.map(({ key }) => key);
+      ClustersResponse.parse((await get('/api/clusters', who)).json()).clusters.map(({ key }) => key);
     expect([await names('ana'), await names('lea')]).toEqual([['prod', 'lab'], ['lab']]);
     const then = await get('/api/clusters?at=2026-11-23T03:12:07Z', 'lea');
     expect(then.body).not.toContain('"prod"');
@@ -259,7 +259,7 @@ describe('what goes on', () => {
 describe('a route', () => {
   it('that declares no access keeps the proxy from starting', async () => {
     const small = fastify();
-    registerAccess(small, { access: openAccess(), clusters: () => [] });
+    registerAuthorization(small, { access: createOpenAuthenticator(), clusters: () => [] });
     small.get('/told', { config: { access: 'public' } }, async () => 'x');
     small.get('/secret', async () => 'x');
     await expect(small.ready()).rejects.toThrow('no access is declared for GET /secret');

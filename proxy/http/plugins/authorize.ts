@@ -1,11 +1,11 @@
 /** Enforces the access level that each route declares. The server fails to start if a route declares none. */
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
-import { type Access, programTokenIn } from '../../auth/authenticator.ts';
-import { type RouteAccess, type Viewer, allows, sees } from '../../auth/viewer.ts';
+import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
+import { type RouteAccess, type Viewer, allows, canSeeCluster } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
-import type { VouchingRefusal } from '../../wire/log-in.ts';
-import { apiError, isPagePath, refuse, unknownCluster } from './errors.ts';
+import type { HeaderAuthRejection } from '../../wire/log-in.ts';
+import { apiError, isPagePath, sendError, unknownCluster } from './errors.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -48,11 +48,11 @@ export const DISPLAYS_UNREADABLE = apiError(
   'Rollcall cannot read its list of display links and tokens.',
   'See the log for details. Rollcall retries automatically.',
 );
-const PRESENT_ONLY = apiError('not-allowed', 'A display link can only access live data.');
+const LIVE_DATA_ONLY = apiError('not-allowed', 'A display link can only access live data.');
 
 /** The only query parameters that a display link may use. */
-const DISPLAY_ASKS: ReadonlySet<string> = new Set(['cluster', 'compress', 'once']);
-const VOUCHING_REFUSALS: Record<VouchingRefusal, ApiError> = {
+const DISPLAY_QUERY_PARAMS: ReadonlySet<string> = new Set(['cluster', 'compress', 'once']);
+const HEADER_AUTH_ERRORS: Record<HeaderAuthRejection, ApiError> = {
   'no-role': apiError(
     'no-role',
     'The reverse proxy authenticated you, but you have no role in Rollcall.',
@@ -71,25 +71,28 @@ const VOUCHING_REFUSALS: Record<VouchingRefusal, ApiError> = {
 };
 
 /** Returns the status and error for an unauthenticated request. */
-export function unknownTo(access: Access, request: IncomingMessage): { status: 401 | 403; error: ApiError } {
-  if (programTokenIn(request.headers) !== null) return { status: 401, error: TOKEN_REFUSED };
-  const refusal = access.refusalOf(request);
+export function unauthenticatedError(
+  access: Authenticator,
+  request: IncomingMessage,
+): { status: 401 | 403; error: ApiError } {
+  if (readApiToken(request.headers) !== null) return { status: 401, error: TOKEN_REFUSED };
+  const refusal = access.headerAuthError(request);
   return refusal === null
     ? { status: 401, error: NOT_LOGGED_IN }
-    : { status: 403, error: VOUCHING_REFUSALS[refusal] };
+    : { status: 403, error: HEADER_AUTH_ERRORS[refusal] };
 }
 
 /** `clusters` returns the keys of all clusters. */
-export function registerAccess(
+export function registerAuthorization(
   app: FastifyInstance,
-  { access, clusters }: { access: Access; clusters(): readonly string[] },
+  { access, clusters }: { access: Authenticator; clusters(): readonly string[] },
 ): void {
   const routes: RouteOptions[] = [];
   app.decorateRequest('viewer', null);
   app.decorateRequest('secure', false);
   app.addHook('onRoute', (route) => {
     routes.push(route);
-    publishRefusals(route);
+    documentAuthErrors(route);
   });
   app.addHook('onReady', async () => {
     const undeclared = routes.filter(({ config }) => config?.access === undefined);
@@ -108,32 +111,36 @@ export function registerAccess(
     const viewer = access.viewerOf(request.raw);
     request.viewer = viewer;
     request.secure = access.clientOf(request.raw).secure;
-    const asked = accessOf(request);
-    if (asked === 'public') return undefined;
-    if (viewer === null) return refuseStranger(request, reply, access);
-    if (!allows(asked, viewer)) return refuse(request, reply, 403, NOT_ALLOWED);
+    const required = accessOf(request);
+    if (required === 'public') return undefined;
+    if (viewer === null) return rejectUnauthenticated(request, reply, access);
+    if (!allows(required, viewer)) return sendError(request, reply, 403, NOT_ALLOWED);
     if (
       viewer.by === 'display' &&
-      Object.keys(new Object(request.query)).some((each) => !DISPLAY_ASKS.has(each))
+      Object.keys(new Object(request.query)).some((each) => !DISPLAY_QUERY_PARAMS.has(each))
     )
-      return refuse(request, reply, 403, PRESENT_ONLY);
+      return sendError(request, reply, 403, LIVE_DATA_ONLY);
     const renewed = access.renewal(request.raw, viewer);
     if (renewed !== null) void reply.header('set-cookie', renewed);
-    return refuseUnseen(request, reply, viewer, clusters());
+    return rejectHiddenCluster(request, reply, viewer, clusters());
   });
 }
 
 /** Display links get a specific error, because a wall is often unattended and must show the cause itself. */
-function refuseStranger(request: FastifyRequest, reply: FastifyReply, access: Access): FastifyReply {
-  const lapsed = access.lapsedDisplay(request.raw);
-  if (lapsed === 'unreadable') return refuse(request, reply, 503, DISPLAYS_UNREADABLE);
-  if (lapsed === 'revoked') return refuse(request, reply, 401, DISPLAY_REVOKED);
-  const { status, error } = unknownTo(access, request.raw);
-  return refuse(request, reply, status, error);
+function rejectUnauthenticated(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  access: Authenticator,
+): FastifyReply {
+  const lapsed = access.displayLinkError(request.raw);
+  if (lapsed === 'unreadable') return sendError(request, reply, 503, DISPLAYS_UNREADABLE);
+  if (lapsed === 'revoked') return sendError(request, reply, 401, DISPLAY_REVOKED);
+  const { status, error } = unauthenticatedError(access, request.raw);
+  return sendError(request, reply, status, error);
 }
 
 /** Adds the 401 and 403 responses to the route's OpenAPI schema. */
-function publishRefusals(route: RouteOptions): void {
+function documentAuthErrors(route: RouteOptions): void {
   const { config, schema } = route;
   if (config?.access === undefined || config.access === 'public') return;
   if (typeof schema?.response !== 'object' || schema.response === null) return;
@@ -148,11 +155,11 @@ function accessOf(request: FastifyRequest): RouteAccess {
 }
 
 /** Responds as if the cluster did not exist when the user has no access to it. */
-function refuseUnseen(
+function rejectHiddenCluster(
   request: FastifyRequest,
   reply: FastifyReply,
   { clusters }: Viewer,
-  known: readonly string[],
+  allKeys: readonly string[],
 ): FastifyReply | undefined {
   const { params } = request;
   if (clusters === 'all' || typeof params !== 'object' || params === null || !('cluster' in params)) {
@@ -160,6 +167,6 @@ function refuseUnseen(
   }
   const cluster = String(params.cluster);
   if (clusters.includes(cluster)) return undefined;
-  const theirs = known.filter((key) => sees(clusters, key));
-  return refuse(request, reply, 404, unknownCluster(cluster, theirs));
+  const visibleKeys = allKeys.filter((key) => canSeeCluster(clusters, key));
+  return sendError(request, reply, 404, unknownCluster(cluster, visibleKeys));
 }

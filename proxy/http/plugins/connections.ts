@@ -4,11 +4,12 @@ import type { ClientOf } from '../../auth/client-address.ts';
 import type { Quota } from '../quota.ts';
 
 /** An address reserved for documentation (RFC 5737), so no real client has it. */
-const NOBODY = '192.0.2.1';
+const SENTINEL_ADDRESS = '192.0.2.1';
 
 /** Returns null for a trusted proxy, whose address is shared by many clients. */
 function countedAddress(socket: Socket, clientOf: ClientOf): string | null {
-  const isProxy = clientOf({ socket, headers: { 'x-forwarded-for': NOBODY } }).address === NOBODY;
+  const isProxy =
+    clientOf({ socket, headers: { 'x-forwarded-for': SENTINEL_ADDRESS } }).address === SENTINEL_ADDRESS;
   return isProxy ? null : clientOf({ socket, headers: {} }).address;
 }
 
@@ -17,6 +18,6 @@ export function limitConnections(server: Server, quota: Quota, clientOf: ClientO
     const address = countedAddress(socket, clientOf);
     if (address === null) return;
     if (quota.isFull(address)) socket.destroy();
-    else socket.once('close', quota.take(address));
+    else socket.once('close', quota.acquire(address));
   });
 }

@@ -38,7 +38,7 @@ export const unknownCluster = (key: string, known: readonly string[]): ApiError 
   );
 
 /** Sends an error from a hook or error handler, in the format that matches the path. */
-export function refuse(
+export function sendError(
   request: FastifyRequest,
   reply: FastifyReply,
   status: number,
@@ -59,22 +59,22 @@ const STATUS_OF_CODE: ReadonlyMap<string | undefined, number> = new Map([
 /**
  * Responds to a request that could not be parsed as HTTP, and closes the connection. The path is not known.
  */
-export function refuseConnection(error: { code?: string }, socket: Socket): void {
+export function rejectConnection(error: { code?: string }, socket: Socket): void {
   // If the socket has already sent data, a response may be in progress and this error would corrupt it.
   if (!socket.writable || socket.bytesWritten > 0) {
     socket.destroy();
     return;
   }
   const status = STATUS_OF_CODE.get(error.code) ?? 400;
-  answerOnSocket(socket, status, apiError('bad-request', STATUS_CODES[status] ?? ''));
+  respondOnSocket(socket, status, apiError('bad-request', STATUS_CODES[status] ?? ''));
 }
 
 /** Responds to a plain HTTP request on the HTTPS port. */
-export function refusePlainHttp(socket: Socket): void {
+export function rejectPlainHttp(socket: Socket): void {
   // Drain the request. Closing with unread data resets the connection, and the client could lose the
   // response.
   socket.resume();
-  answerOnSocket(
+  respondOnSocket(
     socket,
     400,
     apiError(
@@ -86,7 +86,7 @@ export function refusePlainHttp(socket: Socket): void {
 }
 
 /** Writes an HTTP response directly to the socket and closes it. */
-export function answerOnSocket(socket: Duplex, status: number, error: object): void {
+export function respondOnSocket(socket: Duplex, status: number, error: object): void {
   const body = JSON.stringify(error);
   const headers = {
     ...SECURITY_HEADERS,
@@ -109,10 +109,10 @@ export function registerErrors(app: FastifyInstance): void {
         ? error.statusCode
         : 500;
     if (status < 500 && error instanceof Error) {
-      return refuse(request, reply, status, apiError('bad-request', error.message));
+      return sendError(request, reply, status, apiError('bad-request', error.message));
     }
     request.log.error({ err: error }, 'a request failed');
-    return refuse(
+    return sendError(
       request,
       reply,
       500,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { makeApp } from '../../testing/app.ts';
-import { isOurs } from './host.ts';
+import { isAllowedHost } from './host.ts';
 
 const names = new Set(['rollcall.example.org', 'board']);
 
@@ -17,7 +17,7 @@ it.each([
   'ROLLCALL.example.org.:443',
   'board:80',
 ])('%s is ours', (host) => {
-  expect(isOurs(host, names)).toBe(true);
+  expect(isAllowedHost(host, names)).toBe(true);
 });
 
 it.each([
@@ -41,7 +41,7 @@ it.each([
   'localhost:8484:8484',
   'локалхост',
 ])('%j is not', (host) => {
-  expect(isOurs(host, names)).toBe(false);
+  expect(isAllowedHost(host, names)).toBe(false);
 });
 
 it('what is meant for another host gets no answer but that', async () => {

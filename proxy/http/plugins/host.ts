@@ -2,10 +2,10 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
-import { apiError, refuse } from './errors.ts';
+import { apiError, sendError } from './errors.ts';
 
 /** With duplicate Host headers, a reverse proxy and Rollcall could each use a different one. */
-export function namesOneHost({ rawHeaders, httpVersion }: IncomingMessage): boolean {
+export function hasSingleHost({ rawHeaders, httpVersion }: IncomingMessage): boolean {
   let hosts = 0;
   for (let index = 0; index < rawHeaders.length; index += 2) {
     if (rawHeaders[index]?.toLowerCase() === 'host') hosts += 1;
@@ -17,7 +17,7 @@ export function namesOneHost({ rawHeaders, httpVersion }: IncomingMessage): bool
 const HOST = /^(?:\[([0-9a-f:.]+)\]|([a-z0-9._-]+))(?::\d{1,5})?$/;
 
 /** `names` contains the configured host names in lowercase. */
-export function isOurs(host: string, names: ReadonlySet<string>): boolean {
+export function isAllowedHost(host: string, names: ReadonlySet<string>): boolean {
   const [, address, word = ''] = HOST.exec(host.toLowerCase()) ?? [];
   if (address !== undefined) return isIPv6(address);
   const name = word.replace(/\.$/, '');
@@ -28,11 +28,11 @@ export function isOurs(host: string, names: ReadonlySet<string>): boolean {
 /** 421 Misdirected Request (RFC 9110, 15.5.20). */
 export const MISDIRECTED = 421;
 const REMEDY = 'To allow it, add it to hosts in rollcall.yaml or to ROLLCALL_HOSTS.';
-const LONGEST_SHOWN = 80;
+const MAX_HOST_LENGTH = 80;
 
 /** The host is untrusted input, so the message truncates and escapes it. */
-export const foreignHost = (host: string): string =>
-  `${JSON.stringify(host.length > LONGEST_SHOWN ? `${host.slice(0, LONGEST_SHOWN)}…` : host)} is not an allowed host name.`;
+export const unknownHostMessage = (host: string): string =>
+  `${JSON.stringify(host.length > MAX_HOST_LENGTH ? `${host.slice(0, MAX_HOST_LENGTH)}…` : host)} is not an allowed host name.`;
 
 /**
  * Rejects requests for unknown hosts to prevent DNS rebinding. A malicious site can point its name at our
@@ -40,8 +40,8 @@ export const foreignHost = (host: string): string =>
  */
 export function registerHost(app: FastifyInstance, names: ReadonlySet<string>): void {
   app.addHook('onRequest', async (request, reply) => {
-    if (!namesOneHost(request.raw)) {
-      return refuse(
+    if (!hasSingleHost(request.raw)) {
+      return sendError(
         request,
         reply,
         400,
@@ -49,7 +49,7 @@ export function registerHost(app: FastifyInstance, names: ReadonlySet<string>): 
       );
     }
     const { host } = request.headers;
-    if (host === undefined || isOurs(host, names)) return undefined;
-    return refuse(request, reply, MISDIRECTED, apiError('foreign-host', foreignHost(host), REMEDY));
+    if (host === undefined || isAllowedHost(host, names)) return undefined;
+    return sendError(request, reply, MISDIRECTED, apiError('foreign-host', unknownHostMessage(host), REMEDY));
   });
 }

@@ -6,8 +6,8 @@ import type { FastifyInstance, RouteOptions } from 'fastify';
 import * as z from 'zod/mini';
 import { ApiError } from '../../wire/api.ts';
 import { requireJson } from '../request/body.ts';
-import { knownOnly } from '../request/query.ts';
-import { requireOwnOrigin } from './same-origin.ts';
+import { rejectUnknownParams } from '../request/query.ts';
+import { requireSameOrigin } from './same-origin.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -16,11 +16,11 @@ declare module 'fastify' {
   }
 }
 
-export function registerRules(app: FastifyInstance): void {
-  app.addHook('onRoute', complete);
+export function registerRouteDefaults(app: FastifyInstance): void {
+  app.addHook('onRoute', applyDefaults);
 }
 
-function complete(route: RouteOptions): void {
+function applyDefaults(route: RouteOptions): void {
   const { schema, config } = route;
   // Pages and forwarded LXD requests have their own rules.
   if (typeof schema?.response !== 'object' || schema.response === null) return;
@@ -42,6 +42,6 @@ function complete(route: RouteOptions): void {
       ...schema.response,
     },
   };
-  if (writes) route.onRequest ??= takesJson ? [requireOwnOrigin, requireJson] : requireOwnOrigin;
-  if (query !== null) route.preValidation ??= knownOnly(query);
+  if (writes) route.onRequest ??= takesJson ? [requireSameOrigin, requireJson] : requireSameOrigin;
+  if (query !== null) route.preValidation ??= rejectUnknownParams(query);
 }

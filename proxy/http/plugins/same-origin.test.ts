@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isSameOrigin, provesOwnOrigin } from './same-origin.ts';
+import { isSameOrigin, passesCsrfCheck } from './same-origin.ts';
 
 it.each([
   [undefined, 'localhost:8484'],
@@ -65,12 +65,12 @@ describe('a request proves that no other site made it', () => {
     [{ host, 'x-rollcall': '1', 'sec-fetch-site': 'none' }],
     [{ host: 'board.example', origin: 'https://board.example' }],
   ])('with %j', (headers) => {
-    expect(provesOwnOrigin(headers, false)).toBe(true);
+    expect(passesCsrfCheck(headers, false)).toBe(true);
   });
 
   it('but not with a page that came by http where https is spoken', () => {
     const headers = { host, origin, 'x-rollcall': '1' };
-    expect([provesOwnOrigin(headers, false), provesOwnOrigin(headers, true)]).toEqual([true, false]);
+    expect([passesCsrfCheck(headers, false), passesCsrfCheck(headers, true)]).toEqual([true, false]);
   });
 
   it.each([
@@ -95,6 +95,6 @@ describe('a request proves that no other site made it', () => {
     [{ host, referer: `${origin}/clusters/prod` }],
     [{ host, cookie: 'origin=http://localhost:8484' }],
   ])('but not with %j', (headers) => {
-    expect(provesOwnOrigin(headers, false)).toBe(false);
+    expect(passesCsrfCheck(headers, false)).toBe(false);
   });
 });

@@ -1,7 +1,7 @@
 /** CSRF protection: only same-origin pages and non-browser clients may write or open a WebSocket. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { apiError, refuse } from './errors.ts';
+import { apiError, sendError } from './errors.ts';
 
 /** pylxd sends an Origin with a WebSocket scheme. */
 const SCHEME_OF: ReadonlyMap<string, string> = new Map([
@@ -28,24 +28,24 @@ export function isSameOrigin(origin: string | undefined, host: string | undefine
 }
 
 /** `Sec-Fetch-Site` values for same-origin and user-initiated requests. Source: W3C Fetch Metadata. */
-const OWN_SITES: readonly (string | undefined)[] = [undefined, 'same-origin', 'none'];
+const ALLOWED_FETCH_SITES: readonly (string | undefined)[] = [undefined, 'same-origin', 'none'];
 
 /**
  * Requires a matching `Origin` or the `X-Rollcall` header, and no conflicting `Origin` or `Sec-Fetch-Site`. A
  * cross-site page cannot send `X-Rollcall`, because Rollcall never approves a CORS preflight.
  */
-export function provesOwnOrigin(headers: IncomingHttpHeaders, secure: boolean): boolean {
+export function passesCsrfCheck(headers: IncomingHttpHeaders, secure: boolean): boolean {
   const { origin, host } = headers;
   const site = headers['sec-fetch-site'];
-  if (Array.isArray(site) || !OWN_SITES.includes(site)) return false;
+  if (Array.isArray(site) || !ALLOWED_FETCH_SITES.includes(site)) return false;
   if (!isSameOrigin(origin, host, secure)) return false;
   return origin !== undefined || headers['x-rollcall'] === '1';
 }
 
 /** Runs on write routes before the body is read. */
-export async function requireOwnOrigin(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
-  if (provesOwnOrigin(request.headers, request.secure)) return undefined;
-  return refuse(
+export async function requireSameOrigin(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+  if (passesCsrfCheck(request.headers, request.secure)) return undefined;
+  return sendError(
     request,
     reply,
     403,

@@ -9,15 +9,15 @@ import fastifyStatic, { type SendOptions } from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { summariesOf } from '../../domain/cluster-summary.ts';
-import { firstWords } from '../page/fallback-html.ts';
-import { clustersSeen } from '../../auth/viewer.ts';
-import { apiError, isLxdPath, isPagePath, refuse } from './errors.ts';
-import { FIRST_WORDS, firstAnswer, gzipped, replayed } from '../page/html-stream.ts';
+import { fallbackHtml } from '../page/fallback-html.ts';
+import { listVisibleClusters } from '../../auth/viewer.ts';
+import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';
+import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/html-stream.ts';
 import { createRenderer } from '../page/rendered-pages.ts';
 import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 
 /** Valid page paths. Other paths get the app with status 404, and it shows its not-found page. */
-const PAGES = [
+const PAGE_PATHS = [
   /^\/$/,
   /^\/clusters\/[^/]+(?:\/(?:instances|timeline|compare))?$/,
   /^\/timeline$/,
@@ -30,18 +30,18 @@ const PAGES = [
 ];
 
 /** Disables conditional and range requests, which would leave a 404 response without its body. */
-const WHOLE: SendOptions = { etag: false, lastModified: false, acceptRanges: false };
+const FULL_RESPONSE: SendOptions = { etag: false, lastModified: false, acceptRanges: false };
 
-const pageIn = (staticDir: string): string => join(staticDir, 'index.html');
+const indexPath = (staticDir: string): string => join(staticDir, 'index.html');
 
 /**
  * Returns a build ID, or null if there is no build. Hashing index.html is enough, because it refers to the
  * assets by content hash.
  */
-export function buildOf(staticDir: string | null): string | null {
-  if (staticDir === null || !existsSync(pageIn(staticDir))) return null;
+export function readBuildId(staticDir: string | null): string | null {
+  if (staticDir === null || !existsSync(indexPath(staticDir))) return null;
   return createHash('sha256')
-    .update(readFileSync(pageIn(staticDir)))
+    .update(readFileSync(indexPath(staticDir)))
     .digest('hex')
     .slice(0, 16);
 }
@@ -53,7 +53,7 @@ export async function registerStatic(
   app: FastifyInstance,
   { staticDir, root, clusters, now }: StaticDeps,
 ): Promise<void> {
-  const built = staticDir !== null && existsSync(pageIn(staticDir));
+  const built = staticDir !== null && existsSync(indexPath(staticDir));
   if (built) {
     // @fastify/static has no option to configure its route.
     app.addHook('onRoute', (route) => {
@@ -69,9 +69,9 @@ export async function registerStatic(
         reply.header('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
       },
     });
-    const html = htmlBelow(root, readFileSync(pageIn(staticDir), 'utf8'));
-    const scripts = textsIn(html, /<script(?: type="module")?>([^]*?)<\/script>/g);
-    const styles = textsIn(html, /<style>([^]*?)<\/style>/g);
+    const html = withBasePath(root, readFileSync(indexPath(staticDir), 'utf8'));
+    const scripts = inlineContents(html, /<script(?: type="module")?>([^]*?)<\/script>/g);
+    const styles = inlineContents(html, /<style>([^]*?)<\/style>/g);
     const policy = policyWith(scripts, styles);
     const render = createRenderer({
       staticDir,
@@ -80,14 +80,16 @@ export async function registerStatic(
       now,
       toResponse(rendering, request) {
         const nonce = randomBytes(16).toString('base64');
-        const text = replayed(firstAnswer(html, rendering, { nonce, words: () => wordsFor(request) ?? '' }));
+        const text = replayable(
+          streamPage(html, rendering, { nonce, fallback: () => fallbackFor(request) ?? '' }),
+        );
         const headers = {
           'content-type': 'text/html; charset=utf-8',
           'content-security-policy': withNonce(policy, nonce),
           // The response is specific to the viewer and the current time.
           'cache-control': 'no-store',
         };
-        return { text, compressed: replayed(gzipped(text())), headers };
+        return { text, compressed: replayable(gzipped(text())), headers };
       },
     });
     const page = async (
@@ -99,29 +101,31 @@ export async function registerStatic(
       const rendered = reply.statusCode === 404 ? null : await render(request);
       if (rendered !== null) {
         void reply.headers(rendered.headers).header('vary', 'accept-encoding');
-        return TAKES_GZIP.test(request.headers['accept-encoding'] ?? '')
+        return ACCEPTS_GZIP.test(request.headers['accept-encoding'] ?? '')
           ? reply.header('content-encoding', 'gzip').send(Readable.from(rendered.compressed()))
           : reply.send(Readable.from(rendered.text()));
       }
       void reply.header('content-security-policy', policy);
-      const words = html.includes(FIRST_WORDS) ? wordsFor(request) : null;
-      if (words === null && root === '')
+      const fallback = html.includes(FALLBACK_PLACEHOLDER) ? fallbackFor(request) : null;
+      if (fallback === null && root === '')
         return reply.sendFile('index.html', { cacheControl: false, ...options });
-      return reply.type('text/html; charset=utf-8').send(html.replace(FIRST_WORDS, () => words ?? ''));
+      return reply
+        .type('text/html; charset=utf-8')
+        .send(html.replace(FALLBACK_PLACEHOLDER, () => fallback ?? ''));
     };
     /** Returns null for an unauthenticated client or a request for history. */
-    const wordsFor = ({ viewer, url }: FastifyRequest): string | null => {
+    const fallbackFor = ({ viewer, url }: FastifyRequest): string | null => {
       if (viewer === null || /[?&]at=/.test(url)) return null;
-      const seen = summariesOf(clustersSeen(clusters, viewer.clusters), now());
-      const named = seen.filter(({ key }) => pathOf(url).split('/').includes(encodeURIComponent(key)));
-      return firstWords(named.length > 0 ? named : seen, now());
+      const visible = summariesOf(listVisibleClusters(clusters, viewer.clusters), now());
+      const named = visible.filter(({ key }) => pathOf(url).split('/').includes(encodeURIComponent(key)));
+      return fallbackHtml(named.length > 0 ? named : visible, now());
     };
     app.get('/', { config: { access: 'public' } }, page);
     app.setNotFoundHandler((request, reply) => {
       if (!isPagePath(request)) return notFound(request, reply);
       const path = pathOf(request.url);
-      if (PAGES.some((known) => known.test(path))) return page(request, reply);
-      return page(request, reply.code(404), WHOLE);
+      if (PAGE_PATHS.some((pattern) => pattern.test(path))) return page(request, reply);
+      return page(request, reply.code(404), FULL_RESPONSE);
     });
     return;
   }
@@ -129,15 +133,15 @@ export async function registerStatic(
 }
 
 /** Adds the base path to the asset URLs, and sets data-root so that the app can add it to its requests. */
-const htmlBelow = (root: string, html: string): string =>
+const withBasePath = (root: string, html: string): string =>
   root === ''
     ? html
     : html.replace('<html ', `<html data-root="${root}" `).replaceAll('"/assets/', `"${root}/assets/`);
 
-const textsIn = (html: string, element: RegExp): string[] =>
+const inlineContents = (html: string, element: RegExp): string[] =>
   [...html.matchAll(element)].map(([, text = '']) => text);
 
-const TAKES_GZIP = /\bgzip\b(?!;q=0)/;
+const ACCEPTS_GZIP = /\bgzip\b(?!;q=0)/;
 
 const pathOf = (url: string): string => url.split('?', 1)[0] ?? '';
 
@@ -145,5 +149,5 @@ function notFound(request: FastifyRequest, reply: FastifyReply): FastifyReply {
   const error = isLxdPath(request.raw.url ?? '')
     ? apiError('not-found', 'not found')
     : apiError('not-found', 'There is no endpoint at this URL.', 'See /api/openapi.json.');
-  return refuse(request, reply, 404, error);
+  return sendError(request, reply, 404, error);
 }

@@ -2,8 +2,8 @@ import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
-import { ApiError, ClusterAnswer, ClustersAnswer } from '../../wire/api.ts';
-import { HardwareAnswer, InstancesAnswer, MemberDetail } from '../../wire/detail.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Series } from '../../wire/series.ts';
 import { MINUTE, NOW_MS, SECOND, pendingPart } from '../../domain/testing/scenes.ts';
 import { formatRfc3339 } from './rfc3339.ts';
@@ -63,12 +63,12 @@ const PATHS = [
 
 describe('a moment', () => {
   it('is answered in the shape of the present', async () => {
-    const list = ClustersAnswer.parse((await app.inject(`/api/clusters?at=${AT}`)).json());
+    const list = ClustersResponse.parse((await app.inject(`/api/clusters?at=${AT}`)).json());
     expect([list.nowMs, list.clusters.map(({ key, level }) => [key, level])]).toEqual([
       AT_MS,
       [['prod', 'ok']],
     ]);
-    const cluster = ClusterAnswer.parse((await app.inject(`/api/clusters/prod?at=${AT}`)).json());
+    const cluster = ClusterResponse.parse((await app.inject(`/api/clusters/prod?at=${AT}`)).json());
     expect(cluster).toMatchObject({
       seq: 0,
       snapshot: { observedAtMs: AT_MS },
@@ -79,8 +79,8 @@ describe('a moment', () => {
 
   it.each([
     [MEMBER, MemberDetail, detail, ['node-1', AT_MS]],
-    [`${MEMBER}/hardware`, HardwareAnswer, empty, ['node-1', AT_MS]],
-    [`${MEMBER}/instances`, InstancesAnswer, empty, ['node-1', AT_MS]],
+    [`${MEMBER}/hardware`, HardwareResponse, empty, ['node-1', AT_MS]],
+    [`${MEMBER}/instances`, InstancesResponse, empty, ['node-1', AT_MS]],
     [`${MEMBER}/series?range=week`, Series, series, ['node-1', 'week', AT_MS]],
     [`${MEMBER}/series`, Series, series, ['node-1', 'hour', AT_MS]],
   ] as const)('is asked for of %s', async (url, schema, value, question) => {
@@ -91,7 +91,7 @@ describe('a moment', () => {
 
   it('before the first record shows an empty cluster and says so', async () => {
     const answer = await app.inject(`/api/clusters/prod?at=${formatRfc3339(FIRST_MS - 1)}`);
-    expect([answer.statusCode, ClusterAnswer.parse(answer.json())]).toMatchObject([
+    expect([answer.statusCode, ClusterResponse.parse(answer.json())]).toMatchObject([
       200,
       { moment: { state: 'before' }, snapshot: { members: [] } },
     ]);
@@ -108,7 +108,7 @@ describe('a moment', () => {
 
   it('may have been a second ahead of our clock', async () => {
     const soon = formatRfc3339(NOW_MS + SECOND);
-    const answer = ClusterAnswer.parse((await app.inject(`/api/clusters/prod?at=${soon}`)).json());
+    const answer = ClusterResponse.parse((await app.inject(`/api/clusters/prod?at=${soon}`)).json());
     expect(answer.moment?.atMs).toBe(NOW_MS);
   });
 });

@@ -3,15 +3,15 @@ import { apiError } from '../plugins/errors.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../result.ts';
 import type { ApiError } from '../../wire/api.ts';
-import type { BlindSpot } from '../../wire/moment.ts';
-import { type Asked, quoted } from './query.ts';
+import type { DataGap } from '../../wire/moment.ts';
+import { type ApiResult, quoted } from './query.ts';
 import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
 
 /** Tolerance for browser clocks that run ahead of the server. */
 const SKEW_MS = 1000;
 
 /** Returns a timestamp in ms, or null for live data. A time slightly in the future is clamped to now. */
-export function momentAsked(at: string | undefined, nowMs: number): Asked<number | null> {
+export function parseAtParam(at: string | undefined, nowMs: number): ApiResult<number | null> {
   if (at === undefined) return ok(null);
   const atMs = parseRfc3339(at);
   if (atMs === null) {
@@ -42,8 +42,8 @@ const SETTLED_AFTER_MS = 120_000;
  * Returns the `Cache-Control` value. The lifetime is limited because old history is deleted. A response with
  * an ongoing data gap is not cached, because delayed writes may still fill the gap.
  */
-export const cachingOf = (toMs: number, nowMs: number, blind: readonly BlindSpot[] = []): string =>
-  nowMs - toMs > SETTLED_AFTER_MS && blind.every((spot) => spot.toMs !== null)
+export const cacheControlFor = (toMs: number, nowMs: number, gaps: readonly DataGap[] = []): string =>
+  nowMs - toMs > SETTLED_AFTER_MS && gaps.every((gap) => gap.toMs !== null)
     ? 'private, max-age=3600'
     : 'no-cache';
 
@@ -55,4 +55,4 @@ export const historyUnavailable = (failure: StoreFailure): ApiError =>
   );
 
 /** The failure for a configured cluster that has no history. */
-export const NOT_KEPT: StoreFailure = { kind: 'failed', message: 'there is no data from this cluster' };
+export const NO_HISTORY: StoreFailure = { kind: 'failed', message: 'there is no data from this cluster' };

@@ -1,11 +1,11 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { apiError, refuse } from '../plugins/errors.ts';
+import { apiError, sendError } from '../plugins/errors.ts';
 
 /** Rejects non-JSON bodies, so a cross-site form cannot post here. */
 export async function requireJson(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
   const type = request.headers['content-type']?.split(';', 1)[0]?.trim().toLowerCase();
   if (type === 'application/json') return undefined;
-  return refuse(
+  return sendError(
     request,
     reply,
     415,

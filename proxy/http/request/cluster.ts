@@ -4,11 +4,14 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { err, ok } from '../../result.ts';
 import { unknownCluster } from '../plugins/errors.ts';
-import type { Asked } from './query.ts';
+import type { ApiResult } from './query.ts';
 
 export const ClusterParams = z.object({ cluster: z.string() });
 
-export function clusterAsked({ params }: Pick<FastifyRequest, 'params'>, clusters: Clusters): Asked<Cluster> {
+export function resolveCluster(
+  { params }: Pick<FastifyRequest, 'params'>,
+  clusters: Clusters,
+): ApiResult<Cluster> {
   const { cluster: key } = ClusterParams.parse(params);
   const cluster = clusters.get(key);
   return cluster === undefined ? err(unknownCluster(key, clusters.keys())) : ok(cluster);

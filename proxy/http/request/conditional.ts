@@ -6,7 +6,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
  * Uses weak comparison, because a reverse proxy that compresses responses weakens the tag. Source: RFC 9110,
  * 13.1.2.
  */
-export const matches = (ifNoneMatch: string | undefined, etag: string): boolean =>
+export const matchesEtag = (ifNoneMatch: string | undefined, etag: string): boolean =>
   ifNoneMatch?.split(',').some((tag) => tag.trim().replace(/^W\//, '') === etag) ?? false;
 
 const JSON_TYPE = 'application/json; charset=utf-8';
@@ -20,7 +20,7 @@ export const jsonBody = (value: unknown, caching = 'no-cache'): Body => ({
   caching,
 });
 
-export function sendTagged(
+export function sendWithEtag(
   request: FastifyRequest,
   reply: FastifyReply,
   { text, type, caching }: Body,
@@ -28,7 +28,7 @@ export function sendTagged(
   const body = Buffer.from(text);
   const etag = `"${createHash('sha256').update(body).digest('base64url').slice(0, 22)}"`;
   void reply.header('etag', etag).header('cache-control', caching);
-  if (matches(request.headers['if-none-match'], etag)) return reply.code(304).send();
+  if (matchesEtag(request.headers['if-none-match'], etag)) return reply.code(304).send();
   // Sending a buffer skips the serializer, which would parse the response again.
   return reply.type(type).send(body);
 }

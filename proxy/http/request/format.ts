@@ -1,10 +1,13 @@
 import type { FastifyRequest } from 'fastify';
 import { apiError } from '../plugins/errors.ts';
 import { err, ok } from '../../result.ts';
-import { type Asked, quoted } from './query.ts';
+import { type ApiResult, quoted } from './query.ts';
 
 /** Selects the response format from the `format` parameter, or else from the `Accept` header. */
-export function formatAsked(request: FastifyRequest, format: string | undefined): Asked<'json' | 'csv'> {
+export function parseResponseFormat(
+  request: FastifyRequest,
+  format: string | undefined,
+): ApiResult<'json' | 'csv'> {
   if (format === 'json' || format === 'csv') return ok(format);
   if (format !== undefined) {
     return err(apiError('bad-format', `Unknown format ${quoted(format)}.`, 'Use json or csv.'));

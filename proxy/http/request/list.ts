@@ -5,31 +5,31 @@ import { apiError } from '../plugins/errors.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../result.ts';
 import { ApiError } from '../../wire/api.ts';
-import type { BlindSpot } from '../../wire/moment.ts';
-import { cachingOf, historyUnavailable } from './at.ts';
-import { type Body, jsonBody, sendTagged } from './conditional.ts';
+import type { DataGap } from '../../wire/moment.ts';
+import { cacheControlFor, historyUnavailable } from './at.ts';
+import { type Body, jsonBody, sendWithEtag } from './conditional.ts';
 import { type Csv, csvOf } from '../../domain/csv.ts';
-import { formatAsked } from './format.ts';
-import { type Asked, Many, One, quoted, valuesOf } from './query.ts';
-import { type Range, rangeAsked } from './range.ts';
+import { parseResponseFormat } from './format.ts';
+import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from './query.ts';
+import { type Range, parseRangeParams } from './range.ts';
 import { formatRfc3339 } from './rfc3339.ts';
 
 export const ListQuery = z.object({
-  from: One,
-  to: One,
-  member: One,
-  kind: Many,
-  text: One,
-  limit: One,
-  cursor: One,
-  format: One,
+  from: SingleParam,
+  to: SingleParam,
+  member: SingleParam,
+  kind: MultiParam,
+  text: SingleParam,
+  limit: SingleParam,
+  cursor: SingleParam,
+  format: SingleParam,
 });
 
 const DEFAULT_LIMIT = 200;
 const MAX_LIMIT = 1000;
 const MAX_TEXT = 200;
 
-export type ListAsked<Kind> = Range & {
+export type ListParams<Kind> = Range & {
   member: string | undefined;
   /** Undefined matches all kinds. */
   kinds: Kind[] | undefined;
@@ -39,27 +39,27 @@ export type ListAsked<Kind> = Range & {
   format: 'json' | 'csv';
 };
 
-export function listAsked<Kind extends string>(
+export function parseListParams<Kind extends string>(
   request: FastifyRequest,
   known: readonly Kind[],
   nowMs: number,
-): Asked<ListAsked<Kind>> {
-  const { member, kind, text, limit, cursor, format, ...ends } = ListQuery.parse(request.query);
-  const range = rangeAsked(ends, nowMs);
+): ApiResult<ListParams<Kind>> {
+  const { member, kind, text, limit, cursor, format, ...bounds } = ListQuery.parse(request.query);
+  const range = parseRangeParams(bounds, nowMs);
   if (!range.ok) return range;
-  const kinds = kindsAsked(valuesOf(kind), known);
+  const kinds = parseKinds(valuesOf(kind), known);
   if (!kinds.ok) return kinds;
-  const items = limitAsked(limit);
+  const items = parseLimit(limit);
   if (!items.ok) return items;
-  const as = formatAsked(request, format);
+  const as = parseResponseFormat(request, format);
   if (!as.ok) return as;
-  const words = textAsked(text);
-  if (!words.ok) return words;
+  const searchText = parseSearchText(text);
+  if (!searchText.ok) return searchText;
   return ok({
     ...range.value,
     member,
     kinds: kinds.value.length === 0 ? undefined : kinds.value,
-    text: words.value === '' ? undefined : words.value,
+    text: searchText.value === '' ? undefined : searchText.value,
     limit: items.value,
     cursor,
     format: as.value,
@@ -67,13 +67,16 @@ export function listAsked<Kind extends string>(
 }
 
 /** Validates the search text, which defaults to an empty string. */
-export function textAsked(text = ''): Asked<string> {
+export function parseSearchText(text = ''): ApiResult<string> {
   if (text.length <= MAX_TEXT && !/\p{Cc}/u.test(text)) return ok(text);
   const remedy = `Use at most ${MAX_TEXT} characters, and no control characters.`;
   return err(apiError('bad-text', 'The search text is not valid.', remedy));
 }
 
-function kindsAsked<Kind extends string>(given: readonly string[], known: readonly Kind[]): Asked<Kind[]> {
+function parseKinds<Kind extends string>(
+  given: readonly string[],
+  known: readonly Kind[],
+): ApiResult<Kind[]> {
   const kinds: Kind[] = [];
   for (const name of given) {
     const kind = known.find((each) => each === name);
@@ -86,7 +89,7 @@ function kindsAsked<Kind extends string>(given: readonly string[], known: readon
   return ok(kinds);
 }
 
-export function limitAsked(limit: string | undefined): Asked<number> {
+export function parseLimit(limit: string | undefined): ApiResult<number> {
   if (limit === undefined) return ok(DEFAULT_LIMIT);
   const count = /^\d{1,4}$/.test(limit) ? Number(limit) : 0;
   if (count >= 1 && count <= MAX_LIMIT) return ok(count);
@@ -96,7 +99,7 @@ export function limitAsked(limit: string | undefined): Asked<number> {
 }
 
 /** Sends 400 for an unknown cursor, the only store failure that a client can cause, and 503 otherwise. */
-export function refuseRead(reply: FastifyReply, failure: StoreFailure): FastifyReply {
+export function sendReadError(reply: FastifyReply, failure: StoreFailure): FastifyReply {
   if (failure.kind !== 'not-found') return reply.code(503).send(historyUnavailable(failure));
   return reply.code(400).send(badCursor());
 }
@@ -111,35 +114,35 @@ export const badCursor = () =>
 function linkNext(request: FastifyRequest, { fromMs, toMs }: Range, next: string | null): string | undefined {
   if (next === null) return undefined;
   const { search } = new URL(request.url, 'http://localhost');
-  const asked = new URLSearchParams(search);
-  asked.set('from', formatRfc3339(fromMs));
-  asked.set('to', formatRfc3339(toMs));
-  asked.set('cursor', next);
-  return `<?${asked.toString()}>; rel="next"`;
+  const params = new URLSearchParams(search);
+  params.set('from', formatRfc3339(fromMs));
+  params.set('to', formatRfc3339(toMs));
+  params.set('cursor', next);
+  return `<?${params.toString()}>; rel="next"`;
 }
 
-type PageAsked = Range & {
+type PageParams = Range & {
   format: 'json' | 'csv';
   next: string | null;
   nowMs: number;
-  blind?: readonly BlindSpot[];
+  blind?: readonly DataGap[];
 };
 
 export function sendPage(
   request: FastifyRequest,
   reply: FastifyReply,
-  { format, next, nowMs, blind, ...range }: PageAsked,
-  answer: { json(): unknown; csv(): Csv },
+  { format, next, nowMs, blind, ...range }: PageParams,
+  render: { json(): unknown; csv(): Csv },
 ): FastifyReply {
   const link = linkNext(request, range, next);
   if (link !== undefined) void reply.header('link', link);
   void reply.header('vary', 'accept');
-  const caching = cachingOf(range.toMs, nowMs, blind);
+  const caching = cacheControlFor(range.toMs, nowMs, blind);
   const body: Body =
     format === 'json'
-      ? jsonBody(answer.json(), caching)
-      : { text: csvOf(answer.csv()), type: 'text/csv; charset=utf-8', caching };
-  return sendTagged(request, reply, body);
+      ? jsonBody(render.json(), caching)
+      : { text: csvOf(render.csv()), type: 'text/csv; charset=utf-8', caching };
+  return sendWithEtag(request, reply, body);
 }
 
 /** The OpenAPI response definition for an endpoint that returns JSON or CSV. */
@@ -149,4 +152,4 @@ export const csvOr = <T extends z.ZodMiniType>(json: T) => ({
   content: { 'application/json': { schema: json }, 'text/csv': { schema: z.string() } },
 });
 
-export const LIST_REFUSALS = { 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError };
+export const LIST_RESPONSES = { 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError };

@@ -6,15 +6,15 @@ import type { Clusters } from '../../cluster/clusters.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import type { Result } from '../../result.ts';
 import type { ApiError } from '../../wire/api.ts';
-import { cachingOf, historyUnavailable, momentAsked } from './at.ts';
-import { clusterAsked } from './cluster.ts';
-import { jsonBody, sendTagged } from './conditional.ts';
-import { One } from './query.ts';
+import { cacheControlFor, historyUnavailable, parseAtParam } from './at.ts';
+import { resolveCluster } from './cluster.ts';
+import { jsonBody, sendWithEtag } from './conditional.ts';
+import { SingleParam } from './query.ts';
 
-export const AtQuery = z.object({ at: One });
+export const AtQuery = z.object({ at: SingleParam });
 
 /** Each reader returns undefined if the resource does not exist. */
-export type Readers<T> = {
+export type LiveOrHistoricalReaders<T> = {
   /** Returns null if the data is not in memory. The current state is then read from history. */
   live(cluster: Cluster, nowMs: number): T | undefined | null | Promise<T | undefined | null>;
   past(cluster: Cluster, atMs: number, nowMs: number): Promise<Result<T | undefined, StoreFailure>>;
@@ -22,24 +22,24 @@ export type Readers<T> = {
   unknown?(cluster: Cluster): ApiError;
 };
 
-export async function answerNowOrThen<T>(
+export async function sendLiveOrHistorical<T>(
   request: FastifyRequest,
   reply: FastifyReply,
   { clusters, now }: { clusters: Clusters; now(): number },
-  { live, past, unknown }: Readers<T>,
+  { live, past, unknown }: LiveOrHistoricalReaders<T>,
 ): Promise<FastifyReply> {
-  const cluster = clusterAsked(request, clusters);
+  const cluster = resolveCluster(request, clusters);
   if (!cluster.ok) return reply.code(404).send(cluster.error);
   const nowMs = now();
-  const asked = momentAsked(AtQuery.parse(request.query).at, nowMs);
-  if (!asked.ok) return reply.code(400).send(asked.error);
-  const none = (): FastifyReply => reply.code(404).send(unknown?.(cluster.value));
-  const present = asked.value === null ? await live(cluster.value, nowMs) : null;
-  if (present === undefined) return none();
-  if (present !== null) return sendTagged(request, reply, jsonBody(present));
-  const atMs = asked.value ?? nowMs;
+  const requestedAt = parseAtParam(AtQuery.parse(request.query).at, nowMs);
+  if (!requestedAt.ok) return reply.code(400).send(requestedAt.error);
+  const sendNotFound = (): FastifyReply => reply.code(404).send(unknown?.(cluster.value));
+  const present = requestedAt.value === null ? await live(cluster.value, nowMs) : null;
+  if (present === undefined) return sendNotFound();
+  if (present !== null) return sendWithEtag(request, reply, jsonBody(present));
+  const atMs = requestedAt.value ?? nowMs;
   const found = await past(cluster.value, atMs, nowMs);
   if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
-  if (found.value === undefined) return none();
-  return sendTagged(request, reply, jsonBody(found.value, cachingOf(atMs, nowMs)));
+  if (found.value === undefined) return sendNotFound();
+  return sendWithEtag(request, reply, jsonBody(found.value, cacheControlFor(atMs, nowMs)));
 }

@@ -1,16 +1,18 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { apiError, refuse } from '../plugins/errors.ts';
+import { apiError, sendError } from '../plugins/errors.ts';
 import type { Result } from '../../result.ts';
 import type { ApiError } from '../../wire/api.ts';
 
-export type Asked<T> = Result<T, ApiError>;
+export type ApiResult<T> = Result<T, ApiError>;
 
 const MAX_VALUES = 64;
 
 /** `SingleParam` appears at most once. `MultiParam` can be repeated or comma-separated. */
-export const One = z.optional(z.string());
-export const Many = z.optional(z.union([z.string(), z.array(z.string()).check(z.maxLength(MAX_VALUES))]));
+export const SingleParam = z.optional(z.string());
+export const MultiParam = z.optional(
+  z.union([z.string(), z.array(z.string()).check(z.maxLength(MAX_VALUES))]),
+);
 
 export function valuesOf(many: string | readonly string[] | undefined): string[] {
   if (many === undefined) return [];
@@ -24,7 +26,7 @@ export const quoted = (text: string): string => `"${text.slice(0, 80)}"`;
 /**
  * Rejects unknown query parameters, so that a typo such as `?frm=` does not silently return the wrong data.
  */
-export const knownOnly =
+export const rejectUnknownParams =
   ({ shape }: { shape: Readonly<Record<string, unknown>> }) =>
   async (request: FastifyRequest, reply: FastifyReply): Promise<unknown> => {
     const { query } = request;
@@ -36,5 +38,5 @@ export const knownOnly =
       `Unknown query parameter ${quoted(unknown)}.`,
       `Use ${Object.keys(shape).join(', ')}.`,
     );
-    return refuse(request, reply, 400, error);
+    return sendError(request, reply, 400, error);
   };

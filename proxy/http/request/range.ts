@@ -1,6 +1,6 @@
 import { apiError } from '../plugins/errors.ts';
 import { err, ok } from '../../result.ts';
-import { type Asked, quoted } from './query.ts';
+import { type ApiResult, quoted } from './query.ts';
 import { parseRfc3339 } from './rfc3339.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
@@ -10,11 +10,11 @@ const MAX_RANGE_MS = 400 * DAY_MS;
 export type Range = { fromMs: number; toMs: number };
 
 /** `to` defaults to now, and `from` defaults to one day before `to`. */
-export function rangeAsked(
+export function parseRangeParams(
   { from, to }: { from?: string | undefined; to?: string | undefined },
   nowMs: number,
-): Asked<Range> {
-  const ends = { from: parsed(from), to: parsed(to) };
+): ApiResult<Range> {
+  const bounds = { from: parsed(from), to: parsed(to) };
   for (const [name, text] of Object.entries({ from, to })) {
     if (text !== undefined && parsed(text) === null) {
       return err(
@@ -26,8 +26,8 @@ export function rangeAsked(
       );
     }
   }
-  const toMs = ends.to ?? nowMs;
-  const fromMs = ends.from ?? toMs - DAY_MS;
+  const toMs = bounds.to ?? nowMs;
+  const fromMs = bounds.from ?? toMs - DAY_MS;
   if (fromMs >= toMs) {
     return err(apiError('bad-range', 'The range ends before it begins.', '"from" must be before "to".'));
   }

@@ -6,13 +6,13 @@ import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { TlsPair } from '../../config/config.ts';
 import { systemFiles } from '../../config/files.ts';
-import { type PairKeeper, keepPair } from './reload-certificates.ts';
+import { type CertificateReloader, startCertificateReloader } from './reload-certificates.ts';
 import { DAY_MS, makeTlsPair } from './testing/pairs.ts';
 
 const [old, renewed] = await Promise.all([makeTlsPair(), makeTlsPair()]);
 
 let dir: string;
-let keeper: PairKeeper | null;
+let keeper: CertificateReloader | null;
 let presented: TlsPair[];
 let lines: { level: number; msg: string; reason?: string }[];
 let looks: number;
@@ -41,7 +41,7 @@ const write = async (pair: TlsPair, under = ''): Promise<void> => {
 /** Starts the reloader with a short check interval. */
 function keep(pair = old): void {
   const spot = (field: 'cert' | 'key') => ({ where: 'rollcall.yaml:1', key: `tls.${field}` });
-  keeper = keepPair({
+  keeper = startCertificateReloader({
     tls: { written: { cert: 'tls.crt', key: 'tls.key', directory: dir, spot }, pair },
     files: {
       mode: systemFiles.mode,
@@ -50,7 +50,7 @@ function keep(pair = old): void {
         return systemFiles.read(path);
       },
     },
-    present: (next) => presented.push(next),
+    setCertificate: (next) => presented.push(next),
     log: pino({ base: null }, { write: (line: string) => void lines.push(JSON.parse(line)) }),
     everyMs: 5,
     now: () => nowMs,

@@ -5,26 +5,26 @@ import type { TLSSocket } from 'node:tls';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { refusePlainHttp } from '../plugins/errors.ts';
+import { rejectPlainHttp } from '../plugins/errors.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { exchange } from '../../testing/raw-http.ts';
 import { LIFECYCLE_FRAME } from '../../features/forward/redact/testing/frames.ts';
 import { snapshotOf } from '../../domain/testing/scenes.ts';
-import { type TlsFront, createTlsFront } from './server.ts';
-import { presentedAt, shakeHands } from './testing/handshake.ts';
+import { type TlsServer, createTlsServer } from './server.ts';
+import { fetchServerFingerprint, connectTls } from './testing/handshake.ts';
 import { makeTlsPair } from './testing/pairs.ts';
 import { createTestClusters } from '../../testing/clusters.ts';
 
 const [old, renewed] = await Promise.all([makeTlsPair(), makeTlsPair()]);
 const fingerprint = ({ certificate }: typeof old): string => certificate.fingerprint256;
 
-let front: TlsFront;
+let front: TlsServer;
 let app: FastifyInstance;
 let port: number;
 const clusters = createTestClusters([snapshotOf()]);
 
 beforeEach(async () => {
-  front = createTlsFront(old, refusePlainHttp);
+  front = createTlsServer(old, rejectPlainHttp);
   app = await makeApp({ tls: front, hosts: old.names, clusters, beatMs: 50 });
   port = await listen(app);
 });
@@ -85,13 +85,13 @@ describe('a server that speaks TLS', () => {
 
   it('speaks TLS 1.2 and 1.3, and nothing older', async () => {
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
-      const socket = await shakeHands(port, { minVersion: version, maxVersion: version });
+      const socket = await connectTls(port, { minVersion: version, maxVersion: version });
       expect(socket.getProtocol()).toBe(version);
       socket.destroy();
     }
     // OpenSSL offers old protocol versions only at security level 0.
     const oldest = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' } as const;
-    await expect(shakeHands(port, oldest)).rejects.toMatchObject({
+    await expect(connectTls(port, oldest)).rejects.toMatchObject({
       code: 'ERR_SSL_TLSV1_ALERT_PROTOCOL_VERSION',
     });
   });
@@ -110,7 +110,7 @@ describe('a server that speaks TLS', () => {
   });
 
   it('speaks HTTP/1.1', async () => {
-    const socket = await shakeHands(port, { ALPNProtocols: ['h2', 'http/1.1'] });
+    const socket = await connectTls(port, { ALPNProtocols: ['h2', 'http/1.1'] });
     expect(socket.alpnProtocol).toBe('http/1.1');
     socket.destroy();
   });
@@ -154,7 +154,7 @@ describe('a server that speaks TLS', () => {
       for (const byte of bytes.slice(0, 20)) write(Uint8Array.of(byte));
       return write(bytes.slice(20), ...rest);
     };
-    const socket = await shakeHands(port, { socket: relay });
+    const socket = await connectTls(port, { socket: relay });
     expect(socket.getPeerCertificate().fingerprint256).toBe(fingerprint(old));
     socket.destroy();
   });
@@ -163,26 +163,26 @@ describe('a server that speaks TLS', () => {
 describe('a certificate that was renewed', () => {
   it('is presented in every handshake from then on, with a name, with another and with none', async () => {
     const ways = [{}, { servername: 'rollcall.example.org' }, { servername: 'other.example.org' }];
-    for (const way of ways) expect(await presentedAt(port, way)).toBe(fingerprint(old));
-    front.present(renewed);
-    for (const way of ways) expect(await presentedAt(port, way)).toBe(fingerprint(renewed));
+    for (const way of ways) expect(await fetchServerFingerprint(port, way)).toBe(fingerprint(old));
+    front.setCertificate(renewed);
+    for (const way of ways) expect(await fetchServerFingerprint(port, way)).toBe(fingerprint(renewed));
     expect((await ask('/healthz')).status).toBe(200);
     const oldest = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT@SECLEVEL=0' } as const;
-    await expect(shakeHands(port, oldest)).rejects.toThrow(/protocol version/);
+    await expect(connectTls(port, oldest)).rejects.toThrow(/protocol version/);
   });
 
   it('is presented to those, too, who would take up a session of before', async () => {
     for (const version of ['TLSv1.2', 'TLSv1.3'] as const) {
-      front.present(old);
+      front.setCertificate(old);
       const only = { minVersion: version, maxVersion: version };
-      const first = await shakeHands(port, only);
+      const first = await connectTls(port, only);
       const session = await sessionOf(first);
       first.destroy();
-      const again = await shakeHands(port, { ...only, session });
+      const again = await connectTls(port, { ...only, session });
       expect(again.isSessionReused()).toBe(true);
       again.destroy();
-      front.present(renewed);
-      const after = await shakeHands(port, { ...only, session });
+      front.setCertificate(renewed);
+      const after = await connectTls(port, { ...only, session });
       expect(after.isSessionReused()).toBe(false);
       expect(after.getPeerCertificate().fingerprint256).toBe(fingerprint(renewed));
       after.destroy();
@@ -192,12 +192,12 @@ describe('a certificate that was renewed', () => {
   it('lets the open connections be: a stream, a socket of events, a connection that is kept', async () => {
     const request = (path: string, more = ''): string =>
       `GET ${path} HTTP/1.1\r\nHost: rollcall.example.org\r\n${more}\r\n`;
-    const stream = await shakeHands(port);
+    const stream = await connectTls(port);
     const heard = heardOn(stream);
     stream.write(request('/api/stream?cluster=prod'));
     await expect.poll(heard).toContain('event: view');
     expect(heard()).toContain('strict-transport-security: max-age=31536000\r\n');
-    const kept = await shakeHands(port);
+    const kept = await connectTls(port);
     const answers = heardOn(kept);
     kept.write(request('/healthz'));
     await expect.poll(answers).toContain('{"status":"ok"}');
@@ -209,7 +209,7 @@ describe('a certificate that was renewed', () => {
     events.on('message', (data: Buffer) => told.push(data.toString()));
     await once(events, 'open');
 
-    front.present(renewed);
+    front.setCertificate(renewed);
 
     const before = heard().length;
     await expect.poll(() => heard().slice(before)).toContain('event: beat');

@@ -5,27 +5,27 @@ import type { Socket } from 'node:net';
 import type { SecureContextOptions } from 'node:tls';
 import type { TlsPair } from '../../config/config.ts';
 
-export type TlsFront = {
+export type TlsServer = {
   /** Creates the server for Fastify's `serverFactory` option. Call it only once. */
   serve(handler: RequestListener, options: ServerOptions): Server;
   /** Applies to new handshakes. Open connections are not affected. */
-  present(pair: TlsPair): void;
-  presented(): TlsPair;
+  setCertificate(pair: TlsPair): void;
+  currentCertificate(): TlsPair;
   /** Closes all connections, including those still in the handshake, which the HTTP server does not track. */
   closeAll(): void;
 };
 
 /** Applies both to the wait for the first byte and to the handshake itself. */
-const LONGEST_HANDSHAKE_MS = 10_000;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
 
-const secured = ({ certPem, keyPem }: TlsPair): SecureContextOptions => ({
+const toSecureContextOptions = ({ certPem, keyPem }: TlsPair): SecureContextOptions => ({
   cert: certPem,
   key: keyPem,
   minVersion: 'TLSv1.2',
 });
 
 /** `onPlainHttp` receives connections that send HTTP without TLS, and must close them. */
-export function createTlsFront(first: TlsPair, answerPlain: (socket: Socket) => void): TlsFront {
+export function createTlsServer(first: TlsPair, onPlainHttp: (socket: Socket) => void): TlsServer {
   const sockets = new Set<Socket>();
   let pair = first;
   let server: Server | null = null;
@@ -34,20 +34,20 @@ export function createTlsFront(first: TlsPair, answerPlain: (socket: Socket) => 
       server = new Server(
         {
           ...options,
-          ...secured(pair),
+          ...toSecureContextOptions(pair),
           ALPNProtocols: ['http/1.1'],
-          handshakeTimeout: LONGEST_HANDSHAKE_MS,
+          handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
         },
         handler,
       );
-      sortConnections(server, sockets, answerPlain);
+      detectPlainHttp(server, sockets, onPlainHttp);
       return server;
     },
-    present(next) {
+    setCertificate(next) {
       pair = next;
-      server?.setSecureContext(secured(next));
+      server?.setSecureContext(toSecureContextOptions(next));
     },
-    presented: () => pair,
+    currentCertificate: () => pair,
     closeAll() {
       for (const socket of sockets) socket.destroy();
     },
@@ -57,27 +57,27 @@ export function createTlsFront(first: TlsPair, answerPlain: (socket: Socket) => 
 /**
  * Inspects the first byte before the TLS layer does, because TLS would drop plain HTTP without a response.
  */
-function sortConnections(server: Server, sockets: Set<Socket>, answerPlain: (socket: Socket) => void): void {
-  const speakTls = server.listeners('connection');
+function detectPlainHttp(server: Server, sockets: Set<Socket>, onPlainHttp: (socket: Socket) => void): void {
+  const tlsListeners = server.listeners('connection');
   server.removeAllListeners('connection');
   server.on('connection', (socket: Socket) => {
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
     // The socket has no other error handler until TLS takes over.
-    const gone = (): void => void socket.destroy();
-    socket.on('error', gone);
-    socket.setTimeout(LONGEST_HANDSHAKE_MS, gone);
+    const destroy = (): void => void socket.destroy();
+    socket.on('error', destroy);
+    socket.setTimeout(HANDSHAKE_TIMEOUT_MS, destroy);
     socket.once('data', (bytes: Buffer) => {
       socket.pause();
       socket.setTimeout(0);
-      socket.off('timeout', gone);
+      socket.off('timeout', destroy);
       if (isPlainHttp(bytes)) {
-        answerPlain(socket);
+        onPlainHttp(socket);
         return;
       }
-      socket.off('error', gone);
+      socket.off('error', destroy);
       socket.unshift(bytes);
-      for (const listener of speakTls) listener.call(server, socket);
+      for (const listener of tlsListeners) listener.call(server, socket);
     });
   });
 }

@@ -5,8 +5,8 @@
 import { z } from 'zod';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
-import { parseSoundParts } from '../sound-parts.ts';
-import { OperationAnswer } from './operations.ts';
+import { parseLenient } from '../sound-parts.ts';
+import { OperationSchema } from './operations.ts';
 import { instant, text } from './read.ts';
 
 export type ClusterEvent =
@@ -35,7 +35,7 @@ const OperationFrame = z.object({
   type: z.literal('operation'),
   timestamp: instant,
   project: short,
-  metadata: OperationAnswer,
+  metadata: OperationSchema,
 });
 const Frame = z.discriminatedUnion('type', [LifecycleFrame, OperationFrame]);
 
@@ -50,7 +50,7 @@ const orNull = (value: string | null | undefined): string | null => (value === '
 
 /** Returns null for an unrecognized frame. `nowMs` is used if the frame has no timestamp. */
 export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
-  const parsed = parseSoundParts(Frame, raw);
+  const parsed = parseLenient(Frame, raw);
   if (!parsed.ok) return null;
   const { value: frame } = parsed.value;
   const skewMs = skewOf(frame.timestamp, nowMs);

@@ -7,7 +7,15 @@ import type { Instance } from '../../wire/instance.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { listShortener } from '../shorten-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
-import { type ReadResult, answerOf, instant, keepLastAnswers, read, strings, text } from './read.ts';
+import {
+  type ReadResult,
+  responseListOf,
+  instant,
+  createResponseCache,
+  read,
+  strings,
+  text,
+} from './read.ts';
 
 const address = z.string().catch('');
 const Device = z
@@ -22,7 +30,7 @@ const addresses = z
   .transform((devices) =>
     Object.values(devices)
       .flatMap((device) => Object.values(device))
-      .filter((written) => !NO_ADDRESSES.has(written)),
+      .filter((value) => !NO_ADDRESSES.has(value)),
   );
 
 /**
@@ -30,16 +38,16 @@ const addresses = z
  * remains after the instance stops, but is then invalid. Based on lxd/device/nic_ovn.go and not verified on a
  * server.
  */
-const GIVEN = /^volatile\..+\.last_state\.ip_addresses$/;
+const OVN_ADDRESSES_KEY = /^volatile\..+\.last_state\.ip_addresses$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
 const volatileConfig = z.unknown().transform((config) => ({
   leases: Object.entries(Object(config)).flatMap(([key, value]) =>
-    GIVEN.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
+    OVN_ADDRESSES_KEY.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
   ),
   origin: z.string().catch('').parse(Object(config)[ORIGIN_KEY]),
 }));
 
-const InstanceAnswer = z
+const InstanceSchema = z
   .object({
     name: z.string(),
     project: text('default'),
@@ -66,15 +74,17 @@ const InstanceAnswer = z
       ...(config.origin === '' ? {} : { evacuatedFrom: config.origin }),
     };
   });
-const InstancesAnswer = answerOf(InstanceAnswer);
+const InstanceListSchema = responseListOf(InstanceSchema);
 /** Caches only the all-projects list. */
-const lastInstances = keepLastAnswers<Instance[]>('cluster');
+const lastInstances = createResponseCache<Instance[]>('cluster');
 
 /** Most of an instance's JSON is its configuration, which appears twice. */
 const withoutConfiguration = (instance: unknown): object => {
   const { config, devices: _devices, expanded_config: _expanded, ...rest } = Object(instance);
-  const kept = Object.entries(Object(config)).filter(([key]) => key === ORIGIN_KEY || GIVEN.test(key));
-  return { ...rest, config: Object.fromEntries(kept) };
+  const entries = Object.entries(Object(config)).filter(
+    ([key]) => key === ORIGIN_KEY || OVN_ADDRESSES_KEY.test(key),
+  );
+  return { ...rest, config: Object.fromEntries(entries) };
 };
 
 /** Enough for 30,000 instances at 2 to 4 kB each. */
@@ -94,7 +104,7 @@ const fetchInstances = (
     client,
     origin,
     `/1.0/instances?recursion=1&${inProject(project)}`,
-    InstancesAnswer,
+    InstanceListSchema,
     { ...options, maxBytes: MAX_LIST_BYTES, shortener: () => listShortener(withoutConfiguration) },
     project === null ? lastInstances : undefined,
   );
@@ -118,6 +128,6 @@ export const fetchInstance = (
     client,
     origin,
     `/1.0/instances/${encodeURIComponent(name)}?project=${encodeURIComponent(project)}`,
-    InstanceAnswer,
+    InstanceSchema,
     options,
   );

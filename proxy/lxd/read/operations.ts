@@ -28,7 +28,7 @@ function instanceProject(urls: readonly string[]): Pick<Operation, 'project'> {
 }
 
 /** Copies only known fields. From `metadata`, only the progress and the entity URL are used. */
-export const OperationAnswer = z
+export const OperationSchema = z
   .object({
     id: z.string(),
     class: text('task'),
@@ -68,8 +68,8 @@ export const OperationAnswer = z
       requestor === null || requestor === undefined || requestor.username === '' ? null : requestor.username,
   }));
 
-const OperationsAnswer = z
-  .record(z.string(), z.array(OperationAnswer))
+const OperationListSchema = z
+  .record(z.string(), z.array(OperationSchema))
   .nullable()
   .transform((byStatus) => Object.values(byStatus ?? {}).flat());
 
@@ -87,7 +87,7 @@ const fetchOperations = (
     client,
     origin,
     `/1.0/operations?recursion=1${parameters === '' ? '' : `&${parameters}`}`,
-    OperationsAnswer,
+    OperationListSchema,
     options,
   );
 

@@ -4,12 +4,12 @@ import { ok } from '../../result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import { Amount } from '../../wire/hardware.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import { isPossibleUse } from '../../domain/vitals.ts';
+import { isValidUsage } from '../../domain/vitals.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
-import { type Heard, type ReadResult, answerOf, orNull, read, text } from './read.ts';
+import { type Fetched, type ReadResult, responseListOf, orNull, read, text } from './read.ts';
 
-const PoolAnswer = z.object({ name: z.string(), driver: text(), description: text(), status: text() });
-const PoolsAnswer = answerOf(PoolAnswer);
+const PoolSchema = z.object({ name: z.string(), driver: text(), description: text(), status: text() });
+const PoolListSchema = responseListOf(PoolSchema);
 
 /**
  * Space or inode usage. Go omits `used` if it is 0. A `used` above `total` is invalid: it comes from an
@@ -20,7 +20,7 @@ const Usage = z
     used: z.nullish(Amount).transform((used) => used ?? 0),
     total: Amount,
   })
-  .refine(isPossibleUse, { error: 'the used amount exceeds the total' });
+  .refine(isValidUsage, { error: 'the used amount exceeds the total' });
 /** Block drivers omit inodes or report 0. */
 export const PoolUsage = z.object({
   space: Usage,
@@ -33,7 +33,7 @@ export type PoolUsage = z.infer<typeof PoolUsage>;
  * certificate.
  */
 const fetchPools = (client: LxdClient, origin: string, options: GetOptions): ReadResult<StoragePool[]> =>
-  read(client, origin, '/1.0/storage-pools?recursion=1', PoolsAnswer, options);
+  read(client, origin, '/1.0/storage-pools?recursion=1', PoolListSchema, options);
 
 /** `GET /1.0/storage-pools/NAME`, which Incus allows for a restricted certificate. */
 const fetchPool = (
@@ -42,7 +42,7 @@ const fetchPool = (
   pool: string,
   options: GetOptions,
 ): ReadResult<StoragePool> =>
-  read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}`, PoolAnswer, options);
+  read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}`, PoolSchema, options);
 
 /** `GET /1.0/storage-pools/NAME/resources`: bytes and inode counts on the queried server. */
 export const fetchPoolUsage = (
@@ -54,7 +54,7 @@ export const fetchPoolUsage = (
   read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`, PoolUsage, options);
 
 /** Incus also returns 500 when access to a list is denied. */
-const REFUSALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
+const POSSIBLE_DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
 
 /**
  * Fetches all pools. Incus denies a restricted certificate the list but not individual pools, so the fallback
@@ -67,10 +67,10 @@ export async function fetchAllPools(
   options: GetOptions,
 ): ReadResult<StoragePool[]> {
   const list = await fetchPools(client, origin, options);
-  if (list.ok || names.length === 0 || !REFUSALS.has(list.error.kind)) return list;
+  if (list.ok || names.length === 0 || !POSSIBLE_DENIALS.has(list.error.kind)) return list;
   const pools: StoragePool[] = [];
   let ms = 0;
-  let leftOut: Heard<StoragePool>['leftOut'] = null;
+  let leftOut: Fetched<StoragePool>['leftOut'] = null;
   for (const name of names) {
     const pool = await fetchPool(client, origin, name, options);
     if (!pool.ok) {

@@ -19,7 +19,7 @@ const VALUES = [PROGRESS_VALUE, MOVE_VALUE];
 export function progressOf(metadata: unknown): string | null {
   if (typeof metadata !== 'object' || metadata === null) return null;
   for (const [key, value] of Object.entries(metadata)) {
-    if (PROGRESS_KEY.test(key) && typeof value === 'string' && VALUES.some((words) => words.test(value)))
+    if (PROGRESS_KEY.test(key) && typeof value === 'string' && VALUES.some((pattern) => pattern.test(value)))
       return value;
   }
   return null;

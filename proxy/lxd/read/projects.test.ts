@@ -3,7 +3,7 @@ import { type Result, err, ok } from '../../result.ts';
 import type { Failure, FailureKind } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../client.ts';
 import { fetchProjects, inProject, readAllProjects } from './projects.ts';
-import type { Heard } from './read.ts';
+import type { Fetched } from './read.ts';
 import { onlyGets } from '../testing/only-gets.ts';
 
 const ORIGIN = 'https://node-1:8443';
@@ -22,7 +22,7 @@ const listing = (projects: string[] | null): LxdClient =>
     }),
   );
 const fails = (kind: FailureKind) => err<Failure>({ kind, message: kind });
-const heard = (value: string[]): Result<Heard<string[]>, Failure> => ok({ value, origin: ORIGIN, ms: 10 });
+const heard = (value: string[]): Result<Fetched<string[]>, Failure> => ok({ value, origin: ORIGIN, ms: 10 });
 
 describe('the projects that we may see', () => {
   it('are named by their paths', async () => {
@@ -50,7 +50,7 @@ describe('the projects that we may see', () => {
 });
 
 describe('a list over all projects', () => {
-  const read = (client: LxdClient, answers: Record<string, Result<Heard<string[]>, Failure>>) => {
+  const read = (client: LxdClient, answers: Record<string, Result<Fetched<string[]>, Failure>>) => {
     const asked: (string | null)[] = [];
     const answer = readAllProjects(client, ORIGIN, OPTIONS, async (project) => {
       asked.push(project);

@@ -17,7 +17,7 @@ const NO_PROJECTS: Failure = {
 export const inProject = (project: string | null): string =>
   project === null ? 'all-projects=true' : `project=${encodeURIComponent(project)}`;
 
-const ProjectsAnswer = z
+const ProjectListSchema = z
   .array(z.string())
   .nullable()
   .transform((urls) => (urls ?? []).flatMap((url) => nameIn(url) ?? []));
@@ -40,12 +40,12 @@ export async function fetchProjects(
   origin: string,
   options: GetOptions,
 ): ReadResult<string[]> {
-  const answer = await read(client, origin, '/1.0/projects', ProjectsAnswer, options);
-  return answer.ok && answer.value.value.length === 0 ? err(NO_PROJECTS) : answer;
+  const response = await read(client, origin, '/1.0/projects', ProjectListSchema, options);
+  return response.ok && response.value.value.length === 0 ? err(NO_PROJECTS) : response;
 }
 
 /** Incus returns 500 for a denied list, as it does for any other error. */
-const MAYBE_REFUSED: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
+const POSSIBLE_DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
 
 /**
  * Reads a list across all accessible projects, in one request if possible. LXD 5.21 and later and Incus 7
@@ -59,27 +59,27 @@ export async function readAllProjects<T>(
 ): ReadResult<T[]> {
   const all = await fetchIn(null);
   const empty = all.ok && all.value.value.length === 0;
-  if (all.ok ? !empty : !MAYBE_REFUSED.has(all.error.kind)) return all;
+  if (all.ok ? !empty : !POSSIBLE_DENIALS.has(all.error.kind)) return all;
   const projects = await fetchProjects(client, origin, options);
   // If the fallback fails too, the server's original error is more useful.
   const failed = (failure: { ok: false; error: Failure }) =>
     !all.ok && all.error.kind === 'lxd-error' ? all : failure;
   if (!projects.ok) return failed(projects);
   if (empty) return all;
-  const found: T[] = [];
+  const items: T[] = [];
   let { ms, leftOut } = projects.value;
   let gone: Failure | null = null;
-  let answered = false;
+  let anySucceeded = false;
   for (const project of projects.value.value.slice(0, MAX_PROJECTS)) {
-    const answer = await fetchIn(project);
-    if (answer.ok) {
-      answered = true;
-      found.push(...answer.value.value);
-      ms += answer.value.ms;
-      leftOut ??= answer.value.leftOut;
-    } else if (answer.error.kind === 'not-found') gone = answer.error;
-    else return failed(answer);
+    const response = await fetchIn(project);
+    if (response.ok) {
+      anySucceeded = true;
+      items.push(...response.value.value);
+      ms += response.value.ms;
+      leftOut ??= response.value.leftOut;
+    } else if (response.error.kind === 'not-found') gone = response.error;
+    else return failed(response);
   }
   // A project that was deleted after it was listed counts as empty.
-  return gone === null || answered ? ok({ value: found, origin, ms, leftOut }) : failed(err(gone));
+  return gone === null || anySucceeded ? ok({ value: items, origin, ms, leftOut }) : failed(err(gone));
 }

@@ -4,7 +4,7 @@ import { ok } from '../../result.ts';
 import { fetchAllInstances, fetchInstance } from './instances.ts';
 import { fetchAllOperations } from './operations.ts';
 import { fetchAllPools, fetchPoolUsage } from './pools.ts';
-import { type ReadResult, keepLastAnswers, read } from './read.ts';
+import { type ReadResult, createResponseCache, read } from './read.ts';
 import { fetchResources } from './resources.ts';
 import { fetchMemberState } from './state.ts';
 import { fetchWarnings } from './warnings.ts';
@@ -39,7 +39,7 @@ const valueOf = (answer: Awaited<ReadResult<unknown>>): unknown =>
 
 describe('what is asked all the time', () => {
   it('is parsed only where the answer differs from the last one of that server', async () => {
-    const last = keepLastAnswers<{ load: number }>('server');
+    const last = createResponseCache<{ load: number }>('server');
     let load = 1;
     const client = onlyGets((...asked) => answering({ load }).client.get(...asked));
     const ask = async (origin: string) =>

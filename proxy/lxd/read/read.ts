@@ -7,14 +7,14 @@ import { type Result, ok } from '../../result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelopeParts } from '../envelope.ts';
-import type { SoundParts } from '../sound-parts.ts';
+import type { LenientResult } from '../sound-parts.ts';
 
 /** Go sends null for an empty list or map, and older servers omit the field. */
 export const listOf = <T extends z.core.$ZodType>(item: T) =>
   z.nullish(z.array(item)).transform((list) => list ?? []);
 export const strings = listOf(z.string());
 /** A list that is the entire response. It may be null but not missing. */
-export const answerOf = <T extends z.core.$ZodType>(item: T) =>
+export const responseListOf = <T extends z.core.$ZodType>(item: T) =>
   z.nullable(z.array(item)).transform((list) => list ?? []);
 /** For fields added by an API extension, which are null on servers without it. */
 export const orNull = <T extends z.core.$ZodType>(schema: T) =>
@@ -23,11 +23,11 @@ export const stringMap = z
   .record(z.string(), z.string())
   .nullish()
   .transform((map) => map ?? {});
-export const text = (otherwise = ''): z.ZodType<string> =>
+export const text = (fallback = ''): z.ZodType<string> =>
   z
     .string()
     .nullish()
-    .transform((value) => (value === null || value === undefined || value === '' ? otherwise : value));
+    .transform((value) => (value === null || value === undefined || value === '' ? fallback : value));
 
 /** Parses a Go timestamp to Unix ms. Go's zero time (year 1) becomes null. */
 export const instant = z
@@ -39,32 +39,32 @@ export const instant = z
   });
 
 /** A parsed response with its origin and duration. `leftOut` is set if invalid parts were dropped. */
-export type Heard<T> = { value: T; origin: string; ms: number; leftOut?: Failure | null | undefined };
-export type ReadResult<T> = Promise<Result<Heard<T>, Failure>>;
+export type Fetched<T> = { value: T; origin: string; ms: number; leftOut?: Failure | null | undefined };
+export type ReadResult<T> = Promise<Result<Fetched<T>, Failure>>;
 
-type Parsed<T> = Result<SoundParts<T>, Failure>;
+type Parsed<T> = Result<LenientResult<T>, Failure>;
 
-type Kept<T> = { last: { body: Buffer; parsed: Parsed<T> } | null };
+type ResponseCacheEntry<T> = { last: { body: Buffer; parsed: Parsed<T> } | null };
 
-export type LastAnswers<T> = (client: object, origin: string) => Kept<T>;
+export type ResponseCache<T> = (client: object, origin: string) => ResponseCacheEntry<T>;
 
 /**
  * Caches the last response of a frequently polled endpoint, so that identical bytes are not parsed again.
  * `scope` selects one entry per server or one per cluster.
  */
-export function keepLastAnswers<T>(about: 'server' | 'cluster'): LastAnswers<T> {
-  const known = new WeakMap<object, Map<string, Kept<T>>>();
+export function createResponseCache<T>(scope: 'server' | 'cluster'): ResponseCache<T> {
+  const caches = new WeakMap<object, Map<string, ResponseCacheEntry<T>>>();
   return (client, origin) => {
-    const key = about === 'server' ? origin : '';
-    const ofClient = known.get(client) ?? new Map<string, Kept<T>>();
-    const kept = ofClient.get(key) ?? { last: null };
-    known.set(client, ofClient.set(key, kept));
-    return kept;
+    const key = scope === 'server' ? origin : '';
+    const ofClient = caches.get(client) ?? new Map<string, ResponseCacheEntry<T>>();
+    const entry = ofClient.get(key) ?? { last: null };
+    caches.set(client, ofClient.set(key, entry));
+    return entry;
   };
 }
 
 /** A short body is a slice of Node's shared buffer pool and would retain the whole block. */
-function copyToKeep(body: Buffer): Buffer {
+function copyUnpooled(body: Buffer): Buffer {
   const own = Buffer.allocUnsafeSlow(body.length);
   body.copy(own);
   return own;
@@ -77,18 +77,18 @@ export async function read<T>(
   path: string,
   schema: z.core.$ZodType<T>,
   options: GetOptions,
-  lastAnswers?: LastAnswers<T>,
+  cache?: ResponseCache<T>,
 ): ReadResult<T> {
-  const kept = lastAnswers?.(client, origin);
-  const last = kept?.last;
-  const answer = await client.get(origin, path, { ...options, likely: last?.body });
-  if (!answer.ok) return answer;
-  const { body, status, ms } = answer.value;
+  const entry = cache?.(client, origin);
+  const last = entry?.last;
+  const response = await client.get(origin, path, { ...options, likely: last?.body });
+  if (!response.ok) return response;
+  const { body, status, ms } = response.value;
   const parsed =
     last?.body.equals(body) === true
       ? last.parsed
       : parseEnvelopeParts(body.toString('utf8'), status, schema, `GET ${path}`);
-  if (kept !== undefined && parsed !== last?.parsed) kept.last = { body: copyToKeep(body), parsed };
+  if (entry !== undefined && parsed !== last?.parsed) entry.last = { body: copyUnpooled(body), parsed };
   if (!parsed.ok) return parsed;
   const { value, leftOut: why } = parsed.value;
   const leftOut: Failure | null = why === null ? null : { kind: 'garbage', message: `GET ${path}: ${why}` };

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ok } from '../../result.ts';
 import { onlyGets } from '../testing/only-gets.ts';
 import { IDENTITIES_EXTENSION } from './grant.ts';
-import { tryRights } from './rights.ts';
+import { checkPermissions } from './rights.ts';
 
 it('an identity may change what its groups grant beyond viewing', async () => {
   const granted = (entity_type: string, url: string, entitlement: string) => ({
@@ -29,7 +29,7 @@ it('an identity may change what its groups grant beyond viewing', async () => {
       ms: 1,
     }),
   );
-  const { writes } = await tryRights(client, 'https://node-1:8443', new Set([IDENTITIES_EXTENSION]));
+  const { writes } = await checkPermissions(client, 'https://node-1:8443', new Set([IDENTITIES_EXTENSION]));
   expect(writes).toEqual(
     ['project web', 'storage pool fast', 'instance db'].map((what) => ({ what, right: 'allowed' })),
   );

@@ -8,20 +8,20 @@ import { fetchProjects } from './projects.ts';
 /**
  * `unsupported` means that the server lacks the endpoint, and `unknown` that the response was inconclusive.
  */
-export type Right = 'allowed' | 'refused' | 'unsupported' | 'unknown';
+export type PermissionResult = 'allowed' | 'refused' | 'unsupported' | 'unknown';
 
-export type Tried = { what: string; right: Right };
+export type PermissionCheck = { what: string; right: PermissionResult };
 
-export type Rights = { reads: Tried[]; writes: Tried[] };
+export type PermissionReport = { reads: PermissionCheck[]; writes: PermissionCheck[] };
 
 /** Returns the labels of the checks that had this result. */
-export const thoseWith = (right: Right, tried: readonly Tried[]): string[] =>
-  tried.filter((each) => each.right === right).map(({ what }) => what);
+export const labelsWithResult = (right: PermissionResult, checks: readonly PermissionCheck[]): string[] =>
+  checks.filter((each) => each.right === right).map(({ what }) => what);
 
 /** Write access to either of these allows evacuating members. */
-const WHOLE: ReadonlySet<string> = new Set(['cluster members', 'the cluster']);
-export const mayMaintain = ({ writes }: Rights): boolean =>
-  thoseWith('allowed', writes).some((what) => WHOLE.has(what));
+const CLUSTER_WIDE: ReadonlySet<string> = new Set(['cluster members', 'the cluster']);
+export const mayMaintain = ({ writes }: PermissionReport): boolean =>
+  labelsWithResult('allowed', writes).some((what) => CLUSTER_WIDE.has(what));
 
 /** `listedByProject` is the API extension with which the server filters the list by accessible projects. */
 const READS: readonly (readonly [what: string, path: string, listedByProject?: string])[] = [
@@ -38,23 +38,23 @@ const READS: readonly (readonly [what: string, path: string, listedByProject?: s
  * Each check deletes a nonexistent object. The server rejects an unauthorized certificate before the lookup,
  * and returns 404 to an authorized one. A certificate restricted to projects may modify their contents.
  */
-const WRITES: readonly (readonly [what: string, path: (nobody: string) => string])[] = [
-  ['instances', (nobody) => `/1.0/instances/${nobody}`],
-  ['profiles', (nobody) => `/1.0/profiles/${nobody}`],
-  ['storage pools', (nobody) => `/1.0/storage-pools/${nobody}`],
-  ['cluster groups', (nobody) => `/1.0/cluster/groups/${nobody}`],
-  ['cluster members', (nobody) => `/1.0/cluster/members/${nobody}`],
+const WRITES: readonly (readonly [what: string, path: (missingName: string) => string])[] = [
+  ['instances', (missingName) => `/1.0/instances/${missingName}`],
+  ['profiles', (missingName) => `/1.0/profiles/${missingName}`],
+  ['storage pools', (missingName) => `/1.0/storage-pools/${missingName}`],
+  ['cluster groups', (missingName) => `/1.0/cluster/groups/${missingName}`],
+  ['cluster members', (missingName) => `/1.0/cluster/members/${missingName}`],
 ];
 
-const ANSWER_WITHIN_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** `extensions` are the server's API extensions. */
-export async function tryRights(
+export async function checkPermissions(
   client: LxdClient,
   origin: string,
   extensions: ReadonlySet<string>,
-): Promise<Rights> {
-  const options = { deadlineMs: ANSWER_WITHIN_MS };
+): Promise<PermissionReport> {
+  const options = { deadlineMs: TIMEOUT_MS };
   const [projects, permissions] = await Promise.all([
     fetchProjects(client, origin, options),
     extensions.has(IDENTITIES_EXTENSION) ? fetchPermissions(client, origin, options) : ok(null),
@@ -65,19 +65,19 @@ export async function tryRights(
       READS.map(async ([what, path, listedByProject]) => {
         // A certificate without projects gets an empty list instead of an error.
         const isHidden = seesNoProject && listedByProject !== undefined && extensions.has(listedByProject);
-        return { what, right: isHidden ? 'refused' : await rightOf(client, origin, 'GET', path) };
+        return { what, right: isHidden ? 'refused' : await checkRequest(client, origin, 'GET', path) };
       }),
     ),
     writes: await writesOf(permissions),
   };
 
-  async function writesOf(granted: typeof permissions): Promise<Tried[]> {
+  async function writesOf(granted: typeof permissions): Promise<PermissionCheck[]> {
     if (granted.ok && granted.value !== null) return changesIn(granted.value);
-    const nobody = `rollcall-tries-${randomBytes(6).toString('hex')}`;
+    const missingName = `rollcall-tries-${randomBytes(6).toString('hex')}`;
     return Promise.all(
       WRITES.map(async ([what, path]) => ({
         what,
-        right: granted.ok ? await rightOf(client, origin, 'DELETE', path(nobody)) : 'unknown',
+        right: granted.ok ? await checkRequest(client, origin, 'DELETE', path(missingName)) : 'unknown',
       })),
     );
   }
@@ -90,31 +90,31 @@ const ONLY_VIEWS = /^(?:can_view|viewer$)/;
  * For an identity, the server hides whether an inaccessible object exists, so test deletions prove no
  * permission. The listed group permissions are used instead.
  */
-const changesIn = (permissions: readonly Permission[]): Tried[] =>
-  [...new Set(permissions.filter(({ entitlement }) => !ONLY_VIEWS.test(entitlement)).map(placeOf))].map(
+const changesIn = (permissions: readonly Permission[]): PermissionCheck[] =>
+  [...new Set(permissions.filter(({ entitlement }) => !ONLY_VIEWS.test(entitlement)).map(entityLabel))].map(
     (what) => ({ what, right: 'allowed' }),
   );
 
 /** Returns a label such as `the cluster`, `project web` or `instance web-1`. */
-function placeOf({ entity_type, url }: Permission): string {
+function entityLabel({ entity_type, url }: Permission): string {
   const [path = ''] = url.split('?', 1);
   return entity_type === 'server'
     ? 'the cluster'
     : `${entity_type.replaceAll('_', ' ')} ${path.slice(path.lastIndexOf('/') + 1)}`;
 }
 
-async function rightOf(
+async function checkRequest(
   client: LxdClient,
   origin: string,
   method: 'GET' | 'DELETE',
   path: string,
-): Promise<Right> {
-  const answer =
+): Promise<PermissionResult> {
+  const response =
     method === 'GET'
-      ? await client.get(origin, path, { deadlineMs: ANSWER_WITHIN_MS })
+      ? await client.get(origin, path, { deadlineMs: TIMEOUT_MS })
       : await client.send(origin, method, path);
-  if (!answer.ok) return 'unknown';
-  const { status } = answer.value;
+  if (!response.ok) return 'unknown';
+  const { status } = response.value;
   if (status === 401 || status === 403) return 'refused';
   if (status === 501) return 'unsupported';
   if (method === 'GET') return status === 200 ? 'allowed' : 'unknown';

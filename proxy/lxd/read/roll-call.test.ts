@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { ok } from '../../result.ts';
 import { type CertifiedKey, selfSigned } from '../../self-signed.ts';
-import type { GuiseName } from '../../sim/guise.ts';
+import type { VersionName } from '../../sim/guise.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
 import type { LxdClient } from '../client.ts';
 import { fetchCluster, fetchGroups, fetchMembers, fetchServer } from './roll-call.ts';
 import { connectAs, identityFor } from '../testing/connect.ts';
-import { httpAnswer, startTlsServer } from '../testing/servers.ts';
+import { httpResponse, startTlsServer } from '../testing/servers.ts';
 
 const DEADLINE = { deadlineMs: 5000 };
 
@@ -18,13 +18,13 @@ beforeAll(async () => {
 /** Starts a server that always returns this `metadata`, and creates a client for it. */
 async function serverSaying(metadata: unknown): Promise<{ client: LxdClient; origin: string }> {
   const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
-  const { origin } = await startTlsServer(certificate, (socket) => void socket.write(httpAnswer(body)));
+  const { origin } = await startTlsServer(certificate, (socket) => void socket.write(httpResponse(body)));
   const { certPem: clientCertPem, keyPem: clientKeyPem, fingerprint: serverFingerprint } = certificate;
   return { client: connectAs({ clientCertPem, clientKeyPem, serverFingerprint }), origin };
 }
 
-async function simulated(guise: GuiseName): Promise<{ sim: Sim; client: LxdClient; origin: string }> {
-  const sim = await startSim({ members: 3, speed: 10, guise });
+async function simulated(version: VersionName): Promise<{ sim: Sim; client: LxdClient; origin: string }> {
+  const sim = await startSim({ members: 3, speed: 10, version });
   onTestFinished(() => sim.close());
   return { sim, client: connectAs(identityFor(sim)), origin: sim.endpoints[0] ?? '' };
 }

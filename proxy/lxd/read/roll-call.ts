@@ -6,8 +6,8 @@ import type { ClusterGroup, LxdMember } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import {
   type ReadResult,
-  answerOf,
-  keepLastAnswers,
+  responseListOf,
+  createResponseCache,
   listOf,
   orNull,
   read,
@@ -47,18 +47,18 @@ const Environment = z.object({
 });
 
 /** Interns the API extension lists, which contain hundreds of names and are the same on all members. */
-const known = new Map<string, { list: string[]; set: ReadonlySet<string> }>();
+const extensionLists = new Map<string, { list: string[]; set: ReadonlySet<string> }>();
 /** A cluster runs at most two versions at a time. The remaining entries cover earlier versions. */
-const MOST_KNOWN = 8;
-function shared(list: string[]): { list: string[]; set: ReadonlySet<string> } {
+const MAX_EXTENSION_LISTS = 8;
+function internExtensions(list: string[]): { list: string[]; set: ReadonlySet<string> } {
   const names = list.join();
-  const same = known.get(names) ?? { list, set: new Set(list) };
-  if (known.size >= MOST_KNOWN) known.clear();
-  known.set(names, same);
+  const same = extensionLists.get(names) ?? { list, set: new Set(list) };
+  if (extensionLists.size >= MAX_EXTENSION_LISTS) extensionLists.clear();
+  extensionLists.set(names, same);
   return same;
 }
 
-const ServerAnswer = z
+const ServerSchema = z
   .object({
     auth: z.string(),
     api_extensions: strings,
@@ -70,7 +70,7 @@ const ServerAnswer = z
   .transform(({ auth, environment, ...open }) => {
     if (environment === null || environment === undefined) return { auth, info: null };
     const { server_clustered, ...facts } = environment;
-    const extensions = shared(open.api_extensions);
+    const extensions = internExtensions(open.api_extensions);
     const info: ServerInfo = {
       product: environment.server === 'incus' ? 'incus' : 'lxd',
       serverName: environment.server_name,
@@ -82,7 +82,7 @@ const ServerAnswer = z
     return { auth, info };
   });
 /** Cached because every probe requests this endpoint. */
-const lastServers = keepLastAnswers<z.infer<typeof ServerAnswer>>('server');
+const lastServers = createResponseCache<z.infer<typeof ServerSchema>>('server');
 
 /** The result of `GET /1.0`. That endpoint needs no database, so it also responds without quorum. */
 export type ServerInfo = {
@@ -95,10 +95,10 @@ export type ServerInfo = {
   facts: ServerFacts;
 };
 
-const ClusterAnswer = z.object({ server_name: z.string(), enabled: z.boolean() });
-export type ClusterInfo = z.infer<typeof ClusterAnswer>;
+const ClusterSchema = z.object({ server_name: z.string(), enabled: z.boolean() });
+export type ClusterInfo = z.infer<typeof ClusterSchema>;
 
-const MemberAnswer: z.ZodType<LxdMember> = z.object({
+const MemberSchema: z.ZodType<LxdMember> = z.object({
   server_name: text(),
   url: text(),
   database: z.boolean().catch(false),
@@ -119,22 +119,22 @@ const Named = z.object({ server_name: z.string().min(1) });
  * A nameless member invalidates the whole list, because dropping it would look like a removal from the
  * cluster.
  */
-const MembersAnswer = z
+const MemberListSchema = z
   .array(z.unknown())
   .refine((members) => members.every((member) => Named.safeParse(member).success), {
     error: 'a member without server_name',
   })
-  .pipe(z.array(MemberAnswer));
+  .pipe(z.array(MemberSchema));
 
-const lastMembers = keepLastAnswers<LxdMember[]>('cluster');
+const lastMembers = createResponseCache<LxdMember[]>('cluster');
 
-const GroupAnswer: z.ZodType<ClusterGroup> = z.object({
+const GroupSchema: z.ZodType<ClusterGroup> = z.object({
   name: z.string(),
   description: text(),
   members: strings,
 });
-const GroupsAnswer = answerOf(GroupAnswer);
-const lastGroups = keepLastAnswers<ClusterGroup[]>('cluster');
+const GroupListSchema = responseListOf(GroupSchema);
+const lastGroups = createResponseCache<ClusterGroup[]>('cluster');
 
 /**
  * `GET /1.0`. An untrusted client also gets status 200, but no environment. If `target` is set, the request
@@ -147,19 +147,19 @@ export async function fetchServer(
   target: string | null = null,
 ): ReadResult<ServerInfo> {
   const path = target === null ? '/1.0' : `/1.0?target=${encodeURIComponent(target)}`;
-  const answer = await read(
+  const response = await read(
     client,
     origin,
     path,
-    ServerAnswer,
+    ServerSchema,
     options,
     target === null ? lastServers : undefined,
   );
-  if (!answer.ok) return answer;
-  const { auth, info } = answer.value.value;
+  if (!response.ok) return response;
+  const { auth, info } = response.value.value;
   if (auth !== 'trusted') return err({ kind: 'untrusted', message: `GET /1.0: auth is "${auth}"` });
   if (info === null) return err({ kind: 'garbage', message: 'GET /1.0: metadata.environment is missing' });
-  return ok({ ...answer.value, value: info });
+  return ok({ ...response.value, value: info });
 }
 
 /** `GET /1.0/cluster`. `enabled` is false on a server that was removed from the cluster. */
@@ -167,7 +167,7 @@ export const fetchCluster = (
   client: LxdClient,
   origin: string,
   options: GetOptions,
-): ReadResult<ClusterInfo> => read(client, origin, '/1.0/cluster', ClusterAnswer, options);
+): ReadResult<ClusterInfo> => read(client, origin, '/1.0/cluster', ClusterSchema, options);
 
 /**
  * `GET /1.0/cluster/members?recursion=1`, in join order. Any member returns the full list, but only if there
@@ -178,7 +178,7 @@ export const fetchMembers = (
   origin: string,
   options: GetOptions,
 ): ReadResult<LxdMember[]> =>
-  read(client, origin, '/1.0/cluster/members?recursion=1', MembersAnswer, options, lastMembers);
+  read(client, origin, '/1.0/cluster/members?recursion=1', MemberListSchema, options, lastMembers);
 
 /** `GET /1.0/cluster/groups?recursion=1`; API extension `clustering_groups`. */
 export const fetchGroups = (
@@ -186,4 +186,4 @@ export const fetchGroups = (
   origin: string,
   options: GetOptions,
 ): ReadResult<ClusterGroup[]> =>
-  read(client, origin, '/1.0/cluster/groups?recursion=1', GroupsAnswer, options, lastGroups);
+  read(client, origin, '/1.0/cluster/groups?recursion=1', GroupListSchema, options, lastGroups);

@@ -4,81 +4,85 @@ import { z } from 'zod';
 import type { Clock } from '../../clock.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
-import type { Turns } from '../turns.ts';
+import type { Semaphore } from '../turns.ts';
 import { type ReadResult, read } from './read.ts';
 import { type ServerInfo, fetchServer } from './roll-call.ts';
 
 /** `GET /1.0` normally takes milliseconds, so a request that takes this long is blocked. */
-const KEPT_WAITING_MS = 1000;
+const BLOCKED_AFTER_MS = 1000;
 
-const Open = z.object({ auth: z.string() });
+const AnonymousServerSchema = z.object({ auth: z.string() });
 
 /** Failures that a running server can also produce. */
-const mayLive = ({ kind }: Failure): boolean => kind === 'timeout' || kind === 'lxd-error';
+const mayBeAlive = ({ kind }: Failure): boolean => kind === 'timeout' || kind === 'lxd-error';
 
-export type SignOptions = GetOptions & {
+export type LivenessOptions = GetOptions & {
   clock: Clock;
   /** If no slot is free, the anonymous request waits for the first request to end and uses its slot. */
-  turns?: Turns;
+  semaphore?: Semaphore;
   /** Resolves when the anonymous request, which needs its own connection, may start. */
   spacing?: (() => Promise<void>) | undefined;
   /**
    * Called with the latency if the server responds to the anonymous request but not the authenticated one.
    */
-  onSign(ms: number): void;
+  onAlive(ms: number): void;
 };
 
 /**
  * Sends `GET /1.0` and, if it blocks, repeats it without the client certificate. LXD 6 looks up clients in
  * the cluster database and blocks while there is no leader, but responds to anonymous requests immediately.
  */
-export function fetchServerOrSign(
+export function fetchServerWithLiveness(
   client: LxdClient,
   origin: string,
-  options: SignOptions,
+  options: LivenessOptions,
 ): ReadResult<ServerInfo> {
-  const asked = fetchServer(client, origin, options);
+  const pending = fetchServer(client, origin, options);
   return new Promise((resolve) => {
     const cancel = options.clock.setTimeout(
-      () => resolve(askForSign(client, origin, options, asked)),
-      KEPT_WAITING_MS,
+      () => resolve(checkLiveness(client, origin, options, pending)),
+      BLOCKED_AFTER_MS,
     );
-    void asked.then((answer) => {
-      if (!isSettled(answer, options)) return;
+    void pending.then((response) => {
+      if (!isSettled(response, options)) return;
       cancel();
-      resolve(answer);
+      resolve(response);
     });
   });
 }
 
 /** Returns true if a liveness check would add no information. */
-const isSettled = (answer: Awaited<ReadResult<ServerInfo>>, { signal }: GetOptions): boolean =>
-  answer.ok || !mayLive(answer.error) || signal?.aborted === true;
+const isSettled = (response: Awaited<ReadResult<ServerInfo>>, { signal }: GetOptions): boolean =>
+  response.ok || !mayBeAlive(response.error) || signal?.aborted === true;
 
 /**
  * A separate function keeps the common path cheap: up to 1,000 members are probed every 2 s, and few of them
  * block.
  */
-async function askForSign(
+async function checkLiveness(
   client: LxdClient,
   origin: string,
-  options: SignOptions,
-  asked: ReadResult<ServerInfo>,
+  options: LivenessOptions,
+  pending: ReadResult<ServerInfo>,
 ): ReadResult<ServerInfo> {
-  const { turns, spacing, onSign } = options;
+  const { semaphore, spacing, onAlive } = options;
   const settled = new AbortController();
   const { signal } = settled;
-  void asked.then((answer) => isSettled(answer, options) && settled.abort('settled'));
-  const askAsStranger = async (): Promise<void> => {
-    const deadlineMs = options.deadlineMs - KEPT_WAITING_MS;
-    const sign = await read(client, origin, '/1.0', Open, { deadlineMs, signal, asStranger: true });
-    if (sign.ok && !signal.aborted) onSign(sign.value.ms);
+  void pending.then((response) => isSettled(response, options) && settled.abort('settled'));
+  const requestAnonymously = async (): Promise<void> => {
+    const deadlineMs = options.deadlineMs - BLOCKED_AFTER_MS;
+    const result = await read(client, origin, '/1.0', AnonymousServerSchema, {
+      deadlineMs,
+      signal,
+      anonymous: true,
+    });
+    if (result.ok && !signal.aborted) onAlive(result.value.ms);
   };
 
-  const isOwnTurn = turns?.enterNow() ?? false;
-  if (turns !== undefined && !isOwnTurn) await asked;
+  const hasOwnSlot = semaphore?.tryAcquire() ?? false;
+  if (semaphore !== undefined && !hasOwnSlot) await pending;
   if (!signal.aborted) await Promise.race([spacing?.(), once(signal, 'abort')]);
-  if (!signal.aborted) await askAsStranger();
-  if (isOwnTurn) turns?.leave();
-  return asked;
+  if (!signal.aborted) await requestAnonymously();
+  if (hasOwnSlot) semaphore?.release();
+  return pending;
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type MemberState, NO_SYSINFO } from '../../wire/detail.ts';
 import { Amount } from '../../wire/hardware.ts';
-import { isPossibleUse } from '../../domain/vitals.ts';
+import { isValidUsage } from '../../domain/vitals.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { PoolUsage } from './pools.ts';
 import { type ReadResult, orNull, read } from './read.ts';
@@ -11,9 +11,9 @@ import { type ReadResult, orNull, read } from './read.ts';
 const amount = orNull(Amount);
 
 const isPossibleFree = (free: number | null, total: number | null): boolean =>
-  free === null || total === null || isPossibleUse({ used: free, total });
+  free === null || total === null || isValidUsage({ used: free, total });
 
-const SysinfoAnswer = z
+const SysinfoSchema = z
   .object({
     uptime: amount,
     load_averages: orNull(z.tuple([Amount, Amount, Amount])),
@@ -35,8 +35,8 @@ const SysinfoAnswer = z
     error: 'the free amount exceeds the total',
   });
 
-const StateAnswer: z.ZodType<MemberState> = z.object({
-  sysinfo: SysinfoAnswer.nullish().transform((sysinfo) => sysinfo ?? NO_SYSINFO),
+const StateSchema: z.ZodType<MemberState> = z.object({
+  sysinfo: SysinfoSchema.nullish().transform((sysinfo) => sysinfo ?? NO_SYSINFO),
   storage_pools: z
     .record(z.string(), PoolUsage)
     .nullish()
@@ -50,4 +50,4 @@ export const fetchMemberState = (
   member: string,
   options: GetOptions,
 ): ReadResult<MemberState> =>
-  read(client, origin, `/1.0/cluster/members/${encodeURIComponent(member)}/state`, StateAnswer, options);
+  read(client, origin, `/1.0/cluster/members/${encodeURIComponent(member)}/state`, StateSchema, options);

@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import type { Warning } from '../../wire/warning.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
-import { type ReadResult, answerOf, instant, read, text } from './read.ts';
+import { type ReadResult, responseListOf, instant, read, text } from './read.ts';
 
-const WarningAnswer = z
+const WarningSchema = z
   .object({
     uuid: z.string(),
     location: text(),
@@ -23,11 +23,11 @@ const WarningAnswer = z
     firstSeenAtMs: first_seen_at,
     lastSeenAtMs: last_seen_at,
   }));
-const WarningsAnswer = answerOf(WarningAnswer);
+const WarningListSchema = responseListOf(WarningSchema);
 
 /** Includes resolved warnings, which the server continues to list. */
 export const fetchWarnings = (
   client: LxdClient,
   origin: string,
   options: GetOptions,
-): ReadResult<Warning[]> => read(client, origin, '/1.0/warnings?recursion=1', WarningsAnswer, options);
+): ReadResult<Warning[]> => read(client, origin, '/1.0/warnings?recursion=1', WarningListSchema, options);

@@ -31,7 +31,7 @@ function originOf(server: Server): string {
 }
 
 /** Accepts connections but never sends data, like a frozen member. */
-export const startDeafServer = (atEnd: AtEnd = onTestFinished): Promise<string> =>
+export const startSilentServer = (atEnd: AtEnd = onTestFinished): Promise<string> =>
   listen(createServer(), atEnd);
 
 export type HeldRelay = {
@@ -91,7 +91,7 @@ export type RecordingServer = {
  */
 export async function startTlsServer(
   { certPem, keyPem }: Pem,
-  answer: (socket: TLSSocket, request: number) => void,
+  respond: (socket: TLSSocket, request: number) => void,
   options: TlsOptions = {},
   atEnd: AtEnd = onTestFinished,
 ): Promise<RecordingServer> {
@@ -104,7 +104,7 @@ export async function startTlsServer(
       socket.on('error', () => {});
       socket.on('data', (piece) => {
         received.push(piece.toString('latin1'));
-        answer(socket, received.length);
+        respond(socket, received.length);
       });
     },
   );
@@ -117,11 +117,14 @@ export async function startTlsServer(
 }
 
 /** Builds a complete HTTP response. */
-export const httpAnswer = (body: string, headers = ''): string =>
+export const httpResponse = (body: string, headers = ''): string =>
   `HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: ${Buffer.byteLength(body)}\r\n${headers}\r\n${body}`;
 
 /** Starts a server that responds to every request as a trusting, unclustered LXD. */
-export function startLonelyServer(certificate: Pem, atEnd: AtEnd = onTestFinished): Promise<RecordingServer> {
+export function startStandaloneServer(
+  certificate: Pem,
+  atEnd: AtEnd = onTestFinished,
+): Promise<RecordingServer> {
   const environment = {
     server: 'lxd',
     server_name: 'lonely',
@@ -130,5 +133,5 @@ export function startLonelyServer(certificate: Pem, atEnd: AtEnd = onTestFinishe
   };
   const metadata = { auth: 'trusted', api_extensions: [], environment };
   const body = JSON.stringify({ type: 'sync', status: 'Success', status_code: 200, metadata });
-  return startTlsServer(certificate, (socket) => void socket.write(httpAnswer(body)), {}, atEnd);
+  return startTlsServer(certificate, (socket) => void socket.write(httpResponse(body)), {}, atEnd);
 }

@@ -23,7 +23,7 @@ export type Context = Pick<
 >;
 
 export const rulesOf = ({ world }: Pick<Cluster, 'world'>): EvacuationRules =>
-  evacuationRules[world.guise.name];
+  evacuationRules[world.version.name];
 
 /** The requestor of an event of an operation that runs on `member`. Undefined stands for the control API. */
 export function requestorIn(

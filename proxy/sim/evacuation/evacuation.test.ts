@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 
-import { guiseNames } from '../guise.ts';
-import type { GuiseName } from '../guise.ts';
+import { versionNames } from '../guise.ts';
+import type { VersionName } from '../guise.ts';
 import type { Device } from '../instances/instance.ts';
 import { settingsOf } from '../instances/settings.ts';
 import { maintain } from '../maintenance.ts';
 import { perVersion, TestCluster } from '../testing/evacuation.ts';
-import { named, scene } from '../testing/scene.ts';
+import { named, createTestWorld } from '../testing/scene.ts';
 import { rejectionOf } from './rejection.ts';
 
 const share = { type: 'disk', source: '/srv/share', path: '/mnt' };
@@ -31,7 +31,7 @@ describe('an instance with a host directory', () => {
     });
   });
 
-  it.each(guiseNames)('does not crash %s with cluster.evacuate=stop', (version) => {
+  it.each(versionNames)('does not crash %s with cluster.evacuate=stop', (version) => {
     const cluster = new TestCluster(version, { files: { devices: { share }, config: STOP } });
     expect([cluster.run('evacuate'), cluster.stateOf('files')]).toEqual(['Success', 'Stopped on node-2']);
   });
@@ -39,9 +39,9 @@ describe('an instance with a host directory', () => {
 
 describe('devices', () => {
   const incus = ['incus-6', 'incus-7'] as const;
-  it.each<[string, Device, readonly GuiseName[]]>([
-    ['a TPM', { type: 'tpm' }, guiseNames],
-    ['a volume in a shared pool', { type: 'disk', pool: 'remote', source: 'v', path: '/v' }, guiseNames],
+  it.each<[string, Device, readonly VersionName[]]>([
+    ['a TPM', { type: 'tpm' }, versionNames],
+    ['a volume in a shared pool', { type: 'disk', pool: 'remote', source: 'v', path: '/v' }, versionNames],
     ['a volume in a local pool', { type: 'disk', pool: 'local', source: 'v', path: '/v' }, []],
     ['a GPU', { type: 'gpu' }, []],
     ['a cloud-init disk', { type: 'disk', source: 'cloud-init:config' }, incus],
@@ -55,7 +55,7 @@ describe('devices', () => {
     ['a NIC on an unmanaged parent', { type: 'nic', nictype: 'bridged', parent: 'br9' }, []],
     ['a NIC on a physical network', { type: 'nic', network: 'uplink' }, ['incus-7']],
   ])('%s migrates on the expected versions', (_title, device, expected) => {
-    const migrating = guiseNames.filter((version) => {
+    const migrating = versionNames.filter((version) => {
       const cluster = new TestCluster(version, { app: { devices: { device } } });
       cluster.scene.networks.put({ name: 'uplink', project: 'default', type: 'physical', managed: true });
       cluster.run('evacuate');
@@ -65,7 +65,7 @@ describe('devices', () => {
   });
 });
 
-describe.each(guiseNames)('on %s', (version) => {
+describe.each(versionNames)('on %s', (version) => {
   it('deletes an ephemeral instance that was to move, and fails', () => {
     const cluster = new TestCluster(version, { job: { ephemeral: true } });
     expect([cluster.run('evacuate'), cluster.stateOf('job')]).toEqual(['Failure', 'deleted']);
@@ -113,7 +113,7 @@ describe.each(guiseNames)('on %s', (version) => {
   });
 
   it('evacuates and restores every member of the default population without an error or a loss', () => {
-    const stage = scene(3, 1, 90, version);
+    const stage = createTestWorld(3, 1, 90, version);
     for (const member of stage.world.members()) {
       for (const action of ['evacuate', 'restore'] as const) {
         const { id } = maintain(action, member, stage);
@@ -162,7 +162,8 @@ it.each([
 ] as const)('a restore on %s leaves an instance that was frozen meanwhile %s', (version, state) => {
   const cluster = new TestCluster(version, { app: {} });
   cluster.run('evacuate');
-  for (const instance of cluster.scene.instances.list()) cluster.scene.instances.become(instance, 'Frozen');
+  for (const instance of cluster.scene.instances.list())
+    cluster.scene.instances.setStatus(instance, 'Frozen');
   cluster.run('restore');
   expect(cluster.stateOf('app')).toBe(state);
 });
@@ -189,7 +190,7 @@ describe('without an eligible target', () => {
 });
 
 describe('after a failure', () => {
-  const failed = (version: GuiseName): TestCluster => {
+  const failed = (version: VersionName): TestCluster => {
     const cluster = new TestCluster(version, { c: {}, b: { ephemeral: true }, a: {} });
     cluster.run('evacuate');
     return cluster;

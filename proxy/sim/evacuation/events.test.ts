@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import type { GuiseName } from '../guise.ts';
+import type { VersionName } from '../guise.ts';
 import type { Requestor } from '../lifecycle.ts';
 import { TestCluster } from '../testing/evacuation.ts';
 
@@ -8,7 +8,7 @@ const formOf = (requestor: Requestor | undefined): string =>
   requestor === undefined ? 'missing' : requestor.protocol || 'empty';
 
 /** The lifecycle events of an evacuation and a restore, as `ACTION SUBJECT LOCATION REQUESTOR`. */
-function eventsOn(version: GuiseName): string[] {
+function eventsOn(version: VersionName): string[] {
   const cluster = new TestCluster(version, { moved: {}, stays: { config: { 'cluster.evacuate': 'stop' } } });
   const lines: string[] = [];
   cluster.scene.events.subscribe(({ metadata, location }) => {

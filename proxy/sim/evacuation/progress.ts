@@ -15,7 +15,7 @@ type Progress = { operationId: string; instance: Instance; target: Member | unde
 export function reportProgress(progress: Progress, run: Run): void {
   const { operationId, instance, target, durationMs } = progress;
   const { world, clock, operations } = run.context;
-  if (!world.guise.namesEntity) {
+  if (!world.version.usesEntityUrl) {
     operations.progress(operationId, { evacuation_progress: messageOf(progress, run) });
     return;
   }

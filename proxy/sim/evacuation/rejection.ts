@@ -41,7 +41,9 @@ function conflictOf(
     operations
       .list()
       .map(({ operation }) => operation)
-      .filter(({ id, description }) => description === operationDescriptions[kind] && operations.goesOn(id))
+      .filter(
+        ({ id, description }) => description === operationDescriptions[kind] && operations.isRunning(id),
+      )
       .map(({ location }) => location);
   if (action === 'restore') {
     return locationsOf('evacuate').includes(name)
@@ -58,6 +60,6 @@ function conflictOf(
 /** A dead member counts until it has lost its vote. */
 function isLastVoter(member: Member, { world }: Context): boolean {
   const canVote = (other: Member): boolean =>
-    other.role === 'voter' || (other.responsive && !isInMaintenance(other, world.guise));
+    other.role === 'voter' || (other.responsive && !isInMaintenance(other, world.version));
   return member.role === 'voter' && !world.members().some((other) => other !== member && canVote(other));
 }

@@ -1,4 +1,4 @@
-import type { GuiseName } from '../guise.ts';
+import type { VersionName } from '../guise.ts';
 
 /**
  * The requestor of an instance's lifecycle event. `missing`: no such field. `empty`: all its strings are empty. `member`:
@@ -136,7 +136,7 @@ const incus7: EvacuationRules = {
   hasTransitionalStates: true,
 };
 
-export const evacuationRules: Record<GuiseName, EvacuationRules> = {
+export const evacuationRules: Record<VersionName, EvacuationRules> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
   'lxd-6': lxd6,

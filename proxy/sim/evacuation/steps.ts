@@ -70,7 +70,7 @@ function stopInPlace(
 ): Instance | undefined {
   if (!isUp(instance)) return instance;
   const requestor = requestorIn(rulesOf(context).requestors.evacuationStop, member, client);
-  const stopped = context.instances.become(instance, 'Stopped', { requestor, isClean: !force });
+  const stopped = context.instances.setStatus(instance, 'Stopped', { requestor, isClean: !force });
   return stopped && context.instances.update(stopped, { lastPower: 'RUNNING' });
 }
 
@@ -93,7 +93,7 @@ function moveAway(instance: Instance, target: Member, mode: string, run: Run): s
   if (!starts || isUp(moved)) return '';
   if (lacksVolume) return `Failed to start instance ${describeInstance(instance)}: Storage volume not found`;
   const requestor = requestorIn(rules.requestors.evacuationStart, member, client);
-  instances.become(moved, 'Running', { requestor });
+  instances.setStatus(moved, 'Running', { requestor });
   return '';
 }
 
@@ -106,7 +106,7 @@ function restore(instance: Instance, { context, member, client }: Run): string {
   const { requestors, restoresFrozen } = rulesOf(context);
   const start = (stopped: Instance): void => {
     const requestor = requestorIn(requestors.restoreStart, member, client);
-    instances.become(stopped, 'Running', { requestor });
+    instances.setStatus(stopped, 'Running', { requestor });
   };
   if (instance.memberId === member.id) {
     if (!isUp(instance)) start(instance);
@@ -118,7 +118,7 @@ function restore(instance: Instance, { context, member, client }: Run): string {
   if (restarts && instance.status === 'Frozen' && !restoresFrozen)
     return 'Migration API failure: Instance must be stopped to be moved statelessly';
   const requestor = requestorIn(requestors.restoreStop, member, client);
-  const ready = restarts ? instances.become(instance, 'Stopped', { requestor, isClean: true }) : instance;
+  const ready = restarts ? instances.setStatus(instance, 'Stopped', { requestor, isClean: true }) : instance;
   if (!ready) return 'Migration API failure: Instance not found';
   const error = migrationError(ready, member, context);
   if (error !== '') return `Migration API failure: ${error}`;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { guiseNames } from '../guise.ts';
+import { versionNames } from '../guise.ts';
 import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import { perVersion, TestCluster } from '../testing/evacuation.ts';
@@ -15,7 +15,7 @@ function evacuate(cluster: TestCluster, members: Record<string, Partial<Member>>
   return cluster.stateOf('app');
 }
 
-describe.each(guiseNames)('on %s', (version) => {
+describe.each(versionNames)('on %s', (version) => {
   it('chooses the member with the fewest instances, counting stopped and just moved ones', () => {
     const stopped = { on: 'node-1', status: 'Stopped' } as const;
     const cluster = new TestCluster(version, { x: stopped, y: stopped, app: {}, b: {}, c: {} });

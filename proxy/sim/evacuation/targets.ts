@@ -26,7 +26,7 @@ export function chooseTarget(instance: Instance, context: Context): Member | und
 }
 
 function isEligible(member: Member, instance: Instance, context: Context): boolean {
-  if (member.id === instance.memberId || !member.responsive || isInMaintenance(member, context.world.guise))
+  if (member.id === instance.memberId || !member.responsive || isInMaintenance(member, context.world.version))
     return false;
   if (!architecturesOf(member).includes(instance.architecture)) return false;
   const rules = rulesOf(context);

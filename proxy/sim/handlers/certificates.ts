@@ -4,14 +4,14 @@ import { z } from 'zod';
 
 import { fingerprintOf } from '../../self-signed.ts';
 import { accepted, created, failure, notAuthorized, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import type { SimRequest } from '../request.ts';
-import { askedBy, secretIn, trustToken } from '../tokens.ts';
-import type { Trusted } from '../trust.ts';
+import { tokenContext, secretIn, trustToken } from '../tokens.ts';
+import type { TrustedCertificate } from '../trust.ts';
 
-const notFound = (): Answer => failure(404, 'Certificate not found');
+const notFound = (): SimResponse => failure(404, 'Certificate not found');
 
-const Asked = z.object({
+const TokenRequest = z.object({
   name: z.string().default(''),
   type: z.string().default(''),
   restricted: z.boolean().default(false),
@@ -21,41 +21,43 @@ const Asked = z.object({
 });
 
 /** `POST /1.0/certificates`: creates a trust token, or redeems one if the client is untrusted. */
-export function postCertificates(request: SimRequest): Answer {
+export function postCertificates(request: SimRequest): SimResponse {
   const { cluster, client } = request;
-  const { guise } = cluster.world;
+  const { version } = cluster.world;
   if (client.trust === 'untrusted') return redeem(request);
-  if (client.trust !== 'admin') return failure(403, guise.restrictedError);
-  const body = Asked.safeParse(request.body);
+  if (client.trust !== 'admin') return failure(403, version.restrictedError);
+  const body = TokenRequest.safeParse(request.body);
   if (!body.success) return failure(400, 'Client is already trusted');
-  const more = guise.product === 'incus' ? { description: '', trust_token: '' } : { password: '' };
-  return accepted(trustToken({ ...body.data, ...more }, askedBy(request)));
+  const more = version.product === 'incus' ? { description: '', trust_token: '' } : { password: '' };
+  return accepted(trustToken({ ...body.data, ...more }, tokenContext(request)));
 }
 
-const Redeemed = z.object({ password: z.string().catch(''), trust_token: z.string().catch('') });
+const RedeemRequest = z.object({ password: z.string().catch(''), trust_token: z.string().catch('') });
 /** The metadata of a `token` operation. */
-const Request = z.object({ request: Asked, secret: z.string() });
+const TokenMetadata = z.object({ request: TokenRequest, secret: z.string() });
 
 /**
  * A token can be used once. On LXD 5.0 it works only on the member that issued it, and trying it on another
  * member still consumes it.
  */
-function redeem({ cluster, member, client, body }: SimRequest): Answer {
+function redeem({ cluster, member, client, body }: SimRequest): SimResponse {
   const { operations, trust, world } = cluster;
-  const given = Redeemed.safeParse(body);
-  const token = world.guise.tokenFields.map((field) => given.data?.[field] ?? '').find((text) => text !== '');
+  const given = RedeemRequest.safeParse(body);
+  const token = world.version.tokenFields
+    .map((field) => given.data?.[field] ?? '')
+    .find((text) => text !== '');
   const secret = token === undefined ? undefined : secretIn(token);
   if (secret === undefined || client.fingerprint === undefined || client.certPem === undefined)
-    return notAuthorized(world.guise);
+    return notAuthorized(world.version);
   const found = operations.list().flatMap(({ operation }) => {
-    const asked = Request.safeParse(operation.metadata);
-    return operation.status === 'Running' && asked.data?.secret === secret
-      ? [{ operation, asked: asked.data.request }]
+    const tokenRequest = TokenMetadata.safeParse(operation.metadata);
+    return operation.status === 'Running' && tokenRequest.data?.secret === secret
+      ? [{ operation, asked: tokenRequest.data.request }]
       : [];
   })[0];
   if (found === undefined) return failure(403, 'No matching certificate add operation found');
   operations.cancel(found.operation.id);
-  if (world.guise.name === 'lxd-5.0' && found.operation.location !== member.name)
+  if (world.version.name === 'lxd-5.0' && found.operation.location !== member.name)
     return failure(500, 'Bad certificate add operation data');
   const { name, restricted, projects } = found.asked;
   trust.trusted.set(client.fingerprint, {
@@ -67,14 +69,17 @@ function redeem({ cluster, member, client, body }: SimRequest): Answer {
 }
 
 /** Excludes fine-grained TLS identities. */
-function find({ cluster, params }: SimRequest): { fingerprint: string; trusted: Trusted } | undefined {
+function find({
+  cluster,
+  params,
+}: SimRequest): { fingerprint: string; trusted: TrustedCertificate } | undefined {
   const fingerprint = params[0] ?? '';
   const trusted = cluster.trust.trusted.get(fingerprint);
   return trusted === undefined || trusted.grant.trust === 'identity' ? undefined : { fingerprint, trusted };
 }
 
 /** `GET /1.0/certificates/{fingerprint}`. Restricted clients can read any certificate, not only their own. */
-export function getCertificate(request: SimRequest): Answer {
+export function getCertificate(request: SimRequest): SimResponse {
   const found = find(request);
   if (found === undefined) return notFound();
   const { name, certPem, grant } = found.trusted;
@@ -85,7 +90,7 @@ export function getCertificate(request: SimRequest): Answer {
     projects: grant.trust === 'restricted' ? grant.projects : [],
     certificate: certPem,
     fingerprint: found.fingerprint,
-    ...(request.cluster.world.guise.product === 'incus' ? { description: '' } : {}),
+    ...(request.cluster.world.version.product === 'incus' ? { description: '' } : {}),
   };
   return success(metadata, metadata);
 }
@@ -96,7 +101,7 @@ const Change = z.strictObject({ certificate: z.string() });
  * `PATCH /1.0/certificates/{fingerprint}` with `{"certificate": PEM}`. Only the owner or an admin can replace
  * a certificate.
  */
-export function patchCertificate(request: SimRequest): Answer {
+export function patchCertificate(request: SimRequest): SimResponse {
   const { client } = request;
   const found = find(request);
   if (found === undefined) return notFound();
@@ -107,7 +112,11 @@ export function patchCertificate(request: SimRequest): Answer {
 }
 
 /** Transfers the old certificate's permissions to the new one, on all members at once. */
-export function replaceCertificate({ cluster }: SimRequest, fingerprint: string, certPem: string): Answer {
+export function replaceCertificate(
+  { cluster }: SimRequest,
+  fingerprint: string,
+  certPem: string,
+): SimResponse {
   const trusted = cluster.trust.trusted.get(fingerprint);
   if (trusted === undefined) return notFound();
   let next: X509Certificate;
@@ -121,7 +130,7 @@ export function replaceCertificate({ cluster }: SimRequest, fingerprint: string,
   return success({});
 }
 
-export function deleteCertificate(request: SimRequest): Answer {
+export function deleteCertificate(request: SimRequest): SimResponse {
   const found = find(request);
   if (found === undefined) return notFound();
   request.cluster.trust.trusted.delete(found.fingerprint);

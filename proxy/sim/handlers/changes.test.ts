@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 
-import type { GuiseName } from '../guise.ts';
+import type { VersionName } from '../guise.ts';
 import { startSim } from '../sim.ts';
 import type { Sim } from '../sim.ts';
-import { ask } from '../testing/client.ts';
+import { sendRequest } from '../testing/client.ts';
 import type { Reply } from '../testing/client.ts';
 import { perVersion } from '../testing/evacuation.ts';
 import { fakeClock } from '../testing/fake-clock.ts';
@@ -15,14 +15,19 @@ type Api = {
   read: (path: string) => Promise<unknown>;
 };
 
-async function start(guise: GuiseName, members = 3): Promise<Api> {
+async function start(version: VersionName, members = 3): Promise<Api> {
   const clock = fakeClock();
-  const sim = await startSim({ guise, members, instances: 0, clock });
+  const sim = await startSim({ version, members, instances: 0, clock });
   onTestFinished(() => sim.close());
   const send: Api['send'] = async (request, body, ifMatch) => {
     const [method = '', path] = request.split(' ');
     const headers = ifMatch === undefined ? {} : { 'if-match': ifMatch };
-    const reply = await ask(`${sim.endpoints[0]}/1.0${path}`, { client: sim.admin, method, body, headers });
+    const reply = await sendRequest(`${sim.endpoints[0]}/1.0${path}`, {
+      client: sim.admin,
+      method,
+      body,
+      headers,
+    });
     if (reply.status === 202) clock.advance(3000);
     return reply;
   };

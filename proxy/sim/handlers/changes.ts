@@ -3,9 +3,9 @@ import { z } from 'zod';
 
 import { settingsOf } from '../api-member.ts';
 import { created, failure, memberNotFound, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { etagMismatch } from '../etag.ts';
-import { answerOf } from '../forwarding.ts';
+import { forwardTo } from '../forwarding.ts';
 import type { Member } from '../member.ts';
 import type { SimRequest } from '../request.ts';
 import { membershipOf } from './groups.ts';
@@ -27,7 +27,7 @@ const Settings = z.object({
  * `PUT /1.0/cluster/members/{name}` replaces all editable fields. Database roles are assigned by the cluster
  * and cannot be changed.
  */
-export function putMember(request: SimRequest): Answer {
+export function putMember(request: SimRequest): SimResponse {
   const { world } = request.cluster;
   const member = memberOf(request);
   const settings = Settings.safeParse(request.body);
@@ -36,26 +36,28 @@ export function putMember(request: SimRequest): Answer {
   if (mismatch) return mismatch;
   if (!settings.success) return failure(400, 'json: cannot unmarshal');
   const { roles, failure_domain: failureDomain, description, config, groups } = settings.data;
-  const dealt = settingsOf(world, member).roles.filter((role) => !member.givenRoles.includes(role));
-  const dropped = dealt.find((role) => !roles.includes(role));
+  const databaseRoles = settingsOf(world, member).roles.filter(
+    (role) => !member.assignedRoles.includes(role),
+  );
+  const dropped = databaseRoles.find((role) => !roles.includes(role));
   if (dropped !== undefined) return failure(400, `The "${dropped}" role cannot be dropped at this time`);
   if (groups.length === 0) return failure(400, 'Cluster members need to belong to at least one group');
-  if (groups.some((group) => !world.groups.has(group))) return failure(404, world.guise.groupNotFoundError);
-  const givenRoles = roles.filter((role) => !dealt.includes(role));
-  const invalid = givenRoles.find((role) => !world.guise.assignableRoles.includes(role));
+  if (groups.some((group) => !world.groups.has(group))) return failure(404, world.version.groupNotFoundError);
+  const assignedRoles = roles.filter((role) => !databaseRoles.includes(role));
+  const invalid = assignedRoles.find((role) => !world.version.assignableRoles.includes(role));
   if (invalid !== undefined) return failure(400, `Invalid cluster role "${invalid}"`);
   world.configure(member, {
     failureDomain,
     description,
     config: config ?? {},
     ...membershipOf(groups),
-    givenRoles,
+    assignedRoles,
   });
   return success({});
 }
 
 /** `POST /1.0/cluster/members/{name}` with `{"server_name": NAME}`. */
-export function postMember(request: SimRequest): Answer {
+export function postMember(request: SimRequest): SimResponse {
   const { world } = request.cluster;
   const member = memberOf(request);
   const name = z.object({ server_name: z.string().min(1) }).safeParse(request.body).data?.server_name;
@@ -70,7 +72,7 @@ export function postMember(request: SimRequest): Answer {
  * `DELETE /1.0/cluster/members/{name}`. Requires `force=1` if the member is down or has instances or custom
  * volumes.
  */
-export async function deleteMember(request: SimRequest): Promise<Answer> {
+export async function deleteMember(request: SimRequest): Promise<SimResponse> {
   const { cluster, query } = request;
   const member = memberOf(request);
   if (!member) return memberNotFound();
@@ -85,7 +87,7 @@ export async function deleteMember(request: SimRequest): Promise<Answer> {
     if (volumes.length > 0)
       return failure(500, `Node still has the following custom volumes: ${volumes.join(', ')}`);
     if (!member.responsive)
-      return answerOf(member, request, () =>
+      return forwardTo(member, request, () =>
         failure(500, 'Missing event connection with target cluster member'),
       );
   }
@@ -95,21 +97,21 @@ export async function deleteMember(request: SimRequest): Promise<Answer> {
 }
 
 /** `PUT /1.0/warnings/{uuid}` with `{"status": "acknowledged"}`. */
-export function putWarning({ cluster, params, body }: SimRequest): Answer {
+export function putWarning({ cluster, params, body }: SimRequest): SimResponse {
   const [uuid = ''] = params;
   const status = z.object({ status: z.enum(['new', 'acknowledged']) }).safeParse(body).data?.status;
   if (status === undefined) return failure(400, 'Status may only be set to acknowledge or new');
   if (!cluster.warnings.mark(uuid, status)) return failure(404, 'Warning not found');
-  tellOfWarning(cluster, status === 'new' ? 'warning-reset' : 'warning-acknowledged', uuid);
+  emitWarningEvent(cluster, status === 'new' ? 'warning-reset' : 'warning-acknowledged', uuid);
   return success({});
 }
 
-export function deleteWarning({ cluster, params }: SimRequest): Answer {
+export function deleteWarning({ cluster, params }: SimRequest): SimResponse {
   const [uuid = ''] = params;
   if (!cluster.warnings.remove(uuid)) return failure(404, 'Warning not found');
-  tellOfWarning(cluster, 'warning-deleted', uuid);
+  emitWarningEvent(cluster, 'warning-deleted', uuid);
   return success({});
 }
 
-const tellOfWarning = ({ events, world }: SimRequest['cluster'], action: string, uuid: string): void =>
+const emitWarningEvent = ({ events, world }: SimRequest['cluster'], action: string, uuid: string): void =>
   events.lifecycle(action, `/1.0/warnings/${uuid}`, world.actor());

@@ -2,17 +2,17 @@ import { z } from 'zod';
 
 import { apiGroups, apiMember, memberState, settingsOf } from '../api-member.ts';
 import { accepted, failure, memberNotFound, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { rejectionOf } from '../evacuation/rejection.ts';
-import { answerOf } from '../forwarding.ts';
+import { forwardTo } from '../forwarding.ts';
 import { requestorOf } from '../lifecycle.ts';
 import { maintain } from '../maintenance.ts';
 import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
-import { askedBy, joinToken } from '../tokens.ts';
+import { tokenContext, joinToken } from '../tokens.ts';
 
-export function getCluster({ cluster, member }: SimRequest): Answer {
+export function getCluster({ cluster, member }: SimRequest): SimResponse {
   const metadata = {
     server_name: member.name,
     enabled: true,
@@ -28,7 +28,7 @@ export function getCluster({ cluster, member }: SimRequest): Answer {
 }
 
 /** `GET /1.0/cluster/members`, in join order. Like LXD, it silently ignores `filter`. */
-export function getMembers(request: SimRequest): Answer {
+export function getMembers(request: SimRequest): SimResponse {
   const { world, clock } = request.cluster;
   const nowMs = clock.nowMs();
   return listOf(request, '/1.0/cluster/members', world.members(), (member) =>
@@ -36,7 +36,7 @@ export function getMembers(request: SimRequest): Answer {
   );
 }
 
-export function getMember(request: SimRequest): Answer {
+export function getMember(request: SimRequest): SimResponse {
   const { world, clock } = request.cluster;
   const subject = subjectOf(request);
   return subject
@@ -45,12 +45,12 @@ export function getMember(request: SimRequest): Answer {
 }
 
 /** `GET /1.0/cluster/members/{name}/state`, forwarded to that member. */
-export async function getMemberState(request: SimRequest): Promise<Answer> {
+export async function getMemberState(request: SimRequest): Promise<SimResponse> {
   const subject = subjectOf(request);
   if (!subject) return memberNotFound();
   const { world, clock, seed, pools } = request.cluster;
-  return answerOf(subject, request, (member) =>
-    success(memberState(member, clock.nowMs(), { seed, guise: world.guise, pools })),
+  return forwardTo(subject, request, (member) =>
+    success(memberState(member, clock.nowMs(), { seed, version: world.version, pools })),
   );
 }
 
@@ -64,14 +64,14 @@ const Maintenance = z.object({
  * `POST /1.0/cluster/members/{name}/state` with `{"action": "evacuate" | "restore"}`, forwarded to that
  * member.
  */
-export async function postMemberState(request: SimRequest): Promise<Answer> {
+export async function postMemberState(request: SimRequest): Promise<SimResponse> {
   const { body, cluster } = request;
   const subject = subjectOf(request);
   if (!subject) return memberNotFound();
   const { action, mode, force } = Maintenance.catch({ action: '', mode: '', force: false }).parse(body);
   if (action !== 'evacuate' && action !== 'restore') return failure(400, `Unknown action "${action}"`);
-  const client = requestorOf(request.client, cluster.world.guise);
-  return answerOf(subject, request, () => {
+  const client = requestorOf(request.client, cluster.world.version);
+  return forwardTo(subject, request, () => {
     const rejection = rejectionOf(action, subject, cluster, force);
     if (rejection) return failure(rejection.status, rejection.message);
     return accepted(maintain(action, subject, cluster, { mode, client }));
@@ -87,20 +87,20 @@ function subjectOf({ cluster, params }: SimRequest): Member | undefined {
 const Join = z.object({ server_name: z.string().catch('') }).catch({ server_name: '' });
 
 /** `POST /1.0/cluster/members` with `{"server_name": NAME}` creates a join token. */
-export function postMembers(request: SimRequest): Answer {
+export function postMembers(request: SimRequest): SimResponse {
   const { world } = request.cluster;
   const { server_name } = Join.parse(request.body);
   const isTaken = world.members().some(({ name }) => name === server_name);
-  return isTaken && world.guise.name !== 'lxd-5.0'
+  return isTaken && world.version.name !== 'lxd-5.0'
     ? failure(500, `The cluster already has a member with name: ${server_name}`)
-    : accepted(joinToken(server_name, askedBy(request)));
+    : accepted(joinToken(server_name, tokenContext(request)));
 }
 
-export const getGroups = (request: SimRequest): Answer =>
+export const getGroups = (request: SimRequest): SimResponse =>
   listOf(request, '/1.0/cluster/groups', apiGroups(request.cluster.world));
 
-export function getGroup({ cluster, params }: SimRequest): Answer {
+export function getGroup({ cluster, params }: SimRequest): SimResponse {
   const { world } = cluster;
   const group = apiGroups(world).find(({ name }) => name === params[0]);
-  return group ? success(group, group) : failure(404, world.guise.groupNotFoundError);
+  return group ? success(group, group) : failure(404, world.version.groupNotFoundError);
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { apiGroups } from '../api-member.ts';
 import { created, failure, memberNotFound, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { etagMismatch } from '../etag.ts';
 import { groupsOf } from '../member.ts';
 import type { SimRequest } from '../request.ts';
@@ -11,7 +11,12 @@ import type { World } from '../world.ts';
 const Group = z.object({ description: z.string().optional(), members: z.array(z.string()).nullish() });
 
 /** Makes `members` the exact members of the group. */
-function writeGroup(world: World, group: string, description: string, members: readonly string[]): Answer {
+function writeGroup(
+  world: World,
+  group: string,
+  description: string,
+  members: readonly string[],
+): SimResponse {
   const known = world.members();
   if (members.some((name) => !known.some((member) => member.name === name))) return memberNotFound();
   const changes = known.flatMap((member) => {
@@ -36,7 +41,7 @@ export const membershipOf = (groups: readonly string[]): { groups: string[]; isI
   isInDefaultGroup: groups.includes('default'),
 });
 
-export function postGroups({ cluster: { world }, body }: SimRequest): Answer {
+export function postGroups({ cluster: { world }, body }: SimRequest): SimResponse {
   const group = z.object({ ...Group.shape, name: z.string().min(1) }).safeParse(body).data;
   if (group === undefined) return failure(400, 'No name provided');
   if (world.groups.has(group.name)) return failure(409, 'The record already exists');
@@ -47,14 +52,17 @@ export function postGroups({ cluster: { world }, body }: SimRequest): Answer {
 }
 
 /** `PUT /1.0/cluster/groups/{name}`: missing fields are cleared. */
-export const putGroup = (request: SimRequest): Answer => updateGroup(request, false);
+export const putGroup = (request: SimRequest): SimResponse => updateGroup(request, false);
 
 /** `PATCH /1.0/cluster/groups/{name}`: missing fields are kept. */
-export const patchGroup = (request: SimRequest): Answer => updateGroup(request, true);
+export const patchGroup = (request: SimRequest): SimResponse => updateGroup(request, true);
 
-function updateGroup({ cluster: { world }, params, body, ifMatch }: SimRequest, isPatch: boolean): Answer {
+function updateGroup(
+  { cluster: { world }, params, body, ifMatch }: SimRequest,
+  isPatch: boolean,
+): SimResponse {
   const current = apiGroups(world).find(({ name }) => name === params[0]);
-  if (!current) return failure(404, world.guise.groupNotFoundError);
+  if (!current) return failure(404, world.version.groupNotFoundError);
   const mismatch = etagMismatch(ifMatch, current);
   if (mismatch) return mismatch;
   const given = Group.safeParse(body).data;
@@ -62,7 +70,7 @@ function updateGroup({ cluster: { world }, params, body, ifMatch }: SimRequest, 
   const base = isPatch ? current : { description: '', members: [] };
   const members = given.members ?? base.members;
   const count = current.members.length;
-  if (isPatch && world.guise.patchesOnlyGroupsOfOne && count !== 1) {
+  if (isPatch && world.version.patchesOnlyGroupsOfOne && count !== 1) {
     return count === 0
       ? failure(404, 'NodeClusterGroup not found')
       : failure(500, `Query deleted ${count} NodeClusterGroup rows instead of 1`);
@@ -71,10 +79,10 @@ function updateGroup({ cluster: { world }, params, body, ifMatch }: SimRequest, 
 }
 
 /** `DELETE /1.0/cluster/groups/{name}`: only an empty group. */
-export function deleteGroup({ cluster: { world, events }, params }: SimRequest): Answer {
+export function deleteGroup({ cluster: { world, events }, params }: SimRequest): SimResponse {
   const name = params[0] ?? '';
   if (name === 'default') return failure(403, "The 'default' cluster group cannot be deleted");
-  if (!world.groups.has(name)) return failure(404, world.guise.groupNotFoundError);
+  if (!world.groups.has(name)) return failure(404, world.version.groupNotFoundError);
   if (world.members().some(({ groups }) => groups.includes(name)))
     return failure(400, 'Only empty cluster groups can be removed');
   world.groups.delete(name);

@@ -5,16 +5,16 @@
 import { z } from 'zod';
 
 import { created, failure, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import type { SimRequest } from '../request.ts';
-import { askedBy, identityToken, secretIn } from '../tokens.ts';
-import type { Client, Trusted } from '../trust.ts';
+import { tokenContext, identityToken, secretIn } from '../tokens.ts';
+import type { Client, TrustedCertificate } from '../trust.ts';
 import { viewers } from '../trust.ts';
 import { replaceCertificate } from './certificates.ts';
 
 const pathOf = (fingerprint: string): string => `/1.0/auth/identities/tls/${fingerprint}`;
 
-const Asked = z.object({
+const IdentityRequest = z.object({
   name: z.string().catch(''),
   token: z.boolean().catch(false),
   groups: z.array(z.string()).catch([]),
@@ -24,29 +24,34 @@ const Asked = z.object({
 /**
  * `POST /1.0/auth/identities/tls` creates a pending identity, or activates one if the client is untrusted.
  */
-export function postIdentities(request: SimRequest): Answer {
+export function postIdentities(request: SimRequest): SimResponse {
   const { cluster, client } = request;
-  const asked = Asked.safeParse(request.body).data ?? { name: '', token: false, groups: [], trust_token: '' };
-  if (client.trust === 'untrusted') return activate(asked, request);
-  if (client.trust !== 'admin') return failure(403, cluster.world.guise.restrictedError);
-  if (asked.name === '') return failure(400, 'Identity name must be provided');
-  if (asked.trust_token !== '') return failure(409, 'Client already trusted');
-  if (!asked.token) return failure(501, 'not implemented');
-  return created(identityToken(asked.name, asked.groups, askedBy(request)), pathOf(asked.name));
+  const body = IdentityRequest.safeParse(request.body).data ?? {
+    name: '',
+    token: false,
+    groups: [],
+    trust_token: '',
+  };
+  if (client.trust === 'untrusted') return activate(body, request);
+  if (client.trust !== 'admin') return failure(403, cluster.world.version.restrictedError);
+  if (body.name === '') return failure(400, 'Identity name must be provided');
+  if (body.trust_token !== '') return failure(409, 'Client already trusted');
+  if (!body.token) return failure(501, 'not implemented');
+  return created(identityToken(body.name, body.groups, tokenContext(request)), pathOf(body.name));
 }
 
 function activate(
-  { name, token, groups, trust_token }: z.infer<typeof Asked>,
+  { name, token, groups, trust_token }: z.infer<typeof IdentityRequest>,
   { cluster, client }: SimRequest,
-): Answer {
+): SimResponse {
   if (trust_token === '') return failure(403, 'Trust token required');
   if (token || name !== '' || groups.length > 0) return failure(403, 'Only trust token must be provided');
   if (client.fingerprint === undefined || client.certPem === undefined)
     return failure(400, 'No client certificate provided');
   const secret = secretIn(trust_token);
   if (secret === undefined) return failure(403, 'Forbidden');
-  const expected = cluster.trust.expected.get(secret);
-  cluster.trust.expected.delete(secret);
+  const expected = cluster.trust.pendingIdentities.get(secret);
+  cluster.trust.pendingIdentities.delete(secret);
   if (expected === undefined) {
     return failure(
       500,
@@ -61,7 +66,7 @@ function activate(
   return created(null, pathOf(client.fingerprint));
 }
 
-export function getOwnIdentity({ cluster, client }: SimRequest): Answer {
+export function getOwnIdentity({ cluster, client }: SimRequest): SimResponse {
   const trusted = cluster.trust.trusted.get(client.fingerprint ?? '');
   if (trusted === undefined) return failure(404, 'Identity not found');
   const { name, certPem, grant } = trusted;
@@ -81,7 +86,7 @@ export function getOwnIdentity({ cluster, client }: SimRequest): Answer {
   });
 }
 
-function typeOf(grant: Trusted['grant']): string {
+function typeOf(grant: TrustedCertificate['grant']): string {
   if (grant.trust === 'identity') return 'Client certificate';
   return `Client certificate (${grant.trust === 'admin' ? 'unrestricted' : 'restricted'})`;
 }
@@ -95,7 +100,7 @@ const Change = z.object({
  * `PATCH /1.0/auth/identities/tls/{fingerprint}` with `{"tls_certificate": PEM}`. A client can change only
  * its own certificate.
  */
-export function patchIdentity(request: SimRequest): Answer {
+export function patchIdentity(request: SimRequest): SimResponse {
   const { cluster, client, params } = request;
   const trusted = cluster.trust.trusted.get(params[0] ?? '');
   if (trusted === undefined) return failure(404, 'Identity not found');

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 
 import { accepted, failure, memberNotFound, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { rulesOf } from '../evacuation/context.ts';
 import { migrate, migrationError } from '../evacuation/steps.ts';
-import { answerOf } from '../forwarding.ts';
+import { forwardTo } from '../forwarding.ts';
 import { isUp, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import { requestorOf } from '../lifecycle.ts';
@@ -23,33 +23,33 @@ const Change = z.object({
   force: z.boolean().catch(false),
 });
 
-const instanceNotFound = (): Answer => failure(404, 'Instance not found');
+const instanceNotFound = (): SimResponse => failure(404, 'Instance not found');
 
 const instanceOf = ({ cluster, params, query }: SimRequest): Instance | undefined =>
   cluster.instances.find(query.get('project') || 'default', params[0] ?? '');
 
 /** `PUT /1.0/instances/{name}/state`. The operation fails if the instance is already in that state. */
-export function putInstanceState(request: SimRequest): Answer {
+export function putInstanceState(request: SimRequest): SimResponse {
   const { instances, world } = request.cluster;
   const instance = instanceOf(request);
   const change = Change.safeParse(request.body).data;
   if (!instance) return instanceNotFound();
   if (change === undefined) return failure(400, 'Unknown action');
   const member = world.get(instance.memberId);
-  if (change.action !== 'stop' && member && isInMaintenance(member, world.guise))
+  if (change.action !== 'stop' && member && isInMaintenance(member, world.version))
     return failure(403, 'Cluster member is evacuated');
   const [verb, status] = STATES[change.action];
-  const requestor = requestorOf(request.client, world.guise);
+  const requestor = requestorOf(request.client, world.version);
   return operate(request, instance, verb, (current) => {
     if (change.action === 'restart') instances.restart(current, { requestor });
     else if (current.status === status) return `The instance is already ${status.toLowerCase()}`;
-    else instances.become(current, status, { requestor, isClean: !change.force });
+    else instances.setStatus(current, status, { requestor, isClean: !change.force });
     return '';
   });
 }
 
 /** `POST /1.0/instances/{name}?target=MEMBER`. A running instance moves only live, which is the servers' default. */
-export function postInstance(request: SimRequest): Answer {
+export function postInstance(request: SimRequest): SimResponse {
   const { cluster, query, body } = request;
   const { world, instances, pools } = cluster;
   const instance = instanceOf(request);
@@ -59,7 +59,7 @@ export function postInstance(request: SimRequest): Answer {
   if (target.id === instance.memberId)
     return failure(400, "Target must be different than instance's current location");
   if (world.isOverdue(target)) return failure(400, 'Target cluster member is offline');
-  if (rulesOf(cluster).rejectsMoveToEvacuated && isInMaintenance(target, world.guise))
+  if (rulesOf(cluster).rejectsMoveToEvacuated && isInMaintenance(target, world.version))
     return failure(400, 'Target cluster member is evacuated');
   const isSourceUp = world.get(instance.memberId)?.responsive === true;
   if (!isSourceUp && !pools.find(instance.pool)?.isShared)
@@ -81,18 +81,18 @@ export function postInstance(request: SimRequest): Answer {
 const Patch = z.object({ config: z.record(z.string(), z.string().nullable()).nullish() });
 
 /** `PATCH /1.0/instances/{name}`: only `config` is applied. An empty value removes a key. */
-export async function patchInstance(request: SimRequest): Promise<Answer> {
+export async function patchInstance(request: SimRequest): Promise<SimResponse> {
   const { instances, world } = request.cluster;
   const member = world.get(instanceOf(request)?.memberId ?? 0);
   const patch = Patch.safeParse(request.body).data;
   if (!member) return instanceNotFound();
   if (!patch) return failure(400, 'json: cannot unmarshal');
   const changes = Object.entries(patch.config ?? {}).map(([key, value]) => [key, value ?? '']);
-  return answerOf(member, request, () => {
+  return forwardTo(member, request, () => {
     const instance = instanceOf(request);
     if (!instance) return instanceNotFound();
     const updated = instances.configure(instance, Object.fromEntries(changes));
-    instances.emit('updated', updated, { requestor: requestorOf(request.client, world.guise) });
+    instances.emit('updated', updated, { requestor: requestorOf(request.client, world.version) });
     return success({});
   });
 }
@@ -104,17 +104,17 @@ function operate(
   verb: string,
   act: (current: Instance) => string,
   location = cluster.world.get(instance.memberId)?.name ?? '',
-): Answer {
+): SimResponse {
   const { clock, operations, world, instances } = cluster;
   const operation = operations.start({
     description: `${verb} instance`,
     location,
     project: instance.project,
     resources: { instances: [pathOfInstance(instance)] },
-    requestor: requestorOf(client, world.guise),
+    requestor: requestorOf(client, world.version),
   });
   clock.setTimeout(() => {
-    if (!operations.goesOn(operation.id)) return;
+    if (!operations.isRunning(operation.id)) return;
     const current = instances.find(instance.project, instance.name);
     operations.finish(operation.id, current ? act(current) : 'Instance not found');
   }, world.timings.secondMs);

@@ -1,8 +1,8 @@
-import { instancesSeen, refusalOf } from '../permissions.ts';
+import { instanceScope, projectAccessError } from '../permissions.ts';
 import { sleep } from '../../clock.ts';
-import { failure, success, successOf } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
-import { answerOf } from '../forwarding.ts';
+import { failure, success, successFromJson } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
+import { forwardTo } from '../forwarding.ts';
 import { apiInstance, fullParts } from '../instances/api-instance.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
@@ -13,33 +13,33 @@ import type { SimRequest } from '../request.ts';
  * `GET /1.0/instances`, sorted by project and name. With recursion, instances on unreachable members have the
  * status Error. The request waits up to 30 s for a frozen member that is not yet Offline.
  */
-export async function getInstances(request: SimRequest): Promise<Answer> {
+export async function getInstances(request: SimRequest): Promise<SimResponse> {
   const { cluster, client, query } = request;
-  const sight = instancesSeen(client, query, cluster.world.guise);
-  if (!sight.ok) return sight.answer;
-  const instances = cluster.instances.list().filter(({ project }) => sight.sees(project));
+  const scope = instanceScope(client, query, cluster.world.version);
+  if (!scope.ok) return scope.response;
+  const instances = cluster.instances.list().filter(({ project }) => scope.includesProject(project));
   const recursion = recursionOf(query);
   if (recursion === 0) return success(instances.map(pathOfInstance));
 
-  const absent = await absentMembers(request, new Set(instances.map(({ memberId }) => memberId)));
-  const placeOf = ({ memberId }: Instance) => ({
+  const absent = await unreachableMembers(request, new Set(instances.map(({ memberId }) => memberId)));
+  const locationOf = ({ memberId }: Instance) => ({
     location: cluster.world.get(memberId)?.name ?? '',
     isAbsent: absent.has(memberId),
   });
   const projects = [...new Set(instances.map(({ project }) => project))];
-  return successOf(
-    cluster.instanceLists.json(`${recursion} ${projects.join('/')}`, { recursion, instances, placeOf }),
+  return successFromJson(
+    cluster.instanceLists.json(`${recursion} ${projects.join('/')}`, { recursion, instances, locationOf }),
   );
 }
 
 /** `GET /1.0/instances/{name}`, in `?project=` or the default project. */
-export const getInstance = (request: SimRequest): Promise<Answer> =>
+export const getInstance = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance, member) => {
     const { seed } = request.cluster;
-    const shown = apiInstance(instance, { seed, location: member.name });
-    const { architecture, config, devices, ephemeral, profiles } = shown;
+    const body = apiInstance(instance, { seed, location: member.name });
+    const { architecture, config, devices, ephemeral, profiles } = body;
     const isFull = recursionOf(request.query) > 0;
-    return success(isFull ? { ...shown, ...fullParts(instance, seed) } : shown, {
+    return success(isFull ? { ...body, ...fullParts(instance, seed) } : body, {
       architecture,
       config,
       devices,
@@ -48,34 +48,34 @@ export const getInstance = (request: SimRequest): Promise<Answer> =>
     });
   });
 
-export const getInstanceState = (request: SimRequest): Promise<Answer> =>
+export const getInstanceState = (request: SimRequest): Promise<SimResponse> =>
   forwardToInstance(request, (instance) => success(fullParts(instance, request.cluster.seed).state));
 
 async function forwardToInstance(
   request: SimRequest,
-  respond: (instance: Instance, member: Member) => Answer,
-): Promise<Answer> {
+  respond: (instance: Instance, member: Member) => SimResponse,
+): Promise<SimResponse> {
   const { cluster, client, params, query } = request;
   const { world } = cluster;
   const project = query.get('project') || 'default';
-  const refusal = refusalOf(client, project, world.guise);
+  const refusal = projectAccessError(client, project, world.version);
   if (refusal) return refusal;
   const instance = cluster.instances.find(project, params[0] ?? '');
   const subject = instance && world.get(instance.memberId);
   if (!instance || !subject) return failure(404, 'Instance not found');
   // Unlike other forwarded requests, this one never gives up on a frozen member.
   await cluster.whenRunning(subject);
-  return answerOf(subject, request, (member) => respond(instance, member));
+  return forwardTo(subject, request, (member) => respond(instance, member));
 }
 
 function recursionOf(query: URLSearchParams): 0 | 1 | 2 {
-  const asked = Number(query.get('recursion') ?? '0');
-  if (asked === 1) return 1;
-  return asked >= 2 ? 2 : 0;
+  const requested = Number(query.get('recursion') ?? '0');
+  if (requested === 1) return 1;
+  return requested >= 2 ? 2 : 0;
 }
 
 /** Returns the IDs of the members that do not respond. */
-async function absentMembers(request: SimRequest, ids: ReadonlySet<number>): Promise<Set<number>> {
+async function unreachableMembers(request: SimRequest, ids: ReadonlySet<number>): Promise<Set<number>> {
   const { world, clock, whenRunning } = request.cluster;
   const others = [...ids].flatMap((id) => world.get(id) ?? []).filter((each) => each !== request.member);
   const isAway = (member: Member): boolean => member.power === 'down' || world.isOverdue(member);

@@ -1,14 +1,14 @@
-import { refusalOf } from '../permissions.ts';
+import { projectAccessError } from '../permissions.ts';
 import { failure } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
-export function getNetworks(request: SimRequest): Answer {
+export function getNetworks(request: SimRequest): SimResponse {
   const { cluster, client, query } = request;
   const { world, projects, networks } = cluster;
   const project = query.get('project') || 'default';
-  const refusal = refusalOf(client, project, world.guise);
+  const refusal = projectAccessError(client, project, world.version);
   if (refusal) return refusal;
   if (!projects.find(project)) return failure(404, 'Project not found');
   return listOf(request, '/1.0/networks', networks.list(project), ({ name, type, managed }) => ({

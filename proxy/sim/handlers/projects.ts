@@ -1,24 +1,24 @@
-import { mayView, refusalOf } from '../permissions.ts';
+import { mayView, projectAccessError } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Project } from '../projects.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
-export function getProjects(request: SimRequest): Answer {
+export function getProjects(request: SimRequest): SimResponse {
   const { cluster, client } = request;
   const projects = cluster.projects.list().filter(({ name }) => mayView(client, name));
   return listOf(request, '/1.0/projects', projects, (project) => apiProject(project, request));
 }
 
-export function getProject(request: SimRequest): Answer {
+export function getProject(request: SimRequest): SimResponse {
   const { cluster, client, params } = request;
-  const { guise } = cluster.world;
+  const { version } = cluster.world;
   const name = params[0] ?? '';
   if (!mayView(client, name)) {
-    const refusal = guise.product === 'incus' ? refusalOf(client, name, guise) : undefined;
-    return refusal ?? failure(403, guise.restrictedError);
+    const refusal = version.product === 'incus' ? projectAccessError(client, name, version) : undefined;
+    return refusal ?? failure(403, version.restrictedError);
   }
   const project = cluster.projects.find(name);
   if (!project) return failure(404, 'Project not found');
@@ -28,7 +28,7 @@ export function getProject(request: SimRequest): Answer {
 function apiProject({ config, description, name }: Project, { cluster }: SimRequest) {
   const profile = `/1.0/profiles/default${name === 'default' ? '' : `?project=${encodeURIComponent(name)}`}`;
   const instances = cluster.instances.list().filter(({ project }) => project === name);
-  const isReplicable = cluster.world.guise.extensions.includes('replicators');
+  const isReplicable = cluster.world.version.extensions.includes('replicators');
   return {
     config,
     description,

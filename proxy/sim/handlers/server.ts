@@ -1,8 +1,8 @@
-import { maySeeAll } from '../permissions.ts';
+import { mayViewAll } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { environmentOf } from '../environment.ts';
-import { answerOfTarget } from '../forwarding.ts';
+import { forwardToTarget } from '../forwarding.ts';
 import { resourcesOf } from '../hardware/resources.ts';
 import type { Member } from '../member.ts';
 import { isRecursive } from '../request.ts';
@@ -11,33 +11,35 @@ import type { Cluster, SimRequest } from '../request.ts';
 /** Cluster-wide configuration, which real servers store in the database. */
 const clusterConfig = { 'images.auto_update_interval': '0' };
 
-export const getRoot = (): Answer => success(['/1.0']);
+export const getRoot = (): SimResponse => success(['/1.0']);
 
 /** `GET /1.0` works without the database. Untrusted clients get fewer fields. Supports `?target=`. */
-export async function getServer(request: SimRequest): Promise<Answer> {
+export async function getServer(request: SimRequest): Promise<SimResponse> {
   const { cluster, client } = request;
-  const { guise } = cluster.world;
-  const open = {
-    api_extensions: guise.extensions,
+  const { version } = cluster.world;
+  const publicFields = {
+    api_extensions: version.extensions,
     api_status: 'stable',
     api_version: '1.0',
     auth: client.trust === 'untrusted' ? 'untrusted' : 'trusted',
     public: false,
     auth_methods: ['tls'],
-    ...(guise.saysClientCertificate ? { client_certificate: client.fingerprint !== undefined } : {}),
+    ...(version.reportsClientCertificate ? { client_certificate: client.fingerprint !== undefined } : {}),
   };
   if (client.trust === 'untrusted') {
     return success({
-      ...(guise.product === 'incus' || guise.saysClientCertificate ? { config: guise.hiddenConfig } : {}),
-      ...open,
-      ...(guise.hidesExtensions ? { api_extensions: null } : {}),
+      ...(version.product === 'incus' || version.reportsClientCertificate
+        ? { config: version.hiddenConfig }
+        : {}),
+      ...publicFields,
+      ...(version.hidesExtensions ? { api_extensions: null } : {}),
     });
   }
-  return answerOfTarget(request, (member) => {
+  return forwardToTarget(request, (member) => {
     const metadata = {
-      config: client.trust === 'admin' ? serverConfig(member, cluster) : guise.hiddenConfig,
-      ...open,
-      ...(guise.extensions.includes('auth_user')
+      config: client.trust === 'admin' ? serverConfig(member, cluster) : version.hiddenConfig,
+      ...publicFields,
+      ...(version.extensions.includes('auth_user')
         ? { auth_user_name: client.fingerprint, auth_user_method: 'tls' }
         : {}),
       environment: environmentOf(member, cluster),
@@ -56,22 +58,22 @@ function serverConfig(member: Member, { world, serverConfig: extra }: Cluster): 
 }
 
 /** `GET /1.0/resources`. Needs the database only to resolve `?target=`. */
-export const getResources = (request: SimRequest): Promise<Answer> =>
-  answerOfTarget(request, (member) => {
+export const getResources = (request: SimRequest): Promise<SimResponse> =>
+  forwardToTarget(request, (member) => {
     const { clock, seed, world } = request.cluster;
-    return success(resourcesOf(member, clock.nowMs(), seed, world.guise));
+    return success(resourcesOf(member, clock.nowMs(), seed, world.version));
   });
 
 /** `GET /1.0/warnings` lists the warnings of all members. Requires an admin or viewer. */
-export function getWarnings(request: SimRequest): Answer {
+export function getWarnings(request: SimRequest): SimResponse {
   const { cluster, client, query } = request;
-  if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
+  if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
   const warnings = cluster.warnings.list();
   return success(isRecursive(query) ? warnings : warnings.map(({ uuid }) => `/1.0/warnings/${uuid}`));
 }
 
-export function getWarning({ cluster, client, params }: SimRequest): Answer {
-  if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
+export function getWarning({ cluster, client, params }: SimRequest): SimResponse {
+  if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
   const warning = cluster.warnings.list().find(({ uuid }) => uuid === params[0]);
   return warning ? success(warning, { status: warning.status }) : failure(404, 'Warning not found');
 }

@@ -1,6 +1,6 @@
-import { maySeeAll } from '../permissions.ts';
+import { mayViewAll } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import type { SimRequest } from '../request.ts';
@@ -19,24 +19,24 @@ export type Services = {
 };
 
 /** `GET /1.0/cluster/links`. Clients without permission get an empty list instead of an error. */
-export const getLinks = ({ cluster, client }: SimRequest): Answer =>
+export const getLinks = ({ cluster, client }: SimRequest): SimResponse =>
   success(
-    maySeeAll(client)
-      ? (cluster.services.links ?? []).map(({ isReachable: _unsaid, ...link }) => ({ ...link, used_by: [] }))
+    mayViewAll(client)
+      ? (cluster.services.links ?? []).map(({ isReachable: _omitted, ...link }) => ({ ...link, used_by: [] }))
       : [],
   );
 
 /** `GET /1.0/cluster/links/{name}/state` checks the linked cluster on every request. */
-export function getLinkState({ cluster, client, params }: SimRequest): Answer {
-  if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
+export function getLinkState({ cluster, client, params }: SimRequest): SimResponse {
+  if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
   const link = cluster.services.links?.find(({ name }) => name === params[0]);
   if (link === undefined) return failure(404, 'Cluster link not found');
   const status = link.isReachable ? 'Active' : 'Unreachable';
   return success({ cluster_link_members: [{ server_name: '', address: '127.0.0.191:8443', status }] });
 }
 
-export function getPlacementGroups({ cluster, client }: SimRequest): Answer {
-  if (!maySeeAll(client)) return failure(403, cluster.world.guise.restrictedError);
+export function getPlacementGroups({ cluster, client }: SimRequest): SimResponse {
+  if (!mayViewAll(client)) return failure(403, cluster.world.version.restrictedError);
   return success(
     cluster.placementGroups.list().map((group) => {
       const paths = cluster.instances.inPlacementGroup(group).map(pathOfInstance);
@@ -46,5 +46,5 @@ export function getPlacementGroups({ cluster, client }: SimRequest): Answer {
 }
 
 /** `GET /1.0/replicators`. Clients without permission get an empty list instead of an error. */
-export const getReplicators = ({ cluster, client }: SimRequest): Answer =>
-  success(maySeeAll(client) ? (cluster.services.replicators ?? []) : []);
+export const getReplicators = ({ cluster, client }: SimRequest): SimResponse =>
+  success(mayViewAll(client) ? (cluster.services.replicators ?? []) : []);

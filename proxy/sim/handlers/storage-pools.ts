@@ -1,7 +1,7 @@
 import { mayView } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
-import { answerOfTarget } from '../forwarding.ts';
+import type { SimResponse } from '../envelope.ts';
+import { forwardToTarget } from '../forwarding.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
@@ -10,31 +10,32 @@ import type { Pool } from '../storage/pools.ts';
 const noPool = 'Storage pool not found';
 
 /** `GET /1.0/storage-pools`. Incus denies restricted certificates the list, but not the individual pools. */
-export function getStoragePools(request: SimRequest): Answer {
+export function getStoragePools(request: SimRequest): SimResponse {
   const { cluster, client } = request;
-  const { guise } = cluster.world;
-  if (guise.product === 'incus' && client.trust === 'restricted') return failure(500, guise.restrictedError);
+  const { version } = cluster.world;
+  if (version.product === 'incus' && client.trust === 'restricted')
+    return failure(500, version.restrictedError);
   return listOf(request, '/1.0/storage-pools', cluster.pools.list(), (pool) => apiPool(pool, request));
 }
 
 /** `GET /1.0/storage-pools/{name}`. The status can be Unavailable only with `?target=`. */
-export async function getStoragePool(request: SimRequest): Promise<Answer> {
+export async function getStoragePool(request: SimRequest): Promise<SimResponse> {
   const { pools } = request.cluster;
   const pool = pools.find(request.params[0] ?? '');
   if (!pool) return failure(404, noPool);
   const { config, description } = pool;
-  return answerOfTarget(request, (member) => {
+  return forwardToTarget(request, (member) => {
     const isUnavailable = request.query.has('target') && !pools.isAvailable(pool.name, member);
-    const shown = { ...apiPool(pool, request), ...(isUnavailable ? { status: 'Unavailable' } : {}) };
-    return success(shown, { name: pool.name, driver: pool.driver, config, description });
+    const body = { ...apiPool(pool, request), ...(isUnavailable ? { status: 'Unavailable' } : {}) };
+    return success(body, { name: pool.name, driver: pool.driver, config, description });
   });
 }
 
-export async function getStoragePoolResources(request: SimRequest): Promise<Answer> {
+export async function getStoragePoolResources(request: SimRequest): Promise<SimResponse> {
   const { pools } = request.cluster;
   const pool = pools.find(request.params[0] ?? '');
   if (!pool) return failure(500, noPool);
-  return answerOfTarget(request, (member) => success(pools.usage(pool, member)));
+  return forwardToTarget(request, (member) => success(pools.usage(pool, member)));
 }
 
 /**

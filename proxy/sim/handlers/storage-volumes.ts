@@ -1,20 +1,20 @@
-import { instancesSeen } from '../permissions.ts';
+import { instanceScope } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
-import type { Answer } from '../envelope.ts';
+import type { SimResponse } from '../envelope.ts';
 import { goTimestamp } from '../go-format.ts';
 import { isRecursive } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
 /** `GET /1.0/storage-pools/{pool}/volumes` and `.../volumes/{type}`: custom volumes and the root volumes of instances. */
-export function getVolumes({ cluster, client, params, query }: SimRequest): Answer {
+export function getVolumes({ cluster, client, params, query }: SimRequest): SimResponse {
   const { world, pools, volumes, instances } = cluster;
   const [poolName = '', wantedType] = params;
   const pool = pools.find(poolName);
   if (!pool) return failure(404, 'Storage pool not found');
-  const sight = instancesSeen(client, query, world.guise);
-  if (!sight.ok) return sight.answer;
+  const scope = instanceScope(client, query, world.version);
+  if (!scope.ok) return scope.response;
   const listed = [...instances.list(), ...volumes.list().map((volume) => ({ ...volume, type: 'custom' }))]
-    .filter((each) => each.pool === pool.name && sight.sees(each.project))
+    .filter((each) => each.pool === pool.name && scope.includesProject(each.project))
     .filter(({ type }) => wantedType === undefined || type === wantedType)
     .map(({ name, project, type, memberId, createdAtMs }) => ({
       config: {},

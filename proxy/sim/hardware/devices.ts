@@ -189,13 +189,13 @@ function disksOf({ poolDisk, hardDisks, randomFor }: Host) {
 }
 
 function diskOf(random: Random, id: string, [major, minor]: readonly [number, number], disk: Disk) {
-  const { type, partitions, ...told } = disk;
+  const { type, partitions, ...fields } = disk;
   const serialNumber = serial(random, 12);
   return {
     id,
     device: `${major}:${minor}`,
     device_id: `${type}-${serialNumber}`,
-    ...told,
+    ...fields,
     type,
     serial: serialNumber,
     firmware_version: '1.00',

@@ -6,7 +6,7 @@ const minuteMs = 60_000;
 const pageBytes = 4096;
 
 /** Host metrics at one point in time. Memory is in bytes. */
-export type Figures = {
+export type HostMetrics = {
   /** Load averages over 1, 5 and 15 minutes. */
   load: [number, number, number];
   /** Total memory, excluding the part reserved by the kernel. */
@@ -23,7 +23,7 @@ export type Figures = {
  * Returns a slowly drifting value between 0 and 1, the sum of three sine waves with unrelated periods. It is
  * a pure function of time, so it needs no timer.
  */
-export const wander = (random: () => number, nowMs: number): number => {
+export const drift = (random: () => number, nowMs: number): number => {
   const waves = [7, 41, 190].map((minutes) =>
     Math.sin((nowMs / (minutes * minuteMs) + random()) * 2 * Math.PI),
   );
@@ -35,23 +35,23 @@ export const wholePages = (bytes: number): number => Math.round(bytes / pageByte
 const hundredths = (value: number): number => Math.round(value * 100) / 100;
 
 /** Returns seeded metrics for `nowMs`, unless a fault overrides them. */
-export function figuresOf(member: Member, host: Host, nowMs: number): Figures {
+export function hostMetrics(member: Member, host: Host, nowMs: number): HostMetrics {
   const random = host.randomFor('figures');
   const busy = 0.1 + random() * 0.4;
   const { load: forcedLoad, memory: forcedMemory } = member.forced;
   const load = (delayMinutes: number): number =>
     hundredths(
-      host.cpus * (forcedLoad ?? busy * wander(seededRandom(member.id), nowMs - delayMinutes * minuteMs)),
+      host.cpus * (forcedLoad ?? busy * drift(seededRandom(member.id), nowMs - delayMinutes * minuteMs)),
     );
   const ram = wholePages(host.ramBytes * 0.98);
-  const habit = 0.25 + 0.4 * random() + 0.1 * wander(random, nowMs);
-  const inUse = forcedMemory ?? habit;
+  const baseline = 0.25 + 0.4 * random() + 0.1 * drift(random, nowMs);
+  const inUse = forcedMemory ?? baseline;
   const cached = forcedMemory === null ? 0.02 + 0.1 * random() : 0;
   return {
     load: [load(0), load(2), load(6)],
     ram,
     memoryInUse: wholePages(host.ramBytes * inUse),
     memoryFree: wholePages(ram * Math.max(0, 1 - inUse - cached)),
-    processes: Math.floor(200 + 600 * busy + 100 * wander(random, nowMs)),
+    processes: Math.floor(200 + 600 * busy + 100 * drift(random, nowMs)),
   };
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { guises } from '../guise.ts';
+import { versions } from '../guise.ts';
 import { memberFrom } from '../member.ts';
 import type { Member } from '../member.ts';
 import { memberState } from '../api-member.ts';
@@ -9,7 +9,7 @@ import { seededRandom } from '../random.ts';
 import { startSim } from '../sim.ts';
 import type { Sim } from '../sim.ts';
 import { Pools } from '../storage/pools.ts';
-import { ask, error, success } from '../testing/client.ts';
+import { sendRequest, error, success } from '../testing/client.ts';
 import { resourcesOf } from './resources.ts';
 
 const clock = fakeClock();
@@ -22,7 +22,7 @@ const memberOf = (id: number): Member =>
     random: seededRandom(id),
   });
 const members = Array.from({ length: 60 }, (_, index) => memberOf(index + 1));
-const machineOf = (member: Member) => resourcesOf(member, nowMs, seed, guises['lxd-5.21']);
+const machineOf = (member: Member) => resourcesOf(member, nowMs, seed, versions['lxd-5.21']);
 const machines = members.map(machineOf);
 
 describe('a machine', () => {
@@ -30,7 +30,7 @@ describe('a machine', () => {
     const pools = new Pools({ clock, seed, memberCount: 3 });
     for (const member of members) {
       const { cpu, memory } = machineOf(member);
-      const { sysinfo } = memberState(member, nowMs, { seed, guise: guises['lxd-5.21'], pools });
+      const { sysinfo } = memberState(member, nowMs, { seed, version: versions['lxd-5.21'], pools });
       expect(sysinfo.logical_cpus).toBe(cpu.total);
       expect(sysinfo.total_ram / memory.total).toBeGreaterThan(0.97);
       expect(sysinfo.total_ram).toBeLessThan(memory.total);
@@ -44,7 +44,7 @@ describe('a machine', () => {
     if (!first) throw new Error('no member');
     expect(machineOf({ ...first, name: 'another' })).toEqual(machineOf(first));
     expect(machineOf({ ...first, id: 2 })).not.toEqual(machineOf(first));
-    expect(resourcesOf(first, nowMs, 2, guises['lxd-5.21'])).not.toEqual(machineOf(first));
+    expect(resourcesOf(first, nowMs, 2, versions['lxd-5.21'])).not.toEqual(machineOf(first));
   });
 
   it('has each thread once, in as many sockets, cores and nodes as are said', () => {
@@ -98,7 +98,7 @@ describe('a machine', () => {
   it('tells of its load and of what its cores can do only as Incus', () => {
     const [member] = members;
     if (!member) throw new Error('no member');
-    const incus = resourcesOf(member, nowMs, seed, guises['incus-6']);
+    const incus = resourcesOf(member, nowMs, seed, versions['incus-6']);
     expect(incus).toMatchObject({ load: { Average1Min: expect.any(Number) } });
     expect(incus.cpu.sockets[0]?.cores[0]).toHaveProperty('flags');
     expect(machineOf(member)).not.toHaveProperty('load');
@@ -110,14 +110,14 @@ describe('GET /1.0/resources', () => {
   let sim: Sim;
   const at = (query = '', member = 1): string => `${sim.endpoints[member - 1]}/1.0/resources${query}`;
   beforeEach(async () => {
-    sim = await startSim({ members: 3, speed: 20, guise: 'lxd-5.0' });
+    sim = await startSim({ members: 3, speed: 20, version: 'lxd-5.0' });
   });
   afterEach(() => sim.close());
 
   it('is of the member that is asked, or of the one that is named', async () => {
     const client = sim.restricted;
     const serialOf = async (url: string) =>
-      JSON.stringify((await ask(url, { client })).json).match(
+      JSON.stringify((await sendRequest(url, { client })).json).match(
         /"product":"[^"]*","family".*?"serial":"(\w+)"/,
       )?.[1];
     const second = await serialOf(at('', 2));
@@ -125,27 +125,27 @@ describe('GET /1.0/resources', () => {
     expect(await serialOf(at())).not.toBe(second);
     expect(await serialOf(at('?target=node-2'))).toBe(second);
     expect(await serialOf(at('?target=node-2', 2))).toBe(second);
-    expect((await ask(at(), { client })).json).toMatchObject(
+    expect((await sendRequest(at(), { client })).json).toMatchObject(
       success({ cpu: { architecture: 'x86_64' }, system: { type: 'physical' } }),
     );
   });
 
   it('of nobody is 404, of one that is down an error after a while', async () => {
     const client = sim.restricted;
-    expect((await ask(at('?target=nobody'), { client })).json).toEqual(
+    expect((await sendRequest(at('?target=nobody'), { client })).json).toEqual(
       error(404, 'Cluster member not found'),
     );
     await sim.control.kill('node-3');
-    expect((await ask(at('?target=node-3'), { client })).json).toEqual(
+    expect((await sendRequest(at('?target=node-3'), { client })).json).toEqual(
       error(500, 'Missing event connection with target cluster member'),
     );
   });
 
   it('needs a certificate, and no majority', async () => {
-    expect((await ask(at())).status).toBe(403);
+    expect((await sendRequest(at())).status).toBe(403);
     await sim.control.kill('node-2');
     await sim.control.kill('node-3');
-    expect((await ask(at(), { client: sim.restricted })).status).toBe(200);
-    expect((await ask(at('?target=node-1'), { client: sim.restricted })).status).not.toBe(200);
+    expect((await sendRequest(at(), { client: sim.restricted })).status).toBe(200);
+    expect((await sendRequest(at('?target=node-1'), { client: sim.restricted })).status).not.toBe(200);
   });
 });

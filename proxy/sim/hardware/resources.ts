@@ -1,9 +1,9 @@
-import type { Guise } from '../guise.ts';
+import type { SimulatedVersion } from '../guise.ts';
 import type { Member } from '../member.ts';
 import { serial, seededUuid } from '../random.ts';
 import { devicesOf } from './devices.ts';
-import { figuresOf, wholePages } from './figures.ts';
-import type { Figures } from './figures.ts';
+import { hostMetrics, wholePages } from './figures.ts';
+import type { HostMetrics } from './figures.ts';
 import { hostOf } from './host.ts';
 import type { Host } from './host.ts';
 
@@ -13,28 +13,30 @@ const mebibyte = 2 ** 20;
 /**
  * The body of `GET /1.0/resources` at `nowMs`, modeled on real responses. Units are bytes, MHz and Mbit/s.
  */
-export function resourcesOf(member: Member, nowMs: number, seed: number, guise: Guise) {
+export function resourcesOf(member: Member, nowMs: number, seed: number, version: SimulatedVersion) {
   const host = hostOf(member.id, seed);
-  const figures = figuresOf(member, host, nowMs);
-  const [Average1Min, Average5Min, Average10Min] = figures.load;
+  const metrics = hostMetrics(member, host, nowMs);
+  const [Average1Min, Average5Min, Average10Min] = metrics.load;
   return {
-    cpu: cpuOf(host, guise),
-    memory: memoryOf(host, figures),
+    cpu: cpuOf(host, version),
+    memory: memoryOf(host, metrics),
     ...devicesOf(host),
     system: systemOf(host),
-    ...(guise.extensions.includes('resources_load')
-      ? { load: { Average1Min, Average5Min, Average10Min, Processes: figures.processes } }
+    ...(version.extensions.includes('resources_load')
+      ? { load: { Average1Min, Average5Min, Average10Min, Processes: metrics.processes } }
       : {}),
   };
 }
 
 /** Threads are numbered as in Linux: the first thread of every core, then the second. */
-function cpuOf({ cpus, model, randomFor }: Host, guise: Guise) {
+function cpuOf({ cpus, model, randomFor }: Host, version: SimulatedVersion) {
   const { processor, sockets } = model;
   const cores = cpus / sockets / 2;
   const random = randomFor('clock');
   const mhz = (): number => Math.round(processor.mhz * (0.9 + 0.2 * random()));
-  const flags = guise.extensions.includes('resources_cpu_flags') ? { flags: ['aes', 'avx2', 'sse4_2'] } : {};
+  const flags = version.extensions.includes('resources_cpu_flags')
+    ? { flags: ['aes', 'avx2', 'sse4_2'] }
+    : {};
   const coreOf = (socket: number, core: number) => ({
     core,
     die: 0,
@@ -73,7 +75,7 @@ function cpuOf({ cpus, model, randomFor }: Host, guise: Guise) {
  * Installed memory and memory used by processes. The member state's `sysinfo` differs: its total excludes the
  * kernel's share, and it does not count caches as free.
  */
-function memoryOf({ ramBytes, model: { sockets }, randomFor }: Host, { memoryInUse }: Figures) {
+function memoryOf({ ramBytes, model: { sockets }, randomFor }: Host, { memoryInUse }: HostMetrics) {
   const hugepages_total = randomFor('hugepages')() < 0.25 ? ramBytes / 8 : 0;
   const whole = { hugepages_total, hugepages_used: hugepages_total / 2, total: ramBytes };
   const node = {

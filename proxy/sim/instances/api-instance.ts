@@ -1,5 +1,5 @@
 import { goTimestamp } from '../go-format.ts';
-import type { Guise } from '../guise.ts';
+import type { SimulatedVersion } from '../guise.ts';
 import { hashOf, seededRandom } from '../random.ts';
 import { instanceStatusCodes, isUp } from './instance.ts';
 import type { Instance } from './instance.ts';
@@ -10,10 +10,10 @@ const never = '0001-01-01T00:00:00Z';
 /** Servers report the epoch for an instance that has never run. */
 const epoch = '1970-01-01T00:00:00Z';
 
-type Place = { seed: number; location: string };
+type ApiInstanceOptions = { seed: number; location: string };
 
 /** An item of `GET /1.0/instances?recursion=1`. */
-export function apiInstance(instance: Instance, { seed, location }: Place) {
+export function apiInstance(instance: Instance, { seed, location }: ApiInstanceOptions) {
   const { config, devices, expanded_config, expanded_devices } = settingsOf(instance, seed);
   const { name, project, type, status, description, ephemeral, createdAtMs, lastUsedAtMs } = instance;
   return {
@@ -38,7 +38,11 @@ export function apiInstance(instance: Instance, { seed, location }: Place) {
 }
 
 /** The placeholder for an instance on an unreachable member. LXD 5.0 omits even the type. */
-export function absentInstance({ name, project, type }: Instance, location: string, guise: Guise) {
+export function unreachableInstance(
+  { name, project, type }: Instance,
+  location: string,
+  version: SimulatedVersion,
+) {
   return {
     architecture: '',
     config: null,
@@ -53,7 +57,7 @@ export function absentInstance({ name, project, type }: Instance, location: stri
     status_code: instanceStatusCodes.Error,
     last_used_at: never,
     location,
-    type: guise.name === 'lxd-5.0' ? '' : type,
+    type: version.name === 'lxd-5.0' ? '' : type,
     project,
   };
 }

@@ -3,17 +3,17 @@ import { z } from 'zod';
 
 import { startSim } from '../sim.ts';
 import type { Sim, SimOptions } from '../sim.ts';
-import { ask, error, success } from '../testing/client.ts';
+import { sendRequest, error, success } from '../testing/client.ts';
 import { waitFor } from '../../testing/wait-for.ts';
 
 let sim: Sim;
 const start = async (options: SimOptions): Promise<void> => {
-  sim = await startSim({ members: 3, speed: 20, guise: 'lxd-5.0', ...options });
+  sim = await startSim({ members: 3, speed: 20, version: 'lxd-5.0', ...options });
 };
 afterEach(() => sim.close());
 
 const get = async (path: string): Promise<unknown> =>
-  (await ask(`${sim.endpoints[0]}${path}`, { client: sim.admin })).json;
+  (await sendRequest(`${sim.endpoints[0]}${path}`, { client: sim.admin })).json;
 
 const listPath = '/1.0/instances?recursion=1&all-projects=true';
 const Listed = z.looseObject({
@@ -85,14 +85,14 @@ describe('GET /1.0/instances', () => {
     const { control } = sim;
     await control.createInstance({ name: 'c1', member: 'node-2' });
     expect(await list()).toMatchObject([{ status: 'Stopped', location: 'node-2' }]);
-    for (const [deed, status] of [
+    for (const [method, status] of [
       ['startInstance', 'Running'],
       ['freezeInstance', 'Frozen'],
       ['startInstance', 'Running'],
       ['stopInstance', 'Stopped'],
       ['breakInstance', 'Error'],
     ] as const) {
-      await control[deed]({ name: 'c1' });
+      await control[method]({ name: 'c1' });
       expect(await list()).toMatchObject([{ status }]);
     }
     await control.rename('node-2', 'node-two');
@@ -126,19 +126,19 @@ describe('GET /1.0/instances', () => {
     await start({ instances: 30 });
     const url = `${sim.endpoints[0]}${listPath}`;
     await sim.control.freeze('node-3');
-    await expect(ask(url, { client: sim.admin, timeoutMs: 200 })).rejects.toMatchObject({
+    await expect(sendRequest(url, { client: sim.admin, timeoutMs: 200 })).rejects.toMatchObject({
       code: 'ETIMEDOUT',
     });
-    const asked = ask(url, { client: sim.admin });
+    const pending = sendRequest(url, { client: sim.admin });
     await sim.control.thaw('node-3');
-    expect((await asked).text).not.toContain('"config":null');
+    expect((await pending).text).not.toContain('"config":null');
     const [there] = (await list()).filter(({ location }) => location === 'node-3');
     await sim.control.freeze('node-3');
-    const one = ask(`${sim.endpoints[0]}/1.0/instances/${there?.name}?project=${there?.project}`, {
+    const one = sendRequest(`${sim.endpoints[0]}/1.0/instances/${there?.name}?project=${there?.project}`, {
       client: sim.admin,
     });
     await waitFor(async () =>
-      expect((await ask(url, { client: sim.admin })).text).toContain('"config":null'),
+      expect((await sendRequest(url, { client: sim.admin })).text).toContain('"config":null'),
     );
     await sim.control.thaw('node-3');
     expect((await one).json).toMatchObject({ metadata: { name: there?.name } });

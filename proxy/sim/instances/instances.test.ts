@@ -2,24 +2,24 @@ import { describe, expect, it, vi } from 'vitest';
 
 import type { Clock } from '../../clock.ts';
 import { maintain } from '../maintenance.ts';
-import { named, scene } from '../testing/scene.ts';
-import type { Scene } from '../testing/scene.ts';
+import { named, createTestWorld } from '../testing/scene.ts';
+import type { TestWorld } from '../testing/scene.ts';
 import { apiInstance } from './api-instance.ts';
 import type { Instance } from './instance.ts';
 import { ListCache } from './list-cache.ts';
-import { secretMark } from './settings.ts';
+import { secretPrefix } from './settings.ts';
 
-const on = ({ instances, world }: Scene, name: string): Instance[] =>
+const on = ({ instances, world }: TestWorld, name: string): Instance[] =>
   instances.list().filter(({ memberId }) => memberId === named(world, name).id);
 
 /** A frozen instance is stopped like a running one, and is not frozen again. */
 const afterRestart = (status: Instance['status']): Instance['status'] =>
   status === 'Frozen' ? 'Running' : status;
 
-const passEvacuation = ({ clock }: Scene): void => clock.advance(3000);
+const passEvacuation = ({ clock }: TestWorld): void => clock.advance(3000);
 
 describe('the instances at the start', () => {
-  const stage = scene(3, 1, 200);
+  const stage = createTestWorld(3, 1, 200);
   const all = stage.instances.list();
 
   it('are as many as were asked for, of every kind, in three projects', () => {
@@ -36,8 +36,8 @@ describe('the instances at the start', () => {
   it('come by project and name, and the same for the same seed', () => {
     const keys = all.map(({ project, name }) => `${project} ${name}`);
     expect(keys).toEqual(keys.toSorted());
-    expect(scene(3, 1, 200).instances.list()).toEqual(all);
-    expect(scene(3, 2, 200).instances.list()).not.toEqual(all);
+    expect(createTestWorld(3, 1, 200).instances.list()).toEqual(all);
+    expect(createTestWorld(3, 2, 200).instances.list()).not.toEqual(all);
   });
 
   it('were made before they were used', () => {
@@ -53,16 +53,16 @@ describe('the instances at the start', () => {
       const { length } = JSON.stringify(each);
       expect(length).toBeGreaterThan(2000);
       expect(length).toBeLessThan(4100);
-      expect(each.config['user.password']).toContain(secretMark);
-      expect(each.expanded_config['cloud-init.user-data']).toContain(secretMark);
+      expect(each.config['user.password']).toContain(secretPrefix);
+      expect(each.expanded_config['cloud-init.user-data']).toContain(secretPrefix);
     }
-    expect(written.some(({ devices }) => JSON.stringify(devices).includes(secretMark))).toBe(true);
+    expect(written.some(({ devices }) => JSON.stringify(devices).includes(secretPrefix))).toBe(true);
   });
 });
 
 describe('an evacuation', () => {
   it('moves what is on the shared pool, stops the rest, and restoring undoes both', () => {
-    const stage = scene(3, 1, 60, 'incus-6');
+    const stage = createTestWorld(3, 1, 60, 'incus-6');
     const member = named(stage.world, 'node-2');
     const before = on(stage, 'node-2');
     const actions: string[] = [];
@@ -94,7 +94,7 @@ describe('an evacuation', () => {
   });
 
   it('sees to every instance before it ends, also where timers are late and run in any order', () => {
-    const stage = scene(3, 1, 60);
+    const stage = createTestWorld(3, 1, 60);
     const waiting: (() => void)[] = [];
     const clock: Clock = {
       ...stage.clock,
@@ -112,14 +112,14 @@ describe('an evacuation', () => {
   });
 
   it('leaves alone what somebody else has started or stopped meanwhile', () => {
-    const stage = scene(3, 1, 60);
+    const stage = createTestWorld(3, 1, 60);
     const member = named(stage.world, 'node-2');
     maintain('evacuate', member, stage);
     passEvacuation(stage);
     const [stopped] = on(stage, 'node-2').filter(({ lastPower }) => lastPower === 'RUNNING');
     if (!stopped) throw new Error('none was stopped');
-    stage.instances.become(stopped, 'Running');
-    stage.instances.become({ ...stopped, status: 'Running' }, 'Stopped');
+    stage.instances.setStatus(stopped, 'Running');
+    stage.instances.setStatus({ ...stopped, status: 'Running' }, 'Stopped');
     maintain('restore', member, stage);
     passEvacuation(stage);
     expect(stage.instances.find(stopped.project, stopped.name)?.status).toBe('Stopped');
@@ -128,18 +128,18 @@ describe('an evacuation', () => {
 
 describe('an instance', () => {
   it('says what becomes of it, and is replaced then', () => {
-    const { instances, events, world, clock } = scene(2);
+    const { instances, events, world, clock } = createTestWorld(2);
     const heard = vi.fn();
     events.subscribe(heard);
     const member = named(world, 'node-1');
     const made = instances.create({ name: 'c1', project: 'web', type: 'container', member, pool: 'local' });
     clock.advance(1000);
-    instances.become(made, 'Running');
+    instances.setStatus(made, 'Running');
     const running = instances.find('web', 'c1');
     expect(running).toMatchObject({ status: 'Running', lastUsedAtMs: clock.nowMs() });
     expect(made.status).toBe('Stopped');
     if (!running) throw new Error('it is gone');
-    instances.become(running, 'Running');
+    instances.setStatus(running, 'Running');
     instances.remove(running);
     expect(instances.list()).toEqual([]);
     const source = '/1.0/instances/c1?project=web';
@@ -153,13 +153,13 @@ describe('an instance', () => {
 
 describe('the list as JSON', () => {
   it('is made again only for what has changed', () => {
-    const { instances, world } = scene(2, 1, 50);
-    const cache = new ListCache(1, world.guise);
+    const { instances, world } = createTestWorld(2, 1, 50);
+    const cache = new ListCache(1, world.version);
     const json = (): Buffer =>
       cache.json('all', {
         recursion: 1,
         instances: instances.list(),
-        placeOf: ({ memberId }) => ({
+        locationOf: ({ memberId }) => ({
           location: world.get(memberId)?.name ?? '',
           isAbsent: memberId === absentId,
         }),
@@ -170,7 +170,7 @@ describe('the list as JSON', () => {
     expect(json()).toBe(before);
     const [first] = instances.list();
     if (!first) throw new Error('there is none');
-    instances.become(first, first.status === 'Running' ? 'Stopped' : 'Running');
+    instances.setStatus(first, first.status === 'Running' ? 'Stopped' : 'Running');
     const after = json();
     expect(after.equals(before)).toBe(false);
     expect(json()).toBe(after);

@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import type { Guise } from '../guise.ts';
+import type { SimulatedVersion } from '../guise.ts';
 import type { EventBus, Requestor } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
@@ -12,7 +12,7 @@ import { populate } from './populate.ts';
 type Options = {
   clock: Clock;
   events: EventBus;
-  guise: Guise;
+  version: SimulatedVersion;
   seed: number;
   /** The initial number of instances. */
   count: number;
@@ -92,7 +92,7 @@ export class Instances {
       ...settings,
     };
     this.#put(instance);
-    const location = this.#options.guise.product === 'incus' ? { location: member.name } : {};
+    const location = this.#options.version.product === 'incus' ? { location: member.name } : {};
     this.emit('created', instance, { context: { ...location, 'storage-pool': pool, type } });
     return instance;
   }
@@ -113,7 +113,7 @@ export class Instances {
    * Changes the status and emits the event. `isClean` makes a stop a shutdown. Returns undefined if the instance was
    * ephemeral and the stop deleted it.
    */
-  become(
+  setStatus(
     instance: Instance,
     status: InstanceStatus,
     { isClean = false, ...options }: EventOptions & { isClean?: boolean } = {},

@@ -1,5 +1,5 @@
-import type { Guise } from '../guise.ts';
-import { absentInstance, apiInstance, fullParts } from './api-instance.ts';
+import type { SimulatedVersion } from '../guise.ts';
+import { unreachableInstance, apiInstance, fullParts } from './api-instance.ts';
 import type { Instance } from './instance.ts';
 
 type Recursion = 1 | 2;
@@ -7,42 +7,45 @@ type Recursion = 1 | 2;
 type View = {
   recursion: Recursion;
   instances: readonly Instance[];
-  placeOf: (instance: Instance) => { location: string; isAbsent: boolean };
+  locationOf: (instance: Instance) => { location: string; isAbsent: boolean };
 };
 
-type Written = { location: string; isAbsent: boolean; text: string };
+type CacheEntry = { location: string; isAbsent: boolean; text: string };
 
 /** Caches the JSON of each instance until it changes, because a list of thousands is several megabytes. */
 export class ListCache {
   readonly #seed: number;
-  readonly #guise: Guise;
-  readonly #written: Record<Recursion, WeakMap<Instance, Written>> = { 1: new WeakMap(), 2: new WeakMap() };
+  readonly #version: SimulatedVersion;
+  readonly #entries: Record<Recursion, WeakMap<Instance, CacheEntry>> = {
+    1: new WeakMap(),
+    2: new WeakMap(),
+  };
   readonly #joined = new Map<string, { texts: readonly string[]; json: Buffer }>();
 
-  constructor(seed: number, guise: Guise) {
+  constructor(seed: number, version: SimulatedVersion) {
     this.#seed = seed;
-    this.#guise = guise;
+    this.#version = version;
   }
 
   /** Returns a JSON array. `key` identifies the list across requests. */
-  json(key: string, { recursion, instances, placeOf }: View): Buffer {
-    const texts = instances.map((instance) => this.#text(recursion, instance, placeOf(instance)));
-    const known = this.#joined.get(key);
-    if (known && isSame(known.texts, texts)) return known.json;
+  json(key: string, { recursion, instances, locationOf }: View): Buffer {
+    const texts = instances.map((instance) => this.#text(recursion, instance, locationOf(instance)));
+    const cached = this.#joined.get(key);
+    if (cached && isSame(cached.texts, texts)) return cached.json;
     const json = Buffer.from(`[${texts.join(',')}]`);
     this.#joined.set(key, { texts, json });
     return json;
   }
 
-  #text(recursion: Recursion, instance: Instance, { location, isAbsent }: Omit<Written, 'text'>): string {
-    const known = this.#written[recursion].get(instance);
-    if (known?.location === location && known.isAbsent === isAbsent) return known.text;
-    const shown = isAbsent
-      ? absentInstance(instance, location, this.#guise)
+  #text(recursion: Recursion, instance: Instance, { location, isAbsent }: Omit<CacheEntry, 'text'>): string {
+    const cached = this.#entries[recursion].get(instance);
+    if (cached?.location === location && cached.isAbsent === isAbsent) return cached.text;
+    const body = isAbsent
+      ? unreachableInstance(instance, location, this.#version)
       : apiInstance(instance, { seed: this.#seed, location });
     const more = isAbsent ? { backups: null, state: null, snapshots: null } : fullParts(instance, this.#seed);
-    const text = JSON.stringify(recursion === 2 ? { ...shown, ...more } : shown);
-    this.#written[recursion].set(instance, { location, isAbsent, text });
+    const text = JSON.stringify(recursion === 2 ? { ...body, ...more } : body);
+    this.#entries[recursion].set(instance, { location, isAbsent, text });
     return text;
   }
 }

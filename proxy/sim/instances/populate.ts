@@ -4,7 +4,7 @@ import type { Random } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
 import { isUp } from './instance.ts';
 import type { Instance, InstanceStatus } from './instance.ts';
-import { secretMark } from './settings.ts';
+import { secretPrefix } from './settings.ts';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
@@ -35,10 +35,13 @@ function lastUsed(random: Random, nowMs: number, createdAtMs: number, status: In
   return Math.round(createdAtMs + random() ** 0.3 * (nowMs - createdAtMs));
 }
 
-type Place = { random: Random; nowMs: number; members: readonly Member[]; pools: readonly Pool[] };
+type PopulateOptions = { random: Random; nowMs: number; members: readonly Member[]; pools: readonly Pool[] };
 
 /** Generates `count` instances on random members. Names are unique within a project. */
-export function populate(count: number, { random, nowMs, members, pools }: Place): Omit<Instance, 'id'>[] {
+export function populate(
+  count: number,
+  { random, nowMs, members, pools }: PopulateOptions,
+): Omit<Instance, 'id'>[] {
   const taken = new Map<string, number>();
   return Array.from({ length: count }, () => {
     const project = projectOf(random);
@@ -54,7 +57,7 @@ export function populate(count: number, { random, nowMs, members, pools }: Place
     const hash = hashOf(`${project}/${name}/data`);
     const data = {
       path: '/srv/data',
-      source: `/srv/tenants/${secretMark}${hash.toString(16)}`,
+      source: `/srv/tenants/${secretPrefix}${hash.toString(16)}`,
       type: 'disk',
     };
     return {

@@ -4,7 +4,7 @@ import type { Random } from '../random.ts';
 import type { Device, Instance } from './instance.ts';
 
 /** Prefix of every secret in instance configuration and devices, so that tests can detect leaks. */
-export const secretMark = 'sim-secret-';
+export const secretPrefix = 'sim-secret-';
 
 /** The `expanded_` fields include the profile. */
 export type Settings = {
@@ -27,8 +27,8 @@ const profile = {
 
 const userData = (name: string, random: Random): string =>
   `#cloud-config\nhostname: ${name}\nusers:\n  - name: deploy\n    sudo: ALL=(ALL) NOPASSWD:ALL\n` +
-  `    passwd: ${secretMark}${serial(random, 16, hexDigits)}\nwrite_files:\n  - path: /etc/app/credentials\n` +
-  `    permissions: '0600'\n    content: |\n      database=postgres://app:${secretMark}${serial(random, 12, hexDigits)}@db/app\n`;
+  `    passwd: ${secretPrefix}${serial(random, 16, hexDigits)}\nwrite_files:\n  - path: /etc/app/credentials\n` +
+  `    permissions: '0600'\n    content: |\n      database=postgres://app:${secretPrefix}${serial(random, 12, hexDigits)}@db/app\n`;
 
 const images = ['ubuntu 24.04', 'ubuntu 22.04', 'Debian bookworm', 'Alpine 3.20'];
 
@@ -57,13 +57,13 @@ export function settingsOf(instance: Instance, seed: number): Settings {
   const isContainer = instance.type === 'container';
   const generated = {
     'cloud-init.user-data': userData(instance.name, random),
-    'environment.API_TOKEN': `${secretMark}${serial(random, 24, hexDigits)}`,
+    'environment.API_TOKEN': `${secretPrefix}${serial(random, 24, hexDigits)}`,
     'image.description': `${pick(random, images)} amd64`,
     'image.type': isContainer ? 'squashfs' : 'disk-kvm.img',
     'limits.cpu': String(1 + Math.floor(random() * 4)),
     'limits.memory': `${2 ** Math.floor(random() * 4)}GiB`,
     ...(isContainer ? { 'security.nesting': 'true' } : { 'security.secureboot': 'false' }),
-    'user.password': `${secretMark}${serial(random, 10, hexDigits)}`,
+    'user.password': `${secretPrefix}${serial(random, 10, hexDigits)}`,
     ...volatileConfig(instance, random),
   };
   const config = sorted(mergeConfig(generated, instance.config));

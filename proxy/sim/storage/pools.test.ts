@@ -3,7 +3,7 @@ import { z } from 'zod';
 
 import { startSim } from '../sim.ts';
 import type { PemPair, Sim, SimOptions } from '../sim.ts';
-import { ask, error, success } from '../testing/client.ts';
+import { sendRequest, error, success } from '../testing/client.ts';
 
 let sim: Sim;
 const start = async (options: SimOptions): Promise<void> => {
@@ -12,15 +12,15 @@ const start = async (options: SimOptions): Promise<void> => {
 afterEach(() => sim.close());
 
 const json = async (path: string, client: PemPair, member = 1): Promise<unknown> =>
-  (await ask(`${sim.endpoints[member - 1]}${path}`, { client })).json;
+  (await sendRequest(`${sim.endpoints[member - 1]}${path}`, { client })).json;
 
 const usage = { space: { used: expect.any(Number), total: expect.any(Number) } };
 const Usage = z.object({ metadata: z.object({ space: z.object({ used: z.number(), total: z.number() }) }) });
-const usedOf = (answer: unknown): number => Usage.parse(answer).metadata.space.used;
+const usedOf = (response: unknown): number => Usage.parse(response).metadata.space.used;
 
 describe('the storage pools', () => {
-  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('by %s are listed to an admin', async (guise) => {
-    await start({ guise });
+  it.each(['lxd-5.0', 'lxd-5.21', 'incus-6'] as const)('by %s are listed to an admin', async (version) => {
+    await start({ version });
     expect(await json('/1.0/storage-pools', sim.admin)).toEqual(
       success(['/1.0/storage-pools/local', '/1.0/storage-pools/remote']),
     );
@@ -39,8 +39,8 @@ describe('the storage pools', () => {
     ['lxd-5.21', undefined],
     ['incus-6', error(500, 'Certificate is restricted')],
     ['incus-7', error(500, 'Certificate is restricted')],
-  ] as const)('by %s are listed, or not, to a restricted certificate', async (guise, refusal) => {
-    await start({ guise });
+  ] as const)('by %s are listed, or not, to a restricted certificate', async (version, refusal) => {
+    await start({ version });
     for (const client of [sim.restricted, sim.restrictedWithProjects]) {
       for (const path of ['/1.0/storage-pools', '/1.0/storage-pools?recursion=1']) {
         const list = await json(path, client);
@@ -55,7 +55,7 @@ describe('the storage pools', () => {
   });
 
   it('are each for itself, or the same for all', async () => {
-    await start({ guise: 'lxd-5.0' });
+    await start({ version: 'lxd-5.0' });
     const of = (pool: string, member: number) =>
       json(`/1.0/storage-pools/${pool}/resources`, sim.restricted, member).then(usedOf);
     expect(await of('local', 1)).not.toBe(await of('local', 2));
@@ -79,8 +79,8 @@ describe('the storage pools', () => {
   it.each([
     ['lxd-5.21', 'restricted'],
     ['incus-6', 'restrictedWithProjects'],
-  ] as const)('by %s are as the state of a member has them', async (guise, who) => {
-    await start({ guise });
+  ] as const)('by %s are as the state of a member has them', async (version, who) => {
+    await start({ version });
     const state = await json('/1.0/cluster/members/node-2/state', sim[who]);
     const inodes = { used: expect.any(Number), total: expect.any(Number) };
     expect(state).toMatchObject({

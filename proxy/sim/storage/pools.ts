@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import { wander, wholePages } from '../hardware/figures.ts';
+import { drift, wholePages } from '../hardware/figures.ts';
 import { hostOf } from '../hardware/host.ts';
 import type { Member } from '../member.ts';
 import { hashOf, seededRandom } from '../random.ts';
@@ -73,7 +73,7 @@ export class Pools {
     return !this.#unavailable.has(`${name}/${id}`);
   }
 
-  letBe(): void {
+  clearFaults(): void {
     this.#unavailable.clear();
     this.#filled.clear();
   }
@@ -81,8 +81,8 @@ export class Pools {
   usage(pool: Pool, member: Member): Usage {
     const { clock, seed, memberCount } = this.#options;
     const random = seededRandom(hashOf(`${seed}/${keyOf(pool, member)}`));
-    const habit = 0.15 + 0.5 * random() + 0.05 * wander(random, clock.nowMs());
-    const share = this.#filled.get(keyOf(pool, member)) ?? habit;
+    const baseline = 0.15 + 0.5 * random() + 0.05 * drift(random, clock.nowMs());
+    const share = this.#filled.get(keyOf(pool, member)) ?? baseline;
     const total = wholePages(
       pool.isShared ? memberCount * 10_000_000_000_000 : hostOf(member.id, seed).poolDisk.size * 0.98,
     );

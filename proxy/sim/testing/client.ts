@@ -6,9 +6,9 @@ import type { PemPair } from '../sim.ts';
 export type Reply = { status: number; headers: IncomingHttpHeaders; text: string; json: unknown };
 
 /** Only a guard against hanging requests. */
-const HANGS_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
-type Ask = {
+type RequestOptions = {
   client?: PemPair | undefined;
   method?: string;
   /** Sent verbatim instead of the URL's normalized path. */
@@ -23,9 +23,9 @@ type Ask = {
  * Sends a request to a member, on a new connection unless `agent` is set. Rejects with `ETIMEDOUT` on
  * timeout, or with the system error. `json` is undefined if the body is not JSON.
  */
-export function ask(
+export function sendRequest(
   url: string,
-  { client, method = 'GET', path, body, headers = {}, agent, timeoutMs = HANGS_MS }: Ask = {},
+  { client, method = 'GET', path, body, headers = {}, agent, timeoutMs = TIMEOUT_MS }: RequestOptions = {},
 ): Promise<Reply> {
   return new Promise((resolve, reject) => {
     const request = https.request(

@@ -1,14 +1,14 @@
 import type { MaintenanceAction } from '../evacuation/rejection.ts';
-import type { GuiseName } from '../guise.ts';
-import { guiseNames } from '../guise.ts';
+import type { VersionName } from '../guise.ts';
+import { versionNames } from '../guise.ts';
 import type { Instance, InstanceStatus } from '../instances/instance.ts';
 import type { NewInstance } from '../instances/instances.ts';
 import type { Requestor } from '../lifecycle.ts';
 import { maintain } from '../maintenance.ts';
 import type { Operation } from '../operations.ts';
 import { statusOf } from '../status.ts';
-import { named, scene } from './scene.ts';
-import type { Scene } from './scene.ts';
+import { named, createTestWorld } from './scene.ts';
+import type { TestWorld } from './scene.ts';
 
 export type InstanceSpec = Partial<Omit<NewInstance, 'name' | 'member'>> & {
   on?: string;
@@ -20,19 +20,19 @@ const CLIENT: Requestor = { username: 'root', protocol: 'unix', address: '@' };
 /** One row for each version: `usual`, unless `exceptions` has another value. */
 export const perVersion = <Value>(
   usual: Value,
-  exceptions: Partial<Record<GuiseName, Value>> = {},
-): [GuiseName, Value][] => guiseNames.map((version) => [version, exceptions[version] ?? usual]);
+  exceptions: Partial<Record<VersionName, Value>> = {},
+): [VersionName, Value][] => versionNames.map((version) => [version, exceptions[version] ?? usual]);
 
 /** Three members on a fake clock. Instances are running containers on node-2 by default. */
 export class TestCluster {
-  readonly scene: Scene;
+  readonly scene: TestWorld;
 
-  constructor(version: GuiseName, instances: Record<string, InstanceSpec> = {}) {
-    this.scene = scene(3, 1, 0, version);
+  constructor(version: VersionName, instances: Record<string, InstanceSpec> = {}) {
+    this.scene = createTestWorld(3, 1, 0, version);
     for (const [name, { on = 'node-2', status = 'Running', ...spec }] of Object.entries(instances)) {
       const member = named(this.scene.world, on);
       const defaults = { project: 'default', type: 'container', pool: 'local' } as const;
-      this.scene.instances.become(
+      this.scene.instances.setStatus(
         this.scene.instances.create({ ...defaults, ...spec, name, member }),
         status,
       );
@@ -63,6 +63,7 @@ export class TestCluster {
 
   memberStatus(name = 'node-2'): string {
     const { world, clock } = this.scene;
-    return statusOf(named(world, name), clock.nowMs(), world.timings.offlineThresholdMs, world.guise).status;
+    return statusOf(named(world, name), clock.nowMs(), world.timings.offlineThresholdMs, world.version)
+      .status;
   }
 }

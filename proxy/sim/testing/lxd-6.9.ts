@@ -2,10 +2,10 @@
  * Observations of a real three-member LXD 6.9 cluster, polled once per second on each member. `list` has the
  * status and roles of each member. Times are the observed minimum and maximum, in seconds after the fault.
  */
-export const seen = {
-  well: ['Online database-leader', 'Online database-voter', 'Online database-voter'],
+export const observed = {
+  healthy: ['Online database-leader', 'Online database-voter', 'Online database-voter'],
   /** For a client without a certificate: the fields of `GET /1.0`, and the error on all other paths. */
-  stranger: {
+  untrusted: {
     fields: [
       'api_extensions',
       'api_status',

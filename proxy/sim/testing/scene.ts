@@ -1,8 +1,8 @@
 import { fakeClock } from './fake-clock.ts';
 import type { FakeClock } from './fake-clock.ts';
 import type { Context } from '../evacuation/context.ts';
-import { guises } from '../guise.ts';
-import type { GuiseName } from '../guise.ts';
+import { versions } from '../guise.ts';
+import type { VersionName } from '../guise.ts';
 import { Networks } from '../networks.ts';
 import { PlacementGroups } from '../placement-groups.ts';
 import { Projects } from '../projects.ts';
@@ -15,30 +15,35 @@ import { Pools } from '../storage/pools.ts';
 import { timingsAt } from '../timings.ts';
 import { World } from '../world.ts';
 
-export type Scene = Context & { clock: FakeClock };
+export type TestWorld = Context & { clock: FakeClock };
 
 /** Creates a cluster on a fake clock at speed 1, with members `node-1`, `node-2` and so on. */
-export function scene(members: number, seed = 1, instanceCount = 0, guiseName: GuiseName = 'lxd-5.0'): Scene {
+export function createTestWorld(
+  members: number,
+  seed = 1,
+  instanceCount = 0,
+  versionName: VersionName = 'lxd-5.0',
+): TestWorld {
   const clock = fakeClock();
-  const guise = guises[guiseName];
-  const events = new EventBus(clock, guise);
+  const version = versions[versionName];
+  const events = new EventBus(clock, version);
   const random = seededRandom(seed);
   const names = Array.from({ length: members }, (_, index) => `node-${index + 1}`);
   const world = new World({
     clock,
-    timings: timingsAt(1, guise.timings),
+    timings: timingsAt(1, version.timings),
     random,
-    guise,
+    version,
     events,
     members: names.map((name) => ({ name, url: `https://${name}`, failureDomain: 'default' })),
   });
-  const operations = new Operations({ clock, random, guise, keptMs: 5000, onChange: () => {} });
+  const operations = new Operations({ clock, random, version, retentionMs: 5000, onChange: () => {} });
   const pools = new Pools({ clock, seed, memberCount: members });
   const instances = new Instances(
     {
       clock,
       events,
-      guise,
+      version,
       seed,
       count: instanceCount,
       pools: pools.list(),
@@ -46,7 +51,7 @@ export function scene(members: number, seed = 1, instanceCount = 0, guiseName: G
     },
     world.members(),
   );
-  const projects = new Projects(events, guise.product);
+  const projects = new Projects(events, version.product);
   return {
     seed,
     clock,

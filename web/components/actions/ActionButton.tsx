@@ -14,7 +14,7 @@ export function ActionButton({ offer, look = 'link' }: { offer: Offer; look?: 'l
         onClick={() => setOpened(offer)}
         className={look === 'link' ? 'rounded-sm underline underline-offset-3' : ''}
       >
-        {offer.word}
+        {offer.label}
       </Button>
       {opened !== null && <LazyActionDialog offer={opened} onClose={() => setOpened(null)} />}
     </>

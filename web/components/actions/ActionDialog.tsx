@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { ActionForm } from './dialog/ActionForm.tsx';
 import { EditForm } from './dialog/EditForm.tsx';
@@ -25,10 +25,10 @@ export function ActionDialog({ cluster, offer, onClose, from }: ActionDialogProp
   };
   const Form = isEdit(offer) ? EditForm : ActionForm;
   return (
-    <Modal label={`${offer.word} ${offer.name}`.trim()} onClose={onClose} from={from}>
+    <Modal label={`${offer.label} ${offer.name}`.trim()} onClose={onClose} from={from}>
       <header className="flex items-center justify-between gap-3 border-b border-line px-5 py-2.5">
         <h2 className="min-w-0 text-lg font-semibold break-words">
-          {offer.word} <Foreign text={offer.name} />
+          {offer.label} <UntrustedText text={offer.name} />
         </h2>
         <span className="shrink-0">
           <ModalClose />

@@ -1,21 +1,21 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
-import { Foreign } from '../../ui/Foreign.tsx';
-import { useBoard } from '../useBoard.ts';
+import { UntrustedText } from '../../ui/Foreign.tsx';
+import { useDashboard } from '../useBoard.ts';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer, OfferContext } from './offers.ts';
 
 type ActionsMenuProps = {
   /** The subject, for the accessible name: `node-3`. */
   about: string;
-  offersOf(context: OfferContext): readonly Offer[];
+  getOffers(context: OfferContext): readonly Offer[];
   footer?: ReactNode;
   /** Shows only the icon, for table rows. */
   small?: boolean;
 };
 
 /** A menu of actions. The caller checks `useCanAct`. */
-export function ActionsMenu({ about, offersOf, footer, small = false }: ActionsMenuProps) {
+export function ActionsMenu({ about, getOffers, footer, small = false }: ActionsMenuProps) {
   const { cluster = '' } = useParams();
   const id = useId();
   const menu = useRef<HTMLDivElement>(null);
@@ -50,7 +50,7 @@ export function ActionsMenu({ about, offersOf, footer, small = false }: ActionsM
         {open && (
           <MenuItems
             cluster={cluster}
-            offersOf={offersOf}
+            getOffers={getOffers}
             onSelect={(offer) => {
               // Moves focus to the menu button, so that the dialog returns it there on close.
               menu.current?.hidePopover();
@@ -65,33 +65,33 @@ export function ActionsMenu({ about, offersOf, footer, small = false }: ActionsM
   );
 }
 
-type MenuItemsProps = Pick<ActionsMenuProps, 'offersOf'> & { cluster: string; onSelect(offer: Offer): void };
+type MenuItemsProps = Pick<ActionsMenuProps, 'getOffers'> & { cluster: string; onSelect(offer: Offer): void };
 
 /** Unavailable actions are listed as text with their reason. */
-function MenuItems({ cluster, offersOf, onSelect }: MenuItemsProps) {
-  const { view, verdict, nowMs } = useBoard(cluster);
-  const offers = offersOf({ snapshot: view.snapshot, verdict, nowMs });
+function MenuItems({ cluster, getOffers, onSelect }: MenuItemsProps) {
+  const { view, verdict, nowMs } = useDashboard(cluster);
+  const offers = getOffers({ snapshot: view.snapshot, verdict, nowMs });
   return offers.map((offer, index) => {
-    const { word, unable } = offer;
-    if (unable === null) {
+    const { label, disabledReason } = offer;
+    if (disabledReason === null) {
       return (
         <button
-          key={word}
+          key={label}
           type="button"
           onClick={() => onSelect(offer)}
           className="block w-full rounded-sm px-2.5 py-1.5 text-left hover:bg-hover"
         >
-          {word} …
+          {label} …
         </button>
       );
     }
     // Actions with the same reason share one entry.
-    const sameReason = offers.filter((each) => each.unable === unable);
+    const sameReason = offers.filter((each) => each.disabledReason === disabledReason);
     if (sameReason.at(-1) !== offers[index]) return null;
     return (
-      <p key={word} className="px-2.5 py-1.5 text-soft">
-        {sameReason.map((each) => each.word).join(', ')}
-        <Foreign text={unable} className="block text-sm text-faint" />
+      <p key={label} className="px-2.5 py-1.5 text-soft">
+        {sameReason.map((each) => each.label).join(', ')}
+        <UntrustedText text={disabledReason} className="block text-sm text-faint" />
       </p>
     );
   });

@@ -5,22 +5,22 @@ import { productName } from '~domain/witness.ts';
 import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { runPieces } from '../../lib/action-run.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { RelativeTime } from '../RelativeTime.tsx';
-import { useBoard } from '../useBoard.ts';
+import { useDashboard } from '../useBoard.ts';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { clusterOffers, groupOffers, memberOffers } from './offers.ts';
-import { useMayAct } from './useMayAct.ts';
+import { useCanAct } from './useMayAct.ts';
 
 /** Hidden if the user may not act. The member's Commands panel shows the reason. */
 export function MemberActions({ member: name, inRow = false }: { member: string; inRow?: boolean }) {
   const { cluster = '' } = useParams();
-  if (!useMayAct(cluster)) return null;
+  if (!useCanAct(cluster)) return null;
   const menu = (
     <ActionsMenu
       about={name}
       small={inRow}
-      offersOf={(context) => {
+      getOffers={(context) => {
         const member = context.snapshot.members.find(({ server_name }) => server_name === name);
         return member === undefined ? [] : memberOffers(member, context);
       }}
@@ -50,11 +50,13 @@ function LastRun({ member }: { member: string }) {
   if (last === undefined || last.endedAtMs === null) return null;
   return (
     <p className="border-t border-line px-2.5 py-1.5 text-sm break-words text-soft">
-      {runPieces(last).map(({ text, name }, index) => (name ? <Foreign key={index} text={text} /> : text))}{' '}
-      <RelativeTime atMs={last.endedAtMs} nowMs={nowMs} stop={false} />
+      {runPieces(last).map(({ text, name }, index) =>
+        name ? <UntrustedText key={index} text={text} /> : text,
+      )}{' '}
+      <RelativeTime atMs={last.endedAtMs} nowMs={nowMs} focusable={false} />
       {last.message !== null && (
         <>
-          : <Foreign text={last.message} whole />
+          : <UntrustedText text={last.message} full />
         </>
       )}
     </p>
@@ -64,8 +66,8 @@ function LastRun({ member }: { member: string }) {
 export function ClusterActions() {
   const { cluster = '' } = useParams();
   return (
-    useMayAct(cluster) && (
-      <ActionsMenu about="the cluster" offersOf={clusterOffers} footer={<ServerUiLink />} />
+    useCanAct(cluster) && (
+      <ActionsMenu about="the cluster" getOffers={clusterOffers} footer={<ServerUiLink />} />
     )
   );
 }
@@ -73,7 +75,7 @@ export function ClusterActions() {
 /** Links to the server's own web UI, for tasks that Rollcall does not cover. */
 function ServerUiLink() {
   const { cluster = '' } = useParams();
-  const { cluster: identity, members } = useBoard(cluster).view.snapshot;
+  const { cluster: identity, members } = useDashboard(cluster).view.snapshot;
   const url = members.find(({ server_name }) => server_name === identity.answeringMember)?.url ?? '';
   if (!url.startsWith('https://')) return null;
   return (
@@ -91,12 +93,12 @@ function ServerUiLink() {
 
 export function GroupActions({ group: name }: { group: string }) {
   const { cluster = '' } = useParams();
-  if (!useMayAct(cluster)) return null;
+  if (!useCanAct(cluster)) return null;
   return (
     <ActionsMenu
       about={name}
       small
-      offersOf={(context) => {
+      getOffers={(context) => {
         const group = context.snapshot.groups.find((each) => each.name === name);
         return group === undefined ? [] : groupOffers(group, context);
       }}

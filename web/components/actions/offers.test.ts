@@ -4,7 +4,7 @@ import { one, two } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
   NOW_MS,
-  type SceneDiffers,
+  type SnapshotOverrides,
   evacuated,
   instance,
   offline,
@@ -18,16 +18,16 @@ import type { Member } from '~wire/snapshot.ts';
 import { type FormValues, initialValues, toAction } from './dialog/form-values.ts';
 import { type Offer, type OfferContext, instanceOffers, memberOffers } from './offers.ts';
 
-function contextOf(overrides: SceneDiffers = {}): OfferContext {
+function contextOf(overrides: SnapshotOverrides = {}): OfferContext {
   const snapshot = snapshotOf(overrides);
   return { snapshot, verdict: assess(snapshot, NOW_MS), nowMs: NOW_MS };
 }
 
-const offersFor = (member: Member, overrides: SceneDiffers = {}): Offer[] =>
+const offersFor = (member: Member, overrides: SnapshotOverrides = {}): Offer[] =>
   memberOffers(member, contextOf({ members: [one, two, member], ...overrides }));
 
 function find(offers: readonly Offer[], word: string): Offer {
-  const offer = offers.find((each) => each.word === word);
+  const offer = offers.find((each) => each.label === word);
   if (offer === undefined) throw new Error(`${word} is not offered`);
   return offer;
 }
@@ -35,9 +35,9 @@ function find(offers: readonly Offer[], word: string): Offer {
 const actionOf = (offer: Offer, values: FormValues = {}): Action | null =>
   toAction(offer, { ...initialValues(offer.fields), ...values });
 
-const wordsOf = (offers: readonly Offer[]): string[] => offers.map(({ word }) => word);
+const wordsOf = (offers: readonly Offer[]): string[] => offers.map(({ label }) => label);
 const reasonsOf = (offers: readonly Offer[]): (string | null)[] => [
-  ...new Set(offers.map(({ unable }) => unable)),
+  ...new Set(offers.map(({ disabledReason }) => disabledReason)),
 ];
 
 const evacuation = (state: ActionRun['state']): ActionRun => ({
@@ -81,8 +81,8 @@ describe('member offers', () => {
 
   it('cannot evacuate an offline member, and removes it by force', () => {
     const offers = offersFor(offline('node-3', MINUTE));
-    expect(find(offers, 'Evacuate').unable).toMatch(/runs on the member itself/);
-    expect(find(offers, 'Remove').unable).toBeNull();
+    expect(find(offers, 'Evacuate').disabledReason).toMatch(/runs on the member itself/);
+    expect(find(offers, 'Remove').disabledReason).toBeNull();
     expect(actionOf(find(offers, 'Remove'))).toMatchObject({ force: true });
   });
 
@@ -103,7 +103,9 @@ describe('member offers', () => {
   });
 
   it('cannot remove the only member', () => {
-    expect(find(memberOffers(one, contextOf({ members: [one] })), 'Remove').unable).toMatch(/only member/);
+    expect(find(memberOffers(one, contextOf({ members: [one] })), 'Remove').disabledReason).toMatch(
+      /only member/,
+    );
   });
 
   it('requires a new name to rename', () => {
@@ -161,7 +163,7 @@ describe('instance offers', () => {
       [instance('a', 'node-1'), instance('b', 'node-1', { status: 'Stopped' })],
       contextOf(),
     );
-    expect(offers.map(({ word, name }) => `${word} ${name}`)).toEqual([
+    expect(offers.map(({ label, name }) => `${label} ${name}`)).toEqual([
       'Start b',
       'Stop a',
       'Restart a',

@@ -1,5 +1,5 @@
 /** The actions that menus, buttons and the command palette offer. One dialog handles all of them. */
-export { whyNotItself } from './offers/availability.ts';
+export { whyMemberUnreachable as whyNotItself } from './offers/availability.ts';
 export { cancelOffer, clusterOffers, groupOffers, warningOffers } from './offers/cluster.ts';
 export { instanceOffers } from './offers/instances.ts';
 export { memberOffers } from './offers/member.ts';

@@ -3,7 +3,7 @@ import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useAt } from '../../url/at.tsx';
 
 /** Whether the user may start actions on the cluster. Always false while viewing history. */
-export function useMayAct(cluster: string): boolean {
+export function useCanAct(cluster: string): boolean {
   const live = useAt() === 'live';
   const { data } = useQuery({ ...actionsQuery(cluster), enabled: live && cluster !== '' });
   return live && data?.refusal === null;

@@ -1,33 +1,33 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
-import type { InstancesAnswer } from '~wire/detail.ts';
+import type { InstancesResponse } from '~wire/detail.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';
 import type { Filter } from '../../lib/rows.ts';
 import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
 import { ActionsMenu } from '../actions/ActionsMenu.tsx';
 import { instanceOffers } from '../actions/offers.ts';
-import { useMayAct } from '../actions/useMayAct.ts';
-import { AnswerNote } from '../AnswerNote.tsx';
+import { useCanAct } from '../actions/useMayAct.ts';
+import { QueryStatusNote } from '../AnswerNote.tsx';
 import { TextFilter } from '../TextFilter.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 import { InstanceTable, keyOf } from './InstanceTable.tsx';
 import { countStatuses, filterInstances, kindOf, sortInstances } from './instance-rows.ts';
 
 type InstanceListProps = {
-  answer: Pick<UseQueryResult<InstancesAnswer>, 'error' | 'data'>;
+  query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   cluster: ClusterIdentity;
   nowMs: number;
   columns: readonly InstanceColumn[];
   title?: string;
   /** The message for an empty list. */
-  none: string;
+  emptyMessage: string;
   /** Shown above the table. */
   note?: ReactNode;
 };
@@ -36,45 +36,50 @@ const NONE: readonly Instance[] = [];
 
 /** A filterable, sortable list of instances. */
 export function InstanceList({
-  answer,
+  query,
   cluster,
   nowMs,
   columns,
   title = 'Instances',
-  none,
+  emptyMessage,
   note,
 }: InstanceListProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(INSTANCE_SORT);
-  const all = answer.data?.value ?? NONE;
-  const part = answer.data?.part;
+  const all = query.data?.value ?? NONE;
+  const part = query.data?.part;
   const shown = useMemo(() => sortInstances(filterInstances(all, filter), sort), [all, filter, sort]);
   const count =
     shown.length === all.length
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
-  const told = useMemo(() => columns.filter((column) => tellsSomething(column, all)), [columns, all]);
-  const known = answer.data !== undefined && answer.data.value !== null;
-  const mayAct = useMayAct(cluster.key);
+  const visibleColumns = useMemo(
+    () => columns.filter((column) => isColumnUseful(column, all)),
+    [columns, all],
+  );
+  const hasData = query.data !== undefined && query.data.value !== null;
+  const mayAct = useCanAct(cluster.key);
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
-  const choose = useCallback(
-    (key: string, isChosen: boolean) =>
-      setKeys((before) => new Set(isChosen ? [...before, key] : [...before].filter((each) => each !== key))),
+  const onSelect = useCallback(
+    (key: string, isSelected: boolean) =>
+      setKeys(
+        (before) => new Set(isSelected ? [...before, key] : [...before].filter((each) => each !== key)),
+      ),
     [],
   );
   // Actions never apply to selected rows that the filter hides.
-  const chosen = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(keyOf(instance)));
+  const selected = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(keyOf(instance)));
   return (
     <Panel
       title={title}
-      count={known ? count : ''}
-      tools={known && all.length > 0 && <Tools all={all} filter={filter} onFilter={setFilter} />}
+      count={hasData ? count : ''}
+      tools={hasData && all.length > 0 && <InstanceFilters all={all} filter={filter} onFilter={setFilter} />}
     >
       {(part === undefined || part.status !== 'ok') && (
-        <AnswerNote answer={answer} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
+        <QueryStatusNote query={query} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
       )}
       {all.length > 0 && note}
-      {known && all.length === 0 && <p className="px-5 py-4 text-soft">{none}</p>}
+      {hasData && all.length === 0 && <p className="px-5 py-4 text-soft">{emptyMessage}</p>}
       {all.length > 0 && shown.length === 0 && (
         <p className="px-5 py-8 text-center text-soft">
           No matching instances.{' '}
@@ -87,10 +92,13 @@ export function InstanceList({
           </Button>
         </p>
       )}
-      {chosen.length > 0 && (
+      {selected.length > 0 && (
         <div className="flex flex-wrap items-center gap-3 border-b border-line bg-sunken px-5 py-2">
-          <p role="status">{formatCount(chosen.length)} selected</p>
-          <ActionsMenu about="selected instances" offersOf={(scene) => instanceOffers(chosen, scene, all)} />
+          <p role="status">{formatCount(selected.length)} selected</p>
+          <ActionsMenu
+            about="selected instances"
+            getOffers={(context) => instanceOffers(selected, context, all)}
+          />
           <Button
             look="link"
             onClick={() => setKeys(new Set())}
@@ -103,12 +111,12 @@ export function InstanceList({
       {shown.length > 0 && (
         <InstanceTable
           instances={shown}
-          columns={told}
+          columns={visibleColumns}
           sort={sort}
           onSort={setSort}
           nowMs={nowMs}
-          chosen={mayAct ? keys : undefined}
-          onChoose={choose}
+          selected={mayAct ? keys : undefined}
+          onSelect={onSelect}
         />
       )}
     </Panel>
@@ -116,19 +124,19 @@ export function InstanceList({
 }
 
 /** Hides uninformative columns: most clusters have one architecture, and many assign no static addresses. */
-function tellsSomething(column: InstanceColumn, all: readonly Instance[]): boolean {
+function isColumnUseful(column: InstanceColumn, all: readonly Instance[]): boolean {
   if (column === 'address') return all.some(({ addresses }) => addresses !== undefined);
   if (column === 'architecture') return new Set(all.map(({ architecture }) => architecture)).size > 1;
   return true;
 }
 
-type ToolsProps = { all: readonly Instance[]; filter: Filter; onFilter(filter: Filter): void };
+type InstanceFiltersProps = { all: readonly Instance[]; filter: Filter; onFilter(filter: Filter): void };
 
 /** The text filter and the status filters with their counts. */
-function Tools({ all, filter, onFilter }: ToolsProps) {
+function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   const counts = countStatuses(all);
-  const gone = filter.statuses.filter((status) => !counts.some(([known]) => known === status));
-  const kinds = [...Map.groupBy(all, kindOf)].map(([kind, those]) => counted(those.length, kind));
+  const absentStatuses = filter.statuses.filter((status) => !counts.some(([hasData]) => hasData === status));
+  const kinds = [...Map.groupBy(all, kindOf)].map(([kind, group]) => pluralize(group.length, kind));
   return (
     <>
       <TextFilter
@@ -137,7 +145,7 @@ function Tools({ all, filter, onFilter }: ToolsProps) {
         onChange={(text) => onFilter({ ...filter, text })}
       />
       <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
-        {[...counts, ...gone.map((status) => [status, 0] as const)].map(([status, count]) => (
+        {[...counts, ...absentStatuses.map((status) => [status, 0] as const)].map(([status, count]) => (
           <Button
             look="tool"
             key={status}
@@ -146,17 +154,17 @@ function Tools({ all, filter, onFilter }: ToolsProps) {
             className="max-w-56"
           >
             <InstanceShape status={status} />
-            <Foreign text={status} className="one-line" />
+            <UntrustedText text={status} className="one-line" />
             <span className="text-faint">{formatCount(count)}</span>
           </Button>
         ))}
       </div>
       <p className="ml-auto text-sm text-faint max-md:hidden">
-        <Foreign text={kinds.join(', ')} />
+        <UntrustedText text={kinds.join(', ')} />
       </p>
     </>
   );
 }
 
-const counted = (count: number, kind: string): string =>
+const pluralize = (count: number, kind: string): string =>
   `${formatCount(count)} ${kind}${count === 1 ? '' : 's'}`;

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 
-type Look = { tone: string; form: ReactNode };
+type StatusStyle = { tone: string; form: ReactNode };
 
-const OTHER: Look = {
+const DEFAULT_STYLE: StatusStyle = {
   tone: 'tone-attention',
   form: (
     <path
@@ -17,7 +17,7 @@ const OTHER: Look = {
 };
 
 /** Stopped is a normal state, so it has a neutral color. */
-const LOOKS: ReadonlyMap<string, Look> = new Map([
+const STATUS_STYLES: ReadonlyMap<string, StatusStyle> = new Map([
   ['Running', { tone: 'tone-online', form: <circle cx="8" cy="8" r="5" fill="currentColor" /> }],
   [
     'Stopped',
@@ -53,7 +53,7 @@ const LOOKS: ReadonlyMap<string, Look> = new Map([
 
 /** The icon for an instance status. It needs a text label next to it. */
 export function InstanceShape({ status }: { status: string }) {
-  const { tone, form } = LOOKS.get(status) ?? OTHER;
+  const { tone, form } = STATUS_STYLES.get(status) ?? DEFAULT_STYLE;
   return (
     <svg aria-hidden="true" viewBox="0 0 16 16" className={`size-3 shrink-0 text-mark ${tone}`}>
       {form}
@@ -65,7 +65,7 @@ export function InstanceStatus({ status }: { status: string }) {
   return (
     <span className="flex items-center gap-2">
       <InstanceShape status={status} />
-      <Foreign text={status} className="one-line" />
+      <UntrustedText text={status} className="one-line" />
     </span>
   );
 }

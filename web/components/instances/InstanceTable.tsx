@@ -3,9 +3,9 @@ import type { Instance } from '~wire/instance.ts';
 import type { Sort } from '../../lib/rows.ts';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
-import { INSTANCE_LOOKS } from './instance-columns.tsx';
+import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 
-const AGES_MOVE_MS = 10_000;
+const AGE_REFRESH_MS = 10_000;
 
 type InstanceTableProps = {
   instances: readonly Instance[];
@@ -14,34 +14,34 @@ type InstanceTableProps = {
   onSort(sort: Sort<InstanceColumn>): void;
   nowMs: number;
   /** The keys of the selected rows. Undefined hides the checkboxes. */
-  chosen: ReadonlySet<string> | undefined;
-  onChoose(key: string, chosen: boolean): void;
+  selected: ReadonlySet<string> | undefined;
+  onSelect(key: string, chosen: boolean): void;
 };
 
 export function InstanceTable(props: InstanceTableProps) {
-  const { instances, columns, sort, onSort, nowMs, chosen, onChoose } = props;
+  const { instances, columns, sort, onSort, nowMs, selected, onSelect } = props;
   const looks = useMemo(
     () => ({
-      ...INSTANCE_LOOKS,
+      ...INSTANCE_COLUMN_DEFS,
       name: {
-        ...INSTANCE_LOOKS.name,
+        ...INSTANCE_COLUMN_DEFS.name,
         cell: (instance: Instance) => (
           <>
-            {chosen !== undefined && (
+            {selected !== undefined && (
               <input
                 type="checkbox"
                 aria-label={`Select ${instance.name}`}
-                checked={chosen.has(keyOf(instance))}
-                onChange={(event) => onChoose(keyOf(instance), event.target.checked)}
+                checked={selected.has(keyOf(instance))}
+                onChange={(event) => onSelect(keyOf(instance), event.target.checked)}
                 className="mr-2.5 align-middle accent-accent"
               />
             )}
-            {INSTANCE_LOOKS.name.cell(instance, 0)}
+            {INSTANCE_COLUMN_DEFS.name.cell(instance, 0)}
           </>
         ),
       },
     }),
-    [chosen, onChoose],
+    [selected, onSelect],
   );
   return (
     <LongTable
@@ -49,13 +49,13 @@ export function InstanceTable(props: InstanceTableProps) {
       rows={instances}
       keyOf={keyOf}
       columns={columns}
-      looks={looks}
+      columnDefs={looks}
       head="name"
       // Rounded, so that rows do not re-render on every clock tick.
-      nowMs={nowMs - (nowMs % AGES_MOVE_MS)}
+      nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
       sort={sort}
       onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
-      guessPx={guessPx}
+      estimateHeightPx={guessPx}
     />
   );
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Instance } from '~wire/instance.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { Unknown } from '../FactList.tsx';
@@ -9,12 +9,12 @@ import { RelativeTime } from '../RelativeTime.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { isUp, kindOf } from './instance-rows.ts';
 
-export const INSTANCE_LOOKS: Readonly<Record<InstanceColumn, TableColumn<Instance>>> = {
+export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<Instance>>> = {
   name: {
     label: 'Name',
     track: 'minmax(9rem,1.2fr)',
     narrow: 'max-md:col-span-4',
-    cell: ({ name }) => <Foreign text={name} />,
+    cell: ({ name }) => <UntrustedText text={name} />,
   },
   member: {
     label: 'Member',
@@ -26,9 +26,9 @@ export const INSTANCE_LOOKS: Readonly<Record<InstanceColumn, TableColumn<Instanc
     label: 'Project',
     track: 'minmax(5rem,.6fr)',
     narrow: 'max-md:order-1 max-md:col-span-2 max-md:text-right',
-    cell: ({ project }) => words(project),
+    cell: ({ project }) => textCell(project),
   },
-  type: { label: 'Type', track: '7rem', cell: (instance) => words(kindOf(instance)) },
+  type: { label: 'Type', track: '7rem', cell: (instance) => textCell(kindOf(instance)) },
   status: {
     label: 'Status',
     track: '6.5rem',
@@ -39,7 +39,7 @@ export const INSTANCE_LOOKS: Readonly<Record<InstanceColumn, TableColumn<Instanc
     label: 'Address',
     track: 'minmax(6.5rem,.7fr)',
     narrow: 'max-md:order-5 max-md:col-span-4',
-    cell: ({ addresses = [] }) => words(addresses.join(', ')),
+    cell: ({ addresses = [] }) => textCell(addresses.join(', ')),
   },
   started: {
     label: 'Last start',
@@ -52,11 +52,11 @@ export const INSTANCE_LOOKS: Readonly<Record<InstanceColumn, TableColumn<Instanc
     track: 'minmax(6.5rem,.7fr)',
     cell: ({ createdAtMs }, nowMs) => ago(createdAtMs, nowMs),
   },
-  architecture: { label: 'Architecture', track: '6rem', cell: ({ architecture }) => words(architecture) },
+  architecture: { label: 'Architecture', track: '6rem', cell: ({ architecture }) => textCell(architecture) },
   profiles: {
     label: 'Profiles',
     track: 'minmax(6rem,.8fr)',
-    cell: ({ profiles }) => words(profiles.join(', ')),
+    cell: ({ profiles }) => textCell(profiles.join(', ')),
   },
   description: {
     label: 'Description',
@@ -65,11 +65,11 @@ export const INSTANCE_LOOKS: Readonly<Record<InstanceColumn, TableColumn<Instanc
   },
 };
 
-const words = (text: string): ReactNode => (text === '' ? <Unknown /> : <Foreign text={text} />);
+const textCell = (text: string): ReactNode => (text === '' ? <Unknown /> : <UntrustedText text={text} />);
 
 /** `nowMs` can lag by a few seconds, so it is clamped to avoid showing a time in the future. */
 const ago = (atMs: number | null, nowMs: number): ReactNode =>
-  atMs === null ? <Unknown /> : <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} stop={false} />;
+  atMs === null ? <Unknown /> : <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} focusable={false} />;
 
 /** Dimmed unless the instance has been running since that start. */
 function LastStart({ instance, nowMs }: { instance: Instance; nowMs: number }) {
@@ -87,11 +87,11 @@ function LastStart({ instance, nowMs }: { instance: Instance; nowMs: number }) {
 
 function Description({ instance: { description, ephemeral, stateful } }: { instance: Instance }) {
   const marks = [ephemeral && 'ephemeral', stateful && 'with saved state'].filter((mark) => mark !== false);
-  if (marks.length === 0) return words(description);
+  if (marks.length === 0) return textCell(description);
   return (
     <>
       <span className="text-soft">{marks.join(', ')}</span>
-      <Foreign after=" · " text={description} />
+      <UntrustedText prefix=" · " text={description} />
     </>
   );
 }

@@ -11,7 +11,7 @@ export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
 export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
 
-const wordsOf = (instance: Instance): string[] => [
+const searchableFields = (instance: Instance): string[] => [
   instance.name,
   instance.location,
   instance.project,
@@ -24,7 +24,7 @@ const wordsOf = (instance: Instance): string[] => [
 ];
 
 export const filterInstances = (instances: readonly Instance[], filter: Filter): Instance[] =>
-  filterRows(instances, filter, ({ status }) => [status], wordsOf);
+  filterRows(instances, filter, ({ status }) => [status], searchableFields);
 
 const KEYS: Readonly<Record<InstanceColumn, (instance: Instance) => SortKey>> = {
   name: ({ name }) => name,

@@ -1,7 +1,7 @@
-import { type Bounds, type Stretch, toPx, within } from '../../lib/stretches.ts';
+import { type Bounds, type ValueInterval, toPx, within } from '../../lib/stretches.ts';
 
 type LeadershipProps = {
-  leaders: readonly Stretch<string | null>[];
+  leaders: readonly ValueInterval<string | null>[];
   rows: readonly { name: string }[];
   bounds: Bounds;
   widthPx: number;

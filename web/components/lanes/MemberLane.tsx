@@ -1,12 +1,12 @@
 import { memo, useMemo } from 'react';
-import { type Bounds, clustersOf, piecesOf } from '../../lib/stretches.ts';
+import { type Bounds, groupByPixel, toSegments } from '../../lib/stretches.ts';
 import { Chips } from './Chips.tsx';
 import { Track } from './Track.tsx';
-import { APART_PX, leastPx, oursBands, statusBands } from './bands.ts';
-import { type Lane, endLane, oursShape, statusKind, statusShape } from './member-lanes.ts';
+import { MIN_TICK_GAP_PX, minWidthPx, probeBands, statusBands } from './bands.ts';
+import { type Lane, endLane, laneProbeShape, statusKind, statusShape } from './member-lanes.ts';
 
 /** Whether to draw the reported status and the probe result. */
-export type Witnesses = { status: boolean; ours: boolean };
+export type VisibleSources = { status: boolean; ours: boolean };
 
 type MemberLaneProps = {
   lane: Lane;
@@ -17,8 +17,8 @@ type MemberLaneProps = {
   endMs: number;
   lxdMs: number;
   oursMs: number;
-  happenings: readonly { atMs: number }[];
-  shown: Witnesses;
+  events: readonly { atMs: number }[];
+  shown: VisibleSources;
   bounds: Bounds;
   widthPx: number;
   rowPx: number;
@@ -33,29 +33,29 @@ export const MemberLane = memo(function MemberLane({
   endMs,
   lxdMs,
   oursMs,
-  happenings,
+  events,
   shown,
   bounds,
   widthPx,
   rowPx,
 }: MemberLaneProps) {
-  const bands = useMemo(() => ({ status: statusBands(rowPx), ours: oursBands(rowPx) }), [rowPx]);
+  const bands = useMemo(() => ({ status: statusBands(rowPx), ours: probeBands(rowPx) }), [rowPx]);
   const { status, ours } = useMemo(
     () => endLane(lane, { lxdMs, oursMs }, endMs),
     [lane, lxdMs, oursMs, endMs],
   );
-  const seen = piecesOf(ours, oursShape, leastPx, bounds, widthPx);
+  const probeSegments = toSegments(ours, laneProbeShape, minWidthPx, bounds, widthPx);
   // Leave unprobed intervals blank, because hatching on such a thin line would look dotted.
-  seen.delete('unknown');
+  probeSegments.delete('unknown');
   return (
     <>
       <svg aria-hidden="true" width={widthPx} height={rowPx} className="absolute inset-0">
         {shown.status && (
-          <Track pieces={piecesOf(status, statusKind, leastPx, bounds, widthPx)} bands={bands.status} />
+          <Track pieces={toSegments(status, statusKind, minWidthPx, bounds, widthPx)} bands={bands.status} />
         )}
-        {shown.ours && <Track pieces={seen} bands={bands.ours} />}
+        {shown.ours && <Track pieces={probeSegments} bands={bands.ours} />}
         <path
-          d={clustersOf(happenings, bounds, widthPx, APART_PX)
+          d={groupByPixel(events, bounds, widthPx, MIN_TICK_GAP_PX)
             .map(({ x }) => `M${Math.round(x) - 1} 1h2v5h-2z`)
             .join('')}
           className="fill-soft"
@@ -63,13 +63,13 @@ export const MemberLane = memo(function MemberLane({
       </svg>
       {shown.status && (
         <Chips
-          stretches={status}
+          intervals={status}
           bounds={bounds}
           widthPx={widthPx}
           bands={bands.status}
           labelOf={({ value }) => {
             const shape = statusShape(value);
-            return typeof value !== 'string' || shape === 'online' ? null : { shape, word: value };
+            return typeof value !== 'string' || shape === 'online' ? null : { shape, label: value };
           }}
         />
       )}

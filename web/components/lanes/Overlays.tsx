@@ -4,7 +4,7 @@ import type { Tick } from '../../lib/time-ticks.ts';
 type GridProps = { ticks: readonly Tick[]; firstMs: number; bounds: Bounds; widthPx: number };
 
 /** The width needed for the label of the range before recording started. */
-const WORDS_PX = 160;
+const LABEL_WIDTH_PX = 160;
 
 /** The grid lines behind the lanes, and the start of the recorded history. */
 export function Grid({ ticks, firstMs, bounds, widthPx }: GridProps) {
@@ -23,7 +23,7 @@ export function Grid({ ticks, firstMs, bounds, widthPx }: GridProps) {
           style={{ width: edgePx }}
           className="absolute inset-y-0 left-0 flex items-end justify-end border-r border-dashed border-faint bg-sunken"
         >
-          {edgePx >= WORDS_PX && (
+          {edgePx >= LABEL_WIDTH_PX && (
             <span className="sticky bottom-0 px-2 py-1 text-sm whitespace-nowrap text-soft">
               before recording started
             </span>
@@ -46,7 +46,7 @@ export function Crosshair({ px }: { px: number }) {
 }
 
 /** Marks the selected time, which the other pages also show. */
-export function MomentMark({ px }: { px: number }) {
+export function SelectedTimeMark({ px }: { px: number }) {
   return (
     <span aria-hidden="true" style={{ left: px - 1 }} className="absolute inset-y-0 w-0.5 bg-accent">
       <span className="sticky top-0 -ml-1 block size-2.5 rotate-45 bg-accent" />

@@ -1,15 +1,15 @@
 /** The vertical layout of a lane, in pixels. */
-import type { Shape } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
 
 export type Band = { top: number; height: number };
-export type Bands = Readonly<Record<Shape, Band>>;
+export type Bands = Readonly<Record<StatusShapeKind, Band>>;
 
 /** The band height depends on the status, so that color is never the only cue. Online is the thinnest. */
 export function statusBands(rowPx: number): Bands {
-  const most = Math.round(rowPx * 0.5);
+  const maxHeight = Math.round(rowPx * 0.5);
   const middle = rowPx * 0.42;
   const band = (share: number): Band => {
-    const height = Math.round(most * share);
+    const height = Math.round(maxHeight * share);
     return { top: Math.round(middle - height / 2), height };
   };
   return {
@@ -22,7 +22,7 @@ export function statusBands(rowPx: number): Bands {
 }
 
 /** The thin line below the status band that shows the probe result. */
-export function oursBands(rowPx: number): Bands {
+export function probeBands(rowPx: number): Bands {
   const middle = Math.round(rowPx * 0.84);
   const thin = { top: middle - 1, height: 2 };
   const thick = { top: middle - 3, height: 5 };
@@ -30,7 +30,8 @@ export function oursBands(rowPx: number): Bands {
 }
 
 /** Problems get a minimum width, so that short ones stay visible. */
-export const leastPx = (shape: Shape | null): number => (shape === 'online' || shape === null ? 0 : 2);
+export const minWidthPx = (shape: StatusShapeKind | null): number =>
+  shape === 'online' || shape === null ? 0 : 2;
 
 /** Events closer together than this share one tick. */
-export const APART_PX = 4;
+export const MIN_TICK_GAP_PX = 4;

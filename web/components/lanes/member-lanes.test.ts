@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import type { Span } from '~wire/series.ts';
+import type { StatusSpan } from '~wire/series.ts';
 import { NOW_MS, failed, online, silent, snapshotOf } from '~domain/testing/scenes.ts';
 import {
   ABSENT,
-  at,
+  intervalAt,
   endLane,
-  heardUntil,
+  lastSeen,
   isQuiet,
   lanesOf,
-  oursShape,
+  laneProbeShape,
   statusKind,
   statusShape,
-  wasThere,
+  wasMember,
 } from './member-lanes.ts';
 
 const ago = (ms: number): number => NOW_MS - ms;
-const span = (agoMs: number, status: string | null, ours: Span['ours'] = 'answering'): Span => ({
+const span = (agoMs: number, status: string | null, ours: StatusSpan['ours'] = 'answering'): StatusSpan => ({
   fromMs: ago(agoMs),
   status,
   ours,
@@ -35,7 +35,7 @@ describe('a lane', () => {
   })('node-1');
 
   it('has each witness for itself', () => {
-    const { status, ours } = endLane(lane, heardUntil(node, live, NOW_MS), NOW_MS);
+    const { status, ours } = endLane(lane, lastSeen(node, live, NOW_MS), NOW_MS);
     expect(status).toEqual([
       { fromMs: ago(540_000), toMs: ago(40_000), value: 'Online' },
       { fromMs: ago(40_000), toMs: NOW_MS, value: 'Offline' },
@@ -50,9 +50,9 @@ describe('a lane', () => {
     const slow = lanesOf({
       'node-1': [span(60_000, 'Online'), { ...span(40_000, 'Online'), slow: true }, span(10_000, 'Online')],
     })('node-1');
-    const { status, ours } = endLane(slow, heardUntil(node, live, NOW_MS), NOW_MS);
+    const { status, ours } = endLane(slow, lastSeen(node, live, NOW_MS), NOW_MS);
     expect(status).toHaveLength(1);
-    expect(ours.map(({ fromMs, value }) => [NOW_MS - fromMs, oursShape(value)])).toEqual([
+    expect(ours.map(({ fromMs, value }) => [NOW_MS - fromMs, laneProbeShape(value)])).toEqual([
       [60_000, 'online'],
       [40_000, 'attention'],
       [10_000, 'online'],
@@ -62,10 +62,10 @@ describe('a lane', () => {
 
   it('goes no further than it was seen', () => {
     const [member = node] = stale.members;
-    const { status, ours } = endLane(lane, heardUntil(member, stale, NOW_MS), NOW_MS);
+    const { status, ours } = endLane(lane, lastSeen(member, stale, NOW_MS), NOW_MS);
     expect(status.at(-1)).toEqual({ fromMs: ago(STALE_MS), toMs: NOW_MS, value: null });
     expect(ours.at(-1)).toEqual({ fromMs: ago(STALE_MS), toMs: NOW_MS, value: 'unknown' });
-    expect(at(status, ago(STALE_MS) - 1)?.value).toBe('Offline');
+    expect(intervalAt(status, ago(STALE_MS) - 1)?.value).toBe('Offline');
   });
 
   it('of a member that has no trail, or an odd name, is empty or its own', () => {
@@ -98,8 +98,8 @@ describe('a member that left', () => {
   });
 
   it('was there before', () => {
-    expect(wasThere(gone, { fromMs: ago(5000), toMs: NOW_MS })).toBe(true);
-    expect(wasThere(gone, { fromMs: ago(3000), toMs: NOW_MS })).toBe(false);
+    expect(wasMember(gone, { fromMs: ago(5000), toMs: NOW_MS })).toBe(true);
+    expect(wasMember(gone, { fromMs: ago(3000), toMs: NOW_MS })).toBe(false);
   });
 });
 
@@ -112,7 +112,7 @@ it('gives a form to every word', () => {
     'attention',
     'attention',
   ]);
-  expect((['answering', 'silent', 'wrong', 'pending', 'unknown'] as const).map(oursShape)).toEqual([
+  expect((['answering', 'silent', 'wrong', 'pending', 'unknown'] as const).map(laneProbeShape)).toEqual([
     'online',
     'offline',
     'attention',

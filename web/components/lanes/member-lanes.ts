@@ -3,37 +3,48 @@
  * observation.
  */
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { Span } from '~wire/series.ts';
+import type { StatusSpan } from '~wire/series.ts';
 import type { Level } from '~wire/verdict.ts';
-import { type Shape, lxdWord, ourWord, shapeOf } from '~domain/witness.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
-import { type Bounds, type Stretch, endedAt, indexAt, stretchesOf, within } from '../../lib/stretches.ts';
+import { type StatusShapeKind, reportedStatusOf, probeStatusOf, shapeOf } from '~domain/witness.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
+import {
+  type Bounds,
+  type ValueInterval,
+  endedAt,
+  indexAt,
+  toIntervals,
+  within,
+} from '../../lib/stretches.ts';
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
-export type Ours = Span['ours'] | 'slow';
-export const oursOf = ({ ours, slow }: Span): Ours => (slow === true ? 'slow' : ours);
+export type LaneProbeState = StatusSpan['ours'] | 'slow';
+export const probeStateOf = ({ ours, slow }: StatusSpan): LaneProbeState => (slow === true ? 'slow' : ours);
 
 /**
  * Marks a time when the member was not in the cluster. Other `LaneStatus` values are the reported status, or
  * null if it is unknown.
  */
 export const ABSENT = Symbol('no member');
-export type Status = string | null | typeof ABSENT;
+export type LaneStatus = string | null | typeof ABSENT;
 
-export type Lane = { name: string; status: Stretch<Status>[]; ours: Stretch<Ours>[] };
+export type Lane = {
+  name: string;
+  status: ValueInterval<LaneStatus>[];
+  ours: ValueInterval<LaneProbeState>[];
+};
 
 /** Returns a lookup that builds each member's lane on first use and caches it. */
-export function lanesOf(members: Readonly<Record<string, readonly Span[]>>): (name: string) => Lane {
+export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>): (name: string) => Lane {
   const spans = new Map(Object.entries(members));
-  const made = new Map<string, Lane>();
+  const cache = new Map<string, Lane>();
   return (name) => {
     const own = spans.get(name) ?? [];
-    const lane: Lane = made.get(name) ?? {
+    const lane: Lane = cache.get(name) ?? {
       name,
-      status: stretchesOf(own, ({ status, ours }) => (ours === 'absent' ? ABSENT : status)),
-      ours: stretchesOf(own, oursOf),
+      status: toIntervals(own, ({ status, ours }) => (ours === 'absent' ? ABSENT : status)),
+      ours: toIntervals(own, probeStateOf),
     };
-    made.set(name, lane);
+    cache.set(name, lane);
     return lane;
   };
 }
@@ -42,12 +53,12 @@ export function lanesOf(members: Readonly<Record<string, readonly Span[]>>): (na
 export type LastSeen = { lxdMs: number; oursMs: number };
 
 /** Returns `nowMs` for a fresh source and the time of the last observation for a stale one. */
-export function heardUntil(member: Member, snapshot: ClusterSnapshot, nowMs: number): LastSeen {
-  const { stale } = lxdWord(member, snapshot, nowMs);
-  const blind = ourWord(member.probe, snapshot, nowMs).state === 'unknown';
+export function lastSeen(member: Member, snapshot: ClusterSnapshot, nowMs: number): LastSeen {
+  const { stale } = reportedStatusOf(member, snapshot, nowMs);
+  const isProbeStale = probeStatusOf(member.probe, snapshot, nowMs).state === 'unknown';
   return {
     lxdMs: stale ? (snapshot.parts.members.observedAtMs ?? 0) : nowMs,
-    oursMs: blind ? (member.probe.observedAtMs ?? 0) : nowMs,
+    oursMs: isProbeStale ? (member.probe.observedAtMs ?? 0) : nowMs,
   };
 }
 
@@ -64,16 +75,17 @@ export function endLane({ name, status, ours }: Lane, { lxdMs, oursMs }: LastSee
   };
 }
 
-export const statusKind = (status: Status): Shape | null => (status === ABSENT ? null : statusShape(status));
-export const statusShape = (status: Status): Shape =>
+export const statusKind = (status: LaneStatus): StatusShapeKind | null =>
+  status === ABSENT ? null : statusShape(status);
+export const statusShape = (status: LaneStatus): StatusShapeKind =>
   typeof status === 'string' ? shapeOf(status) : 'unknown';
-export function statusWord(status: Status): string {
+export function laneStatusLabel(status: LaneStatus): string {
   if (status === ABSENT) return 'not a member';
   return status ?? 'status unknown';
 }
-export const levelShape = (level: Level): Shape => LEVEL_LOOKS[level].shape;
+export const levelShape = (level: Level): StatusShapeKind => LEVEL_STYLES[level].shape;
 
-const OURS_SHAPES: Readonly<Record<Ours, Shape>> = {
+const PROBE_SHAPES: Readonly<Record<LaneProbeState, StatusShapeKind>> = {
   answering: 'online',
   slow: 'attention',
   silent: 'offline',
@@ -82,9 +94,9 @@ const OURS_SHAPES: Readonly<Record<Ours, Shape>> = {
   unknown: 'unknown',
   absent: 'unknown',
 };
-export const oursShape = (ours: Ours): Shape => OURS_SHAPES[ours];
+export const laneProbeShape = (ours: LaneProbeState): StatusShapeKind => PROBE_SHAPES[ours];
 
-const OURS_WORDS: Readonly<Record<Ours, string>> = {
+const PROBE_LABELS: Readonly<Record<LaneProbeState, string>> = {
   answering: 'reachable',
   slow: 'reachable, slow',
   silent: 'unreachable',
@@ -93,18 +105,18 @@ const OURS_WORDS: Readonly<Record<Ours, string>> = {
   unknown: 'not probed',
   absent: 'not a member',
 };
-export const oursWord = (ours: Ours): string => OURS_WORDS[ours];
+export const laneProbeLabel = (ours: LaneProbeState): string => PROBE_LABELS[ours];
 
-export const at = <S extends Bounds>(stretches: readonly S[], atMs: number): S | null =>
+export const intervalAt = <S extends Bounds>(stretches: readonly S[], atMs: number): S | null =>
   stretches[indexAt(stretches, atMs)] ?? null;
 
-const TROUBLE: ReadonlySet<Shape> = new Set(['offline', 'evacuated', 'attention']);
+const PROBLEM_SHAPES: ReadonlySet<StatusShapeKind> = new Set(['offline', 'evacuated', 'attention']);
 
 /** Whether neither source shows a problem within `bounds`. Unknown intervals do not count as problems. */
 export const isQuiet = ({ status, ours }: Lane, bounds: Bounds): boolean =>
-  !within(status, bounds).some(({ value }) => TROUBLE.has(statusShape(value))) &&
-  !within(ours, bounds).some(({ value }) => TROUBLE.has(oursShape(value)));
+  !within(status, bounds).some(({ value }) => PROBLEM_SHAPES.has(statusShape(value))) &&
+  !within(ours, bounds).some(({ value }) => PROBLEM_SHAPES.has(laneProbeShape(value)));
 
 /** Whether the member was in the cluster at any time within `bounds`. */
-export const wasThere = ({ status }: Lane, bounds: Bounds): boolean =>
+export const wasMember = ({ status }: Lane, bounds: Bounds): boolean =>
   within(status, bounds).some(({ value }) => value !== ABSENT);

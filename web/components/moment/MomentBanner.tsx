@@ -5,55 +5,55 @@ import { useNow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { formatFull } from '../../lib/instant.ts';
 import { formatRelative } from '../../lib/relative.ts';
-import { type At, senselessAt, useAt, withAt } from '../../url/at.tsx';
+import { type At, invalidAt, useAt, withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { reviewPaths } from '../../url/review-paths.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Icon } from '../../ui/Icon.tsx';
-import { MomentField } from './MomentField.tsx';
-import { MomentSteps } from './MomentSteps.tsx';
-import { BlindNote, MomentWorth, UnreadableNote } from './MomentWorth.tsx';
+import { TimeField } from './MomentField.tsx';
+import { TimeSteps } from './MomentSteps.tsx';
+import { DataGapNote, DataAge, UnreadableNote } from './MomentWorth.tsx';
 
 const link = 'underline decoration-current/50 underline-offset-3 hover:decoration-current';
 
 /** The banner on pages that show history: the selected time, the state of its data, and time navigation. */
-export function MomentBanner() {
+export function HistoryBanner() {
   const at = useAt();
-  return at === 'live' ? <Senseless /> : <Chosen atMs={at} />;
+  return at === 'live' ? <InvalidTimeBanner /> : <SelectedTimeBanner atMs={at} />;
 }
 
 /** Shown when the time in the URL is invalid. The page then shows live data. */
-function Senseless() {
+function InvalidTimeBanner() {
   const [params] = useSearchParams();
   return (
-    <Band>
+    <BannerFrame>
       <p className="min-w-0">
         <strong>Showing live data.</strong> The URL contains “
-        <Foreign text={senselessAt(params) ?? ''} />
+        <UntrustedText text={invalidAt(params) ?? ''} />
         ”, which is not a valid time. Use the format 2026-11-20T03:12:07Z.
       </p>
-      <Go />
+      <GoToTime />
       <Link to={{ search: withAt(params, 'live').toString() }} replace className={link}>
         Stay live
       </Link>
-    </Band>
+    </BannerFrame>
   );
 }
 
 /** The range that the timeline link shows on each side of the selected time. */
-const AROUND_MS = 30 * 60_000;
+const TIMELINE_MARGIN_MS = 30 * 60_000;
 
-function Chosen({ atMs }: { atMs: number }) {
+function SelectedTimeBanner({ atMs }: { atMs: number }) {
   const zone = useZone();
   const presentMs = useNow('live');
   const [params] = useSearchParams();
   const { cluster } = useParams();
-  const { data: then } = useQuery({ ...clusterQuery(cluster ?? '', atMs), enabled: false });
-  const blind = then?.moment?.blind ?? null;
-  const unreadable = then?.moment?.unreadable ?? 0;
-  const around = { fromMs: atMs - AROUND_MS, toMs: Math.min(atMs + AROUND_MS, presentMs) };
+  const { data: view } = useQuery({ ...clusterQuery(cluster ?? '', atMs), enabled: false });
+  const blind = view?.moment?.blind ?? null;
+  const unreadable = view?.moment?.unreadable ?? 0;
+  const range = { fromMs: atMs - TIMELINE_MARGIN_MS, toMs: Math.min(atMs + TIMELINE_MARGIN_MS, presentMs) };
   return (
-    <Band blind={blind !== null}>
+    <BannerFrame blind={blind !== null}>
       <div className="flex min-w-0 flex-1 basis-72 flex-wrap items-baseline gap-x-2">
         <h2 className="text-lg">
           <Icon name="clock" className="mr-2 -mt-0.5" />
@@ -64,14 +64,14 @@ function Chosen({ atMs }: { atMs: number }) {
         </h2>
         <p className="text-sm">
           {atMs > presentMs ? 'This time is in the future.' : formatRelative(atMs, presentMs)}
-          {then !== undefined && <MomentWorth then={then} atMs={atMs} />}
+          {view !== undefined && <DataAge view={view} atMs={atMs} />}
         </p>
       </div>
-      <MomentSteps atMs={atMs} presentMs={presentMs} cluster={cluster ?? null} then={then} />
-      <Go atMs={atMs} />
+      <TimeSteps atMs={atMs} presentMs={presentMs} cluster={cluster ?? null} view={view} />
+      <GoToTime atMs={atMs} />
       <p className="flex flex-wrap gap-x-4 text-sm">
-        {cluster !== undefined && around.fromMs < around.toMs && (
-          <Link to={reviewPaths.timelineAt(cluster, around, { fromMs: atMs, toMs: atMs })} className={link}>
+        {cluster !== undefined && range.fromMs < range.toMs && (
+          <Link to={reviewPaths.timelineAt(cluster, range, { fromMs: atMs, toMs: atMs })} className={link}>
             Show in timeline
           </Link>
         )}
@@ -84,23 +84,23 @@ function Chosen({ atMs }: { atMs: number }) {
           Return to live
         </Link>
       </p>
-      {blind !== null && <BlindNote blind={blind} atMs={atMs} />}
+      {blind !== null && <DataGapNote blind={blind} atMs={atMs} />}
       {unreadable > 0 && <UnreadableNote count={unreadable} />}
-    </Band>
+    </BannerFrame>
   );
 }
 
 /** Shows the current page at the entered time. */
-function Go({ atMs }: { atMs?: number }) {
+function GoToTime({ atMs }: { atMs?: number }) {
   const navigate = useNavigate();
   const [params] = useSearchParams();
   const go = (at: At): void =>
     void navigate({ search: withAt(params, at).toString() }, { preventScrollReset: true });
-  return <MomentField key={atMs} onGo={go} {...(atMs !== undefined && { atMs })} />;
+  return <TimeField key={atMs} onGo={go} {...(atMs !== undefined && { atMs })} />;
 }
 
 /** `blind` is true if the selected time is in a data gap. */
-function Band({ blind = false, children }: { blind?: boolean; children: ReactNode }) {
+function BannerFrame({ blind = false, children }: { blind?: boolean; children: ReactNode }) {
   return (
     <section
       aria-label="Selected time"

@@ -4,20 +4,20 @@ import { formatFull } from '../../lib/instant.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
-import { linkTo } from '../../url/link-to.ts';
+import { permalinkAt } from '../../url/link-to.ts';
 import { useZone } from '../../url/display.tsx';
-import { MomentField } from './MomentField.tsx';
+import { TimeField } from './MomentField.tsx';
 import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 
-const AGO = [
-  { words: '5 minutes ago', agoMs: 5 * MINUTE_MS },
-  { words: '1 hour ago', agoMs: HOUR_MS },
-  { words: '24 hours ago', agoMs: 24 * HOUR_MS },
-  { words: '7 days ago', agoMs: 7 * 24 * HOUR_MS },
+const PRESETS = [
+  { label: '5 minutes ago', agoMs: 5 * MINUTE_MS },
+  { label: '1 hour ago', agoMs: HOUR_MS },
+  { label: '24 hours ago', agoMs: 24 * HOUR_MS },
+  { label: '7 days ago', agoMs: 7 * 24 * HOUR_MS },
 ] as const;
 
 /** Lets the user enter a time or pick a preset, then shows the current page at that time. */
-export function MomentDialog({ onClose }: { onClose(): void }) {
+export function GoToTimeDialog({ onClose }: { onClose(): void }) {
   const navigate = useNavigate();
   const { pathname } = useLocation();
   const [params] = useSearchParams();
@@ -39,17 +39,17 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
         <p className="text-soft">
           View this page at an earlier time. Enter a time or a date and time, or paste a timestamp from a log.
         </p>
-        <MomentField autoFocus onGo={go} {...(at !== 'live' && { atMs: at })} />
+        <TimeField autoFocus onGo={go} {...(at !== 'live' && { atMs: at })} />
         <ul className="flex flex-wrap gap-2 pt-1">
-          {AGO.map(({ words, agoMs }) => (
-            <li key={words}>
+          {PRESETS.map(({ label, agoMs }) => (
+            <li key={label}>
               <button
                 type="button"
                 title={formatFull(presentMs - agoMs, zone)}
                 onClick={() => go(toSecond(presentMs - agoMs))}
                 className="h-8 rounded-sm border border-line px-2.5 text-sm text-soft hover:bg-hover hover:text-ink"
               >
-                {words}
+                {label}
               </button>
             </li>
           ))}
@@ -57,7 +57,11 @@ export function MomentDialog({ onClose }: { onClose(): void }) {
         {at === 'live' && (
           <p className="flex flex-wrap items-center gap-3 border-t border-line pt-3 text-soft">
             Share this page at the current time:
-            <CopyButton text={() => linkTo(readClock())} label="Copy permalink" word="Copy permalink" />
+            <CopyButton
+              text={() => permalinkAt(readClock())}
+              label="Copy permalink"
+              caption="Copy permalink"
+            />
           </p>
         )}
       </div>

@@ -1,11 +1,11 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { useNow } from '../../api/live-context.tsx';
 import { formatFull, zoneName } from '../../lib/instant.ts';
-import { type Typed, parseTyped, toTyped } from '../../lib/typed-moment.ts';
-import { zoneWord } from '../../lib/zone-words.ts';
+import { type ParsedTime, parseTimeInput, formatTimeInput } from '../../lib/typed-moment.ts';
+import { zoneLabel } from '../../lib/zone-words.ts';
 import { useZone } from '../../url/display.tsx';
 
-type MomentFieldProps = {
+type TimeFieldProps = {
   /** The selected time. Defaults to now. */
   atMs?: number;
   autoFocus?: boolean;
@@ -16,21 +16,21 @@ const button =
   'h-8 rounded-sm border border-current/45 px-2.5 text-sm font-medium whitespace-nowrap hover:bg-current/10';
 
 /** A text input for a time in the display time zone. */
-export function MomentField({ atMs, autoFocus = false, onGo }: MomentFieldProps) {
+export function TimeField({ atMs, autoFocus = false, onGo }: TimeFieldProps) {
   const zone = useZone();
   const presentMs = useNow('live');
   const field = useRef<HTMLInputElement>(null);
-  const [typed, setTyped] = useState<Typed | null>(null);
+  const [typed, setTyped] = useState<ParsedTime | null>(null);
   const problemId = useId();
   const shownMs = atMs ?? presentMs;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const read = parseTyped(field.current?.value ?? '', zone, presentMs);
-    setTyped(read);
-    if (read.kind === 'at') onGo(read.atMs);
+    const parsed = parseTimeInput(field.current?.value ?? '', zone, presentMs);
+    setTyped(parsed);
+    if (parsed.kind === 'at') onGo(parsed.atMs);
     else field.current?.select();
   };
-  const problem = typed === null ? null : problemOf(typed, zoneWord(zone));
+  const problem = typed === null ? null : validationMessage(typed, zoneLabel(zone));
   return (
     <form onSubmit={submit} className="flex flex-wrap items-center gap-x-2 gap-y-1">
       <label className="flex items-center gap-2">
@@ -43,7 +43,7 @@ export function MomentField({ atMs, autoFocus = false, onGo }: MomentFieldProps)
           aria-invalid={problem !== null}
           aria-describedby={problemId}
           autoFocus={autoFocus}
-          defaultValue={toTyped(atMs ?? presentMs - (presentMs % 1000), zone)}
+          defaultValue={formatTimeInput(atMs ?? presentMs - (presentMs % 1000), zone)}
           onFocus={(event) => event.currentTarget.select()}
           spellCheck={false}
           autoComplete="off"
@@ -71,7 +71,7 @@ export function MomentField({ atMs, autoFocus = false, onGo }: MomentFieldProps)
 }
 
 /** Returns null if the input is valid. */
-function problemOf({ kind }: Typed, zone: string): string | null {
+function validationMessage({ kind }: ParsedTime, zone: string): string | null {
   switch (kind) {
     case 'at':
       return null;

@@ -4,44 +4,44 @@ import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/change.ts';
 import { nextChangeQuery } from '../../api/next-change.ts';
-import { type ClusterThen, clusterQuery } from '../../api/queries.ts';
+import { type ClusterViewAt, clusterQuery } from '../../api/queries.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 
-type MomentStepsProps = {
+type TimeStepsProps = {
   atMs: number;
   presentMs: number;
   /** Null on the all-clusters page, which has no previous and next change buttons. */
   cluster: string | null;
   /** The cluster at the selected time. Undefined while loading. */
-  then: ClusterThen | undefined;
+  view: ClusterViewAt | undefined;
 };
 
 const STEPS = [
-  { byMs: -60_000, word: '−1 min' },
-  { byMs: -10_000, word: '−10 s' },
-  { byMs: 10_000, word: '+10 s' },
-  { byMs: 60_000, word: '+1 min' },
+  { byMs: -60_000, label: '−1 min' },
+  { byMs: -10_000, label: '−10 s' },
+  { byMs: 10_000, label: '+10 s' },
+  { byMs: 60_000, label: '+1 min' },
 ] as const;
 
 /**
  * Steps by a fixed interval or to the previous or next change. A step beyond the current time returns to live
  * data.
  */
-export function MomentSteps({ atMs, presentMs, cluster, then }: MomentStepsProps) {
+export function TimeSteps({ atMs, presentMs, cluster, view }: TimeStepsProps) {
   const { data: now } = useQuery({ ...clusterQuery(cluster ?? ''), enabled: false });
   const { data: next } = useQuery({
     ...nextChangeQuery(cluster ?? '', {
       atMs,
-      firstMs: then?.moment?.firstMs ?? null,
+      firstMs: view?.moment?.firstMs ?? null,
       nowMs: presentMs,
       last: now?.changes[0]?.id ?? null,
     }),
-    enabled: then !== undefined,
+    enabled: view !== undefined,
   });
-  const previous = then?.changes.find((change) => change.atMs < atMs);
+  const previous = view?.changes.find((change) => change.atMs < atMs);
   return (
     <nav
       aria-label="Time navigation"
@@ -52,9 +52,9 @@ export function MomentSteps({ atMs, presentMs, cluster, then }: MomentStepsProps
           <Icon name="left" />
         </ChangeStep>
       )}
-      {STEPS.map(({ byMs, word }) => (
+      {STEPS.map(({ byMs, label }) => (
         <Step key={byMs} toMs={atMs + byMs} presentMs={presentMs}>
-          {word}
+          {label}
         </Step>
       ))}
       {cluster !== null && (
@@ -66,7 +66,7 @@ export function MomentSteps({ atMs, presentMs, cluster, then }: MomentStepsProps
   );
 }
 
-const place = 'flex h-8 items-center gap-1 px-2 whitespace-nowrap';
+const stepClass = 'flex h-8 items-center gap-1 px-2 whitespace-nowrap';
 
 type StepProps = {
   toMs: number;
@@ -86,7 +86,7 @@ function Step({ toMs, presentMs, label, children }: StepProps) {
       preventScrollReset
       aria-label={label}
       title={label}
-      className={`${place} hover:bg-surface/15`}
+      className={`${stepClass} hover:bg-surface/15`}
     >
       {children}
     </Link>
@@ -104,17 +104,17 @@ function ChangeStep({ change, presentMs, which, children }: ChangeStepProps) {
   const zone = useZone();
   if (change === null) {
     return (
-      <span aria-hidden="true" className={`${place} opacity-40`}>
+      <span aria-hidden="true" className={`${stepClass} opacity-40`}>
         {children}
       </span>
     );
   }
-  const words = `${change.member ?? ''} ${describeChange(change)}`.trim();
+  const description = `${change.member ?? ''} ${describeChange(change)}`.trim();
   return (
     <Step
       toMs={change.atMs}
       presentMs={presentMs}
-      label={`${which} change: ${words}, ${formatInstant(change.atMs, zone, presentMs)}`}
+      label={`${which} change: ${description}, ${formatInstant(change.atMs, zone, presentMs)}`}
     >
       {children}
     </Step>

@@ -1,27 +1,27 @@
 import { Link, useSearchParams } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
-import { BLIND_CAUSE_WORDS, type BlindSpot, type Moment as MomentState } from '~wire/moment.ts';
-import type { ClusterThen } from '../../api/queries.ts';
+import { DATA_GAP_LABELS, type DataGap, type HistoryPoint as MomentState } from '~wire/moment.ts';
+import type { ClusterViewAt } from '../../api/queries.ts';
 import { withAt } from '../../url/at.tsx';
-import { Moment } from '../Moment.tsx';
+import { Timestamp } from '../Moment.tsx';
 
-type MomentWorthProps = { then: ClusterThen; atMs: number };
+type DataAgeProps = { view: ClusterViewAt; atMs: number };
 
 /** Shows the age of the data at the selected time. */
-export function MomentWorth({ then: { snapshot, moment }, atMs }: MomentWorthProps) {
+export function DataAge({ view: { snapshot, moment }, atMs }: DataAgeProps) {
   const seenMs = snapshot.parts.members.observedAtMs;
-  if (moment?.state === 'before') return <Before moment={moment} atMs={atMs} />;
+  if (moment?.state === 'before') return <BeforeFirstRecord moment={moment} atMs={atMs} />;
   // The member list may be among the unreadable records, which `UnreadableNote` reports.
   if (seenMs === null) return moment?.unreadable ? null : ' · no member list yet';
   return ` · data was ${formatDuration(atMs - seenMs)} old`;
 }
 
-function Before({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: number }) {
+function BeforeFirstRecord({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: number }) {
   const [params] = useSearchParams();
   if (firstMs === null) return ' · no data from this cluster yet';
   return (
     <>
-      {' · '}no data before <Moment atMs={firstMs} nowMs={atMs} />
+      {' · '}no data before <Timestamp atMs={firstMs} nowMs={atMs} />
       {' · '}
       <Link to={{ search: withAt(params, firstMs).toString() }} className="underline underline-offset-3">
         Go to the first record
@@ -31,23 +31,23 @@ function Before({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: numb
 }
 
 export function UnreadableNote({ count }: { count: number }) {
-  const what = count === 1 ? '1 record' : `${count} records`;
+  const records = count === 1 ? '1 record' : `${count} records`;
   return (
     <p className="basis-full font-medium">
-      This version of Rollcall cannot read {what} from this time, so some data is missing.
+      This version of Rollcall cannot read {records} from this time, so some data is missing.
     </p>
   );
 }
 
 /** Explains the data gap that contains the selected time. */
-export function BlindNote({ blind: { fromMs, toMs, cause }, atMs }: { blind: BlindSpot; atMs: number }) {
+export function DataGapNote({ blind: { fromMs, toMs, cause }, atMs }: { blind: DataGap; atMs: number }) {
   return (
     <p className="basis-full font-medium first-letter:uppercase">
-      {BLIND_CAUSE_WORDS[cause]} {toMs === null ? 'since' : 'from'} <Moment atMs={fromMs} nowMs={atMs} />
+      {DATA_GAP_LABELS[cause]} {toMs === null ? 'since' : 'from'} <Timestamp atMs={fromMs} nowMs={atMs} />
       {toMs !== null && (
         <>
           {' to '}
-          <Moment atMs={toMs} nowMs={atMs} />
+          <Timestamp atMs={toMs} nowMs={atMs} />
         </>
       )}
       : showing the last known state.

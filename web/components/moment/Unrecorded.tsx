@@ -1,23 +1,24 @@
 import { Link, useSearchParams } from 'react-router';
 import { useNow } from '../../api/live-context.tsx';
 import { withAt } from '../../url/at.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Prose } from '../../ui/Prose.tsx';
-import { Moment } from '../Moment.tsx';
+import { Timestamp } from '../Moment.tsx';
 
-type UnrecordedProps = { firstMs: number | null; cluster: string };
+type NoHistoryProps = { firstMs: number | null; cluster: string };
 
 /** Replaces the page when the selected time is before the first record. */
-export function Unrecorded({ firstMs, cluster }: UnrecordedProps) {
+export function NoHistory({ firstMs, cluster }: NoHistoryProps) {
   const nowMs = useNow();
   const [params] = useSearchParams();
   return (
     <Prose title="No data for this time">
       <p>
-        Rollcall had not started recording <Foreign text={cluster} className="font-medium text-ink" /> yet
+        Rollcall had not started recording <UntrustedText text={cluster} className="font-medium text-ink" />{' '}
+        yet
         {firstMs !== null && (
           <>
-            : its first record is from <Moment atMs={firstMs} nowMs={nowMs} />
+            : its first record is from <Timestamp atMs={firstMs} nowMs={nowMs} />
           </>
         )}
         .

@@ -7,34 +7,44 @@ import { Icon } from '../../ui/Icon.tsx';
 import { Keys } from '../../ui/Keys.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { useReadClock } from '../../api/live-context.tsx';
-import { linkTo } from '../../url/link-to.ts';
+import { permalinkAt } from '../../url/link-to.ts';
 import { useDisplay } from '../../url/display.tsx';
 import { ActionDialog } from '../actions/ActionDialog.tsx';
 import type { Offer } from '../actions/offers.ts';
 import { PaletteItem } from './PaletteItem.tsx';
-import { type Deed, type PaletteEntry, type KeyDeed, type Found, find } from './entries.ts';
+import {
+  type PaletteCommand,
+  type PaletteEntry,
+  type ShortcutCommand,
+  type PaletteResults,
+  find,
+} from './entries.ts';
 import { useEntries } from './useEntries.ts';
 
 /** `initialQuery` is the text typed while the palette was loading. */
-type CommandPaletteProps = { begun: string; onClose(): void; onDo(deed: KeyDeed): void };
+type CommandPaletteProps = {
+  initialQuery: string;
+  onClose(): void;
+  onCommand(command: ShortcutCommand): void;
+};
 
 /** Searches members, instances, clusters, pages and commands. */
-export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
-  const [typed, setTyped] = useState(begun);
-  const [told, setTold] = useState('');
+export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPaletteProps) {
+  const [typed, setTyped] = useState(initialQuery);
+  const [message, setMessage] = useState('');
   const [offer, setOffer] = useState<Offer | null>(null);
   const [from] = useState(() => document.activeElement);
   const { cluster = '' } = useParams();
   const { index, search } = useEntries(typed);
-  const act = useDeeds(onClose, onDo, setTold, setOffer);
-  const found = find(typed, index);
+  const act = useRunCommand(onClose, onCommand, setMessage, setOffer);
+  const results = find(typed, index);
   if (offer !== null) return <ActionDialog cluster={cluster} offer={offer} onClose={onClose} from={from} />;
   return (
     <Modal label="Find" onClose={onClose}>
       <Autocomplete.Root
         open
         inline
-        items={found.groups}
+        items={results.groups}
         filter={null}
         itemToStringValue={(entry: PaletteEntry) => entry.name}
         value={typed}
@@ -58,14 +68,14 @@ export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
           aria-label="Results"
           className="min-h-0 overflow-y-auto overscroll-contain py-1.5 data-empty:hidden"
         >
-          {(group: Found['groups'][number]) => (
+          {(group: PaletteResults['groups'][number]) => (
             <Autocomplete.Group key={group.value} items={group.items}>
               <Autocomplete.GroupLabel className="px-4 pt-2 pb-1 text-sm text-faint">
                 {group.value}
               </Autocomplete.GroupLabel>
               <Autocomplete.Collection>
                 {(entry: PaletteEntry) => (
-                  <PaletteItem key={entry.id} entry={entry} onGo={onClose} onDo={act} />
+                  <PaletteItem key={entry.id} entry={entry} onNavigate={onClose} onCommand={act} />
                 )}
               </Autocomplete.Collection>
             </Autocomplete.Group>
@@ -73,7 +83,7 @@ export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
         </Autocomplete.List>
         <div className="-mt-px flex min-h-9 max-sm:min-h-2 items-center gap-4 border-t border-line px-4 text-sm text-faint">
           <Autocomplete.Status className="min-w-0 flex-1">
-            {told === '' ? statusWords(found, search) : told}
+            {message === '' ? searchStatus(results, search) : message}
           </Autocomplete.Status>
           <span className="flex items-center gap-1.5 max-sm:hidden">
             <Keys keys="Enter" /> opens
@@ -87,43 +97,43 @@ export function CommandPalette({ begun, onClose, onDo }: CommandPaletteProps) {
   );
 }
 
-function statusWords(
-  { groups, hidden }: Found,
+function searchStatus(
+  { groups, hidden }: PaletteResults,
   { state, more }: ReturnType<typeof useEntries>['search'],
 ): string {
-  const words: string[] = [];
-  if (groups.length === 0) words.push(state === 'under way' ? 'Searching …' : 'No results.');
+  const sentences: string[] = [];
+  if (groups.length === 0) sentences.push(state === 'under way' ? 'Searching …' : 'No results.');
   if (hidden + more > 0)
-    words.push(`${(hidden + more).toLocaleString('en')} more. Keep typing to narrow the results.`);
-  if (state === 'failed') words.push('Other clusters could not be searched.');
-  return words.join(' ');
+    sentences.push(`${(hidden + more).toLocaleString('en')} more. Keep typing to narrow the results.`);
+  if (state === 'failed') sentences.push('Other clusters could not be searched.');
+  return sentences.join(' ');
 }
 
 /** Returns the handler for entries that run a command instead of navigating. */
-function useDeeds(
+function useRunCommand(
   onClose: () => void,
-  onDo: (deed: KeyDeed) => void,
-  tell: (outcome: string) => void,
+  onCommand: (command: ShortcutCommand) => void,
+  showMessage: (outcome: string) => void,
   offer: (offer: Offer) => void,
 ) {
   const { choose } = useDisplay();
   const readClock = useReadClock();
-  return (deed: Deed): void => {
-    if (deed === 'copy-link' || deed === 'copy-link-to-now') {
-      void copyText(deed === 'copy-link' ? location.href : linkTo(readClock())).then((copied) =>
-        tell(copied ? 'Copied' : 'The browser blocked clipboard access.'),
+  return (command: PaletteCommand): void => {
+    if (command === 'copy-link' || command === 'copy-link-to-now') {
+      void copyText(command === 'copy-link' ? location.href : permalinkAt(readClock())).then((copied) =>
+        showMessage(copied ? 'Copied' : 'The browser blocked clipboard access.'),
       );
-    } else if (deed === 'log-out' || deed === 'log-out-everywhere') {
-      logOut(deed === 'log-out' ? 'here' : 'everywhere').catch((error: unknown) =>
-        tell(error instanceof Error ? error.message : String(error)),
+    } else if (command === 'log-out' || command === 'log-out-everywhere') {
+      logOut(command === 'log-out' ? 'here' : 'everywhere').catch((error: unknown) =>
+        showMessage(error instanceof Error ? error.message : String(error)),
       );
-    } else if (typeof deed === 'string') {
+    } else if (typeof command === 'string') {
       onClose();
-      onDo(deed);
-    } else if ('offer' in deed) {
-      offer(deed.offer);
+      onCommand(command);
+    } else if ('offer' in command) {
+      offer(command.offer);
     } else {
-      choose(deed);
+      choose(command);
       onClose();
     }
   };

@@ -16,57 +16,63 @@ import {
  * `context` is the kind or location of the subject. Actions with `suggested` set are listed before the user
  * types.
  */
-export type OfferedDeed = { offer: Offer; context: string; near: boolean };
+export type PaletteAction = { offer: Offer; context: string; suggested: boolean };
 
-const deeds = (context: string, offers: readonly Offer[], near = false): OfferedDeed[] =>
-  offers.map((offer) => ({ offer, context, near }));
+const toPaletteActions = (context: string, offers: readonly Offer[], suggested = false): PaletteAction[] =>
+  offers.map((offer) => ({ offer, context, suggested }));
 
 /** `currentMember` is the member whose page is open, if any. */
-export function deedsIn(scene: OfferContext, here: string | null): OfferedDeed[] {
-  const { members, groups, operations, warnings } = scene.snapshot;
+export function clusterPaletteActions(context: OfferContext, currentMember: string | null): PaletteAction[] {
+  const { members, groups, operations, warnings } = context.snapshot;
   return [
     ...members.flatMap((member) => {
-      const isHere = member.server_name === here;
+      const isCurrent = member.server_name === currentMember;
       // Other members get only their most common action until the user types their name.
-      return deeds('', memberOffers(member, scene).slice(0, isHere ? undefined : 1), isHere);
+      return toPaletteActions(
+        '',
+        memberOffers(member, context).slice(0, isCurrent ? undefined : 1),
+        isCurrent,
+      );
     }),
-    ...deeds('', clusterOffers(scene)),
-    ...groups.flatMap((group) => deeds('group', groupOffers(group, scene))),
+    ...toPaletteActions('', clusterOffers(context)),
+    ...groups.flatMap((group) => toPaletteActions('group', groupOffers(group, context))),
     ...operations.flatMap((operation) =>
-      operation.may_cancel && !isFinal(operation) ? deeds('operation', [cancelOffer(operation)]) : [],
+      operation.may_cancel && !isFinal(operation)
+        ? toPaletteActions('operation', [cancelOffer(operation)])
+        : [],
     ),
-    ...warnings.flatMap((warning) => deeds('warning', warningOffers(warning))),
+    ...warnings.flatMap((warning) => toPaletteActions('warning', warningOffers(warning))),
   ];
 }
 
 /** A cluster can have thousands of instances, so actions are built only for this many matches. */
-const MOST_MEANT = 10;
+const MAX_MATCHES = 10;
 
 /** Returns the items whose name contains a typed word, exact matches first. */
-function meant<T>(typed: string, things: readonly T[], nameOf: (thing: T) => string): T[] {
+function matchByName<T>(typed: string, items: readonly T[], nameOf: (thing: T) => string): T[] {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
-  const names = things.map((thing) => ({ thing, name: nameOf(thing).toLowerCase() }));
+  const names = items.map((thing) => ({ thing, name: nameOf(thing).toLowerCase() }));
   const whole = names.filter(({ name }) => words.includes(name));
   const parts = names.filter(
     ({ name }) => !words.includes(name) && words.some((word) => name.includes(word)),
   );
-  return [...whole, ...parts].slice(0, MOST_MEANT).map(({ thing }) => thing);
+  return [...whole, ...parts].slice(0, MAX_MATCHES).map(({ thing }) => thing);
 }
 
 /** Additional actions for the members and instances named in the query: `remove node-3`, `stop db-1`. */
-export function typedDeeds(
+export function actionsForQuery(
   typed: string,
   instances: readonly Instance[],
-  scene: OfferContext,
-  here: string | null,
-): OfferedDeed[] {
-  const others = scene.snapshot.members.filter(({ server_name }) => server_name !== here);
+  context: OfferContext,
+  currentMember: string | null,
+): PaletteAction[] {
+  const others = context.snapshot.members.filter(({ server_name }) => server_name !== currentMember);
   return [
-    ...meant(typed, others, ({ server_name }) => server_name).flatMap((member) =>
-      deeds('', memberOffers(member, scene).slice(1)),
+    ...matchByName(typed, others, ({ server_name }) => server_name).flatMap((member) =>
+      toPaletteActions('', memberOffers(member, context).slice(1)),
     ),
-    ...meant(typed, instances, ({ name }) => name).flatMap((instance) =>
-      deeds(instance.location, instanceOffers([instance], scene, instances)),
+    ...matchByName(typed, instances, ({ name }) => name).flatMap((instance) =>
+      toPaletteActions(instance.location, instanceOffers([instance], context, instances)),
     ),
   ];
 }

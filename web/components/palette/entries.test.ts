@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pagePaths } from '../../url/paths.ts';
-import type { OfferedDeed } from './deeds.ts';
-import { MOST_SHOWN, allEntries, find, toIndex } from './entries.ts';
+import type { PaletteAction } from './deeds.ts';
+import { MAX_RESULTS, allEntries, find, toIndex } from './entries.ts';
 
 const paths = pagePaths({ zone: 'utc', theme: 'dark' });
 const many = (count: number): string[] => Array.from({ length: count }, (_, at) => `node-${count - at}`);
@@ -18,25 +18,35 @@ const instances = ['default', 'shop'].map((project) => ({
 }));
 const nowhere = { cluster: null, member: null };
 /** Builds an action like those in the action menus. */
-const deed = (
-  word: string,
+const paletteAction = (
+  label: string,
   name: string,
-  { unable, context = '', near = false }: { unable?: string; context?: string; near?: boolean } = {},
-): OfferedDeed => ({
-  offer: { word, name, unable: unable ?? null, given: { kind: 'evacuate', word, name }, fields: [] },
+  {
+    unable,
+    context = '',
+    near: suggested = false,
+  }: { unable?: string; context?: string; near?: boolean } = {},
+): PaletteAction => ({
+  offer: {
+    label,
+    name,
+    disabledReason: unable ?? null,
+    preset: { kind: 'evacuate', word: label, name },
+    fields: [],
+  },
   context,
-  near,
+  suggested,
 });
-type Deeds = Parameters<typeof allEntries>[0]['deeds'];
+type PaletteActions = Parameters<typeof allEntries>[0]['actions'];
 type Here = { cluster: string | null; member: string | null };
-const look = (typed: string, here: Here = nowhere, past = false, deeds: Deeds = []) =>
+const search = (typed: string, here: Here = nowhere, past = false, actions: PaletteActions = []) =>
   find(
     typed,
-    toIndex(allEntries({ clusters, instances, here: { ...here, past }, deeds, loggedIn: null, paths })),
+    toIndex(allEntries({ clusters, instances, here: { ...here, past }, actions, loggedIn: null, paths })),
   );
 /** The displayed text of the results, by group. */
-const words = (typed: string, here: Here = nowhere, past = false) =>
-  look(typed, here, past).groups.map(({ value, items }) => [
+const resultTexts = (typed: string, here: Here = nowhere, past = false) =>
+  search(typed, here, past).groups.map(({ value, items }) => [
     value,
     ...items.map(({ name, context }) => `${name} ${context}`.trim()),
   ]);
@@ -44,7 +54,10 @@ const words = (typed: string, here: Here = nowhere, past = false) =>
 describe('the palette', () => {
   it('offers the pages from where one is, then clusters, members and actions', () => {
     expect(
-      words('', { cluster: 'prod', member: 'web-1' }).map(([group, ...names]) => [group, names.slice(0, 9)]),
+      resultTexts('', { cluster: 'prod', member: 'web-1' }).map(([group, ...names]) => [
+        group,
+        names.slice(0, 9),
+      ]),
     ).toEqual([
       [
         'Pages',
@@ -78,7 +91,7 @@ describe('the palette', () => {
       ],
       ['Instances', ['web web-1, prod', 'web web-1, prod']],
     ]);
-    expect(words('all clusters')[0]).toEqual([
+    expect(resultTexts('all clusters')[0]).toEqual([
       'Pages',
       'All clusters',
       'Wall all clusters',
@@ -87,12 +100,12 @@ describe('the palette', () => {
   });
 
   it('leads out only where somebody is logged in', () => {
-    expect(words('log out')).toEqual([]);
+    expect(resultTexts('log out')).toEqual([]);
     const known = {
       clusters,
       instances,
       here: { ...nowhere, past: false },
-      deeds: null,
+      actions: null,
       loggedIn: 'ana',
       paths,
     };
@@ -104,13 +117,13 @@ describe('the palette', () => {
   });
 
   it('offers what can be done with the member in sight, and with others once they are typed', () => {
-    const deeds = [
-      deed('Restore', 'web-1', { near: true }),
-      deed('Evacuate', 'node-2', { unable: 'It does not answer.' }),
-      deed('Edit', 'gpu', { context: 'group' }),
+    const paletteActions = [
+      paletteAction('Restore', 'web-1', { near: true }),
+      paletteAction('Evacuate', 'node-2', { unable: 'It does not answer.' }),
+      paletteAction('Edit', 'gpu', { context: 'group' }),
     ];
     const actions = (typed: string, member: string | null) =>
-      look(typed, { cluster: 'prod', member }, false, deeds)
+      search(typed, { cluster: 'prod', member }, false, paletteActions)
         .groups.find(({ value }) => value === 'Actions')
         ?.items.map(({ name, context }) => `${name} ${context}`.trim());
     expect(actions('', 'web-1')).toContain('Restore web-1');
@@ -120,28 +133,28 @@ describe('the palette', () => {
   });
 
   it('leads whoever may not act to the commands of a member', () => {
-    const { groups } = look('evacuate node-2', { cluster: 'prod', member: null }, false, null);
-    expect(groups[0]?.items.map(({ leads }) => leads)).toContainEqual({
+    const { groups } = search('evacuate node-2', { cluster: 'prod', member: null }, false, null);
+    expect(groups[0]?.items.map(({ target }) => target)).toContainEqual({
       to: '/clusters/prod/members/node-2',
     });
   });
 
   it('leads back to the present only from the past', () => {
-    expect(words('return to live')).toEqual([]);
-    expect(words('return to live', nowhere, true)).toEqual([['Actions', 'Return to live time']]);
+    expect(resultTexts('return to live')).toEqual([]);
+    expect(resultTexts('return to live', nowhere, true)).toEqual([['Actions', 'Return to live time']]);
   });
 
   it('finds members of any cluster, those of the one in sight first', () => {
-    expect(words('node-2', { cluster: 'lab', member: null })).toEqual([
+    expect(resultTexts('node-2', { cluster: 'lab', member: null })).toEqual([
       ['Members', 'node-2 lab', 'node-2 prod'],
     ]);
-    expect(words('prod node')).toEqual([['Members', 'node-2 prod', 'node-10 prod']]);
+    expect(resultTexts('prod node')).toEqual([['Members', 'node-2 prod', 'node-10 prod']]);
   });
 
   it('puts the group of the best first', () => {
-    expect(words('dark')[0]).toEqual(['Actions', 'Dark theme colors']);
-    expect(words('prod').map(([group]) => group)).toEqual(['Clusters', 'Members', 'Instances']);
-    expect(words('timeline', { cluster: 'prod', member: null })).toEqual([
+    expect(resultTexts('dark')[0]).toEqual(['Actions', 'Dark theme colors']);
+    expect(resultTexts('prod').map(([group]) => group)).toEqual(['Clusters', 'Members', 'Instances']);
+    expect(resultTexts('timeline', { cluster: 'prod', member: null })).toEqual([
       ['Pages', 'Timeline prod', 'Timeline all clusters'],
     ]);
   });
@@ -156,12 +169,12 @@ describe('the palette', () => {
     ['differences', 'Compare two times'],
     ['manual', 'Help'],
   ])('finds a page by what people call it: %s', (typed, name) => {
-    const [pages] = look(typed, { cluster: 'prod', member: null }).groups;
+    const [pages] = search(typed, { cluster: 'prod', member: null }).groups;
     expect(pages?.items[0]?.name).toBe(name);
   });
 
   it('finds an instance of any cluster, and leads to where it runs', () => {
-    const { groups } = look('shop web', { cluster: 'lab', member: null });
+    const { groups } = search('shop web', { cluster: 'lab', member: null });
     const found = groups.find(({ value }) => value === 'Instances')?.items;
     expect(found).toMatchObject([
       { context: 'web-1, prod', leads: { to: '/clusters/prod/instances?q=web' } },
@@ -169,8 +182,8 @@ describe('the palette', () => {
   });
 
   it('leads where it says', () => {
-    const members = look('web').groups.find(({ value }) => value === 'Members');
-    expect(members?.items[0]?.leads).toEqual({ to: '/clusters/prod/members/web-1' });
+    const members = search('web').groups.find(({ value }) => value === 'Members');
+    expect(members?.items[0]?.target).toEqual({ to: '/clusters/prod/members/web-1' });
   });
 
   it('shows so many and says how many more there are, and loses none of the few for them', () => {
@@ -179,15 +192,15 @@ describe('the palette', () => {
         clusters: [{ key: 'big', name: 'big', members: many(1000) }],
         instances: [],
         here: { ...nowhere, past: false },
-        deeds: [],
+        actions: [],
         loggedIn: null,
         paths,
       }),
     );
     const { groups, hidden } = find('', index);
-    expect(groups.flatMap(({ items }) => items)).toHaveLength(MOST_SHOWN);
+    expect(groups.flatMap(({ items }) => items)).toHaveLength(MAX_RESULTS);
     expect(groups.map(({ value }) => value)).toEqual(['Pages', 'Clusters', 'Members', 'Actions']);
-    expect(hidden).toBe(index.length - MOST_SHOWN);
+    expect(hidden).toBe(index.length - MAX_RESULTS);
     expect(
       find('node-1', index)
         .groups[0]?.items.slice(0, 3)
@@ -200,7 +213,7 @@ describe('the palette', () => {
       clusters,
       instances,
       here: { cluster: 'lab', member: 'node-1', past: true },
-      deeds: [deed('Evacuate', 'node-1'), deed('Restore', 'node-1')],
+      actions: [paletteAction('Evacuate', 'node-1'), paletteAction('Restore', 'node-1')],
       loggedIn: 'ana',
       paths,
     }).map(({ id }) => id);

@@ -1,8 +1,8 @@
 /** Builds and searches the command palette's entries. */
-import type { FoundInstance } from '~wire/search.ts';
-import { type Target, rankOf, toTarget } from '~domain/rank.ts';
+import type { InstanceMatch } from '~wire/search.ts';
+import { type RankTarget, rankOf, toRankTarget } from '~domain/rank.ts';
 import type { Offer } from '../actions/offers.ts';
-import type { OfferedDeed } from './deeds.ts';
+import type { PaletteAction } from './deeds.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import type { Theme } from '../../url/display.tsx';
 import type { Zone } from '../../lib/instant.ts';
@@ -10,80 +10,83 @@ import { MEMBER_TABS, type PagePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
 /** Commands that also have a keyboard shortcut. */
-export type KeyDeed = 'help' | 'moment' | 'live' | 'zones';
+export type ShortcutCommand = 'help' | 'moment' | 'live' | 'zones';
 
-export type Deed =
+export type PaletteCommand =
   | { theme: Theme }
   | { zone: Zone }
   | { offer: Offer }
   | 'copy-link'
   | 'copy-link-to-now'
-  | SessionDeed
-  | KeyDeed;
+  | SessionCommand
+  | ShortcutCommand;
 
-export type SessionDeed = 'log-out' | 'log-out-everywhere';
+export type SessionCommand = 'log-out' | 'log-out-everywhere';
 
-export type Group = 'Pages' | 'Clusters' | 'Members' | 'Instances' | 'Actions';
+export type PaletteGroup = 'Pages' | 'Clusters' | 'Members' | 'Instances' | 'Actions';
 
 export type PaletteEntry = {
   id: string;
-  group: Group;
+  group: PaletteGroup;
   name: string;
   /** Secondary text next to the name. */
   context: string;
   /** Additional search terms, which are not displayed. */
-  also?: string;
-  leads: { to: string } | { does: Deed };
+  keywords?: string;
+  target: { to: string } | { command: PaletteCommand };
   /** Hidden until the user types. */
-  quiet?: boolean;
+  searchOnly?: boolean;
   /** The cluster and member whose status icon the entry shows. */
   cluster?: string;
   member?: string;
 };
 
-type Known = {
+type PaletteSources = {
   /** The current cluster lists all its members. Other clusters list only the search results. */
   clusters: readonly { key: string; name: string; members: readonly string[] }[];
   /** All instances of the current cluster, plus the search results from other clusters. */
-  instances: readonly FoundInstance[];
+  instances: readonly InstanceMatch[];
   here: { cluster: string | null; member: string | null; past: boolean };
   /** Null if the user cannot run actions on the current cluster. */
-  deeds: readonly OfferedDeed[] | null;
+  actions: readonly PaletteAction[] | null;
   /** The user's name, or null if there is no session to log out of. */
   loggedIn: string | null;
   paths: PagePaths;
 };
 
-const place = (group: Group, name: string, context: string, to: string): PaletteEntry => ({
+const linkEntry = (group: PaletteGroup, name: string, context: string, to: string): PaletteEntry => ({
   id: `${group} ${to}`,
   group,
   name,
   context,
-  leads: { to },
+  target: { to },
 });
 
 /** The order of this list breaks ties in the search ranking. */
-export const allEntries = (known: Known): PaletteEntry[] => [
-  ...pageEntries(known),
-  ...clusterEntries(known),
-  ...memberEntries(known),
-  ...instanceEntries(known),
-  ...deedEntries(known.deeds ?? []),
+export const allEntries = (sources: PaletteSources): PaletteEntry[] => [
+  ...pageEntries(sources),
+  ...clusterEntries(sources),
+  ...memberEntries(sources),
+  ...instanceEntries(sources),
+  ...actionEntries(sources.actions ?? []),
   ...ACTIONS.filter(
-    ({ leads }) => !('does' in leads) || leads.does !== (known.here.past ? 'copy-link-to-now' : 'live'),
+    ({ target }) =>
+      !('command' in target) || target.command !== (sources.here.past ? 'copy-link-to-now' : 'live'),
   ),
-  ...(known.loggedIn === null ? [] : sessionEntries(known.loggedIn)),
+  ...(sources.loggedIn === null ? [] : sessionEntries(sources.loggedIn)),
 ];
 
-function pageEntries({ clusters, here: { cluster, member }, paths }: Known): PaletteEntry[] {
-  const page = (name: string, context: string, to: string, also = ''): PaletteEntry => ({
-    ...place('Pages', name, context, to),
-    also,
+function pageEntries({ clusters, here: { cluster, member }, paths }: PaletteSources): PaletteEntry[] {
+  const page = (name: string, context: string, to: string, keywords = ''): PaletteEntry => ({
+    ...linkEntry('Pages', name, context, to),
+    keywords,
   });
   const pages: PaletteEntry[] = [];
   if (cluster !== null) {
     if (member !== null) {
-      pages.push(...MEMBER_TABS.map((tab) => page(capital(tab), member, paths.member(cluster, member, tab))));
+      pages.push(
+        ...MEMBER_TABS.map((tab) => page(capitalize(tab), member, paths.member(cluster, member, tab))),
+      );
     }
     const name = clusters.find(({ key }) => key === cluster)?.name ?? cluster;
     pages.push(
@@ -121,56 +124,56 @@ function pageEntries({ clusters, here: { cluster, member }, paths }: Known): Pal
   return pages;
 }
 
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-const clusterEntries = ({ clusters, paths }: Known): PaletteEntry[] =>
+const clusterEntries = ({ clusters, paths }: PaletteSources): PaletteEntry[] =>
   clusters
-    .map(({ key, name }) => ({ ...place('Clusters', name, '', paths.cluster(key)), cluster: key }))
+    .map(({ key, name }) => ({ ...linkEntry('Clusters', name, '', paths.cluster(key)), cluster: key }))
     .toSorted((a, b) => compareNatural(a.name, b.name));
 
 /** Members of the current cluster come first. */
-function memberEntries({ clusters, here, deeds, paths }: Known): PaletteEntry[] {
+function memberEntries({ clusters, here, actions, paths }: PaletteSources): PaletteEntry[] {
   // If actions are unavailable, these terms lead to the member page, which shows the equivalent CLI commands.
-  const also = deeds === null ? 'commands evacuate restore' : '';
-  const nearFirst = clusters.toSorted(
+  const keywords = actions === null ? 'commands evacuate restore' : '';
+  const currentFirst = clusters.toSorted(
     (a, b) =>
       Number(b.key === here.cluster) - Number(a.key === here.cluster) || compareNatural(a.name, b.name),
   );
-  return nearFirst.flatMap(({ key, name: context, members }) =>
+  return currentFirst.flatMap(({ key, name: context, members }) =>
     members.toSorted(compareNatural).map((name) => ({
-      ...place('Members', name, context, paths.member(key, name)),
-      also,
+      ...linkEntry('Members', name, context, paths.member(key, name)),
+      keywords,
       cluster: key,
       member: name,
     })),
   );
 }
 
-function instanceEntries({ clusters, instances, paths }: Known): PaletteEntry[] {
+function instanceEntries({ clusters, instances, paths }: PaletteSources): PaletteEntry[] {
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
   return instances.map(({ cluster, name, project, location }) => {
     const where = names.size > 1 ? `${location}, ${names.get(cluster) ?? cluster}` : location;
     return {
-      ...place('Instances', name, where, paths.instances(cluster, name)),
+      ...linkEntry('Instances', name, where, paths.instances(cluster, name)),
       id: `Instances ${cluster}/${project}/${name}`,
-      also: project,
+      keywords: project,
     };
   });
 }
 
-const action = (name: string, context: string, does: Deed): PaletteEntry => ({
+const action = (name: string, context: string, command: PaletteCommand): PaletteEntry => ({
   id: `Actions ${name}`,
   group: 'Actions',
   name,
   context,
-  leads: { does },
+  target: { command },
 });
 
-export const deedEntries = (deeds: readonly OfferedDeed[]): PaletteEntry[] =>
-  deeds.map(({ offer, context, near }) => ({
-    ...action(`${offer.word} ${offer.name}`.trim(), offer.unable ?? context, { offer }),
-    id: `Actions ${JSON.stringify(offer.given)}`,
-    quiet: !near,
+export const actionEntries = (actions: readonly PaletteAction[]): PaletteEntry[] =>
+  actions.map(({ offer, context, suggested }) => ({
+    ...action(`${offer.label} ${offer.name}`.trim(), offer.disabledReason ?? context, { offer }),
+    id: `Actions ${JSON.stringify(offer.preset)}`,
+    searchOnly: !suggested,
   }));
 
 const sessionEntries = (name: string): PaletteEntry[] => [
@@ -193,43 +196,46 @@ const ACTIONS: readonly PaletteEntry[] = [
 ];
 
 /** Entries preprocessed for a search on every keystroke. */
-export type Index = readonly { entry: PaletteEntry; target: Target }[];
+export type PaletteIndex = readonly { entry: PaletteEntry; target: RankTarget }[];
 
-export const toIndex = (entries: readonly PaletteEntry[]): Index =>
+export const toIndex = (entries: readonly PaletteEntry[]): PaletteIndex =>
   entries.map((entry) => ({
     entry,
-    target: toTarget(entry.name, `${entry.context} ${entry.also ?? ''} ${entry.group}`),
+    target: toRankTarget(entry.name, `${entry.context} ${entry.keywords ?? ''} ${entry.group}`),
   }));
 
 /** Rendering more results would make typing lag. */
-export const MOST_SHOWN = 50;
+export const MAX_RESULTS = 50;
 
 /** `hidden` is the number of matches beyond `MAX_RESULTS`. */
-export type Found = { groups: { value: Group; items: PaletteEntry[] }[]; hidden: number };
+export type PaletteResults = { groups: { value: PaletteGroup; items: PaletteEntry[] }[]; hidden: number };
 
 /** Breaks ties when results are truncated: small groups take priority over large ones. */
-const KEPT: readonly Group[] = ['Pages', 'Actions', 'Clusters', 'Members', 'Instances'];
+const GROUP_PRIORITY: readonly PaletteGroup[] = ['Pages', 'Actions', 'Clusters', 'Members', 'Instances'];
 /** The order of groups with equal rank, as with an empty query. */
-const USUAL: readonly Group[] = ['Pages', 'Clusters', 'Members', 'Actions', 'Instances'];
+const GROUP_ORDER: readonly PaletteGroup[] = ['Pages', 'Clusters', 'Members', 'Actions', 'Instances'];
 
 /** Returns the matches, best first within each group. Groups are ordered by their best match. */
-export function find(typed: string, index: Index): Found {
-  const isNothing = typed.trim() === '';
-  const fitting = index.flatMap(({ entry, target }) => {
-    if (isNothing && entry.quiet === true) return [];
+export function find(typed: string, index: PaletteIndex): PaletteResults {
+  const isEmptyQuery = typed.trim() === '';
+  const matches = index.flatMap(({ entry, target }) => {
+    if (isEmptyQuery && entry.searchOnly === true) return [];
     const rank = rankOf(typed, target);
     return rank === null ? [] : [{ entry, rank }];
   });
-  const best = fitting
-    .toSorted((a, b) => a.rank - b.rank || KEPT.indexOf(a.entry.group) - KEPT.indexOf(b.entry.group))
-    .slice(0, MOST_SHOWN);
-  const groups = USUAL.flatMap((value) => {
+  const best = matches
+    .toSorted(
+      (a, b) =>
+        a.rank - b.rank || GROUP_PRIORITY.indexOf(a.entry.group) - GROUP_PRIORITY.indexOf(b.entry.group),
+    )
+    .slice(0, MAX_RESULTS);
+  const groups = GROUP_ORDER.flatMap((value) => {
     const ofGroup = best.filter(({ entry }) => entry.group === value);
     const [first] = ofGroup;
     return first === undefined ? [] : [{ value, rank: first.rank, items: ofGroup.map(({ entry }) => entry) }];
   });
   return {
     groups: groups.toSorted((a, b) => a.rank - b.rank).map(({ value, items }) => ({ value, items })),
-    hidden: fitting.length - best.length,
+    hidden: matches.length - best.length,
   };
 }

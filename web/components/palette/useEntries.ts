@@ -8,15 +8,15 @@ import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { searchQuery } from '../../api/search.ts';
 import { pageVerdict } from '../../lib/page-verdict.ts';
-import { useUnchanged } from '../../ui/useUnchanged.ts';
+import { useStableValue } from '../../ui/useUnchanged.ts';
 import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { useCluster } from '../useCluster.tsx';
-import { deedsIn, typedDeeds } from './deeds.ts';
-import { type Index, allEntries, deedEntries, toIndex } from './entries.ts';
+import { clusterPaletteActions, actionsForQuery } from './deeds.ts';
+import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
 
 type Entries = {
-  index: Index;
+  index: PaletteIndex;
   /** The state of the search in other clusters, and the number of matches that it omitted. */
   search: { state: 'done' | 'under way' | 'failed'; more: number };
 };
@@ -24,75 +24,80 @@ type Entries = {
 /** Combines the entries of the current cluster with the proxy's search results for other clusters. */
 export function useEntries(typed: string): Entries {
   const paths = usePaths();
-  const { cluster: ofPage = null, member = null } = useParams();
+  const { cluster: pageCluster = null, member = null } = useParams();
   const cluster = useCluster() ?? null;
   const { data: list } = useQuery(clustersQuery());
   const at = useAt();
   const viewer = useViewer();
   const loggedIn = viewer !== null && canLogOut(viewer) ? (viewer.name ?? viewer.by) : null;
-  const { data: view } = useQuery({ ...clusterQuery(ofPage ?? '', at), enabled: false });
+  const { data: view } = useQuery({ ...clusterQuery(pageCluster ?? '', at), enabled: false });
   const summaries = list?.clusters ?? [];
-  const isElsewhere = summaries.some(({ key }) => key !== ofPage);
+  const hasOtherClusters = summaries.some(({ key }) => key !== pageCluster);
   const search = useQuery({
-    ...searchQuery(typed.trim(), ofPage),
-    enabled: isElsewhere && typed.trim() !== '',
+    ...searchQuery(typed.trim(), pageCluster),
+    enabled: hasOtherClusters && typed.trim() !== '',
     // Keep the previous results while loading, because some of them still match.
     placeholderData: (before) => before,
   });
-  const found = typed.trim() === '' ? undefined : search.data;
-  const inSight = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
+  const searchResults = typed.trim() === '' ? undefined : search.data;
+  const memberNames = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
   // The view changes with every update, but the names rarely do.
-  const clusters = useUnchanged(
+  const clusters = useStableValue(
     summaries.map(({ key, name }) => ({
       key,
       name,
       members:
-        key === ofPage
-          ? inSight
-          : (found?.members ?? []).filter((each) => each.cluster === key).map((each) => each.name),
+        key === pageCluster
+          ? memberNames
+          : (searchResults?.members ?? []).filter((each) => each.cluster === key).map((each) => each.name),
     })),
   );
-  const { data: answer } = useQuery({
-    ...clusterInstancesQuery(ofPage ?? '', at),
-    enabled: ofPage !== null,
+  const { data: instancesResponse } = useQuery({
+    ...clusterInstancesQuery(pageCluster ?? '', at),
+    enabled: pageCluster !== null,
     // The stream does not invalidate this query once the user leaves the cluster, so do not cache it.
     gcTime: 0,
   });
   const instances = useMemo(
     () => [
-      ...(answer?.value ?? []).map(({ name, project, location }) => ({
-        cluster: ofPage ?? '',
+      ...(instancesResponse?.value ?? []).map(({ name, project, location }) => ({
+        cluster: pageCluster ?? '',
         name,
         project,
         location,
       })),
-      ...(found?.instances ?? []),
+      ...(searchResults?.instances ?? []),
     ],
-    [answer, ofPage, found],
+    [instancesResponse, pageCluster, searchResults],
   );
   const { data: actions } = useQuery({
-    ...actionsQuery(ofPage ?? ''),
-    enabled: ofPage !== null && at === 'live',
+    ...actionsQuery(pageCluster ?? ''),
+    enabled: pageCluster !== null && at === 'live',
   });
   const nowMs = useNow();
-  const scene = view && {
+  const offerContext = view && {
     snapshot: view.snapshot,
     verdict: pageVerdict(view.snapshot, nowMs, null),
     nowMs,
   };
-  const mayAct = scene !== undefined && actions?.refusal === null;
-  const deeds = useUnchanged(mayAct ? deedsIn(scene, member) : null);
-  const meant = useUnchanged(mayAct ? typedDeeds(typed, answer?.value ?? [], scene, member) : []);
-  const known = useMemo(() => {
+  const mayAct = offerContext !== undefined && actions?.refusal === null;
+  const deeds = useStableValue(mayAct ? clusterPaletteActions(offerContext, member) : null);
+  const queryActions = useStableValue(
+    mayAct ? actionsForQuery(typed, instancesResponse?.value ?? [], offerContext, member) : [],
+  );
+  const baseIndex = useMemo(() => {
     const here = { cluster, member, past: at !== 'live' };
-    return toIndex(allEntries({ clusters, instances, here, deeds, loggedIn, paths }));
+    return toIndex(allEntries({ clusters, instances, here, actions: deeds, loggedIn, paths }));
   }, [clusters, instances, cluster, member, at, deeds, loggedIn, paths]);
-  const index = useMemo(() => [...known, ...toIndex(deedEntries(meant))], [known, meant]);
+  const index = useMemo(
+    () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
+    [baseIndex, queryActions],
+  );
   return {
     index,
     search: {
       state: search.isError ? 'failed' : search.isFetching ? 'under way' : 'done',
-      more: found?.more ?? 0,
+      more: searchResults?.more ?? 0,
     },
   };
 }

@@ -1,26 +1,26 @@
 import { type QueryClient, useSuspenseQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { type LoaderFunction, Link, useParams } from 'react-router';
-import { formatMeasured } from '~domain/duration.ts';
+import { formatPreciseDuration } from '~domain/duration.ts';
 import { compare } from './compare.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import type { At } from '../../url/at.tsx';
-import { type Compared, COMPARED } from '../../url/compare.ts';
+import { type ComparedTimes, COMPARED } from '../../url/compare.ts';
 import { useParam } from '../../url/param.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 import { Differences } from './Differences.tsx';
-import { Side } from './Side.tsx';
-import { MomentField } from '../../components/moment/MomentField.tsx';
+import { ComparisonSide } from './Side.tsx';
+import { TimeField } from '../../components/moment/MomentField.tsx';
 
 export const loadCompare =
   (queryClient: QueryClient): LoaderFunction =>
   async ({ params: { cluster = '' }, request }) => {
     const { before, after } = COMPARED.read(new URL(request.url).searchParams);
-    const wanted = before === null ? [after] : [before, after];
-    await Promise.all(wanted.map((at) => queryClient.ensureQueryData(clusterQuery(cluster, at))));
+    const times = before === null ? [after] : [before, after];
+    await Promise.all(times.map((at) => queryClient.ensureQueryData(clusterQuery(cluster, at))));
     return null;
   };
 
@@ -35,7 +35,7 @@ export function ComparePage() {
     <main className="flex w-full flex-1 flex-col gap-4">
       <ClusterTitle cluster={now.snapshot.cluster.name} title="Compare two times" />
       {compared.before === null ? (
-        <ChooseFirst onChoose={(before) => setCompared({ ...compared, before })} />
+        <TimePrompt onChoose={(before) => setCompared({ ...compared, before })} />
       ) : (
         <Comparison
           cluster={cluster}
@@ -52,29 +52,34 @@ type ComparisonProps = {
   cluster: string;
   before: number;
   after: At;
-  onChange(compared: Compared): void;
+  onChange(compared: ComparedTimes): void;
 };
 
 function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
   const presentMs = useNow('live');
-  const { data: was } = useSuspenseQuery(clusterQuery(cluster, before));
-  const { data: is } = useSuspenseQuery(clusterQuery(cluster, after));
-  const differences = useMemo(() => compare(was, is), [was, is]);
+  const { data: beforeView } = useSuspenseQuery(clusterQuery(cluster, before));
+  const { data: afterView } = useSuspenseQuery(clusterQuery(cluster, after));
+  const differences = useMemo(() => compare(beforeView, afterView), [beforeView, afterView]);
   const range = { fromMs: before, toMs: after === 'live' ? presentMs : after };
-  const unrecorded = [was, is].some(({ moment }) => moment?.state === 'before');
+  const unrecorded = [beforeView, afterView].some(({ moment }) => moment?.state === 'before');
   return (
     <>
       <div className="grid gap-4 md:grid-cols-2">
-        <Side
+        <ComparisonSide
           title="Before"
           cluster={cluster}
           at={before}
           onGo={(atMs) => onChange({ before: atMs, after })}
         />
-        <Side title="After" cluster={cluster} at={after} onGo={(at) => onChange({ before, after: at })} />
+        <ComparisonSide
+          title="After"
+          cluster={cluster}
+          at={after}
+          onGo={(at) => onChange({ before, after: at })}
+        />
       </div>
       <p className="flex flex-wrap items-baseline gap-x-4 text-soft">
-        <span>{formatMeasured(range.toMs - range.fromMs)} apart</span>
+        <span>{formatPreciseDuration(range.toMs - range.fromMs)} apart</span>
         {range.fromMs < range.toMs && !unrecorded && (
           <Link to={reviewPaths.timelineOf(cluster, range)} className="text-accent hover:underline">
             View timeline for this range
@@ -93,7 +98,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
 }
 
 /** Shown when the URL has no `before` time. */
-function ChooseFirst({ onChoose }: { onChoose(atMs: number): void }) {
+function TimePrompt({ onChoose }: { onChoose(atMs: number): void }) {
   return (
     <section
       aria-label="Time to compare with"
@@ -103,7 +108,7 @@ function ChooseFirst({ onChoose }: { onChoose(atMs: number): void }) {
         Choose a time to compare with now. You can also select a range on the timeline and compare its start
         and end.
       </p>
-      <MomentField onGo={onChoose} />
+      <TimeField onGo={onChoose} />
     </section>
   );
 }

@@ -2,44 +2,50 @@ import { useMemo, useState } from 'react';
 import type { Difference } from './difference.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Button } from '../../ui/Button.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { type Group, groupsOf } from './groups.ts';
+import { type DifferenceGroup, groupByMember } from './groups.ts';
 
 /** Lists state differences and significant metric changes in separate panels. */
 export function Differences({ differences }: { differences: readonly Difference[] }) {
-  const facts = useMemo(() => groupsOf(differences.filter(({ kind }) => kind === 'fact')), [differences]);
-  const numbers = useMemo(() => groupsOf(differences.filter(({ kind }) => kind === 'number')), [differences]);
+  const facts = useMemo(
+    () => groupByMember(differences.filter(({ kind }) => kind === 'fact')),
+    [differences],
+  );
+  const metrics = useMemo(
+    () => groupByMember(differences.filter(({ kind }) => kind === 'number')),
+    [differences],
+  );
   return (
     <>
       <GroupsPanel
         title="Differences"
         groups={facts}
-        nothing="No differences. Significant changes in load, memory and storage are listed separately below."
+        emptyMessage="No differences. Significant changes in load, memory and storage are listed separately below."
       />
       <GroupsPanel
         title="Metric changes"
-        groups={numbers}
-        nothing="No significant changes in load, memory, storage or instances."
+        groups={metrics}
+        emptyMessage="No significant changes in load, memory, storage or instances."
       />
     </>
   );
 }
 
 /** Additional groups are hidden until the user expands the list. */
-const FIRST_GROUPS = 100;
+const INITIAL_GROUPS = 100;
 
-type GroupsPanelProps = { title: string; groups: readonly Group[]; nothing: string };
+type GroupsPanelProps = { title: string; groups: readonly DifferenceGroup[]; emptyMessage: string };
 
-function GroupsPanel({ title, groups, nothing }: GroupsPanelProps) {
+function GroupsPanel({ title, groups, emptyMessage }: GroupsPanelProps) {
   const [all, setAll] = useState(false);
-  const shown = all ? groups : groups.slice(0, FIRST_GROUPS);
+  const visible = all ? groups : groups.slice(0, INITIAL_GROUPS);
   const count = groups.reduce((sum, group) => sum + group.differences.length, 0);
   return (
     <Panel title={title} {...(count > 0 && { count: String(count) })}>
       {count === 0 ? (
-        <p className="px-5 py-4 text-soft">{nothing}</p>
+        <p className="px-5 py-4 text-soft">{emptyMessage}</p>
       ) : (
         <table className="block w-full text-left">
           <thead className="sr-only">
@@ -49,14 +55,14 @@ function GroupsPanel({ title, groups, nothing }: GroupsPanelProps) {
               <th scope="col">After</th>
             </tr>
           </thead>
-          {shown.map((group) => (
+          {visible.map((group) => (
             <GroupRows key={group.member ?? ''} group={group} />
           ))}
         </table>
       )}
-      {shown.length < groups.length && (
+      {visible.length < groups.length && (
         <Button look="link" onClick={() => setAll(true)} className="border-t border-line px-5 py-2 text-left">
-          Show {groups.length - shown.length} more members
+          Show {groups.length - visible.length} more members
         </Button>
       )}
     </Panel>
@@ -65,7 +71,7 @@ function GroupsPanel({ title, groups, nothing }: GroupsPanelProps) {
 
 const ROW = 'grid grid-cols-2 gap-x-5 gap-y-0.5 px-5 py-1.5 md:grid-cols-[12rem_minmax(0,1fr)_minmax(0,1fr)]';
 
-function GroupRows({ group: { member, differences } }: { group: Group }) {
+function GroupRows({ group: { member, differences } }: { group: DifferenceGroup }) {
   return (
     <tbody className="block border-t border-line py-1.5 first-of-type:border-t-0">
       <tr className="block px-5 py-1">
@@ -76,7 +82,7 @@ function GroupRows({ group: { member, differences } }: { group: Group }) {
       {differences.map(({ path, label, before, after }) => (
         <tr key={path.join('\n')} className={ROW}>
           <th scope="row" className="min-w-0 font-normal text-soft max-md:col-span-2 max-md:text-sm">
-            <Foreign text={label} />
+            <UntrustedText text={label} />
           </th>
           <td className="min-w-0">
             <Value text={before} of={`${label}, before`} />

@@ -1,18 +1,18 @@
 import { Link } from 'react-router';
 import { useNow } from '../../api/live-context.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { useBoard } from '../../components/useBoard.ts';
-import { MomentField } from '../../components/moment/MomentField.tsx';
-import { MomentWorth } from '../../components/moment/MomentWorth.tsx';
+import { useDashboard } from '../../components/useBoard.ts';
+import { TimeField } from '../../components/moment/MomentField.tsx';
+import { DataAge } from '../../components/moment/MomentWorth.tsx';
 import { formatFull } from '../../lib/instant.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { formatRelative } from '../../lib/relative.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { type At, withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 
-type SideProps = {
+type ComparisonSideProps = {
   title: string;
   cluster: string;
   at: At;
@@ -20,12 +20,12 @@ type SideProps = {
 };
 
 /** One side of the comparison: its time, the quality of the data and the cluster status at that time. */
-export function Side({ title, cluster, at, onGo }: SideProps) {
+export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps) {
   const zone = useZone();
   const presentMs = useNow('live');
-  const { view, verdict, nowMs: atMs } = useBoard(cluster, at);
-  const look = LEVEL_LOOKS[verdict.level];
-  const known = view.moment?.state !== 'before';
+  const { view, verdict, nowMs: atMs } = useDashboard(cluster, at);
+  const look = LEVEL_STYLES[verdict.level];
+  const hasData = view.moment?.state !== 'before';
   const firstMs = view.moment?.firstMs ?? null;
   const search = withAt(new URLSearchParams(), at).toString();
   return (
@@ -47,21 +47,21 @@ export function Side({ title, cluster, at, onGo }: SideProps) {
           </time>{' '}
           <span className="text-sm text-soft">
             {at === 'live' ? formatFull(atMs, zone) : formatRelative(atMs, presentMs)}
-            {at !== 'live' && known && <MomentWorth then={view} atMs={atMs} />}
+            {at !== 'live' && hasData && <DataAge view={view} atMs={atMs} />}
           </span>
         </p>
-        {known && (
+        {hasData && (
           <p className="flex gap-2.5">
             <span className={`${TONES[look.shape]} flex shrink-0 items-center gap-2 self-start`}>
               <StatusShape shape={look.shape} />
-              <strong className="font-semibold text-tone">{look.word}</strong>
+              <strong className="font-semibold text-tone">{look.label}</strong>
             </span>
             <span className="min-w-0 text-soft">
               <bdi>{verdict.sentence}</bdi>
             </span>
           </p>
         )}
-        {!known && (
+        {!hasData && (
           <p className="flex flex-wrap gap-x-3 text-soft">
             {firstMs === null ? (
               'No data from this cluster yet.'
@@ -75,7 +75,7 @@ export function Side({ title, cluster, at, onGo }: SideProps) {
             )}
           </p>
         )}
-        <MomentField key={at} onGo={onGo} {...(at !== 'live' && { atMs: at })} />
+        <TimeField key={at} onGo={onGo} {...(at !== 'live' && { atMs: at })} />
       </div>
     </Panel>
   );

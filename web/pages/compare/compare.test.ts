@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compare as compareThen } from './compare.ts';
 import type { ClusterSnapshot, LxdMember } from '~wire/snapshot.ts';
-import { NO_VITALS } from '~wire/vitals.ts';
+import { NO_METRICS } from '~wire/vitals.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
   DAY,
@@ -112,8 +112,8 @@ it('finds nobody gone where no member had given a list', () => {
 
 describe('member', () => {
   it('that tells nothing of itself any more differs by that alone', () => {
-    const known = { ...NO_VITALS, cpuThreads: 8 };
-    expect(told(oneOf({ vitals: known }), oneOf({ vitals: NO_VITALS }))).toEqual([]);
+    const known = { ...NO_METRICS, cpuThreads: 8 };
+    expect(told(oneOf({ vitals: known }), oneOf({ vitals: NO_METRICS }))).toEqual([]);
   });
 
   it('is compared by both witnesses', () => {

@@ -1,21 +1,21 @@
 /** Compares two cluster snapshots field by field, for example from before and after an incident. */
-import { grantWords } from '~domain/grant.ts';
+import { describeGrant } from '~domain/grant.ts';
 import { changedCertificate } from '~domain/trust.ts';
 import { assess } from '~domain/assess.ts';
 import { type Difference, type Fact, differences, isoTime, measuredShare, yesNo } from './difference.ts';
 import { isFresh } from '~domain/freshness.ts';
-import { assessMoment } from '~domain/recording-gap.ts';
+import { assessAtTime } from '~domain/recording-gap.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
 import { share } from '~domain/vitals.ts';
 import type { Warning } from '~wire/warning.ts';
-import { memberWarnedOf } from '~domain/warning.ts';
-import type { ClusterThen } from '../../api/queries.ts';
+import { memberOfWarning } from '~domain/warning.ts';
+import type { ClusterViewAt } from '../../api/queries.ts';
 import { memberFacts } from './member-facts.ts';
 
-type Then = Pick<ClusterThen, 'snapshot' | 'moment'>;
+type SnapshotAtTime = Pick<ClusterViewAt, 'snapshot' | 'moment'>;
 
 /** Members are listed in the order of the later snapshot, followed by those that left. */
-export function compare(before: Then, after: Then): Difference[] {
+export function compare(before: SnapshotAtTime, after: SnapshotAtTime): Difference[] {
   const [a, b] = [before.snapshot, after.snapshot];
   const members = [...b.members, ...a.members];
   const ofWarning = (warning: Warning): Fact => warningFact(warning, members);
@@ -30,9 +30,9 @@ export function compare(before: Then, after: Then): Difference[] {
 }
 
 /** The sentences contain durations, which always differ, so compare the underlying data instead. */
-function verdictFacts({ snapshot, moment = null }: Then): Fact[] {
+function verdictFacts({ snapshot, moment = null }: SnapshotAtTime): Fact[] {
   const { level, sentence, reasons, quorum } =
-    moment === null ? assess(snapshot, snapshot.observedAtMs) : assessMoment(snapshot, moment);
+    moment === null ? assess(snapshot, snapshot.observedAtMs) : assessAtTime(snapshot, moment);
   const { state, voters, present, headroom } = quorum;
   return [
     {
@@ -56,7 +56,7 @@ const PARTS = [
   ['members', 'member list'],
   ['groups', 'cluster group list'],
 ] as const;
-const RINGS = [
+const SLOW_POLLS = [
   ['state', 'member state'],
   ['resources', 'member hardware'],
   ['pools', 'storage pools'],
@@ -78,7 +78,7 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
     ...fact(path, label, text),
     measured: true,
   });
-  const ends = (atMs: number | null): string | null => (atMs === null ? null : isoTime(atMs));
+  const formatExpiry = (atMs: number | null): string | null => (atMs === null ? null : isoTime(atMs));
   const presented = changedCertificate(snapshot)?.fingerprint ?? trust.pin;
   return [
     fact('cluster.name', 'name', cluster.name),
@@ -87,17 +87,21 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
     fact('cluster.answeringMember', 'responding member', cluster.answeringMember),
     fact('leadership', 'leader', leadership?.member ?? null),
-    ...PARTS.map(([part, label]) => fact(`parts.${part}`, label, partWord(snapshot, part))),
+    ...PARTS.map(([part, label]) => fact(`parts.${part}`, label, partStatusLabel(snapshot, part))),
     // A pending poll, for example just after the proxy starts, is not a difference.
-    ...RINGS.map(([ring, label]) => {
+    ...SLOW_POLLS.map(([ring, label]) => {
       const { status } = rings[ring];
       return measured(`rings.${ring}`, label, status === 'pending' ? null : status);
     }),
     measured('trust.pin', 'pinned certificate', trust.pin),
     measured('trust.presented', 'presented certificate', presented),
-    measured('trust.grant', "permissions of Rollcall's certificate", trust.grant && grantWords(trust.grant)),
-    fact('certificates.clientNotAfterMs', "Rollcall's certificate expires", ends(clientNotAfterMs)),
-    fact('certificates.serverNotAfterMs', 'cluster certificate expires', ends(serverNotAfterMs)),
+    measured(
+      'trust.grant',
+      "permissions of Rollcall's certificate",
+      trust.grant && describeGrant(trust.grant),
+    ),
+    fact('certificates.clientNotAfterMs', "Rollcall's certificate expires", formatExpiry(clientNotAfterMs)),
+    fact('certificates.serverNotAfterMs', 'cluster certificate expires', formatExpiry(serverNotAfterMs)),
   ];
 }
 
@@ -105,7 +109,7 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
  * Flags a member list that was already stale at the time of the snapshot, even if it was fetched
  * successfully.
  */
-function partWord(snapshot: ClusterSnapshot, part: keyof ClusterSnapshot['parts']): string {
+function partStatusLabel(snapshot: ClusterSnapshot, part: keyof ClusterSnapshot['parts']): string {
   const { status, observedAtMs } = snapshot.parts[part];
   const isOld = part === 'members' && observedAtMs !== null;
   return isOld && !isFresh({ observedAtMs }, snapshot, snapshot.observedAtMs)
@@ -138,17 +142,17 @@ const poolFacts = ({ name, driver, usedBytes, totalBytes }: PoolTotal): Fact[] =
  */
 function compareMembers(a: ClusterSnapshot, b: ClusterSnapshot): Difference[] {
   if ([a, b].some(({ parts }) => parts.members.observedAtMs === null)) return [];
-  const stayed = new Set(b.members.map((member) => member.server_name));
+  const remainingNames = new Set(b.members.map((member) => member.server_name));
   const byName = new Map(a.members.map((member) => [member.server_name, member]));
-  const gone = new Set(a.members.filter((member) => !stayed.has(member.server_name)));
-  const found = b.members.flatMap((member): Difference[] => {
-    const old = byName.get(member.server_name) ?? [...gone].find(({ url }) => url === member.url);
+  const removed = new Set(a.members.filter((member) => !remainingNames.has(member.server_name)));
+  const changes = b.members.flatMap((member): Difference[] => {
+    const old = byName.get(member.server_name) ?? [...removed].find(({ url }) => url === member.url);
     if (old === undefined) return differences([], [presence(member)]);
-    gone.delete(old);
+    removed.delete(old);
     const name = member.server_name;
     return differences(memberFacts(old, a, member, name), memberFacts(member, b, old, name));
   });
-  return [...found, ...differences([...gone].map(presence), [])];
+  return [...changes, ...differences([...removed].map(presence), [])];
 }
 
 const presence = ({ server_name: name }: Member): Fact => ({
@@ -160,7 +164,7 @@ const presence = ({ server_name: name }: Member): Fact => ({
 
 function warningFact(warning: Warning, members: readonly Member[]): Fact {
   const { uuid, type, severity, status, last_message } = warning;
-  const member = memberWarnedOf(warning, members);
+  const member = memberOfWarning(warning, members);
   return {
     path: ['warnings', uuid],
     ...(member !== null && { member }),

@@ -1,12 +1,12 @@
 /** Compares two snapshots that have been flattened into lists of facts. */
 
-export type Told = {
+export type FactValue = {
   /** Null if the value is absent. */
   text: string | null;
   /** Compared instead of `text`, when the text has too much or too little detail. */
   data?: unknown;
   /** A numeric value, and the test for whether a change in it is significant. */
-  step?: { value: number; isFar(was: number, is: number): boolean };
+  step?: { value: number; isSignificant(previous: number, next: number): boolean };
   /** If set, a null `text` means unknown and never counts as a difference. */
   measured?: true;
   /** Marks a metric that fluctuates constantly and is reported only on a significant change. */
@@ -14,7 +14,7 @@ export type Told = {
 };
 
 /** `path` identifies the same fact in both snapshots. `member` is absent for cluster-wide facts. */
-export type Fact = Told & { path: readonly string[]; label: string; member?: string };
+export type Fact = FactValue & { path: readonly string[]; label: string; member?: string };
 
 /** `before` and `after` are display text, or null if the value was absent at that time. */
 export type Difference = {
@@ -28,9 +28,9 @@ export type Difference = {
 
 /** Returns the differences in the order of `after`, followed by the facts that were removed. */
 export function differences(before: readonly Fact[], after: readonly Fact[]): Difference[] {
-  const [was, is] = [byPath(before), byPath(after)];
-  return [...new Set([...is.keys(), ...was.keys()])].flatMap((key): Difference[] => {
-    const [a, b] = [was.get(key), is.get(key)];
+  const [previous, next] = [byPath(before), byPath(after)];
+  return [...new Set([...next.keys(), ...previous.keys()])].flatMap((key): Difference[] => {
+    const [a, b] = [previous.get(key), next.get(key)];
     const fact = b ?? a;
     if (fact === undefined || !differ(a, b)) return [];
     const { kind = 'fact', path, member = null, label } = fact;
@@ -41,16 +41,16 @@ export function differences(before: readonly Fact[], after: readonly Fact[]): Di
 const byPath = (facts: readonly Fact[]): Map<string, Fact> =>
   new Map(facts.map((fact) => [fact.path.join('\n'), fact]));
 
-const NONE: Told = { text: null };
+const NONE: FactValue = { text: null };
 
-function differ(a: Told = NONE, b: Told = NONE): boolean {
+function differ(a: FactValue = NONE, b: FactValue = NONE): boolean {
   if ((a.measured ?? b.measured) && (a.text === null || b.text === null)) return false;
-  if (a.step !== undefined && b.step?.isFar(a.step.value, b.step.value)) return true;
+  if (a.step !== undefined && b.step?.isSignificant(a.step.value, b.step.value)) return true;
   // Compare the data, because different lists can have the same display text.
   return JSON.stringify(dataOf(a)) !== JSON.stringify(dataOf(b));
 }
 
-function dataOf({ data, step, text }: Told): unknown {
+function dataOf({ data, step, text }: FactValue): unknown {
   if (data !== undefined) return data;
   return step === undefined ? text : null;
 }
@@ -62,24 +62,24 @@ export const isoTime = (atMs: number): string => new Date(atMs).toISOString();
 /** Creates a numeric value that differs only when `isSignificant` returns true. */
 export const measured = (
   value: number | null,
-  words: (value: number) => string,
-  isFar: (was: number, is: number) => boolean,
-): Told => ({
+  format: (value: number) => string,
+  isSignificant: (previous: number, next: number) => boolean,
+): FactValue => ({
   measured: true,
-  ...(value === null ? NONE : { text: words(value), step: { value, isFar } }),
+  ...(value === null ? NONE : { text: format(value), step: { value, isSignificant } }),
 });
 
-const MANY_POINTS = 5;
+const MIN_PERCENTAGE_POINTS = 5;
 
 /**
  * Creates a percentage from a fraction between 0 and 1. The threshold applies to the rounded value that is
  * displayed.
  */
-export const measuredShare = (share: number | null): Told => ({
+export const measuredShare = (share: number | null): FactValue => ({
   ...measured(
     share === null ? null : Math.round(share * 100),
     (percent) => `${percent}%`,
-    (was, is) => Math.abs(is - was) >= MANY_POINTS,
+    (previous, next) => Math.abs(next - previous) >= MIN_PERCENTAGE_POINTS,
   ),
   kind: 'number',
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Difference } from './difference.ts';
-import { groupsOf } from './groups.ts';
+import { groupByMember } from './groups.ts';
 
 const difference = (member: string | null, label: string): Difference => ({
   kind: 'fact',
@@ -19,7 +19,7 @@ test('the cluster comes first, then the members as people sort them', () => {
     difference('node-2', 'message'),
   ];
   expect(
-    groupsOf(differences).map(({ member, differences: own }) => [member, own.map(({ label }) => label)]),
+    groupByMember(differences).map(({ member, differences: own }) => [member, own.map(({ label }) => label)]),
   ).toEqual([
     [null, ['leader']],
     ['node-2', ['status', 'message']],
@@ -27,4 +27,4 @@ test('the cluster comes first, then the members as people sort them', () => {
   ]);
 });
 
-test('nothing makes no group', () => expect(groupsOf([])).toEqual([]));
+test('nothing makes no group', () => expect(groupByMember([])).toEqual([]));

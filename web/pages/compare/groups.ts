@@ -2,15 +2,15 @@ import type { Difference } from './difference.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
 /** `member` is null for cluster-wide differences. */
-export type Group = { member: string | null; differences: Difference[] };
+export type DifferenceGroup = { member: string | null; differences: Difference[] };
 
 /** Groups the differences, preserving their order. The cluster comes first, then the members by name. */
-export function groupsOf(differences: readonly Difference[]): Group[] {
+export function groupByMember(differences: readonly Difference[]): DifferenceGroup[] {
   const groups = new Map<string | null, Difference[]>();
   for (const difference of differences) {
-    const known = groups.get(difference.member);
-    if (known === undefined) groups.set(difference.member, [difference]);
-    else known.push(difference);
+    const existing = groups.get(difference.member);
+    if (existing === undefined) groups.set(difference.member, [difference]);
+    else existing.push(difference);
   }
   return [...groups]
     .map(([member, each]) => ({ member, differences: each }))

@@ -1,16 +1,16 @@
 /** Lists a member's comparable facts: its LXD fields, probe results and metrics. */
-import { type Fact, type Told, isoTime, measured, measuredShare, yesNo } from './difference.ts';
+import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } from './difference.ts';
 import { totalInstances } from '~domain/instance.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
 import type { InstanceCounts } from '~wire/vitals.ts';
 import { share } from '~domain/vitals.ts';
-import { type OurWord, failureWord, formatLatency, ourWord, shapeOf } from '~domain/witness.ts';
+import { type ProbeStatus, failureLabel, formatLatency, probeStatusOf, shapeOf } from '~domain/witness.ts';
 
 /** `config` is compared key by key. */
 const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'config');
 
-const OUR_WORDS: Readonly<Record<OurWord['state'], string | null>> = {
+const REACHABLE_LABELS: Readonly<Record<ProbeStatus['state'], string | null>> = {
   answering: 'yes',
   silent: 'no',
   wrong: 'unexpected response',
@@ -21,14 +21,15 @@ const OUR_WORDS: Readonly<Record<OurWord['state'], string | null>> = {
 /** Clock adjustments shift the computed boot time, but by less than this. */
 const BOOT_TOLERANCE_MS = 60_000;
 /** A load change is significant at a quarter of the CPU count, or at 2 if the CPU count is unknown. */
-const FAR_OF_CPUS = 0.25;
-const FAR_LOAD = 2;
+const LOAD_THRESHOLD_PER_CPU = 0.25;
+const DEFAULT_LOAD_THRESHOLD = 2;
 /** A latency change is significant only if it reaches both this ratio and the absolute threshold. */
-const FAR_TIMES = 3;
-const FAR_LATENCY_MS = 50;
+const LATENCY_RATIO_THRESHOLD = 3;
+const LATENCY_THRESHOLD_MS = 50;
 
-const isFarLatency = (was: number, is: number): boolean =>
-  Math.max(was, is) >= FAR_TIMES * Math.min(was, is) && Math.abs(is - was) >= FAR_LATENCY_MS;
+const isSignificantLatencyChange = (previous: number, next: number): boolean =>
+  Math.max(previous, next) >= LATENCY_RATIO_THRESHOLD * Math.min(previous, next) &&
+  Math.abs(next - previous) >= LATENCY_THRESHOLD_MS;
 
 /** `other` is the same member in the other snapshot. `name` is the name to list the facts under. */
 export function memberFacts(member: Member, frame: SnapshotFrame, other: Member, name: string): Fact[] {
@@ -36,22 +37,22 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
   const config = new Map(Object.entries(member.config));
   const { load, memory, fullestPool: pool, instances, stateAtMs, uptimeS } = vitals;
   const cpuThreads = vitals.cpuThreads ?? other.vitals.cpuThreads;
-  const farLoad = cpuThreads === null ? FAR_LOAD : cpuThreads * FAR_OF_CPUS;
-  const failure = probe.failure === null ? null : failureWord(probe.failure.kind);
-  const fact = (path: readonly string[], label: string, told: Told): Fact => ({
+  const loadThreshold = cpuThreads === null ? DEFAULT_LOAD_THRESHOLD : cpuThreads * LOAD_THRESHOLD_PER_CPU;
+  const failure = probe.failure === null ? null : failureLabel(probe.failure.kind);
+  const fact = (path: readonly string[], label: string, factValue: FactValue): Fact => ({
     path: ['members', name, ...path],
     member: name,
     label,
-    ...told,
+    ...factValue,
   });
   return [
-    ...LXD_FIELDS.map((field) => fact([field], field.replaceAll('_', ' '), lxdTold(member, field))),
+    ...LXD_FIELDS.map((field) => fact([field], field.replaceAll('_', ' '), lxdFieldValue(member, field))),
     fact(['probe', 'state'], 'reachable', {
-      text: OUR_WORDS[ourWord(probe, frame, frame.observedAtMs).state],
+      text: REACHABLE_LABELS[probeStatusOf(probe, frame, frame.observedAtMs).state],
       measured: true,
     }),
     // A timeout is already covered by the "reachable" fact.
-    fact(['probe', 'failure'], 'probe error', { text: failure === failureWord('timeout') ? null : failure }),
+    fact(['probe', 'failure'], 'probe error', { text: failure === failureLabel('timeout') ? null : failure }),
     fact(['probe', 'version'], 'server version', { text: probe.version, measured: true }),
     fact(['vitals', 'cpuThreads'], 'logical CPUs', {
       text: vitals.cpuThreads === null ? null : String(vitals.cpuThreads),
@@ -66,14 +67,14 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
       measured(
         stateAtMs === null || uptimeS === null ? null : stateAtMs - uptimeS * 1000,
         isoTime,
-        (was, is) => Math.abs(is - was) > BOOT_TOLERANCE_MS,
+        (previous, next) => Math.abs(next - previous) > BOOT_TOLERANCE_MS,
       ),
     ),
     fact(['vitals', 'load'], 'load', {
       ...measured(
         load?.[0] ?? null,
         (value) => value.toFixed(2),
-        (was, is) => Math.abs(is - was) >= farLoad,
+        (previous, next) => Math.abs(next - previous) >= loadThreshold,
       ),
       kind: 'number',
     }),
@@ -82,22 +83,22 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
       'memory used',
       measuredShare(memory && memory.usedBytes && share(memory.usedBytes, memory.totalBytes)),
     ),
-    fact(['vitals', 'fullestPool'], 'fullest pool', poolTold(pool)),
+    fact(['vitals', 'fullestPool'], 'fullest pool', poolValue(pool)),
     fact(['vitals', 'instances'], 'instances', {
-      text: instances && instanceWords(instances),
+      text: instances && formatInstanceCounts(instances),
       data: instances,
       measured: true,
       kind: 'number',
     }),
     fact(['probe', 'latencyMs'], 'latency', {
-      ...measured(probe.latencyMs, formatLatency, isFarLatency),
+      ...measured(probe.latencyMs, formatLatency, isSignificantLatencyChange),
       kind: 'number',
     }),
   ];
 }
 
 /** Arrays such as roles and groups are sorted, because their order is irrelevant. */
-function lxdTold(member: Member, field: string): Told {
+function lxdFieldValue(member: Member, field: string): FactValue {
   const value = new Map<string, unknown>(Object.entries(member)).get(field);
   if (field === 'message') return { text: messageOf(member) };
   if (typeof value === 'boolean') return { text: yesNo(value) };
@@ -113,12 +114,14 @@ function messageOf({ status, message }: Member): string | null {
 }
 
 /** A different pool counts as a change, regardless of its usage. */
-function poolTold(pool: Member['vitals']['fullestPool']): Told {
-  const told = measuredShare(pool && share(pool.usedBytes, pool.totalBytes));
-  return pool === null ? told : { ...told, text: `${pool.name}, ${told.text}`, data: pool.name };
+function poolValue(pool: Member['vitals']['fullestPool']): FactValue {
+  const factValue = measuredShare(pool && share(pool.usedBytes, pool.totalBytes));
+  return pool === null
+    ? factValue
+    : { ...factValue, text: `${pool.name}, ${factValue.text}`, data: pool.name };
 }
 
-const instanceWords = (counts: InstanceCounts): string =>
+const formatInstanceCounts = (counts: InstanceCounts): string =>
   [
     String(totalInstances(counts)),
     ...(['running', 'stopped', 'frozen', 'error', 'other'] as const).flatMap((status) =>

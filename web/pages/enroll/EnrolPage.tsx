@@ -1,41 +1,42 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type FormEvent, useRef, useState } from 'react';
-import type { Enrolment } from '~wire/enrolment.ts';
+import type { Enrollment } from '~wire/enrolment.ts';
 import { ProxyFailure } from '../../api/client.ts';
-import { enrolCluster, enrolmentOfferQuery } from '../../api/enrolment.ts';
+import { enrollCluster, enrollmentOfferQuery } from '../../api/enrolment.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/narrower.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { Outcome } from './Outcome.tsx';
+import { EnrollmentOutcome } from './Outcome.tsx';
 
 /** Enrolls a cluster with a trust token, which creates its configuration and certificates. */
 export function EnrolPage() {
   usePageTitle('Add a cluster');
-  const offer = useQuery(enrolmentOfferQuery());
-  const [done, setDone] = useState<Enrolment | null>(null);
+  const offer = useQuery(enrollmentOfferQuery());
+  const [result, setResult] = useState<Enrollment | null>(null);
   if (offer.isPending) return <main aria-busy="true" />;
-  if (offer.isError) return <NotOffered failure={offer.error} />;
+  if (offer.isError) return <EnrollmentUnavailable failure={offer.error} />;
   return (
     <main className="mx-auto flex w-full max-w-[46rem] flex-col gap-7 px-5 py-8 md:py-12">
       <header className="flex flex-col gap-2">
         <h1 className="text-verdict font-medium text-balance">Add a cluster</h1>
         <p className="text-soft">
           Rollcall creates a key and certificate, adds the certificate to the cluster’s trust store, and saves
-          both next to <Foreign text={offer.data.configFile} whole className="font-mono text-sm break-all" />.
+          both next to{' '}
+          <UntrustedText text={offer.data.configFile} full className="font-mono text-sm break-all" />.
         </p>
       </header>
-      {done === null ? (
-        <Steps onDone={setDone} />
+      {result === null ? (
+        <Steps onDone={setResult} />
       ) : (
-        <Outcome enrolment={done} endsDemo={offer.data.endsDemo} />
+        <EnrollmentOutcome enrolment={result} endsDemo={offer.data.endsDemo} />
       )}
     </main>
   );
 }
 
-function NotOffered({ failure }: { failure: Error }) {
+function EnrollmentUnavailable({ failure }: { failure: Error }) {
   const remedy = failure instanceof ProxyFailure ? failure.remedy : null;
   return (
     <Prose title="Add clusters on the command line">
@@ -45,21 +46,21 @@ function NotOffered({ failure }: { failure: Error }) {
   );
 }
 
-function Steps({ onDone }: { onDone(enrolment: Enrolment): void }) {
+function Steps({ onDone }: { onDone(enrolment: Enrollment): void }) {
   return (
     <ol className="flex flex-col gap-7">
       <li className="flex flex-col gap-3">
         <h2 className="text-base font-semibold">1. Create a token on a cluster member</h2>
         <CommandLine
-          what="LXD 5.21.3, 6.2 and later (full read-only access): create a viewer group once"
+          description="LXD 5.21.3, 6.2 and later (full read-only access): create a viewer group once"
           command={VIEWERS_GROUP}
         />
-        <CommandLine what="Then create a token for an identity in that group" command={VIEWER_TOKEN} />
+        <CommandLine description="Then create a token for an identity in that group" command={VIEWER_TOKEN} />
         <CommandLine
-          what="Older LXD (read-only access, excluding instances and warnings)"
+          description="Older LXD (read-only access, excluding instances and warnings)"
           command={RESTRICTED_TOKEN.lxd}
         />
-        <CommandLine what="Incus (same access as older LXD)" command={RESTRICTED_TOKEN.incus} />
+        <CommandLine description="Incus (same access as older LXD)" command={RESTRICTED_TOKEN.incus} />
       </li>
       <li className="flex flex-col gap-3">
         <h2 className="text-base font-semibold">2. Paste the token</h2>
@@ -69,11 +70,11 @@ function Steps({ onDone }: { onDone(enrolment: Enrolment): void }) {
   );
 }
 
-function TokenForm({ onDone }: { onDone(enrolment: Enrolment): void }) {
+function TokenForm({ onDone }: { onDone(enrolment: Enrollment): void }) {
   const [token, setToken] = useState('');
   const [name, setName] = useState('');
   const field = useRef<HTMLTextAreaElement>(null);
-  const { mutate, isPending, error } = useMutation({ ...enrolCluster(), onSuccess: onDone });
+  const { mutate, isPending, error } = useMutation({ ...enrollCluster(), onSuccess: onDone });
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     mutate(
@@ -127,9 +128,9 @@ function TokenForm({ onDone }: { onDone(enrolment: Enrolment): void }) {
         {error !== null && (
           <p className="rounded-sm border border-line border-l-4 border-l-(--glow) px-3 py-2 tone-offline">
             <span className="text-ink">
-              <Foreign text={error.message} whole className="break-words" />{' '}
+              <UntrustedText text={error.message} full className="break-words" />{' '}
               {error instanceof ProxyFailure && error.remedy !== null && (
-                <Foreign text={error.remedy} whole className="text-soft" />
+                <UntrustedText text={error.remedy} full className="text-soft" />
               )}
             </span>
           </p>

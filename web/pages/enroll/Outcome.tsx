@@ -1,20 +1,20 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Enrolment } from '~wire/enrolment.ts';
+import type { Enrollment } from '~wire/enrolment.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { grantTold } from '../../lib/certificate-words.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
-import { StartAgain } from './StartAgain.tsx';
-import { WayToBoard } from './WayToBoard.tsx';
+import { describeGrant } from '../../lib/certificate-words.ts';
+import { UntrustedText } from '../../ui/Foreign.tsx';
+import { RestartInstructions } from './StartAgain.tsx';
+import { OverviewRedirect } from './WayToBoard.tsx';
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 
 /** Shows the result of an enrollment, the certificate's permissions and the next step. */
-export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDemo: boolean }) {
+export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollment; endsDemo: boolean }) {
   const { name, key, product, version, members, grant, mayRead, mayNotRead, mayChange, files } = enrolment;
   const heading = useRef<HTMLHeadingElement>(null);
   // Move focus to the heading, because the form that had focus was unmounted.
   useEffect(() => heading.current?.focus(), []);
-  const told = grantTold(grant);
+  const grantDescription = describeGrant(grant);
   return (
     <section aria-label="Result" className="flex flex-col gap-5">
       <h2
@@ -24,13 +24,13 @@ export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDem
       >
         <StatusShape shape="online" className="size-4" />
         <span>
-          <Foreign text={name} /> added: {PRODUCTS[product]} <Foreign text={version} />,{' '}
+          <UntrustedText text={name} /> added: {PRODUCTS[product]} <UntrustedText text={version} />,{' '}
           {members === 1 ? 'one server' : `${members} members`}
         </span>
       </h2>
       <dl className="grid grid-cols-[7.5rem_minmax(0,1fr)] gap-x-4 gap-y-2">
         <Row label="Certificate">
-          <Foreign text={told.word} className="font-medium" />
+          <UntrustedText text={grantDescription.label} className="font-medium" />
         </Row>
         <Row label="Can read">{mayRead.join(', ') || 'nothing'}</Row>
         {mayNotRead.length > 0 && <Row label="Cannot read">{mayNotRead.join(', ')}</Row>}
@@ -39,7 +39,7 @@ export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDem
           <ul>
             {files.map((file) => (
               <li key={file} className="font-mono text-sm break-all">
-                <Foreign text={file} whole />
+                <UntrustedText text={file} full />
               </li>
             ))}
           </ul>
@@ -50,18 +50,18 @@ export function Outcome({ enrolment, endsDemo }: { enrolment: Enrolment; endsDem
           text !== null && (
             <p key={text} className="flex items-baseline gap-2">
               <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />
-              <Foreign text={text} whole />
+              <UntrustedText text={text} full />
             </p>
           ),
       )}
       <div className="flex flex-col gap-2 rounded-md border border-line bg-surface px-5 py-3.5">
         {enrolment.restart === null ? (
-          <WayToBoard cluster={key} stay={enrolment.warning !== null} endsDemo={endsDemo} />
+          <OverviewRedirect cluster={key} stay={enrolment.warning !== null} endsDemo={endsDemo} />
         ) : (
-          <StartAgain title="Restart Rollcall">
-            <Foreign text={enrolment.restart} whole className="break-words" /> Until then, Rollcall uses the
-            previous configuration.
-          </StartAgain>
+          <RestartInstructions title="Restart Rollcall">
+            <UntrustedText text={enrolment.restart} full className="break-words" /> Until then, Rollcall uses
+            the previous configuration.
+          </RestartInstructions>
         )}
       </div>
     </section>

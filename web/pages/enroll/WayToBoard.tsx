@@ -2,13 +2,13 @@ import { useEffect, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { servedQuery } from '../../api/enrolment.ts';
 import { usePaths } from '../../url/paths.ts';
-import { StartAgain } from './StartAgain.tsx';
-import { onHost } from '../../url/root.ts';
+import { RestartInstructions } from './StartAgain.tsx';
+import { withBasePath } from '../../url/root.ts';
 
 /** Reloading normally takes one or two seconds, but can take longer on a busy machine. */
 const OVERDUE_AFTER_MS = 20_000;
 
-type WayToBoardProps = {
+type OverviewRedirectProps = {
   cluster: string;
   /** Disables the automatic redirect so that the user can read a warning. */
   stay: boolean;
@@ -20,8 +20,8 @@ type WayToBoardProps = {
  * Waits until the cluster is available, then opens its overview with a full page load to discard any demo
  * state.
  */
-export function WayToBoard({ cluster, stay, endsDemo }: WayToBoardProps) {
-  const board = onHost(usePaths().cluster(cluster));
+export function OverviewRedirect({ cluster, stay, endsDemo }: OverviewRedirectProps) {
+  const overviewUrl = withBasePath(usePaths().cluster(cluster));
   const { data: served = false } = useQuery(servedQuery(cluster));
   const [overdue, setOverdue] = useState(false);
   useEffect(() => {
@@ -29,14 +29,14 @@ export function WayToBoard({ cluster, stay, endsDemo }: WayToBoardProps) {
     return () => clearTimeout(timer);
   }, []);
   useEffect(() => {
-    if (served && !stay) location.replace(board);
-  }, [served, stay, board]);
+    if (served && !stay) location.replace(overviewUrl);
+  }, [served, stay, overviewUrl]);
 
   if (overdue && !served) {
     return (
-      <StartAgain title="The cluster is not available yet">
+      <RestartInstructions title="The cluster is not available yet">
         Rollcall should be connected by now. Check its log, then restart it. This page keeps checking.
-      </StartAgain>
+      </RestartInstructions>
     );
   }
   const waiting = stay ? 'The overview will be ready shortly.' : 'The overview will open automatically.';
@@ -49,7 +49,7 @@ export function WayToBoard({ cluster, stay, endsDemo }: WayToBoardProps) {
         {/* Show the link only when the proxy is ready. An earlier click would end on the browser's error
             page. */}
         {served && (
-          <a href={board} className="text-accent underline underline-offset-3">
+          <a href={overviewUrl} className="text-accent underline underline-offset-3">
             Open the overview
           </a>
         )}

@@ -4,13 +4,13 @@ import type { ClusterSummary } from '~wire/api.ts';
 import { ClusterCard } from '../../components/ClusterCard.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { clustersSentence } from '../../lib/clusters-sentence.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { groupedBy } from './labels.ts';
+import { groupByLabel } from './labels.ts';
 
 /** With more clusters than this, only the least healthy get a card and the rest get a compact row. */
-const MOST_CARDS = 12;
+const MAX_CARDS = 12;
 
 type ClusterGroupsProps = {
   /** Sorted by severity, highest first. */
@@ -23,14 +23,18 @@ type ClusterGroupsProps = {
 
 export function ClusterGroups({ clusters, label, proxyLost, nowMs }: ClusterGroupsProps) {
   const cards = new Set(
-    clusters.length <= MOST_CARDS
+    clusters.length <= MAX_CARDS
       ? clusters
-      : clusters.filter(({ level }) => level !== 'ok').slice(0, MOST_CARDS),
+      : clusters.filter(({ level }) => level !== 'ok').slice(0, MAX_CARDS),
   );
   if (label === '') return <ClusterList clusters={clusters} cards={cards} nowMs={nowMs} heading="h2" />;
-  return groupedBy(clusters, label).map(({ value, clusters: those }) => (
-    <Group key={value} title={value ?? `No ${label}`} sentence={clustersSentence(levelsOf(those), proxyLost)}>
-      <ClusterList clusters={those} cards={cards} nowMs={nowMs} heading="h3" />
+  return groupByLabel(clusters, label).map(({ value, clusters: groupClusters }) => (
+    <Group
+      key={value}
+      title={value ?? `No ${label}`}
+      sentence={clustersSentence(levelsOf(groupClusters), proxyLost)}
+    >
+      <ClusterList clusters={groupClusters} cards={cards} nowMs={nowMs} heading="h3" />
     </Group>
   ));
 }
@@ -45,7 +49,7 @@ function Group({ title, sentence, children }: GroupProps) {
     <section aria-labelledby={id} className="flex flex-col gap-2.5">
       <header className="flex flex-wrap items-baseline gap-x-3">
         <h2 id={id} className="text-lg font-semibold">
-          <Foreign text={title} />
+          <UntrustedText text={title} />
         </h2>
         <p className="text-soft">{sentence}</p>
       </header>
@@ -90,15 +94,15 @@ function ClusterList({ clusters, cards, nowMs, heading }: ClusterListProps) {
 
 function ClusterLine({ summary: { key, name, level } }: { summary: ClusterSummary }) {
   const paths = usePaths();
-  const { shape, word } = LEVEL_LOOKS[level];
+  const { shape, label } = LEVEL_STYLES[level];
   return (
     <Link
       to={paths.cluster(key)}
       className={`flex h-9 min-w-0 flex-1 items-center gap-2 rounded-sm border border-line bg-surface px-2.5 hover:border-edge hover:bg-hover ${level === 'unknown' ? 'hatched' : ''}`}
     >
       <StatusShape shape={shape} className="size-3" />
-      <Foreign text={name} className="one-line min-w-0 flex-1" />
-      <span className="text-sm text-faint">{word}</span>
+      <UntrustedText text={name} className="one-line min-w-0 flex-1" />
+      <span className="text-sm text-faint">{label}</span>
     </Link>
   );
 }

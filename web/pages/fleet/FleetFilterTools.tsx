@@ -1,5 +1,5 @@
 import type { ClusterSummary } from '~wire/api.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import type { FleetFilter } from '../../url/fleet.ts';
 import { labelsOf } from './labels.ts';
@@ -21,7 +21,7 @@ export function FleetFilterTools({ clusters, filter, onChange }: FleetFilterTool
         label="Changes"
         value={filter.level}
         all="All changes"
-        options={LEVELS.map((level) => [level, `Status changed to ${LEVEL_LOOKS[level].word}`])}
+        options={LEVELS.map((level) => [level, `Status changed to ${LEVEL_STYLES[level].label}`])}
         onChange={(value) => onChange({ ...filter, level: LEVELS.find((level) => level === value) ?? '' })}
       />
       <Select

@@ -6,16 +6,16 @@ import type { ClusterChange } from '~wire/history.ts';
 import { Level } from '~wire/verdict.ts';
 import { allChangesQuery } from '../../api/all-changes.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
-import { ActivityLine, ActivityLines, ChangeWords } from '../../components/ActivityList.tsx';
-import { Moment } from '../../components/Moment.tsx';
+import { ActivityLine, ActivityLines, ChangeDescription } from '../../components/ActivityList.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { useLevelIcon } from '../../components/useLevelIcon.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { formatCount } from '../../lib/units.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { useSeldom } from '../../ui/useSeldom.ts';
+import { useThrottledValue } from '../../ui/useSeldom.ts';
 import { useAt } from '../../url/at.tsx';
 import { useFleetFilter } from '../../url/fleet.ts';
 import { usePaths } from '../../url/paths.ts';
@@ -26,11 +26,11 @@ import { FleetFilterTools } from './FleetFilterTools.tsx';
 import { useClusters } from './useClusters.ts';
 
 /** Initial and maximum number of changes to load. */
-const CHANGES = { first: 200, most: 1000 } as const;
+const CHANGE_LIMITS = { first: 200, most: 1000 } as const;
 /** Stays within the default retention period and the longest range that the API accepts. */
-const LONGEST_MS = 399 * DAY_MS;
+const MAX_RANGE_MS = 399 * DAY_MS;
 /** Minimum time between refetches, because a large fleet changes constantly. */
-const AGAIN_MS = 3000;
+const REFETCH_THROTTLE_MS = 3000;
 
 /** Lists the changes in all clusters up to the selected time. */
 export function FleetTimelinePage() {
@@ -40,30 +40,30 @@ export function FleetTimelinePage() {
   const connection = useConnection();
   // Always use the current cluster names and labels, even in a historical view.
   const { clusters } = useClusters('live');
-  const look = LEVEL_LOOKS[clusters[0]?.level ?? 'unknown'];
-  usePageTitle(`${look.glyph} ${look.word}`, 'Timeline', 'All clusters');
+  const levelStyle = LEVEL_STYLES[clusters[0]?.level ?? 'unknown'];
+  usePageTitle(`${levelStyle.glyph} ${levelStyle.label}`, 'Timeline', 'All clusters');
   useLevelIcon(clusters[0]?.level ?? 'unknown');
   const view = useTimelineView();
   const [filter, setFilter] = useFleetFilter();
-  const [limit, setLimit] = useState<number>(CHANGES.first);
+  const [limit, setLimit] = useState<number>(CHANGE_LIMITS.first);
 
-  const memory = { firstMs: nowMs - LONGEST_MS, nowMs };
+  const memory = { firstMs: nowMs - MAX_RANGE_MS, nowMs };
   const bounds = boundsOf(view.period, memory);
-  const grows = view.period.kind === 'last' && at === 'live';
-  const newest = useSeldom(
+  const isRolling = view.period.kind === 'last' && at === 'live';
+  const newest = useThrottledValue(
     Math.max(0, ...clusters.map(({ lastChangeId = 0 }) => lastChangeId)),
     nowMs,
-    AGAIN_MS,
+    REFETCH_THROTTLE_MS,
   );
   // Round the start of a rolling range down to the minute, so that the query key does not change every
   // second.
-  const fromMs = grows ? Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS : bounds.fromMs;
+  const fromMs = isRolling ? Math.floor(bounds.fromMs / MINUTE_MS) * MINUTE_MS : bounds.fromMs;
   const { data, error, isPlaceholderData } = useQuery({
     ...allChangesQuery({
       fromMs,
       // The API excludes the end of the range.
-      toMs: grows ? null : bounds.toMs + 1,
-      newest: grows ? newest : null,
+      toMs: isRolling ? null : bounds.toMs + 1,
+      newest: isRolling ? newest : null,
       limit,
       filter,
     }),
@@ -73,11 +73,11 @@ export function FleetTimelinePage() {
   const oldest = changes.at(-1);
   const names = new Map(clusters.map(({ key, name }) => [key, name]));
   const until =
-    grows && connection.state !== 'lost' ? (
+    isRolling && connection.state !== 'lost' ? (
       'now'
     ) : (
-      <Moment
-        atMs={grows && connection.state === 'lost' ? (connection.sinceMs ?? nowMs) : bounds.toMs}
+      <Timestamp
+        atMs={isRolling && connection.state === 'lost' ? (connection.sinceMs ?? nowMs) : bounds.toMs}
         nowMs={nowMs}
       />
     );
@@ -92,7 +92,7 @@ export function FleetTimelinePage() {
           </p>
           <h1 className="text-verdict font-medium tracking-[-0.012em]">Timeline</h1>
         </div>
-        <PeriodTools view={view} bounds={bounds} memory={memory} />
+        <PeriodTools view={view} bounds={bounds} extent={memory} />
       </header>
       <Panel
         title="Changes"
@@ -100,7 +100,7 @@ export function FleetTimelinePage() {
         tools={
           <>
             <p className="text-sm text-soft">
-              <Moment atMs={bounds.fromMs} nowMs={nowMs} /> to {until}
+              <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to {until}
             </p>
             <FleetFilterTools clusters={clusters} filter={filter} onChange={setFilter} />
           </>
@@ -116,18 +116,18 @@ export function FleetTimelinePage() {
           <ActivityLines className="max-h-[75dvh]">
             {changes.map((change) => (
               <ActivityLine key={change.id} atMs={change.atMs} nowMs={nowMs}>
-                <ChangeOfCluster change={change} name={names.get(change.cluster) ?? change.cluster} />
+                <ClusterChangeRow change={change} name={names.get(change.cluster) ?? change.cluster} />
               </ActivityLine>
             ))}
           </ActivityLines>
         )}
         {data !== undefined && data.next !== null && oldest !== undefined && (
           <p className="border-t border-line px-5 py-2 text-soft">
-            More changes exist before <Moment atMs={oldest.atMs} nowMs={nowMs} />.{' '}
-            {limit < CHANGES.most && (
+            More changes exist before <Timestamp atMs={oldest.atMs} nowMs={nowMs} />.{' '}
+            {limit < CHANGE_LIMITS.most && (
               <button
                 type="button"
-                onClick={() => setLimit(CHANGES.most)}
+                onClick={() => setLimit(CHANGE_LIMITS.most)}
                 className="text-accent underline underline-offset-3"
               >
                 Show more
@@ -146,19 +146,19 @@ export function FleetTimelinePage() {
 }
 
 /** Shows a change with its cluster name and, for a verdict change, the icon of the new level. */
-function ChangeOfCluster({ change, name }: { change: ClusterChange; name: string }) {
+function ClusterChangeRow({ change, name }: { change: ClusterChange; name: string }) {
   const paths = usePaths();
   const level = change.kind === 'verdict' ? Level.options.find((each) => each === change.after) : undefined;
   return (
     <div className="gap-4 md:flex">
       <p className="flex min-w-0 shrink-0 items-center gap-2 self-start md:w-56">
-        {level !== undefined && <StatusShape shape={LEVEL_LOOKS[level].shape} className="size-3" />}
+        {level !== undefined && <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />}
         <Link to={paths.cluster(change.cluster)} className="one-line hover:text-accent hover:underline">
-          <Foreign text={name} />
+          <UntrustedText text={name} />
         </Link>
       </p>
       <div className="min-w-0 flex-1">
-        <ChangeWords change={change} cluster={change.cluster} />
+        <ChangeDescription change={change} cluster={change.cluster} />
       </div>
     </div>
   );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { groupedBy, labelNames, labelsOf } from './labels.ts';
+import { groupByLabel, labelNames, labelsOf } from './labels.ts';
 
 const CLUSTERS = [
   { key: 'c', labels: { site: 'Wien', tier: '2' } },
@@ -15,7 +15,7 @@ it('lists what labels there are', () => {
 
 it('groups by one of them, the group of the first cluster first', () => {
   const keys = (label: string) =>
-    groupedBy(CLUSTERS, label).map(({ value, clusters }) => [value, ...clusters.map(({ key }) => key)]);
+    groupByLabel(CLUSTERS, label).map(({ value, clusters }) => [value, ...clusters.map(({ key }) => key)]);
   expect(keys('site')).toEqual([
     ['Wien', 'c', 'd'],
     [null, 'a'],

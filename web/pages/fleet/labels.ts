@@ -2,13 +2,13 @@
 import type { ClusterSummary } from '~wire/api.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
-type Labelled = Pick<ClusterSummary, 'labels'>;
+type Labeled = Pick<ClusterSummary, 'labels'>;
 
-export const labelNames = (clusters: readonly Labelled[]): string[] =>
+export const labelNames = (clusters: readonly Labeled[]): string[] =>
   [...new Set(clusters.flatMap(({ labels = {} }) => Object.keys(labels)))].toSorted(compareNatural);
 
 /** Returns the distinct labels as `name:value` pairs, such as `site:vienna`. */
-export const labelsOf = (clusters: readonly Labelled[]): string[] =>
+export const labelsOf = (clusters: readonly Labeled[]): string[] =>
   [
     ...new Set(
       clusters.flatMap(({ labels = {} }) =>
@@ -21,7 +21,7 @@ export const labelsOf = (clusters: readonly Labelled[]): string[] =>
 export type ClusterGroup<T> = { value: string | null; clusters: readonly T[] };
 
 /** Preserves the input order, so groups are sorted by severity if the clusters are. */
-export const groupedBy = <T extends Labelled>(clusters: readonly T[], label: string): ClusterGroup<T>[] =>
+export const groupByLabel = <T extends Labeled>(clusters: readonly T[], label: string): ClusterGroup<T>[] =>
   [...Map.groupBy(clusters, ({ labels = {} }) => new Map(Object.entries(labels)).get(label) ?? null)].map(
-    ([value, those]) => ({ value, clusters: those }),
+    ([value, groupClusters]) => ({ value, clusters: groupClusters }),
   );

@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { ShortcutList } from '../../components/ShortcutList.tsx';
 import { useCluster } from '../../components/useCluster.tsx';
-import { type Place, type PlaceName, usePlaces } from '../../components/usePlaces.ts';
+import { type NavItem, type NavItemName, useNavItems } from '../../components/usePlaces.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { usePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
-const SHOWS: Readonly<Record<PlaceName, string>> = {
+const PAGE_DESCRIPTIONS: Readonly<Record<NavItemName, string>> = {
   overview: 'Current health of the cluster and all its members.',
   instances: 'Which instance runs on which member.',
   timeline:
@@ -23,10 +23,10 @@ export function HelpPage() {
   usePageTitle('Help');
   const paths = usePaths();
   const cluster = useCluster();
-  const { ofCluster, ofRollcall } = usePlaces();
-  const item = ({ name, word, to }: Place) => (
-    <Item key={name} to={to} word={word}>
-      {SHOWS[name]}
+  const { clusterItems, globalItems } = useNavItems();
+  const item = ({ name, label, to }: NavItem) => (
+    <Item key={name} to={to} word={label}>
+      {PAGE_DESCRIPTIONS[name]}
     </Item>
   );
   return (
@@ -34,7 +34,7 @@ export function HelpPage() {
       <h1 className="text-verdict font-medium">Help</h1>
       <Panel title="Pages">
         <dl className="grid gap-x-6 gap-y-2.5 px-5 py-4 sm:grid-cols-[12rem_minmax(0,1fr)]">
-          {ofCluster.map(item)}
+          {clusterItems.map(item)}
           {cluster !== undefined && (
             <Item to={reviewPaths.compare(cluster, null, null)} word="Compare">
               Differences in the cluster between two points in time.
@@ -46,7 +46,7 @@ export function HelpPage() {
           <Item to={paths.wallHelp} word="Set up a wall display">
             Configure a wall display and copy its link.
           </Item>
-          {ofRollcall.map(item)}
+          {globalItems.map(item)}
         </dl>
       </Panel>
       <Panel title="Tips">

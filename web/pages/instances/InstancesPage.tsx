@@ -1,34 +1,34 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { loadAhead } from '../../api/load-ahead.ts';
+import { prefetchLoader } from '../../api/load-ahead.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { InstanceList } from '../../components/instances/InstanceList.tsx';
-import { useBoard } from '../../components/useBoard.ts';
+import { useDashboard } from '../../components/useBoard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 
-export const loadClusterInstances = loadAhead(({ queryClient, cluster, at }) => [
+export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }) => [
   queryClient.prefetchQuery(clusterInstancesQuery(cluster, at)),
 ]);
 
 /** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, nowMs } = useBoard(cluster);
+  const { view, verdict, nowMs } = useDashboard(cluster);
   const identity = view.snapshot.cluster;
   useLevelTitle(verdict.level, 'Instances', identity.name);
   return (
     <main className="flex flex-col gap-4">
       <ClusterTitle cluster={identity.name} title="Instances" />
       <InstanceList
-        answer={useQuery(clusterInstancesQuery(cluster, useAt()))}
+        query={useQuery(clusterInstancesQuery(cluster, useAt()))}
         cluster={identity}
         nowMs={nowMs}
         columns={INSTANCE_COLUMNS}
         title="On all members"
-        none="There are no instances in this cluster."
+        emptyMessage="There are no instances in this cluster."
       />
     </main>
   );

@@ -1,13 +1,13 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
 import { useSearchParams } from 'react-router';
-import { type SessionAnswer, type VouchingRefusal, LogInProblem } from '~wire/log-in.ts';
+import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/log-in.ts';
 import { SECOND_MS } from '~domain/time.ts';
 import { ProxyFailure } from '../../api/client.ts';
 import { logIn, sessionQuery } from '../../api/log-in.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { nextOf } from '../../url/log-in.ts';
-import { onHost } from '../../url/root.ts';
+import { withBasePath } from '../../url/root.ts';
 
 import * as z from 'zod/mini';
 
@@ -17,11 +17,11 @@ export function LogInPage() {
   const [params] = useSearchParams();
   const next = nextOf(params);
   const { data: session, error } = useQuery(sessionQuery());
-  const known = session !== undefined && session.viewer !== null;
+  const isAuthenticated = session !== undefined && session.viewer !== null;
   useEffect(() => {
     // Login is disabled, or the user is already logged in.
-    if (known) location.replace(onHost(next));
-  }, [known, next]);
+    if (isAuthenticated) location.replace(withBasePath(next));
+  }, [isAuthenticated, next]);
   return (
     <main className="flex min-h-dvh flex-col items-center justify-center px-4 py-10">
       <div
@@ -33,7 +33,9 @@ export function LogInPage() {
           <h1 className="text-xl font-semibold">Log in</h1>
         </div>
         {error !== null && session === undefined && <Problem>{error.message}</Problem>}
-        {session?.viewer === null && <Ways session={session} problem={problemOf(params)} next={next} />}
+        {session?.viewer === null && (
+          <LoginMethods session={session} problem={problemOf(params)} next={next} />
+        )}
       </div>
     </main>
   );
@@ -42,31 +44,35 @@ export function LogInPage() {
 /**
  * Reads the error of the previous login attempt from the URL. Returns null if it is missing or unrecognized.
  */
-const problemOf = (params: URLSearchParams): LogInProblem | null =>
-  z.safeParse(LogInProblem, params.get('problem')).data ?? null;
+const problemOf = (params: URLSearchParams): LoginProblem | null =>
+  z.safeParse(LoginProblem, params.get('problem')).data ?? null;
 
-type WaysProps = { session: SessionAnswer; problem: LogInProblem | null; next: string };
+type LoginMethodsProps = { session: SessionResponse; problem: LoginProblem | null; next: string };
 
 /** Shows the previous login error, if any, followed by the available login methods. */
-function Ways({ session: { ways, provider, refused }, problem, next }: WaysProps) {
-  const said =
-    problem !== null ? LOG_IN_PROBLEMS[problem] : refused === null ? null : VOUCHING_REFUSALS[refused];
+function LoginMethods({ session: { ways, provider, refused }, problem, next }: LoginMethodsProps) {
+  const errorMessage =
+    problem !== null
+      ? LOGIN_ERROR_MESSAGES[problem]
+      : refused === null
+        ? null
+        : HEADER_AUTH_ERROR_MESSAGES[refused];
   // Force a new login at the provider. Its existing session would return the same rejected user.
-  const anew = problem === 'no-role' || problem === 'no-name';
+  const forceLogin = problem === 'no-role' || problem === 'no-name';
   return (
     <>
-      {said !== null && <Problem>{said}</Problem>}
-      {said === null && ways.length === 0 && <p>{NOBODY_VOUCHED}</p>}
+      {errorMessage !== null && <Problem>{errorMessage}</Problem>}
+      {errorMessage === null && ways.length === 0 && <p>{MISSING_HEADER_MESSAGE}</p>}
       {ways.includes('oidc') && (
         // A plain anchor instead of a router link, because it leaves the app.
         <a
-          href={onHost(
-            `/api/login/oidc?${new URLSearchParams({ next, ...(anew && { anew: '1' }) }).toString()}`,
+          href={withBasePath(
+            `/api/login/oidc?${new URLSearchParams({ next, ...(forceLogin && { anew: '1' }) }).toString()}`,
           )}
           className="rounded-sm border border-accent bg-accent-tint px-3 py-1.5 text-center font-medium text-accent hover:bg-hover"
         >
           Log in with <bdi>{provider}</bdi>
-          {anew && ' as a different user'}
+          {forceLogin && ' as a different user'}
         </a>
       )}
       {ways.length > 1 && <p className="text-center text-sm text-faint">or</p>}
@@ -76,23 +82,23 @@ function Ways({ session: { ways, provider, refused }, problem, next }: WaysProps
 }
 
 function PasswordForm({ next, focused }: { next: string; focused: boolean }) {
-  const loggingIn = useMutation(logIn());
+  const loginMutation = useMutation(logIn());
   const password = useRef<HTMLInputElement>(null);
-  const { error } = loggingIn;
+  const { error } = loginMutation;
   const waitS = useCountdown(error instanceof ProxyFailure ? error.retryAfterS : null, error);
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const given = new FormData(event.currentTarget);
+    const formData = new FormData(event.currentTarget);
     const field = (name: string): string => {
-      const value = given.get(name);
+      const value = formData.get(name);
       return typeof value === 'string' ? value : '';
     };
-    loggingIn.mutate(
+    loginMutation.mutate(
       { name: field('name').trim(), password: field('password') },
-      { onSuccess: () => location.replace(onHost(next)), onError: () => password.current?.select() },
+      { onSuccess: () => location.replace(withBasePath(next)), onError: () => password.current?.select() },
     );
   };
-  const busy = loggingIn.isPending || loggingIn.isSuccess;
+  const busy = loginMutation.isPending || loginMutation.isSuccess;
   return (
     <form onSubmit={submit} className="flex flex-col gap-4">
       <Field label="Name" name="name" autoComplete="username" focused={focused} />
@@ -131,9 +137,9 @@ type FieldProps = {
 
 function Field({ label, name, type = 'text', autoComplete, focused = false, field }: FieldProps) {
   const id = useId();
-  const own = useRef<HTMLInputElement>(null);
+  const inputRef = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    if (focused) own.current?.focus();
+    if (focused) inputRef.current?.focus();
   }, [focused]);
   return (
     <div className="flex flex-col gap-1">
@@ -141,7 +147,7 @@ function Field({ label, name, type = 'text', autoComplete, focused = false, fiel
         {label}
       </label>
       <input
-        ref={field ?? own}
+        ref={field ?? inputRef}
         id={id}
         name={name}
         type={type}
@@ -163,20 +169,20 @@ const Problem = ({ children }: { children: ReactNode }) => (
 
 /** Counts down from `seconds`, and restarts whenever `cause` changes. */
 function useCountdown(seconds: number | null, cause: unknown): number {
-  const [left, setLeft] = useState(0);
+  const [remaining, setRemaining] = useState(0);
   useEffect(() => {
     const until = performance.now() + (seconds ?? 0) * SECOND_MS;
-    const look = (): void => setLeft(Math.max(0, Math.ceil((until - performance.now()) / SECOND_MS)));
-    look();
-    const timer = setInterval(look, SECOND_MS / 4);
+    const update = (): void => setRemaining(Math.max(0, Math.ceil((until - performance.now()) / SECOND_MS)));
+    update();
+    const timer = setInterval(update, SECOND_MS / 4);
     return () => clearInterval(timer);
   }, [seconds, cause]);
-  return left;
+  return remaining;
 }
 
 /** Fixed messages for login errors. Text from the provider or the URL is untrusted and is never displayed. */
 
-const LOG_IN_PROBLEMS: Record<LogInProblem, string> = {
+const LOGIN_ERROR_MESSAGES: Record<LoginProblem, string> = {
   cancelled: 'Login was canceled, or the identity provider denied you access to Rollcall.',
   expired:
     'This login attempt expired. It took more than 10 minutes or was restarted in another tab or browser. Log in again.',
@@ -192,7 +198,7 @@ const LOG_IN_PROBLEMS: Record<LogInProblem, string> = {
   busy: 'Too many logins in progress. Try again later.',
 };
 
-const VOUCHING_REFUSALS: Record<VouchingRefusal, string> = {
+const HEADER_AUTH_ERROR_MESSAGES: Record<HeaderAuthRejection, string> = {
   'no-role':
     'The reverse proxy authenticated you, but you have no role in Rollcall. Ask an operator to assign a role to you or one of your groups.',
   'doubled-header':
@@ -202,5 +208,5 @@ const VOUCHING_REFUSALS: Record<VouchingRefusal, string> = {
 };
 
 /** Shown when trusted header authentication is the only login method and the header is missing. */
-const NOBODY_VOUCHED =
+const MISSING_HEADER_MESSAGE =
   'Login is handled by a reverse proxy, but no user name was received. Open Rollcall through the reverse proxy.';

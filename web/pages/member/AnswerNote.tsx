@@ -1,8 +1,8 @@
-import { AnswerNote as Note, type AnswerNoteProps } from '../../components/AnswerNote.tsx';
+import { QueryStatusNote as Note, type QueryStatusNoteProps } from '../../components/AnswerNote.tsx';
 import { useMember } from './member-scene.tsx';
 
 /** Explains why a section of the member page is missing or stale. */
-export function AnswerNote(props: Omit<AnswerNoteProps, 'cluster' | 'nowMs'>) {
+export function MemberQueryNote(props: Omit<QueryStatusNoteProps, 'cluster' | 'nowMs'>) {
   const { view, nowMs } = useMember();
   return <Note cluster={view.snapshot.cluster} nowMs={nowMs} {...props} />;
 }

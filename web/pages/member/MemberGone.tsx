@@ -1,17 +1,17 @@
 import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
 import { ActivityFeed } from '../../components/ActivityFeed.tsx';
-import { Moment } from '../../components/Moment.tsx';
-import { Unrecorded } from '../../components/moment/Unrecorded.tsx';
-import type { Board } from '../../components/useBoard.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
+import { NoHistory } from '../../components/moment/Unrecorded.tsx';
+import type { ClusterDashboard } from '../../components/useBoard.ts';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { type At, withAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 
-type MemberGoneProps = {
+type MemberNotFoundProps = {
   name: string;
-  board: Pick<Board, 'view' | 'nowMs'>;
+  board: Pick<ClusterDashboard, 'view' | 'nowMs'>;
   at: At;
   changes: readonly RecordedChange[];
 };
@@ -20,29 +20,29 @@ type MemberGoneProps = {
  * Shown when no member has this name at the selected time, because it was removed or renamed or never
  * existed.
  */
-export function MemberGone({ name, board: { view, nowMs }, at, changes }: MemberGoneProps) {
+export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: MemberNotFoundProps) {
   const paths = usePaths();
   const [params] = useSearchParams();
   const { cluster, recording, watchedSinceMs } = view.snapshot;
-  const left = changes.find(({ kind }) => kind === 'member-removed');
+  const removal = changes.find(({ kind }) => kind === 'member-removed');
   const renamed = view.changes.find(({ kind, before }) => kind === 'member-renamed' && before === name);
   if (view.moment?.state === 'before') {
-    return <Unrecorded firstMs={view.moment.firstMs} cluster={cluster.name} />;
+    return <NoHistory firstMs={view.moment.firstMs} cluster={cluster.name} />;
   }
   return (
-    <Prose title={titleOf(left !== undefined, at)}>
+    <Prose title={titleOf(removal !== undefined, at)}>
       <p>
-        <Foreign text={name} className="font-medium text-ink" />{' '}
+        <UntrustedText text={name} className="font-medium text-ink" />{' '}
         {at === 'live' ? 'is not a member of ' : 'was not a member of '}
-        <Foreign text={cluster.name} />
-        {left !== undefined ? (
+        <UntrustedText text={cluster.name} />
+        {removal !== undefined ? (
           <>
-            : it left at <Moment atMs={left.atMs} nowMs={nowMs} />.
+            : it left at <Timestamp atMs={removal.atMs} nowMs={nowMs} />.
           </>
         ) : at === 'live' ? (
           <>
-            , and has not been since <Moment atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />, when
-            recording began.
+            , and has not been since <Timestamp atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />,
+            when recording began.
           </>
         ) : (
           '.'
@@ -52,7 +52,7 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
         <p>
           {at === 'live' ? 'It is now called ' : 'It was called '}
           <Link to={paths.member(cluster.key, renamed.member)}>
-            <Foreign text={renamed.member} />
+            <UntrustedText text={renamed.member} />
           </Link>
           .
         </p>
@@ -64,8 +64,8 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
       )}
       <p className="flex flex-wrap gap-x-5">
         <Link to={paths.cluster(cluster.key)}>All members{at !== 'live' && ' at that time'}</Link>
-        {left !== undefined && (
-          <Link to={{ search: withAt(params, left.sinceMs ?? left.atMs - 1).toString() }}>
+        {removal !== undefined && (
+          <Link to={{ search: withAt(params, removal.sinceMs ?? removal.atMs - 1).toString() }}>
             View the member before it left
           </Link>
         )}
@@ -75,7 +75,7 @@ export function MemberGone({ name, board: { view, nowMs }, at, changes }: Member
   );
 }
 
-function titleOf(left: boolean, at: At): string {
-  if (at === 'live') return left ? 'This member has left the cluster' : 'Member not found';
-  return left ? 'This member had left the cluster by then' : 'Member not found at that time';
+function titleOf(removal: boolean, at: At): string {
+  if (at === 'live') return removal ? 'This member has left the cluster' : 'Member not found';
+  return removal ? 'This member had left the cluster by then' : 'Member not found at that time';
 }

@@ -1,17 +1,17 @@
 import { Link, useLocation } from 'react-router';
 import type { Member } from '~wire/snapshot.ts';
 import { compareNatural } from '../../lib/natural.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { memberTabOf, usePaths } from '../../url/paths.ts';
 
-type NeighbourLinksProps = { members: readonly Member[]; current: string; cluster: string };
+type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
 
 const link =
   'flex h-8 max-w-56 min-w-0 items-center gap-1.5 rounded-sm border border-line bg-surface px-2 text-sm text-soft hover:border-edge hover:bg-hover hover:text-ink';
 
 /** Links to the previous and next member in name order, preserving the current tab and query string. */
-export function NeighbourLinks({ members, current, cluster }: NeighbourLinksProps) {
+export function NeighborLinks({ members, current, cluster }: NeighborLinksProps) {
   const paths = usePaths();
   const { pathname, search } = useLocation();
   const to = (name: string) => {
@@ -27,13 +27,13 @@ export function NeighbourLinks({ members, current, cluster }: NeighbourLinksProp
         <Link to={to(before)} rel="prev" className={link}>
           <Icon name="left" />
           <span className="sr-only">Previous member: </span>
-          <Foreign text={before} className="one-line" />
+          <UntrustedText text={before} className="one-line" />
         </Link>
       )}
       {after !== undefined && (
         <Link to={to(after)} rel="next" className={link}>
           <span className="sr-only">Next member: </span>
-          <Foreign text={after} className="one-line" />
+          <UntrustedText text={after} className="one-line" />
           <Icon name="right" />
         </Link>
       )}

@@ -1,22 +1,22 @@
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Unknown } from '../../components/FactList.tsx';
 
 type Text = string | 0 | null | undefined;
 
 /** Renders server-provided text in a table cell, or a dash if it is empty. */
-export function Words({ text }: { text: Text }) {
-  return isNothing(text) ? <Unknown /> : <Foreign text={text} />;
+export function CellText({ text }: { text: Text }) {
+  return isEmpty(text) ? <Unknown /> : <UntrustedText text={text} />;
 }
 
 /** Like `CellText`, with secondary details on smaller lines below. */
-export function Lines({ text, less }: { text: Text; less: readonly Text[] }) {
+export function CellLines({ text, details }: { text: Text; details: readonly Text[] }) {
   return (
     <>
-      <Words text={text} />
-      {less.map((line, index) =>
-        isNothing(line) ? null : (
+      <CellText text={text} />
+      {details.map((line, index) =>
+        isEmpty(line) ? null : (
           <span key={index} className="block text-sm font-normal text-faint">
-            <Foreign text={line} />
+            <UntrustedText text={line} />
           </span>
         ),
       )}
@@ -24,5 +24,5 @@ export function Lines({ text, less }: { text: Text; less: readonly Text[] }) {
   );
 }
 
-const isNothing = (text: Text): text is 0 | '' | null | undefined =>
+const isEmpty = (text: Text): text is 0 | '' | null | undefined =>
   text === null || text === undefined || text === 0 || text === '';

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Socket,
-  clocksOf,
+  frequencyRangeOf,
   countSocket,
   diskKind,
   flagsOf,
-  joined,
+  joinParts,
   productOf,
   idsOf,
-  placeOf,
+  busAddressOf,
 } from './hardware-words.ts';
 
 const core = (differs: Partial<Socket['cores'][number]> = {}): Socket['cores'][number] => ({
@@ -30,7 +30,7 @@ describe('names', () => {
     [['System manufacturer', 'System Product Name', 'N/A', '0123456789'], null],
     [[0, 'B'], '0 B'],
   ])('of %j', (parts, text) => {
-    expect(joined(...parts)).toBe(text);
+    expect(joinParts(...parts)).toBe(text);
   });
 
   it('say the vendor once', () => {
@@ -42,9 +42,9 @@ describe('names', () => {
   it('of buses are as short as can be', () => {
     expect(idsOf({ vendor_id: '8086', product_id: '1572' })).toBe('8086:1572');
     expect(idsOf({ vendor_id: '', product_id: '' })).toBeNull();
-    expect(placeOf({ pci_address: '0000:3b:00.0', usb_address: '1:2' })).toBe('0000:3b:00.0');
-    expect(placeOf({ pci_address: '', usb_address: '1:2' })).toBe('USB 1:2');
-    expect(placeOf({ pci_address: '', usb_address: '' })).toBeNull();
+    expect(busAddressOf({ pci_address: '0000:3b:00.0', usb_address: '1:2' })).toBe('0000:3b:00.0');
+    expect(busAddressOf({ pci_address: '', usb_address: '1:2' })).toBe('USB 1:2');
+    expect(busAddressOf({ pci_address: '', usb_address: '' })).toBeNull();
   });
 
   it('of disks tell what turns', () => {
@@ -83,11 +83,13 @@ describe('a socket', () => {
   });
 
   it('tells between which clocks its cores run', () => {
-    expect(clocksOf({ cores: [core(), core({ frequency: 800 }), core({ frequency: null })] })).toEqual({
+    expect(
+      frequencyRangeOf({ cores: [core(), core({ frequency: 800 }), core({ frequency: null })] }),
+    ).toEqual({
       least: 800,
       most: 2400,
     });
-    expect(clocksOf({ cores: [core({ frequency: 0 })] })).toBeNull();
+    expect(frequencyRangeOf({ cores: [core({ frequency: 0 })] })).toBeNull();
   });
 });
 

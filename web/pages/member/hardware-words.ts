@@ -6,7 +6,7 @@ export type Socket = Cpu['sockets'][number];
 export type Disk = NonNullable<Hardware['storage']>['disks'][number];
 
 /** Placeholder values that vendors leave in unused hardware fields. */
-const EMPTY_WORDS: ReadonlySet<string> = new Set([
+const PLACEHOLDER_VALUES: ReadonlySet<string> = new Set([
   'to be filled by o.e.m.',
   'not specified',
   'not applicable',
@@ -26,16 +26,18 @@ const EMPTY_WORDS: ReadonlySet<string> = new Set([
 ]);
 
 /** Joins the parts with spaces, skipping empty and placeholder values. Returns null if none remain. */
-export function joined(...parts: readonly (string | number | null | undefined)[]): string | null {
-  const told = parts
+export function joinParts(...parts: readonly (string | number | null | undefined)[]): string | null {
+  const values = parts
     .map((part) => String(part ?? '').trim())
-    .filter((part) => part !== '' && !EMPTY_WORDS.has(part.toLowerCase()));
-  return told.length === 0 ? null : told.join(' ');
+    .filter((part) => part !== '' && !PLACEHOLDER_VALUES.has(part.toLowerCase()));
+  return values.length === 0 ? null : values.join(' ');
 }
 
 /** Prefixes the product with the vendor, unless it already starts with the vendor name. */
 export function productOf({ vendor, product }: { vendor: string; product: string }): string | null {
-  return product.toLowerCase().startsWith(vendor.toLowerCase()) ? joined(product) : joined(vendor, product);
+  return product.toLowerCase().startsWith(vendor.toLowerCase())
+    ? joinParts(product)
+    : joinParts(vendor, product);
 }
 
 /** Formats the vendor and product IDs, such as `8086:1572`. Returns null if both are empty. */
@@ -43,8 +45,8 @@ export const idsOf = ({ vendor_id, product_id }: { vendor_id: string; product_id
   vendor_id === '' && product_id === '' ? null : `${vendor_id}:${product_id}`;
 
 /** Returns the device's PCI or USB address. */
-export const placeOf = (device: { pci_address: string; usb_address: string }): string | null =>
-  joined(device.pci_address) ?? joined(device.usb_address && `USB ${device.usb_address}`);
+export const busAddressOf = (device: { pci_address: string; usb_address: string }): string | null =>
+  joinParts(device.pci_address) ?? joinParts(device.usb_address && `USB ${device.usb_address}`);
 
 export type SocketCounts = {
   cores: number;
@@ -59,8 +61,10 @@ export type SocketCounts = {
 export function countSocket({ cores }: Pick<Socket, 'cores'>): SocketCounts {
   const threads = cores.flatMap((core) => core.threads);
   const byNode = Map.groupBy(threads, ({ numa_node }) => numa_node);
-  const nodes = [...byNode].flatMap(([node, those]) =>
-    node === null ? [] : [{ node, cpus: rangesOf(those.flatMap(({ id }) => (id === null ? [] : [id]))) }],
+  const nodes = [...byNode].flatMap(([node, nodeThreads]) =>
+    node === null
+      ? []
+      : [{ node, cpus: rangesOf(nodeThreads.flatMap(({ id }) => (id === null ? [] : [id]))) }],
   );
   return {
     cores: cores.length,
@@ -87,9 +91,9 @@ export const flagsOf = ({ sockets }: Pick<Cpu, 'sockets'>): string[] =>
   [...new Set(sockets.flatMap(({ cores }) => cores.flatMap(({ flags }) => flags)))].toSorted();
 
 /** Returns the lowest and highest current core frequency in MHz, or null if no core reports one. */
-export function clocksOf({ cores }: Pick<Socket, 'cores'>): { least: number; most: number } | null {
+export function frequencyRangeOf({ cores }: Pick<Socket, 'cores'>): { min: number; max: number } | null {
   const clocks = cores.flatMap(({ frequency }) => (frequency === null || frequency === 0 ? [] : [frequency]));
-  return clocks.length === 0 ? null : { least: Math.min(...clocks), most: Math.max(...clocks) };
+  return clocks.length === 0 ? null : { min: Math.min(...clocks), max: Math.max(...clocks) };
 }
 
 /**
@@ -97,6 +101,6 @@ export function clocksOf({ cores }: Pick<Socket, 'cores'>): { least: number; mos
  * omitted.
  */
 export function diskKind({ type, rpm }: Pick<Disk, 'type' | 'rpm'>): string | null {
-  const turns = rpm !== null && rpm > 1 ? `${rpm.toLocaleString('en')}\u00a0rpm` : null;
-  return joined(type, turns);
+  const speed = rpm !== null && rpm > 1 ? `${rpm.toLocaleString('en')}\u00a0rpm` : null;
+  return joinParts(type, speed);
 }

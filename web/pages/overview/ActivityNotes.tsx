@@ -1,7 +1,7 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { RecordedSince } from '../../components/RecordedSince.tsx';
-import { RingNote } from '../../components/RingNote.tsx';
-import { UptimeWords } from '../../components/UptimeWords.tsx';
+import { PollStatusNote } from '../../components/RingNote.tsx';
+import { UptimeSummary } from '../../components/UptimeWords.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 
@@ -15,11 +15,11 @@ export const ActivityNotes = ({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
         <RecordedSince snapshot={snapshot} nowMs={nowMs} />
       </span>
       <span>
-        <UptimeWords snapshot={snapshot} />
+        <UptimeSummary snapshot={snapshot} />
       </span>
     </p>
     {TOPICS.filter((topic) => snapshot.rings[topic].status !== 'pending').map((topic) => (
-      <RingNote
+      <PollStatusNote
         key={topic}
         topic={topic}
         part={snapshot.rings[topic]}

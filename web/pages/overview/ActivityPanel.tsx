@@ -27,7 +27,7 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
   const changes =
     filter === 'events' ? view.changes.filter(({ kind }) => kind === 'maintenance') : view.changes;
   const events = filter === 'changes' ? [] : view.events;
-  const choosable = view.events.length > 0 || filter !== 'all';
+  const showFilter = view.events.length > 0 || filter !== 'all';
   return (
     <Panel
       title="Activity"
@@ -40,13 +40,13 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
           >
             Timeline
           </Link>
-          {choosable && (
+          {showFilter && (
             <Choice
               label="Activity type"
-              of={ACTIVITY_KINDS}
-              chosen={filter}
-              onChoose={setFilter}
-              words={WORDS}
+              options={ACTIVITY_KINDS}
+              selected={filter}
+              onSelect={setFilter}
+              labels={FILTER_LABELS}
               className="ml-auto"
             />
           )}
@@ -70,4 +70,4 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
   );
 }
 
-const WORDS = { all: 'All', changes: 'Changes', events: 'Events' } as const;
+const FILTER_LABELS = { all: 'All', changes: 'Changes', events: 'Events' } as const;

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useState } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { endingTold, grantTold } from '../../lib/certificate-words.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { expiryWarning, describeGrant } from '../../lib/certificate-words.ts';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 
 const CertificatesDialog = lazy(async () => ({
   default: (await import('./CertificatesDialog.tsx')).CertificatesDialog,
@@ -12,10 +12,10 @@ const CertificatesDialog = lazy(async () => ({
 export function Certificates({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const [open, setOpen] = useState(false);
   const { certificates, trust } = snapshot;
-  const grant = grantTold(trust.grant);
-  const ours = endingTold(certificates.clientNotAfterMs, nowMs);
-  const theirs = endingTold(certificates.serverNotAfterMs, nowMs);
-  const ending = ours ?? (theirs === null ? null : `cluster certificate ${theirs}`);
+  const grant = describeGrant(trust.grant);
+  const clientExpiry = expiryWarning(certificates.clientNotAfterMs, nowMs);
+  const serverExpiry = expiryWarning(certificates.serverNotAfterMs, nowMs);
+  const expiry = clientExpiry ?? (serverExpiry === null ? null : `cluster certificate ${serverExpiry}`);
   return (
     <div className="flex min-w-0 flex-col gap-0.5">
       <dt className="text-sm text-faint">Rollcall’s certificate</dt>
@@ -28,8 +28,11 @@ export function Certificates({ snapshot, nowMs }: { snapshot: ClusterSnapshot; n
           className="flex min-w-0 items-center gap-1.5 rounded-sm text-left hover:text-accent hover:underline"
         >
           <span className="sr-only">Rollcall’s certificate: </span>
-          {(grant.asks || ending !== null) && <StatusShape shape="attention" className="size-3" />}
-          <Foreign text={ending === null ? grant.word : `${grant.word}, ${ending}`} className="min-w-0" />
+          {(grant.needsAttention || expiry !== null) && <StatusShape shape="attention" className="size-3" />}
+          <UntrustedText
+            text={expiry === null ? grant.label : `${grant.label}, ${expiry}`}
+            className="min-w-0"
+          />
         </button>
         {open && (
           <Suspense>

@@ -3,8 +3,8 @@ import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
-import { Validity } from '../../components/Validity.tsx';
-import { shellWord } from '../../lib/cli.ts';
+import { CertificateValidity } from '../../components/Validity.tsx';
+import { shellQuote } from '../../lib/cli.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { usePaths } from '../../url/paths.ts';
@@ -19,7 +19,7 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
   const { cluster, certificates, trust } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
   const paths = usePaths();
-  const name = shellWord(cluster.key);
+  const name = shellQuote(cluster.key);
   const renew = name === null ? null : `npx rollcall enroll --renew ${name}`;
   const update = `${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster update-certificate`;
   return (
@@ -29,12 +29,12 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
         <ModalClose />
       </header>
       <div className="flex min-h-0 flex-col gap-5 overflow-y-auto px-5 py-4">
-        <Part title="Rollcall’s certificate">
+        <Section title="Rollcall’s certificate">
           <GrantNote grant={trust.grant} server={cluster} />
-          <Validity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
-          <CommandLine what="To renew it, run on the Rollcall host" command={renew} />
-        </Part>
-        <Part title="The cluster’s certificate (pinned)">
+          <CertificateValidity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
+          <CommandLine description="To renew it, run on the Rollcall host" command={renew} />
+        </Section>
+        <Section title="The cluster’s certificate (pinned)">
           {trust.pin === null ? (
             <p className="text-soft">No data for this time.</p>
           ) : (
@@ -43,13 +43,13 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
               <CopyButton text={trust.pin} label="Copy fingerprint" />
             </p>
           )}
-          <Validity notAfterMs={serverNotAfterMs} nowMs={nowMs} />
+          <CertificateValidity notAfterMs={serverNotAfterMs} nowMs={nowMs} />
           <p className="text-sm text-soft">
             Rollcall checks this fingerprint (SHA-256), not the expiry date. If{' '}
             <code className="font-mono">{update}</code> changes it, the overview shows how to accept the new
             one.
           </p>
-        </Part>
+        </Section>
         <p className="text-sm">
           <Link to={paths.settings} className="text-accent underline underline-offset-3">
             Settings
@@ -61,7 +61,7 @@ export function CertificatesDialog({ snapshot, nowMs, onClose }: CertificatesDia
   );
 }
 
-function Part({ title, children }: { title: string; children: ReactNode }) {
+function Section({ title, children }: { title: string; children: ReactNode }) {
   return (
     <section aria-label={title} className="flex flex-col gap-2">
       <h3 className="text-sm text-faint">{title}</h3>

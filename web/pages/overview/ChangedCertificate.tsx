@@ -3,8 +3,8 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { OtherCertificate } from '~wire/trust.ts';
 import { changedCertificate } from '~domain/trust.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
-import { Moment } from '../../components/Moment.tsx';
-import { shellWord } from '../../lib/cli.ts';
+import { Timestamp } from '../../components/Moment.tsx';
+import { shellQuote } from '../../lib/cli.ts';
 import { Panel } from '../../ui/Panel.tsx';
 
 /**
@@ -47,7 +47,7 @@ function Since({ changed: { sinceMs }, nowMs }: { changed: OtherCertificate; now
     <div>
       <dt className="text-sm text-faint">First seen</dt>
       <dd>
-        <Moment atMs={sinceMs} nowMs={nowMs} />
+        <Timestamp atMs={sinceMs} nowMs={nowMs} />
         <span className="text-soft"> ({formatDuration(Math.max(0, nowMs - sinceMs))} ago)</span>
       </dd>
     </div>
@@ -56,13 +56,13 @@ function Since({ changed: { sinceMs }, nowMs }: { changed: OtherCertificate; now
 
 function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerprint: string }) {
   const { key, product } = snapshot.cluster;
-  const name = shellWord(key);
+  const name = shellQuote(key);
   const client = product === 'incus' ? 'incus' : 'lxc';
   return (
     <ol className="flex list-decimal flex-col gap-2.5 pl-5 marker:text-faint">
       <li>
         <CommandLine
-          what="On a cluster member, show the certificate fingerprint"
+          description="On a cluster member, show the certificate fingerprint"
           command={`${client} info | grep certificate_fingerprint`}
         />
       </li>
@@ -74,7 +74,7 @@ function Steps({ snapshot, fingerprint }: { snapshot: ClusterSnapshot; fingerpri
       </li>
       <li>
         <CommandLine
-          what="If both are true, accept it on the Rollcall host"
+          description="If both are true, accept it on the Rollcall host"
           command={name === null ? null : `npx rollcall enroll --accept ${fingerprint} --name ${name}`}
         />
       </li>

@@ -1,7 +1,7 @@
 import { Button } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { COLUMNS, type Column, DEFAULT_COLUMNS } from '../../url/overview.ts';
-import { COLUMN_LOOKS } from './member-columns.tsx';
+import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
 
 type ColumnsMenuProps = { columns: readonly Column[]; onChange(columns: readonly Column[]): void };
 
@@ -27,7 +27,7 @@ export function ColumnsMenu({ columns, onChange }: ColumnsMenuProps) {
               }
               className="accent-accent"
             />
-            {COLUMN_LOOKS[column].label}
+            {MEMBER_COLUMN_DEFS[column].label}
           </label>
         ))}
         <Button

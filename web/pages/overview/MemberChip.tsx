@@ -1,9 +1,9 @@
 import { Link } from 'react-router';
 import { type DatabaseRole, databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { lxdWord, ourWord, productName } from '~domain/witness.ts';
-import { StatusShape, ourShape } from '../../components/StatusShape.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { reportedStatusOf, probeStatusOf, productName } from '~domain/witness.ts';
+import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { usePaths } from '../../url/paths.ts';
 
 type MemberChipProps = {
@@ -17,8 +17,8 @@ type MemberChipProps = {
 /** Shows a member's name between its reported status icon and its probe result. */
 export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps) {
   const paths = usePaths();
-  const lxd = lxdWord(member, snapshot, nowMs);
-  const ours = ourWord(member.probe, snapshot, nowMs);
+  const lxd = reportedStatusOf(member, snapshot, nowMs);
+  const probeStatus = probeStatusOf(member.probe, snapshot, nowMs);
   const role = databaseRole(member.roles);
   return (
     <Link
@@ -29,13 +29,15 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
       <span className="sr-only">
         {productName(snapshot.cluster)} reports {lxd.word}:
       </span>
-      <Foreign text={member.server_name} className="one-line min-w-0 font-medium" />
+      <UntrustedText text={member.server_name} className="one-line min-w-0 font-medium" />
       {tagged.includes(role) && <RoleTag role={role} stale={lxd.stale} />}
       {/* When space is limited, truncate the probe result before the name. */}
       <span className="flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
         <span className="sr-only">probe:</span>
-        {ours.state !== 'answering' && <StatusShape shape={ourShape(ours)} className="size-3" />}
-        <span className="one-line">{ours.word}</span>
+        {probeStatus.state !== 'answering' && (
+          <StatusShape shape={probeShape(probeStatus)} className="size-3" />
+        )}
+        <span className="one-line">{probeStatus.word}</span>
       </span>
     </Link>
   );

@@ -1,14 +1,14 @@
 import { useCallback, useRef } from 'react';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
-import { type Loss, type VoterSpread, voterSpread } from '~domain/voter-spread.ts';
-import type { Shape } from '~domain/witness.ts';
+import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/voter-spread.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
 import { GroupActions } from '../../components/actions/MemberActions.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatCount } from '../../lib/units.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
-import { useRowsInSight } from '../../ui/useRowsInSight.ts';
-import { useUnchanged } from '../../ui/useUnchanged.ts';
+import { UntrustedText } from '../../ui/Foreign.tsx';
+import { useVirtualRows } from '../../ui/useRowsInSight.ts';
+import { useStableValue } from '../../ui/useUnchanged.ts';
 import type { Arrangement } from '../../url/overview.ts';
 import { MemberChip } from './MemberChip.tsx';
 import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
@@ -29,9 +29,14 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
     arrangement === 'domains'
       ? membersByDomain(snapshot, spread.domains, members, nowMs)
       : membersByGroup(snapshot, members, nowMs);
-  const keys = useUnchanged(lanes.map(({ key }) => key));
+  const keys = useStableValue(lanes.map(({ key }) => key));
   const keyOf = useCallback((index: number) => keys[index] ?? '', [keys]);
-  const { rows, heightPx, measure } = useRowsInSight({ count: lanes.length, scroller, keyOf, guessPx });
+  const { rows, heightPx, measure } = useVirtualRows({
+    count: lanes.length,
+    scroller,
+    keyOf,
+    estimateHeightPx,
+  });
   return (
     <>
       {arrangement === 'domains' && <SpreadNote spread={spread} />}
@@ -55,7 +60,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
                 style={{ transform: `translateY(${topPx}px)` }}
                 className={`absolute inset-x-0 top-0 grid gap-x-6 gap-y-2 px-5 py-3 md:grid-cols-[15rem_minmax(0,1fr)] ${index === 0 ? '' : 'border-t border-line'}`}
               >
-                <LaneHead lane={lane} quorum={quorum} group={arrangement === 'groups' ? lane.name : null} />
+                <LaneHeader lane={lane} quorum={quorum} group={arrangement === 'groups' ? lane.name : null} />
                 <Chips lane={lane} snapshot={snapshot} nowMs={nowMs} />
               </li>
             );
@@ -67,15 +72,15 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
 }
 
 /** Minimum lane height, with all members on one line. */
-const guessPx = (): number => 64;
+const estimateHeightPx = (): number => 64;
 
-const LOSS_SHAPES: Readonly<Record<Loss, Shape | null>> = {
+const LOSS_SHAPES: Readonly<Record<DomainLossEffect, StatusShapeKind | null>> = {
   stops: 'attention',
   'stops-now': 'attention',
   holds: null,
   unknown: 'unknown',
 };
-const LOSS_WORDS: Readonly<Record<Loss, string>> = {
+const LOSS_LABELS: Readonly<Record<DomainLossEffect, string>> = {
   stops: 'losing it stops the database',
   'stops-now': 'currently, losing it stops the database',
   holds: 'the database survives losing it',
@@ -89,41 +94,43 @@ function SpreadNote({ spread: { sentence, domains, sound } }: { spread: VoterSpr
   return (
     <p className="flex shrink-0 items-baseline gap-2.5 border-b border-line bg-sunken px-5 py-2.5">
       <StatusShape shape={shape} className="size-3.5 translate-y-0.5" />
-      <Foreign text={sentence} />
+      <UntrustedText text={sentence} />
     </p>
   );
 }
 
-type LaneHeadProps = {
+type LaneHeaderProps = {
   lane: MemberGroup;
   quorum: Quorum;
   /** The cluster group name. Null for failure domains and ungrouped members. */
   group: string | null;
 };
 
-function LaneHead({ lane, quorum, group }: LaneHeadProps) {
+function LaneHeader({ lane, quorum, group }: LaneHeaderProps) {
   const { name, description, members, count, voters, loss } = lane;
-  const shown = members.length === count ? '' : `${formatCount(members.length)} of `;
+  const countPrefix = members.length === count ? '' : `${formatCount(members.length)} of `;
   const shape = loss === null ? null : LOSS_SHAPES[loss];
   return (
     <div className="min-w-0">
       <div className="flex items-center gap-2">
-        <h3 className="one-line font-semibold">{name === null ? 'Ungrouped' : <Foreign text={name} />}</h3>
+        <h3 className="one-line font-semibold">
+          {name === null ? 'Ungrouped' : <UntrustedText text={name} />}
+        </h3>
         {group !== null && <GroupActions group={group} />}
       </div>
       <p className="text-sm text-soft">
-        {shown}
+        {countPrefix}
         {count === 1 ? '1 member' : `${formatCount(count)} members`}, {voters} of {quorum.voters} voters
       </p>
       {loss !== null && (
         <p className="flex items-baseline gap-1.5 text-sm text-faint">
           {shape !== null && <StatusShape shape={shape} className="size-3 translate-y-0.5" />}
-          {LOSS_WORDS[loss]}
+          {LOSS_LABELS[loss]}
         </p>
       )}
       {description !== '' && (
         <p className="line-clamp-2 text-sm text-faint">
-          <Foreign text={description} />
+          <UntrustedText text={description} />
         </p>
       )}
     </div>
@@ -131,16 +138,16 @@ function LaneHead({ lane, quorum, group }: LaneHeadProps) {
 }
 
 /** Unhealthy members and voters sort first, so they are the last to be cut off. */
-const MOST_CHIPS = 60;
+const MAX_CHIPS = 60;
 const TAGGED = ['leader', 'voter', 'stand-by'] as const;
 
 type ChipsProps = { lane: MemberGroup; snapshot: ClusterSnapshot; nowMs: number };
 
 function Chips({ lane, snapshot, nowMs }: ChipsProps) {
-  const more = lane.members.length - MOST_CHIPS;
+  const more = lane.members.length - MAX_CHIPS;
   return (
     <ul className="flex min-w-0 flex-wrap items-start gap-2">
-      {lane.members.slice(0, MOST_CHIPS).map((member) => (
+      {lane.members.slice(0, MAX_CHIPS).map((member) => (
         <li key={member.server_name} className="min-w-0">
           <MemberChip member={member} snapshot={snapshot} nowMs={nowMs} tagged={TAGGED} />
         </li>

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { LateActions } from '../../components/LateActions.tsx';
+import { LazyActions } from '../../components/LateActions.tsx';
 import type { Sort } from '../../lib/rows.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
-import { COLUMN_LOOKS } from './member-columns.tsx';
-import { type MemberRow, evidenceOf, toRow } from './member-rows.ts';
+import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
+import { type MemberRow, detailLinesOf, toRow } from './member-rows.ts';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -20,12 +20,12 @@ type MemberTableProps = {
 };
 
 /** How long a changed row stays highlighted. */
-const CHANGED_FOR_MS = 5000;
+const HIGHLIGHT_MS = 5000;
 
 /** The link in each name cell covers the whole row. */
 export function MemberTable({ snapshot, members, changes, columns, sort, onSort, nowMs }: MemberTableProps) {
   const changed = new Set(
-    changes.filter(({ atMs }) => nowMs - atMs < CHANGED_FOR_MS).map(({ member }) => member),
+    changes.filter(({ atMs }) => nowMs - atMs < HIGHLIGHT_MS).map(({ member }) => member),
   );
   return (
     <LongTable
@@ -33,14 +33,14 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       rows={members.map((member) => toRow(member, snapshot, nowMs, changed.has(member.server_name)))}
       keyOf={nameOf}
       columns={columns}
-      looks={COLUMN_LOOKS}
+      columnDefs={MEMBER_COLUMN_DEFS}
       head="name"
       nowMs={nowMs}
-      markOf={markOf}
-      besides={besides}
+      rowClassName={rowClassOf}
+      extraCells={renderExtraCells}
       sort={sort}
       onSort={(column) => onSort(SORT.next(sort, column))}
-      guessPx={guessPx}
+      estimateHeightPx={estimateHeightPx}
       linked
       className="xl:max-h-none"
     />
@@ -48,24 +48,24 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
 }
 
 const nameOf = ({ member }: MemberRow): string => member.server_name;
-const markOf = ({ changed }: MemberRow): string => (changed ? 'just-changed' : '');
+const rowClassOf = ({ changed }: MemberRow): string => (changed ? 'just-changed' : '');
 
 /** Assumes the default font size. An accurate estimate avoids a second measurement. */
-const guessPx = (row: MemberRow, stacked: boolean): number =>
-  (stacked ? 83 : 35) + 20 * evidenceOf(row).length;
+const estimateHeightPx = (row: MemberRow, stacked: boolean): number =>
+  (stacked ? 83 : 35) + 20 * detailLinesOf(row).length;
 
-function besides(row: MemberRow, columns: number): ReactNode {
-  const lines = evidenceOf(row);
+function renderExtraCells(row: MemberRow, columns: number): ReactNode {
+  const lines = detailLinesOf(row);
   return (
     <>
       {lines.length > 0 && (
         <td role="cell" colSpan={columns} className="evidence text-sm text-soft max-md:order-4">
           {lines.map((line) => (
-            <Foreign key={line} text={line} className="block md:one-line max-md:line-clamp-2" />
+            <UntrustedText key={line} text={line} className="block md:one-line max-md:line-clamp-2" />
           ))}
         </td>
       )}
-      <LateActions member={nameOf(row)} />
+      <LazyActions member={nameOf(row)} />
     </>
   );
 }

@@ -3,10 +3,10 @@ import type { RecordedChange } from '~wire/change.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { lxdWord, ourWord } from '~domain/witness.ts';
-import { LateActions } from '../../components/LateActions.tsx';
+import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
+import { LazyActions } from '../../components/LateActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
-import type { Topic } from '../../lib/ring-words.ts';
+import type { PollTopic } from '../../lib/ring-words.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
@@ -17,18 +17,20 @@ import {
   ARRANGEMENTS,
   type Arrangement,
   type Column,
-  SHOWN_COLUMNS,
+  VISIBLE_COLUMNS,
   SORT,
 } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
 import { MemberTable } from './MemberTable.tsx';
 import { StatusFilter } from './StatusFilter.tsx';
-import { membersInView } from './member-rows.ts';
+import { visibleMembers } from './member-rows.ts';
 
 /** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
 const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
-const RingNote = lazy(async () => ({ default: (await import('../../components/RingNote.tsx')).RingNote }));
+const RingNote = lazy(async () => ({
+  default: (await import('../../components/RingNote.tsx')).PollStatusNote,
+}));
 const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
 
 type MembersPanelProps = {
@@ -41,9 +43,9 @@ type MembersPanelProps = {
 export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(SORT);
-  const [columns, setColumns] = useParam(SHOWN_COLUMNS);
+  const [columns, setColumns] = useParam(VISIBLE_COLUMNS);
   const [arrangement, setArrangement] = useParam(ARRANGEMENT);
-  const members = membersInView(snapshot, filter, sort, nowMs);
+  const members = visibleMembers(snapshot, filter, sort, nowMs);
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
   const tools = (
@@ -56,8 +58,10 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       <StatusFilter
         members={snapshot.members}
         stale={{
-          lxd: snapshot.members.every((member) => lxdWord(member, snapshot, nowMs).stale),
-          ours: snapshot.members.every(({ probe }) => ourWord(probe, snapshot, nowMs).state === 'unknown'),
+          lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
+          ours: snapshot.members.every(
+            ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
+          ),
         }}
         filter={filter}
         onChange={setFilter}
@@ -70,17 +74,17 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         )}
         <Choice
           label="Member view"
-          of={ARRANGEMENTS}
-          words={ARRANGEMENT_WORDS}
-          chosen={arrangement}
-          onChoose={setArrangement}
+          options={ARRANGEMENTS}
+          labels={ARRANGEMENT_LABELS}
+          selected={arrangement}
+          onSelect={setArrangement}
         />
         {arrangement === 'table' && (
           <Suspense fallback={<div className="w-22 max-md:hidden" />}>
             <ColumnsMenu columns={columns} onChange={setColumns} />
           </Suspense>
         )}
-        <LateActions />
+        <LazyActions />
       </div>
     </>
   );
@@ -123,10 +127,10 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   );
 }
 
-const ARRANGEMENT_WORDS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
+const ARRANGEMENT_LABELS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
 
 /** The data source of each column. */
-const COLUMN_TOPICS: Partial<Record<Column, Topic>> = {
+const COLUMN_TOPICS: Partial<Record<Column, PollTopic>> = {
   load: 'state',
   uptime: 'state',
   memory: 'resources',
@@ -136,13 +140,13 @@ const COLUMN_TOPICS: Partial<Record<Column, Topic>> = {
 };
 
 /** Returns the data sources that the current view needs. */
-function topicsOf(arrangement: Arrangement, columns: readonly Column[]): Topic[] {
+function topicsOf(arrangement: Arrangement, columns: readonly Column[]): PollTopic[] {
   if (arrangement === 'domains') return [];
   if (arrangement === 'groups') return ['groups'];
   return [...new Set(columns.flatMap((column) => COLUMN_TOPICS[column] ?? []))];
 }
 
-type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly Topic[]; nowMs: number };
+type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly PollTopic[]; nowMs: number };
 
 /** Explains why some data is unavailable. Sources that are still loading get no note. */
 function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {

@@ -1,13 +1,13 @@
-import { countUnderWay, isFinal } from '~domain/operation.ts';
+import { countRunningOperations, isFinal } from '~domain/operation.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { OperationList } from '../../components/OperationList.tsx';
 import { WarningList } from '../../components/WarningList.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
 /** Shows the current operations and warnings. Each panel is hidden when empty. */
-export function NowPanels({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
+export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { operations, warnings, cluster } = snapshot;
-  const running = countUnderWay(operations);
+  const running = countRunningOperations(operations);
   const ended = operations.filter(isFinal).length;
   const counts = [running === 0 ? '' : `${running} running`, ended === 0 ? '' : `${ended} just ended`];
   return (

@@ -1,7 +1,7 @@
 import { type CSSProperties, lazy } from 'react';
 import { useParams } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { useBoard } from '../../components/useBoard.ts';
+import { useDashboard } from '../../components/useBoard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { ARRANGEMENT, type Arrangement } from '../../url/overview.ts';
@@ -13,28 +13,30 @@ import { VerdictBand } from './VerdictBand.tsx';
 import { VoterStrip } from './VoterStrip.tsx';
 
 /** These components are rendered conditionally, so they are loaded lazily. */
-const Waiting = lazy(async () => ({ default: (await import('./Waiting.tsx')).Waiting }));
+const NoMembersNotice = lazy(async () => ({ default: (await import('./Waiting.tsx')).NoMembersNotice }));
 const Unrecorded = lazy(async () => ({
-  default: (await import('../../components/moment/Unrecorded.tsx')).Unrecorded,
+  default: (await import('../../components/moment/Unrecorded.tsx')).NoHistory,
 }));
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
-const WhatToDo = lazy(async () => ({ default: (await import('./WhatToDo.tsx')).WhatToDo }));
+const RecoverySteps = lazy(async () => ({ default: (await import('./WhatToDo.tsx')).RecoverySteps }));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
-const NowPanels = lazy(async () => ({ default: (await import('./NowPanels.tsx')).NowPanels }));
+const OperationsAndWarnings = lazy(async () => ({
+  default: (await import('./NowPanels.tsx')).OperationsAndWarnings,
+}));
 
 /** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
-const HAS_SERVICES = 6;
+const MIN_SERVICES_VERSION = 6;
 
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, nowMs } = useBoard(cluster);
+  const { view, verdict, nowMs } = useDashboard(cluster);
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
-  const nothingYet = snapshot.members.length === 0;
-  const somethingNow = snapshot.operations.length > 0 || snapshot.warnings.length > 0;
+  const hasNoMembers = snapshot.members.length === 0;
+  const hasOperationsOrWarnings = snapshot.operations.length > 0 || snapshot.warnings.length > 0;
   const [arrangement] = useParam(ARRANGEMENT);
   const rows: CSSProperties & { '--rows': number } = { '--rows': rowsOf(snapshot, arrangement) };
   if (moment?.state === 'before') {
@@ -49,7 +51,7 @@ export function OverviewPage() {
       <VerdictBand verdict={verdict} nowMs={nowMs} />
       {verdict.level !== 'ok' && moment === undefined && (
         <Suspense>
-          <WhatToDo snapshot={snapshot} quorum={verdict.quorum} nowMs={nowMs} />
+          <RecoverySteps snapshot={snapshot} quorum={verdict.quorum} nowMs={nowMs} />
         </Suspense>
       )}
       {snapshot.trust.others.length > 0 && (
@@ -57,9 +59,9 @@ export function OverviewPage() {
           <ChangedCertificate snapshot={snapshot} nowMs={nowMs} />
         </Suspense>
       )}
-      {nothingYet ? (
+      {hasNoMembers ? (
         <Suspense>
-          <Waiting snapshot={snapshot} verdict={verdict} />
+          <NoMembersNotice snapshot={snapshot} verdict={verdict} />
         </Suspense>
       ) : (
         <>
@@ -71,16 +73,17 @@ export function OverviewPage() {
             <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
             <div className="board-side">
               <ActivityPanel view={view} nowMs={nowMs} />
-              {somethingNow && (
+              {hasOperationsOrWarnings && (
                 <Suspense>
-                  <NowPanels snapshot={snapshot} nowMs={nowMs} />
+                  <OperationsAndWarnings snapshot={snapshot} nowMs={nowMs} />
                 </Suspense>
               )}
-              {moment === undefined && parseInt(snapshot.cluster.serverVersion ?? '') >= HAS_SERVICES && (
-                <Suspense>
-                  <ServicesPanel snapshot={snapshot} nowMs={nowMs} />
-                </Suspense>
-              )}
+              {moment === undefined &&
+                parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
+                  <Suspense>
+                    <ServicesPanel snapshot={snapshot} nowMs={nowMs} />
+                  </Suspense>
+                )}
             </div>
           </div>
         </>

@@ -1,25 +1,25 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
-import type { Shape } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { servicesQuery } from '../../api/services.ts';
 import { keepUnits } from '../../lib/keep-units.ts';
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
 /** LXD enables control plane mode once this many members have the `control-plane` role. */
-const CONTROL_PLANE_FROM = 3;
+const MIN_CONTROL_PLANE_MEMBERS = 3;
 
 /** Shows cluster links, placement and replication on newer servers. Hidden if none are in use. */
 export function ServicesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { data } = useQuery(servicesQuery(snapshot.cluster.key));
   const lines = [...controlPlane(snapshot.members), ...(data === undefined ? [] : linesOf(data, nowMs))];
   if (lines.length === 0) return null;
-  if (data !== undefined && isWithheld(data))
+  if (data !== undefined && isAnyDenied(data))
     lines.push({
       key: 'withheld',
       shape: 'unknown',
@@ -37,38 +37,40 @@ export function ServicesPanel({ snapshot, nowMs }: { snapshot: ClusterSnapshot; 
       </ul>
       {data !== undefined && (
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
-          As of <Moment atMs={data.nowMs} nowMs={nowMs} />
+          As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />
         </p>
       )}
     </Panel>
   );
 }
 
-const isWithheld = ({ links, placementGroups, replicators, rebalancing }: Services): boolean =>
+const isAnyDenied = ({ links, placementGroups, replicators, rebalancing }: Services): boolean =>
   [links, placementGroups, replicators, rebalancing].some(({ state }) => state === 'refused');
 
-type Line = { key: string; shape: Shape; words: ReactNode };
+type Line = { key: string; shape: StatusShapeKind; words: ReactNode };
 
 function controlPlane(members: readonly Member[]): Line[] {
   const names = members
     .filter(({ roles }) => roles.includes('control-plane'))
     .map(({ server_name }) => server_name);
   if (names.length === 0) return [];
-  const on = names.length >= CONTROL_PLANE_FROM;
+  const on = names.length >= MIN_CONTROL_PLANE_MEMBERS;
   const words = on
     ? `Control plane: only ${names.join(', ')} hold the cluster database.`
-    : `Control plane is off: it requires ${CONTROL_PLANE_FROM} members with this role, and ${names.join(', ')} ${names.length === 1 ? 'has' : 'have'} it.`;
+    : `Control plane is off: it requires ${MIN_CONTROL_PLANE_MEMBERS} members with this role, and ${names.join(', ')} ${names.length === 1 ? 'has' : 'have'} it.`;
   return [
-    { key: 'control plane', shape: on ? 'online' : 'attention', words: <Foreign text={words} whole /> },
+    { key: 'control plane', shape: on ? 'online' : 'attention', words: <UntrustedText text={words} full /> },
   ];
 }
 
 function linesOf(services: Services, nowMs: number): Line[] {
   const { links, placementGroups, replicators, rebalancing } = services;
-  const unread = [links, placementGroups, replicators, rebalancing].some(({ state }) => state === 'failed');
-  const kept = placementGroups.value.filter(({ broken }) => broken === null).length;
+  const hasFailed = [links, placementGroups, replicators, rebalancing].some(
+    ({ state }) => state === 'failed',
+  );
+  const satisfied = placementGroups.value.filter(({ broken }) => broken === null).length;
   return [
-    ...(unread
+    ...(hasFailed
       ? [{ key: 'unread', shape: 'unknown' as const, words: 'Some of this data could not be loaded.' }]
       : []),
     ...links.value.map(linkLine),
@@ -85,7 +87,7 @@ function linesOf(services: Services, nowMs: number): Line[] {
         words: (
           <>
             <strong className="font-semibold">{overdue && 'Overdue: '}</strong>
-            <Foreign text={`${name} replicates project ${project} to ${link}, ${when}; ${ran}.`} whole />
+            <UntrustedText text={`${name} replicates project ${project} to ${link}, ${when}; ${ran}.`} full />
           </>
         ),
       };
@@ -98,18 +100,24 @@ function linesOf(services: Services, nowMs: number): Line[] {
               key: `group ${project} ${name}`,
               shape: 'attention',
               words: (
-                <Foreign text={`Placement group ${name} (${policy}) is not satisfied: ${broken}`} whole />
+                <UntrustedText
+                  text={`Placement group ${name} (${policy}) is not satisfied: ${broken}`}
+                  full
+                />
               ),
             },
           ],
     ),
-    ...(kept === 0
+    ...(satisfied === 0
       ? []
       : [
           {
             key: 'groups',
             shape: 'online' as const,
-            words: kept === 1 ? '1 placement group is satisfied.' : `${kept} placement groups are satisfied.`,
+            words:
+              satisfied === 1
+                ? '1 placement group is satisfied.'
+                : `${satisfied} placement groups are satisfied.`,
           },
         ]),
     ...rebalancing.value.map(({ everyMin, thresholdPercent }): Line => ({
@@ -121,14 +129,14 @@ function linesOf(services: Services, nowMs: number): Line[] {
 }
 
 function linkLine({ name, members }: ClusterLink): Line {
-  const away = members.filter(({ status }) => status !== 'Active');
-  const told = away.map(({ address, status }) => `${address} is ${status.toLowerCase()}`).join(', ');
+  const inactive = members.filter(({ status }) => status !== 'Active');
+  const statuses = inactive.map(({ address, status }) => `${address} is ${status.toLowerCase()}`).join(', ');
   const words =
     members.length === 0
       ? `Link to ${name}: state unknown.`
-      : away.length === 0
+      : inactive.length === 0
         ? `Link to ${name}: reachable.`
-        : `Link to ${name}: ${told}.`;
-  const shape = members.length === 0 ? 'unknown' : away.length === 0 ? 'online' : 'attention';
-  return { key: `link ${name}`, shape, words: <Foreign text={words} whole /> };
+        : `Link to ${name}: ${statuses}.`;
+  const shape = members.length === 0 ? 'unknown' : inactive.length === 0 ? 'online' : 'attention';
+  return { key: `link ${name}`, shape, words: <UntrustedText text={words} full /> };
 }

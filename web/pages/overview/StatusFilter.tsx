@@ -1,7 +1,7 @@
 import type { Member } from '~wire/snapshot.ts';
-import { type Shape, shapeOf } from '~domain/witness.ts';
+import { type StatusShapeKind, shapeOf } from '~domain/witness.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import type { Filter } from '../../lib/rows.ts';
 import { Button } from '../../ui/Button.tsx';
 import { toggleStatus } from '../../url/filters.ts';
@@ -16,18 +16,18 @@ type StatusFilterProps = {
 };
 
 /** Icons for the probe states, matching those in the table rows. */
-const OUR_SHAPES: ReadonlyMap<string, Shape> = new Map([
+const PROBE_SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
   ['silent', 'offline'],
   ['wrong', 'attention'],
 ]);
 
-const OUR_WORDS: ReadonlyMap<string, string> = new Map([
+const PROBE_LABELS: ReadonlyMap<string, string> = new Map([
   ['silent', 'unreachable'],
   ['wrong', 'unexpected response'],
 ]);
 
-function shapeNow(status: string, stale: StatusFilterProps['stale']): Shape {
-  const ours = OUR_SHAPES.get(status);
+function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShapeKind {
+  const ours = PROBE_SHAPES.get(status);
   if (ours !== undefined) return stale.ours ? 'unknown' : ours;
   return stale.lxd ? 'unknown' : shapeOf(status);
 }
@@ -35,11 +35,13 @@ function shapeNow(status: string, stale: StatusFilterProps['stale']): Shape {
 /** Shows a toggle with a count for each status. A selected status stays visible when its count drops to 0. */
 export function StatusFilter({ members, stale, filter, onChange }: StatusFilterProps) {
   const counts = countStatuses(members);
-  const gone = filter.statuses.filter((status) => !counts.some(([known]) => known === status));
+  const selectedButAbsent = filter.statuses.filter(
+    (status) => !counts.some(([counted]) => counted === status),
+  );
   return (
     <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
       {stale.lxd && <span className="text-sm text-soft">last known:</span>}
-      {[...counts, ...gone.map((status) => [status, 0] as const)].map(([status, count]) => (
+      {[...counts, ...selectedButAbsent.map((status) => [status, 0] as const)].map(([status, count]) => (
         <Button
           key={status}
           look="tool"
@@ -48,7 +50,7 @@ export function StatusFilter({ members, stale, filter, onChange }: StatusFilterP
           className="max-w-56"
         >
           <StatusShape shape={shapeNow(status, stale)} className="size-3" />
-          <Foreign text={OUR_WORDS.get(status) ?? status} className="one-line" />
+          <UntrustedText text={PROBE_LABELS.get(status) ?? status} className="one-line" />
           <span className="text-faint">{count}</span>
         </Button>
       ))}

@@ -1,10 +1,10 @@
 import { type ReactNode, lazy } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { type Totals as Numbers, totalsOf } from './totals.ts';
+import { type ClusterTotals as Numbers, totalsOf } from './totals.ts';
 import { share } from '~domain/vitals.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../lib/units.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 
@@ -23,18 +23,18 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
           {statuses.map(({ word, shape, count }) => (
             <span key={word} className="flex items-center gap-1.5">
               <StatusShape shape={shape} className="size-3" />
-              {formatCount(count)} <Foreign text={word} className="text-soft" />
+              {formatCount(count)} <UntrustedText text={word} className="text-soft" />
             </span>
           ))}
         </Figure>
         {load === null ? (
           <Figure label="CPU" of={cpu} members={members}>
-            {cpu !== null && <Of what={`${formatCount(cpu.threads)} threads`} />}
+            {cpu !== null && <Suffix text={`${formatCount(cpu.threads)} threads`} />}
           </Figure>
         ) : (
           <Figure label="Load" of={load} members={members}>
             <Meter share={share(load.load, load.threads)} className={BAR} />
-            {formatLoad(load.load)} <Of what={`on ${formatCount(load.threads)} threads`} />
+            {formatLoad(load.load)} <Suffix text={`on ${formatCount(load.threads)} threads`} />
           </Figure>
         )}
         <Figure label="Memory" of={memory} members={members}>
@@ -49,7 +49,7 @@ export function Totals({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: 
         <Figure label="Running instances" of={instances} members={members}>
           {instances !== null && (
             <>
-              {formatCount(instances.running)} <Of what={`of ${formatCount(instances.total)}`} />
+              {formatCount(instances.running)} <Suffix text={`of ${formatCount(instances.total)}`} />
               {instances.error > 0 && (
                 <span className="flex items-center gap-1 font-semibold">
                   <StatusShape shape="offline" className="size-3" />
@@ -92,7 +92,7 @@ function Figure({ label, of, members, children }: FigureProps) {
   );
 }
 
-const Of = ({ what }: { what: string }) => <span className="font-normal text-soft">{what}</span>;
+const Suffix = ({ text }: { text: string }) => <span className="font-normal text-soft">{text}</span>;
 
 function Used({ usedBytes, totalBytes }: { usedBytes: number; totalBytes: number }) {
   const used = share(usedBytes, totalBytes);
@@ -112,8 +112,8 @@ function Fullest({ fullest }: { fullest: NonNullable<Numbers['fullest']> }) {
     <>
       {formatShare(fullest.share)}
       <span className="min-w-0 font-normal text-soft">
-        <Foreign text={fullest.pool} />
-        <Foreign after=" on " text={fullest.member} />
+        <UntrustedText text={fullest.pool} />
+        <UntrustedText prefix=" on " text={fullest.member} />
       </span>
     </>
   );

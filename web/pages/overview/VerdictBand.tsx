@@ -4,7 +4,7 @@ import { SinceWhen } from '../../components/Moment.tsx';
 import { Reasons } from '../../components/Reasons.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 
 /** Background tint strength for each level. */
 const TINTS = {
@@ -16,7 +16,7 @@ const TINTS = {
 
 /** Shows the cluster verdict as the page headline. */
 export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: number }) {
-  const look = LEVEL_LOOKS[verdict.level];
+  const levelStyle = LEVEL_STYLES[verdict.level];
   const leading = verdict.reasons.find(({ text }) => verdict.sentence.startsWith(text));
   const reasons = verdict.reasons.filter((reason) => reason !== leading);
   // The headline can be wider when there are no reasons next to it.
@@ -27,12 +27,12 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
   return (
     <section
       aria-label="Verdict"
-      className={`${TONES[look.shape]} ${TINTS[verdict.level]} ${columns} tint-tone grid gap-x-10 gap-y-4 rounded-md border border-line border-l-[6px] border-l-(--glow) py-4 pr-5 pl-[0.9375rem] md:py-5`}
+      className={`${TONES[levelStyle.shape]} ${TINTS[verdict.level]} ${columns} tint-tone grid gap-x-10 gap-y-4 rounded-md border border-line border-l-[6px] border-l-(--glow) py-4 pr-5 pl-[0.9375rem] md:py-5`}
     >
       <div className="flex min-w-0 flex-col gap-1.5">
         <p className="flex flex-wrap items-center gap-x-2.5">
-          <StatusShape shape={look.shape} className="size-4" />
-          <span className="font-semibold text-tone">{look.word}</span>
+          <StatusShape shape={levelStyle.shape} className="size-4" />
+          <span className="font-semibold text-tone">{levelStyle.label}</span>
           <span className="text-sm text-soft">
             <SinceWhen of={levelSince(verdict)} nowMs={nowMs} />
           </span>
@@ -43,7 +43,7 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
             members={(leading ?? verdict.reasons[0])?.members ?? []}
           />
         </h1>
-        <p className="mt-0.5 text-lg text-soft">{quorumBeyond(verdict)}</p>
+        <p className="mt-0.5 text-lg text-soft">{quorumDetail(verdict)}</p>
       </div>
       <Reasons
         reasons={reasons}
@@ -55,7 +55,7 @@ export function VerdictBand({ verdict, nowMs }: { verdict: Verdict; nowMs: numbe
 }
 
 /** Returns the quorum sentence without the part that repeats the verdict. */
-function quorumBeyond({ reasons: [worst], quorum: { sentence } }: Verdict): string {
+function quorumDetail({ reasons: [worst], quorum: { sentence } }: Verdict): string {
   return worst !== undefined && sentence.startsWith(worst.text)
     ? sentence.slice(worst.text.length)
     : sentence;

@@ -34,7 +34,7 @@ export function VoterStrip({ snapshot, verdict, nowMs }: VoterStripProps) {
         {chips(voters)}
       </Group>
       <Group label="Quorum">
-        <p className="flex h-8 items-center font-medium">{headroomWords(verdict.quorum)}</p>
+        <p className="flex h-8 items-center font-medium">{headroomLabel(verdict.quorum)}</p>
       </Group>
       {standbys.length > 0 && <Group label="Stand-by">{chips(standbys)}</Group>}
       {spares > 0 && (
@@ -46,7 +46,7 @@ export function VoterStrip({ snapshot, verdict, nowMs }: VoterStripProps) {
   );
 }
 
-function headroomWords({ state, headroom }: Quorum): string {
+function headroomLabel({ state, headroom }: Quorum): string {
   if (state === 'lost') return 'Lost';
   if (state !== 'holds') return 'Unknown';
   if (headroom === 0) return 'Cannot lose another voter';

@@ -1,9 +1,9 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 
 /** Replaces the overview when there are no members to show, and explains why. */
-export function Waiting({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {
+export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {
   const failure = snapshot.parts.members.failure ?? snapshot.parts.server.failure;
   return (
     <div className="flex max-w-[44rem] flex-col gap-2 px-5 text-soft">
@@ -12,7 +12,7 @@ export function Waiting({ snapshot, verdict }: { snapshot: ClusterSnapshot; verd
         <p>
           Error:{' '}
           <span className="font-mono text-sm">
-            <Foreign text={failure.message} />
+            <UntrustedText text={failure.message} />
           </span>
         </p>
       )}

@@ -1,10 +1,10 @@
 /** Column definitions for the members table. */
 import type { ReactNode } from 'react';
 import { Link, useParams } from 'react-router';
-import { type Shape, formatLatency } from '~domain/witness.ts';
-import { Lasting } from '../../components/Moment.tsx';
-import { StatusShape, ourShape } from '../../components/StatusShape.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { type StatusShapeKind, formatLatency } from '~domain/witness.ts';
+import { ElapsedTime } from '../../components/Moment.tsx';
+import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
@@ -12,10 +12,10 @@ import { type MemberRow, otherRoles } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './number-cells.tsx';
 
 /** Narrow screens have no column headers, so metrics go on the last line, each prefixed with its name. */
-const NARROW_NUMBER =
+const NARROW_METRIC =
   'max-md:order-5 max-md:col-span-2 max-md:text-sm max-md:before:whitespace-pre max-md:before:text-faint';
 
-export const COLUMN_LOOKS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
+export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
   name: {
     label: 'Name',
     track: 'minmax(8rem,1.2fr)',
@@ -32,7 +32,7 @@ export const COLUMN_LOOKS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
     label: 'Reachable',
     track: 'minmax(9rem,1fr)',
     narrow: 'max-md:order-3 max-md:col-span-3',
-    cell: seenCell,
+    cell: reachableCell,
   },
   database: {
     label: 'Database',
@@ -55,46 +55,46 @@ export const COLUMN_LOOKS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
   load: {
     label: 'Load',
     track: '5.5rem',
-    narrow: `${NARROW_NUMBER} max-md:before:content-['load_']`,
+    narrow: `${NARROW_METRIC} max-md:before:content-['load_']`,
     cell: loadCell,
   },
   memory: {
     label: 'Memory',
     track: '5.5rem',
-    narrow: `${NARROW_NUMBER} max-md:before:content-['memory_']`,
+    narrow: `${NARROW_METRIC} max-md:before:content-['memory_']`,
     cell: memoryCell,
   },
   storage: {
     label: 'Storage',
     track: 'minmax(9rem,.9fr)',
-    narrow: `${NARROW_NUMBER} max-md:before:content-['storage_']`,
+    narrow: `${NARROW_METRIC} max-md:before:content-['storage_']`,
     cell: storageCell,
   },
   instances: { label: 'Instances', track: '6.5rem', cell: instancesCell },
   uptime: { label: 'Uptime', track: '5.5rem', cell: uptimeCell },
-  version: { label: 'Version', track: '4rem', cell: ({ member }) => words([member.probe.version ?? '']) },
+  version: { label: 'Version', track: '4rem', cell: ({ member }) => textCell([member.probe.version ?? '']) },
   roles: {
     label: 'Other roles',
     track: 'minmax(7rem,.9fr)',
-    cell: ({ member }) => words(otherRoles(member)),
+    cell: ({ member }) => textCell(otherRoles(member)),
   },
   'failure-domain': {
     label: 'Failure domain',
     track: 'minmax(6.5rem,.7fr)',
-    cell: ({ member }) => words([member.failure_domain]),
+    cell: ({ member }) => textCell([member.failure_domain]),
   },
-  groups: { label: 'Groups', track: 'minmax(6.5rem,.9fr)', cell: ({ member }) => words(member.groups) },
+  groups: { label: 'Groups', track: 'minmax(6.5rem,.9fr)', cell: ({ member }) => textCell(member.groups) },
   architecture: {
     label: 'Architecture',
     track: '6.5rem',
-    cell: ({ member }) => words([member.architecture]),
+    cell: ({ member }) => textCell([member.architecture]),
   },
   description: {
     label: 'Description',
     track: 'minmax(9rem,1.4fr)',
-    cell: ({ member }) => words([member.description]),
+    cell: ({ member }) => textCell([member.description]),
   },
-  url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => words([member.url]) },
+  url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => textCell([member.url]) },
 };
 
 /** The link's click area covers the whole row. */
@@ -105,45 +105,49 @@ function RowLink({ name }: { name: string }) {
       to={usePaths().member(cluster, name)}
       className="outline-none after:absolute after:inset-0 focus-visible:after:outline-2 focus-visible:after:-outline-offset-2 focus-visible:after:outline-accent"
     >
-      <Foreign text={name} />
+      <UntrustedText text={name} />
     </Link>
   );
 }
 
-function words(items: readonly string[]): ReactNode {
+function textCell(items: readonly string[]): ReactNode {
   const text = items.filter((item) => item !== '').join(', ');
-  return text === '' ? <span className="text-faint">–</span> : <Foreign text={text} />;
+  return text === '' ? <span className="text-faint">–</span> : <UntrustedText text={text} />;
 }
 
 function statusCell({ member, lxd }: MemberRow, nowMs: number): ReactNode {
   const { shape, word } = lxd;
   return (
-    <Witness shape={shape} word={word} strong={shape !== 'online' && !lxd.stale}>
-      {!lxd.stale && <Lasting since={member.statusSince} nowMs={nowMs} />}
-    </Witness>
+    <StatusLabel shape={shape} word={word} strong={shape !== 'online' && !lxd.stale}>
+      {!lxd.stale && <ElapsedTime since={member.statusSince} nowMs={nowMs} />}
+    </StatusLabel>
   );
 }
 
-function seenCell({ member: { probe }, ours }: MemberRow, nowMs: number): ReactNode {
+function reachableCell({ member: { probe }, probeStatus }: MemberRow, nowMs: number): ReactNode {
   // Healthy members show only their latency. A second icon in every row would add noise.
-  if (ours.state === 'answering' && probe.slow === undefined)
-    return <span className="block pl-[1.375rem]">{ours.word}</span>;
-  const dated = ours.state === 'silent' || ours.state === 'wrong';
+  if (probeStatus.state === 'answering' && probe.slow === undefined)
+    return <span className="block pl-[1.375rem]">{probeStatus.word}</span>;
+  const showDuration = probeStatus.state === 'silent' || probeStatus.state === 'wrong';
   return (
-    <Witness shape={ourShape(ours)} word={ours.word} strong={dated || ours.slow === true}>
-      {dated && <Lasting since={probe.since} nowMs={nowMs} />}
+    <StatusLabel
+      shape={probeShape(probeStatus)}
+      word={probeStatus.word}
+      strong={showDuration || probeStatus.slow === true}
+    >
+      {showDuration && <ElapsedTime since={probe.since} nowMs={nowMs} />}
       {probe.slow && `usually ${formatLatency(probe.slow.usualMs)}`}
-    </Witness>
+    </StatusLabel>
   );
 }
 
-type WitnessProps = { shape: Shape; word: string; strong: boolean; children: ReactNode };
+type StatusLabelProps = { shape: StatusShapeKind; word: string; strong: boolean; children: ReactNode };
 
-function Witness({ shape, word, strong, children }: WitnessProps) {
+function StatusLabel({ shape, word, strong, children }: StatusLabelProps) {
   return (
     <span className="flex items-center gap-2">
       <StatusShape shape={shape} />
-      <Foreign text={word} className={`one-line ${strong ? 'font-semibold' : ''}`} />
+      <UntrustedText text={word} className={`one-line ${strong ? 'font-semibold' : ''}`} />
       <span className="shrink-0 text-sm text-faint">{children}</span>
     </span>
   );

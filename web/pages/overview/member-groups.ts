@@ -1,8 +1,8 @@
 /** Groups members by failure domain or cluster group. */
 import { databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { DomainSpread, Loss } from '~domain/voter-spread.ts';
-import { trouble } from '~domain/witness.ts';
+import type { DomainSpread, DomainLossEffect } from '~domain/voter-spread.ts';
+import { memberSeverity } from '~domain/witness.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
 export type MemberGroup = {
@@ -19,7 +19,7 @@ export type MemberGroup = {
    * The impact on the cluster database if the whole domain fails. Null for cluster groups and for a single
    * domain.
    */
-  loss: Loss | null;
+  loss: DomainLossEffect | null;
 };
 
 const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
@@ -29,14 +29,18 @@ const byName = (a: MemberGroup, b: MemberGroup): number =>
   Number(a.name === null) - Number(b.name === null) || compareNatural(a.name ?? '', b.name ?? '');
 
 /** Sorts the lanes and their members, and drops empty lanes. */
-function inView(lanes: readonly MemberGroup[], snapshot: ClusterSnapshot, nowMs: number): MemberGroup[] {
-  const inOrder = (a: Member, b: Member): number =>
-    trouble(b, snapshot, nowMs) - trouble(a, snapshot, nowMs) ||
+function visibleLanes(
+  lanes: readonly MemberGroup[],
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): MemberGroup[] {
+  const compareMembers = (a: Member, b: Member): number =>
+    memberSeverity(b, snapshot, nowMs) - memberSeverity(a, snapshot, nowMs) ||
     roleOrder(a) - roleOrder(b) ||
     compareNatural(a.server_name, b.server_name);
   return lanes
     .filter(({ members }) => members.length > 0)
-    .map((lane) => ({ ...lane, members: lane.members.toSorted(inOrder) }))
+    .map((lane) => ({ ...lane, members: lane.members.toSorted(compareMembers) }))
     .toSorted(byName);
 }
 
@@ -44,10 +48,10 @@ function inView(lanes: readonly MemberGroup[], snapshot: ClusterSnapshot, nowMs:
 export function membersByDomain(
   snapshot: ClusterSnapshot,
   domains: readonly DomainSpread[],
-  shown: readonly Member[],
+  filtered: readonly Member[],
   nowMs: number,
 ): MemberGroup[] {
-  const visible = new Set(shown);
+  const visible = new Set(filtered);
   const lanes = domains.map(({ name, members, voters, loss }): MemberGroup => ({
     key: name,
     name,
@@ -57,16 +61,16 @@ export function membersByDomain(
     voters: voters.length,
     loss: domains.length > 1 ? loss : null,
   }));
-  return inView(lanes, snapshot, nowMs);
+  return visibleLanes(lanes, snapshot, nowMs);
 }
 
 /** A member appears in each of its groups. */
 export function membersByGroup(
   snapshot: ClusterSnapshot,
-  shown: readonly Member[],
+  filtered: readonly Member[],
   nowMs: number,
 ): MemberGroup[] {
-  const visible = new Set(shown);
+  const visible = new Set(filtered);
   const descriptions = new Map(snapshot.groups.map(({ name, description }) => [name, description]));
   const lanes = new Map<string | null, MemberGroup>();
   for (const member of snapshot.members) {
@@ -87,5 +91,5 @@ export function membersByGroup(
       lanes.set(name, lane);
     }
   }
-  return inView([...lanes.values()], snapshot, nowMs);
+  return visibleLanes([...lanes.values()], snapshot, nowMs);
 }

@@ -17,9 +17,9 @@ import {
 import { COLUMNS } from '../../url/overview.ts';
 import {
   countStatuses,
-  evidenceOf,
+  detailLinesOf,
   filterMembers,
-  membersInView,
+  visibleMembers,
   sortMembers,
   statusesOf,
   toRow,
@@ -40,7 +40,7 @@ const WORST_FIRST = { column: null, descending: false };
 describe('order', () => {
   it('is worst first, and then by name as people count', () => {
     const snapshot = snapshotOf({ members });
-    expect(names(membersInView(snapshot, none, WORST_FIRST, NOW_MS))).toEqual([
+    expect(names(visibleMembers(snapshot, none, WORST_FIRST, NOW_MS))).toEqual([
       'node-4',
       'node-3',
       'node-6',
@@ -102,10 +102,10 @@ describe('order', () => {
 describe('evidence', () => {
   it('is what LXD adds to an unusual status, and any disagreement; old words are none', () => {
     const snapshot = snapshotOf({ members });
-    const lines = members.map((member) => evidenceOf(toRow(member, snapshot, NOW_MS)).length);
+    const lines = members.map((member) => detailLinesOf(toRow(member, snapshot, NOW_MS)).length);
     expect(lines).toEqual([0, 0, 1, 1, 1, 1]);
     const old = snapshotOf({ members, parts: { members: ok(TOO_OLD_MS) } });
-    expect(members.flatMap((member) => evidenceOf(toRow(member, old, NOW_MS)))).toEqual([]);
+    expect(members.flatMap((member) => detailLinesOf(toRow(member, old, NOW_MS)))).toEqual([]);
   });
 });
 
@@ -136,7 +136,7 @@ describe('filter', () => {
   it('does not change with the age of the data', () => {
     const old = snapshotOf({ members, parts: { members: ok(TOO_OLD_MS) } });
     const filter = { text: '', statuses: ['Offline'] };
-    expect(names(membersInView(old, filter, WORST_FIRST, NOW_MS + 60_000))).toEqual(['node-4']);
+    expect(names(visibleMembers(old, filter, WORST_FIRST, NOW_MS + 60_000))).toEqual(['node-4']);
   });
 
   it('counts every word of every member, ours last', () => {

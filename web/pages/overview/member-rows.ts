@@ -1,8 +1,8 @@
 /** Filters and sorts members, and builds the rows of the members table. */
 import { databaseRole } from '~domain/roles.ts';
-import type { ClusterSnapshot, Member, Rings, SnapshotFrame } from '~wire/snapshot.ts';
+import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
 import { memoryShare, share } from '~domain/vitals.ts';
-import { contradiction, lxdWord, ourWord, trouble } from '~domain/witness.ts';
+import { describeStatusConflict, reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/witness.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
@@ -10,13 +10,13 @@ import type { Column } from '../../url/overview.ts';
 
 export type MemberRow = {
   member: Member;
-  lxd: ReturnType<typeof lxdWord>;
-  ours: ReturnType<typeof ourWord>;
+  lxd: ReturnType<typeof reportedStatusOf>;
+  probeStatus: ReturnType<typeof probeStatusOf>;
   databaseRole: ReturnType<typeof databaseRole>;
   /** Explains a disagreement between the reported status and the probe. Null if they agree. */
   contradiction: string | null;
   /** State of the slow polls that supply the metrics. */
-  rings: Rings;
+  rings: SlowPolls;
   /** True if the member changed in the last few seconds. */
   changed: boolean;
 };
@@ -24,10 +24,10 @@ export type MemberRow = {
 export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, changed = false): MemberRow {
   return {
     member,
-    lxd: lxdWord(member, frame, nowMs),
-    ours: ourWord(member.probe, frame, nowMs),
+    lxd: reportedStatusOf(member, frame, nowMs),
+    probeStatus: probeStatusOf(member.probe, frame, nowMs),
     databaseRole: databaseRole(member.roles),
-    contradiction: contradiction(member, frame, nowMs),
+    contradiction: describeStatusConflict(member, frame, nowMs),
     rings: frame.rings,
     changed,
   };
@@ -36,7 +36,7 @@ export function toRow(member: Member, frame: SnapshotFrame, nowMs: number, chang
 /**
  * Returns the extra lines of a row: the message for an abnormal status, and any disagreement with the probe.
  */
-export function evidenceOf({ member, lxd, contradiction: disagreement }: MemberRow): string[] {
+export function detailLinesOf({ member, lxd, contradiction: disagreement }: MemberRow): string[] {
   const message = lxd.stale || lxd.shape === 'online' ? '' : plainMessage(member.message);
   return [message, disagreement ?? ''].filter((line) => line !== '');
 }
@@ -62,16 +62,16 @@ export function statusesOf({ status, probe }: Member): string[] {
 
 /** Counts members per status. Reported statuses come before probe states. */
 export function countStatuses(members: readonly Member[]): [status: string, count: number][] {
-  const ours = new Set(['silent', 'wrong']);
+  const probeStates = new Set(['silent', 'wrong']);
   const counts = new Map<string, number>();
   for (const status of members.flatMap(statusesOf)) counts.set(status, (counts.get(status) ?? 0) + 1);
   return [...counts].toSorted(
-    ([a], [b]) => Number(ours.has(a)) - Number(ours.has(b)) || compareNatural(a, b),
+    ([a], [b]) => Number(probeStates.has(a)) - Number(probeStates.has(b)) || compareNatural(a, b),
   );
 }
 
 /** Returns the fields that the text filter searches. */
-const wordsOf = (member: Member): string[] => [
+const searchFieldsOf = (member: Member): string[] => [
   member.server_name,
   member.status,
   member.message,
@@ -86,12 +86,12 @@ const wordsOf = (member: Member): string[] => [
 ];
 
 export const filterMembers = (members: readonly Member[], filter: Filter): Member[] =>
-  filterRows(members, filter, statusesOf, wordsOf);
+  filterRows(members, filter, statusesOf, searchFieldsOf);
 
 const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
 
 /** Sort key for each column. Unreachable members sort after reachable ones, and unknown metrics sort last. */
-const KEYS: Readonly<Record<Column, (member: Member) => SortKey>> = {
+const SORT_KEYS: Readonly<Record<Column, (member: Member) => SortKey>> = {
   name: (member) => member.server_name,
   status: (member) => member.status,
   seen: ({ probe }) => (probe.state === 'answering' ? (probe.latencyMs ?? 0) : Number.MAX_VALUE),
@@ -118,11 +118,12 @@ export function sortMembers(
   frame: SnapshotFrame,
   nowMs: number,
 ): Member[] {
-  const keyOf = column === null ? (member: Member) => -trouble(member, frame, nowMs) : KEYS[column];
-  return sortRows(sortRows(members, KEYS.name, false), keyOf, descending);
+  const keyOf =
+    column === null ? (member: Member) => -memberSeverity(member, frame, nowMs) : SORT_KEYS[column];
+  return sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
 }
 
-export const membersInView = (
+export const visibleMembers = (
   snapshot: ClusterSnapshot,
   filter: Filter,
   sort: Sort<Column | null>,

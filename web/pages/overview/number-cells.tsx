@@ -2,27 +2,27 @@
 import type { ReactNode } from 'react';
 import { totalInstances } from '~domain/instance.ts';
 import { isNearlyFull } from '~domain/reasons/room.ts';
-import type { Rings } from '~wire/snapshot.ts';
+import type { SlowPolls } from '~wire/snapshot.ts';
 import type { InstanceCounts } from '~wire/vitals.ts';
 import { loadPerThread, memoryShare, share } from '~domain/vitals.ts';
 import { DatedValue } from '../../components/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../lib/units.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import type { MemberRow } from './member-rows.ts';
 
-type NumeralProps = {
+type MetricCellProps = {
   row: MemberRow;
   nowMs: number;
-  ring: keyof Rings;
+  ring: keyof SlowPolls;
   atMs: number | null;
   /** Tooltip with more detail. */
   title?: string;
   children: ReactNode;
 };
 
-function Numeral({ row, nowMs, ring, atMs, title, children }: NumeralProps) {
+function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps) {
   return (
     <span title={title} className="md:block">
       <DatedValue
@@ -50,10 +50,10 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
   const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
   return (
-    <Numeral row={row} nowMs={nowMs} ring="state" atMs={stateAtMs} title={title}>
+    <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs} title={title}>
       <span className="md:min-w-8 md:text-right">{formatLoad(load[0])}</span>
       {perThread !== null && <Meter share={perThread} className={BAR} />}
-    </Numeral>
+    </MetricCell>
   );
 }
 
@@ -65,17 +65,17 @@ export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
   if (used === null) {
     if (memory.freeBytes === null) return unknown;
     return (
-      <Numeral row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
+      <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
         {formatBytes(memory.freeBytes)} free
-      </Numeral>
+      </MetricCell>
     );
   }
   const title = `${formatBytes(used * memory.totalBytes)} of ${formatBytes(memory.totalBytes)} used`;
   return (
-    <Numeral row={row} nowMs={nowMs} ring="resources" atMs={resourcesAtMs} title={title}>
+    <MetricCell row={row} nowMs={nowMs} ring="resources" atMs={resourcesAtMs} title={title}>
       <Meter share={used} className={BAR} />
       <Share used={used} />
-    </Numeral>
+    </MetricCell>
   );
 }
 
@@ -96,11 +96,11 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   if (pool === null) return unknown;
   const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used`;
   return (
-    <Numeral row={row} nowMs={nowMs} ring="pools" atMs={poolsAtMs} title={title}>
+    <MetricCell row={row} nowMs={nowMs} ring="pools" atMs={poolsAtMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
       <Share used={share(pool.usedBytes, pool.totalBytes)} />
-      <Foreign text={pool.name} className="one-line min-w-0 text-sm text-faint max-md:hidden" />
-    </Numeral>
+      <UntrustedText text={pool.name} className="one-line min-w-0 text-sm text-faint max-md:hidden" />
+    </MetricCell>
   );
 }
 
@@ -108,12 +108,12 @@ export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
   const { instances: counts } = row.member.vitals;
   if (counts === null) return unknown;
   return (
-    <Numeral
+    <MetricCell
       row={row}
       nowMs={nowMs}
       ring="instances"
       atMs={row.rings.instances.observedAtMs}
-      title={countsInWords(counts)}
+      title={describeCounts(counts)}
     >
       <span>
         {counts.running} <span className="text-faint">of {totalInstances(counts)}</span>
@@ -125,11 +125,11 @@ export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
           <span className="sr-only">in error</span>
         </span>
       )}
-    </Numeral>
+    </MetricCell>
   );
 }
 
-function countsInWords(counts: InstanceCounts): string {
+function describeCounts(counts: InstanceCounts): string {
   const { running, stopped, frozen, error, other, containers, virtualMachines } = counts;
   const statuses = [
     [running, 'running'],
@@ -138,17 +138,17 @@ function countsInWords(counts: InstanceCounts): string {
     [error, 'in error'],
     [other, 'in another state'],
   ] as const;
-  const told = statuses.flatMap(([count, word]) => (count === 0 ? [] : [`${count} ${word}`]));
+  const parts = statuses.flatMap(([count, label]) => (count === 0 ? [] : [`${count} ${label}`]));
   const kinds = `${containers} containers, ${virtualMachines} virtual machines`;
-  return told.length === 0 ? 'no instances' : `${told.join(', ')}; ${kinds}`;
+  return parts.length === 0 ? 'no instances' : `${parts.join(', ')}; ${kinds}`;
 }
 
 export function uptimeCell(row: MemberRow, nowMs: number): ReactNode {
   const { uptimeS, stateAtMs } = row.member.vitals;
   if (uptimeS === null) return unknown;
   return (
-    <Numeral row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
+    <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
       {formatUptime(uptimeS)}
-    </Numeral>
+    </MetricCell>
   );
 }

@@ -14,9 +14,9 @@ import {
   vitals,
 } from '~domain/testing/scenes.ts';
 import { totalsOf } from './totals.ts';
-import type { Vitals } from '~wire/vitals.ts';
+import type { MemberMetrics } from '~wire/vitals.ts';
 
-const having = (name: string, differs: Partial<Vitals> = {}): Member =>
+const having = (name: string, differs: Partial<MemberMetrics> = {}): Member =>
   online(name, undefined, { vitals: vitals(differs) });
 const old = NOW_MS - 31 * SECOND;
 const space = (name: string, usedGib: number, totalGib = 100) => ({

@@ -6,16 +6,16 @@ import { isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { share } from '~domain/vitals.ts';
-import { type Shape, lxdWord } from '~domain/witness.ts';
+import { type StatusShapeKind, reportedStatusOf } from '~domain/witness.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };
 
 /** A total is null if no member has data for it. */
-export type Totals = {
+export type ClusterTotals = {
   members: number;
   /** Member count per displayed status, most frequent first. */
-  statuses: { word: string; shape: Shape; count: number }[];
+  statuses: { word: string; shape: StatusShapeKind; count: number }[];
   /** Logical CPUs. This count never becomes stale. */
   cpu: Sum<{ threads: number }> | null;
   /** One-minute load average. Includes only members with a known CPU count. */
@@ -28,7 +28,7 @@ export type Totals = {
   instances: Sum<{ running: number; error: number; total: number }> | null;
 };
 
-export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): Totals {
+export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals {
   return {
     members: snapshot.members.length,
     statuses: statusesOf(snapshot, nowMs),
@@ -43,51 +43,51 @@ export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): Totals {
 const sum = <T>(rows: readonly T[], of: (row: T) => number): number =>
   rows.reduce((total, row) => total + of(row), 0);
 
-function statusesOf(snapshot: ClusterSnapshot, nowMs: number): Totals['statuses'] {
-  const words = snapshot.members.map((member) => lxdWord(member, snapshot, nowMs));
-  return [...Map.groupBy(words, ({ word }) => word)]
-    .map(([word, those]) => ({ word, shape: those[0]?.shape ?? 'unknown', count: those.length }))
+function statusesOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals['statuses'] {
+  const statuses = snapshot.members.map((member) => reportedStatusOf(member, snapshot, nowMs));
+  return [...Map.groupBy(statuses, ({ word }) => word)]
+    .map(([word, group]) => ({ word, shape: group[0]?.shape ?? 'unknown', count: group.length }))
     .toSorted((a, b) => b.count - a.count || (a.word < b.word ? -1 : 1));
 }
 
-function cpuOf({ members }: ClusterSnapshot): Totals['cpu'] {
-  const told = members.flatMap(({ vitals }) => vitals.cpuThreads ?? []);
-  return told.length === 0 ? null : { threads: sum(told, (threads) => threads), of: told.length };
+function cpuOf({ members }: ClusterSnapshot): ClusterTotals['cpu'] {
+  const reported = members.flatMap(({ vitals }) => vitals.cpuThreads ?? []);
+  return reported.length === 0 ? null : { threads: sum(reported, (threads) => threads), of: reported.length };
 }
 
-function loadOf({ members, rings }: ClusterSnapshot, nowMs: number): Totals['load'] {
-  const told = members.flatMap(({ vitals: { load, cpuThreads, stateAtMs } }) =>
+function loadOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTotals['load'] {
+  const reported = members.flatMap(({ vitals: { load, cpuThreads, stateAtMs } }) =>
     load !== null && cpuThreads !== null && isReadingFresh(stateAtMs, rings.state, nowMs)
       ? [{ load: load[0], threads: cpuThreads }]
       : [],
   );
-  if (told.length === 0) return null;
+  if (reported.length === 0) return null;
   return {
-    load: sum(told, ({ load }) => load),
-    threads: sum(told, ({ threads }) => threads),
-    of: told.length,
+    load: sum(reported, ({ load }) => load),
+    threads: sum(reported, ({ threads }) => threads),
+    of: reported.length,
   };
 }
 
-function memoryOf({ members, rings }: ClusterSnapshot, nowMs: number): Totals['memory'] {
-  const told = members.flatMap(({ vitals: { memory, resourcesAtMs } }) =>
+function memoryOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTotals['memory'] {
+  const reported = members.flatMap(({ vitals: { memory, resourcesAtMs } }) =>
     memory !== null && memory.usedBytes !== null && isReadingFresh(resourcesAtMs, rings.resources, nowMs)
       ? [{ used: memory.usedBytes, total: memory.totalBytes }]
       : [],
   );
-  if (told.length === 0) return null;
+  if (reported.length === 0) return null;
   return {
-    usedBytes: sum(told, ({ used }) => used),
-    totalBytes: sum(told, ({ total }) => total),
-    of: told.length,
+    usedBytes: sum(reported, ({ used }) => used),
+    totalBytes: sum(reported, ({ total }) => total),
+    of: reported.length,
   };
 }
 
 function storageOf(
   { members, rings, pools }: ClusterSnapshot,
   nowMs: number,
-): Pick<Totals, 'storage' | 'fullest'> {
-  const told = members.flatMap(({ server_name, vitals: { fullestPool, poolsAtMs } }) =>
+): Pick<ClusterTotals, 'storage' | 'fullest'> {
+  const reported = members.flatMap(({ server_name, vitals: { fullestPool, poolsAtMs } }) =>
     fullestPool !== null && isReadingFresh(poolsAtMs, rings.pools, nowMs)
       ? [
           {
@@ -98,29 +98,29 @@ function storageOf(
         ]
       : [],
   );
-  const [first, ...others] = told;
+  const [first, ...others] = reported;
   if (first === undefined) return { storage: null, fullest: null };
-  const fullest = others.reduce((most, next) => (next.share > most.share ? next : most), first);
-  const ofAll = pools.find(({ name }) => name === fullest.pool)?.remote === true;
+  const fullest = others.reduce((max, next) => (next.share > max.share ? next : max), first);
+  const isRemote = pools.find(({ name }) => name === fullest.pool)?.remote === true;
   const storage = {
     usedBytes: sum(pools, ({ usedBytes }) => usedBytes),
     totalBytes: sum(pools, ({ totalBytes }) => totalBytes),
-    of: told.length,
+    of: reported.length,
   };
   return {
     storage: storage.totalBytes === 0 ? null : storage,
-    fullest: { ...fullest, member: ofAll ? null : fullest.member },
+    fullest: { ...fullest, member: isRemote ? null : fullest.member },
   };
 }
 
-function instancesOf({ members, rings }: ClusterSnapshot, nowMs: number): Totals['instances'] {
+function instancesOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTotals['instances'] {
   if (!isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs)) return null;
-  const told = members.flatMap(({ vitals }) => vitals.instances ?? []);
-  if (told.length === 0) return null;
+  const reported = members.flatMap(({ vitals }) => vitals.instances ?? []);
+  if (reported.length === 0) return null;
   return {
-    running: sum(told, ({ running }) => running),
-    error: sum(told, ({ error }) => error),
-    total: sum(told, totalInstances),
-    of: told.length,
+    running: sum(reported, ({ running }) => running),
+    error: sum(reported, ({ error }) => error),
+    total: sum(reported, totalInstances),
+    of: reported.length,
   };
 }

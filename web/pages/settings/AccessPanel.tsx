@@ -1,16 +1,16 @@
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
-import type { AccessSettings, LogInSettings } from '~wire/settings.ts';
+import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
 import { shortFingerprint } from '~domain/trust.ts';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Validity } from '../../components/Validity.tsx';
+import { CertificateValidity } from '../../components/Validity.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { Names } from './Names.tsx';
+import { NameList } from './Names.tsx';
 
 type AccessPanelProps = { access: AccessSettings; nowMs: number };
 
@@ -22,7 +22,7 @@ export function AccessPanel({ access, nowMs }: AccessPanelProps) {
     <Panel title="Access">
       <FactList>
         <Fact label="Authentication">
-          {logIn === null ? <Everybody loopback={loopback} /> : <LogIn logIn={logIn} />}
+          {logIn === null ? <OpenAccessNote loopback={loopback} /> : <LoginMethodList logIn={logIn} />}
         </Fact>
         {logIn !== null && (
           <Fact label="Session timeout">
@@ -44,7 +44,7 @@ export function AccessPanel({ access, nowMs }: AccessPanelProps) {
           </Link>
         </Fact>
         <Fact label="Listens on">
-          <Foreign text={listen} className="font-mono text-sm break-all" />,{' '}
+          <UntrustedText text={listen} className="font-mono text-sm break-all" />,{' '}
           {loopback ? 'reachable only from this machine' : 'reachable from other machines'}
         </Fact>
         <Fact label="TLS certificate">
@@ -58,35 +58,35 @@ export function AccessPanel({ access, nowMs }: AccessPanelProps) {
                 </span>
                 <CopyButton text={tls.fingerprint} label="Copy fingerprint of Rollcall’s certificate" />
               </p>
-              <Validity notAfterMs={tls.notAfterMs} nowMs={nowMs} />
+              <CertificateValidity notAfterMs={tls.notAfterMs} nowMs={nowMs} />
               {tls.names.length === 0 ? (
                 <p>no host names</p>
               ) : (
-                <Names names={tls.names} label="Certificate host names" />
+                <NameList names={tls.names} label="Certificate host names" />
               )}
             </>
           )}
         </Fact>
         <Fact label="Public URL">
-          {publicUrl === null ? 'not set' : <Foreign text={publicUrl} className="break-all" />}
+          {publicUrl === null ? 'not set' : <UntrustedText text={publicUrl} className="break-all" />}
         </Fact>
         <Fact label="Trusted proxies">
           {trustedProxies.length === 0 ? (
             'none: X-Forwarded-* headers are ignored'
           ) : (
-            <Names names={trustedProxies} label="Trusted proxies" mono />
+            <NameList names={trustedProxies} label="Trusted proxies" mono />
           )}
         </Fact>
         <Fact label="Host names">
           <p>IP addresses and localhost{hosts.length > 0 && ', and'}</p>
-          <Names names={hosts} label="Hosts" />
+          <NameList names={hosts} label="Hosts" />
         </Fact>
       </FactList>
     </Panel>
   );
 }
 
-function Everybody({ loopback }: { loopback: boolean }) {
+function OpenAccessNote({ loopback }: { loopback: boolean }) {
   return (
     <p className="flex items-baseline gap-2">
       {!loopback && <StatusShape shape="attention" className="size-3.5 translate-y-0.5" />}
@@ -97,30 +97,30 @@ function Everybody({ loopback }: { loopback: boolean }) {
   );
 }
 
-function LogIn({ logIn: { accounts, provider, header } }: { logIn: LogInSettings }) {
+function LoginMethodList({ logIn: { accounts, provider, header } }: { logIn: LoginSettings }) {
   const total = accounts.operator + accounts.viewer;
   return (
     <ul className="flex flex-col gap-1">
       {total > 0 && (
         <li>
-          Password: {counted(accounts.operator, 'operator')}, {counted(accounts.viewer, 'viewer')}
+          Password: {pluralize(accounts.operator, 'operator')}, {pluralize(accounts.viewer, 'viewer')}
         </li>
       )}
       {provider !== null && (
         <li className="break-words">
-          Single sign-on: <Foreign text={provider.label} /> at{' '}
-          <Foreign text={provider.host} className="font-mono text-sm" />
+          Single sign-on: <UntrustedText text={provider.label} /> at{' '}
+          <UntrustedText text={provider.host} className="font-mono text-sm" />
         </li>
       )}
       {header !== null && (
         <li className="break-words">
-          Reverse proxy: header <Foreign text={header.name} className="font-mono text-sm" />, from
-          <Names names={header.from} label="Proxies trusted to authenticate users" mono />
+          Reverse proxy: header <UntrustedText text={header.name} className="font-mono text-sm" />, from
+          <NameList names={header.from} label="Proxies trusted to authenticate users" mono />
         </li>
       )}
     </ul>
   );
 }
 
-const counted = (count: number, what: string): string =>
-  `${formatCount(count)} ${what}${count === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string): string =>
+  `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,14 +1,14 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
-import type { Alert, AlertsAnswer, ChannelState } from '~wire/alerts.ts';
+import type { Alert, AlertsResponse, ChannelState } from '~wire/alerts.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { alertsQuery, testAlerts } from '../../api/alerts.ts';
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Failure } from '../../ui/Failure.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
@@ -35,7 +35,7 @@ export function AlertsPanel({ clusters, nowMs }: AlertsPanelProps) {
         {data !== undefined && (
           <>
             <Silences silences={data.silences} clusters={clusters} nowMs={nowMs} />
-            <Told alerts={data.alerts} clusters={clusters} nowMs={nowMs} />
+            <RecentAlerts alerts={data.alerts} clusters={clusters} nowMs={nowMs} />
           </>
         )}
       </div>
@@ -44,9 +44,9 @@ export function AlertsPanel({ clusters, nowMs }: AlertsPanelProps) {
 }
 
 function Channels({ channels }: { channels: readonly ChannelState[] }) {
-  const testing = useMutation(testAlerts());
+  const testMutation = useMutation(testAlerts());
   const resultOf = (name: string): string | null => {
-    const tested = testing.data?.channels.find((each) => each.name === name);
+    const tested = testMutation.data?.channels.find((each) => each.name === name);
     if (tested === undefined) return null;
     return tested.problem === null ? 'test sent' : `test failed: ${tested.problem}`;
   };
@@ -59,7 +59,7 @@ function Channels({ channels }: { channels: readonly ChannelState[] }) {
               shape={problem === null ? 'online' : 'attention'}
               className="size-3.5 translate-y-0.5"
             />
-            <Foreign text={name} className="font-semibold" />
+            <UntrustedText text={name} className="font-semibold" />
             {name !== type && <span className="text-soft">{type}</span>}
             {problem !== null && (
               <span>
@@ -70,41 +70,42 @@ function Channels({ channels }: { channels: readonly ChannelState[] }) {
           </li>
         ))}
       </ul>
-      <Button disabled={testing.isPending} onClick={() => testing.mutate()}>
+      <Button disabled={testMutation.isPending} onClick={() => testMutation.mutate()}>
         Test all channels
       </Button>
-      <Failure of={testing.error} />
+      <Failure of={testMutation.error} />
     </div>
   );
 }
 
-const MOST = 20;
+const MAX_LISTED_ALERTS = 20;
 
-type ToldProps = { alerts: AlertsAnswer['alerts'] } & AlertsPanelProps;
+type RecentAlertsProps = { alerts: AlertsResponse['alerts'] } & AlertsPanelProps;
 
-function Told({ alerts, clusters, nowMs }: ToldProps) {
+function RecentAlerts({ alerts, clusters, nowMs }: RecentAlertsProps) {
   const display = useDisplay();
   const nameOf = (key: string): string => clusters.find((each) => each.key === key)?.name ?? key;
   if (alerts.length === 0) return <p className="text-soft">No alerts in the last 30 days.</p>;
   return (
     <ul aria-label="Alerts" className="border-t border-line">
-      {alerts.slice(0, MOST).map((alert) => (
+      {alerts.slice(0, MAX_LISTED_ALERTS).map((alert) => (
         <li key={alert.id} className="flex flex-wrap items-baseline gap-x-6 border-b border-line py-2">
           <Link
             to={pagePaths(display, alert.beganAtMs).cluster(alert.cluster)}
             className="text-accent underline underline-offset-3"
           >
-            <Moment atMs={alert.beganAtMs} nowMs={nowMs} />
+            <Timestamp atMs={alert.beganAtMs} nowMs={nowMs} />
           </Link>
           <span className="min-w-0 flex-1 basis-64 break-words">
-            <Foreign text={nameOf(alert.cluster)} className="font-semibold" />: <Foreign text={alert.text} />
+            <UntrustedText text={nameOf(alert.cluster)} className="font-semibold" />:{' '}
+            <UntrustedText text={alert.text} />
           </span>
-          <span className="text-soft">{lastingOf(alert)}</span>
+          <span className="text-soft">{statusLabelOf(alert)}</span>
         </li>
       ))}
     </ul>
   );
 }
 
-const lastingOf = ({ beganAtMs, endedAtMs }: Alert): string =>
+const statusLabelOf = ({ beganAtMs, endedAtMs }: Alert): string =>
   endedAtMs === null ? 'ongoing' : `resolved after ${formatDuration(endedAtMs - beganAtMs)}`;

@@ -6,12 +6,12 @@ import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { type AuditEntry, AuditKind } from '~wire/audit.ts';
 import { auditQuery } from '../../api/audit.ts';
 import { useNow } from '../../api/live-context.tsx';
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from '../../url/audit.ts';
@@ -19,7 +19,7 @@ import { useParam } from '../../url/param.ts';
 import { usePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
-const KIND_WORDS: Readonly<Record<AuditKind, string>> = {
+const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'log-in': 'logged in',
   'log-in-refused': 'login denied',
   'log-out': 'logged out',
@@ -36,7 +36,7 @@ const KIND_WORDS: Readonly<Record<AuditKind, string>> = {
   'action-ended': 'action ended',
 };
 
-const WAY_WORDS: Readonly<Record<AuditEntry['by'], string>> = {
+const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {
   open: 'without login',
   account: 'by password',
   oidc: 'by single sign-on',
@@ -45,10 +45,10 @@ const WAY_WORDS: Readonly<Record<AuditEntry['by'], string>> = {
   token: 'by token',
 };
 
-const DAYS_WORDS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: 'last year' } as const;
+const DAYS_LABELS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: 'last year' } as const;
 
 const control = 'h-7 max-w-full rounded-sm border border-control bg-surface px-1.5';
-const linkLook = 'text-accent underline underline-offset-3';
+const linkClass = 'text-accent underline underline-offset-3';
 
 /** Parses the detail of an action's start or end entry, such as `3f2a9c01 prod: evacuate node-3: done`. */
 function actionOf({ kind, detail }: AuditEntry) {
@@ -65,7 +65,7 @@ export function AuditPage() {
   const [openedMs] = useState(nowMs);
   const [filter, setFilter] = useParam(AUDIT_FILTER);
   const { data, error } = useQuery(auditQuery(openedMs - filter.days * DAY_MS));
-  const wanted = (data?.items ?? []).filter(
+  const filtered = (data?.items ?? []).filter(
     (entry) =>
       (filter.kind === null || entry.kind === filter.kind) &&
       (filter.action === '' || actionOf(entry)?.id === filter.action) &&
@@ -90,7 +90,7 @@ export function AuditPage() {
         <option value="">all events</option>
         {AuditKind.options.map((kind) => (
           <option key={kind} value={kind}>
-            {KIND_WORDS[kind]}
+            {KIND_LABELS[kind]}
           </option>
         ))}
       </select>
@@ -104,14 +104,14 @@ export function AuditPage() {
       >
         {AUDIT_DAYS.map((days) => (
           <option key={days} value={days}>
-            {DAYS_WORDS[days]}
+            {DAYS_LABELS[days]}
           </option>
         ))}
       </select>
       <Button
         look="tool"
-        disabled={wanted.length === 0}
-        onClick={() => saveAsCsv(wanted)}
+        disabled={filtered.length === 0}
+        onClick={() => saveAsCsv(filtered)}
         className="ml-auto"
       >
         Export as CSV
@@ -128,24 +128,28 @@ export function AuditPage() {
         </p>
         <h1 className="text-verdict font-medium">Audit log</h1>
       </header>
-      <Panel title="Events" count={data === undefined ? '' : formatCount(wanted.length)} tools={tools}>
+      <Panel title="Events" count={data === undefined ? '' : formatCount(filtered.length)} tools={tools}>
         {error !== null && <p className="px-5 py-4 text-soft">{error.message}</p>}
-        {data !== undefined && wanted.length === 0 && (
+        {data !== undefined && filtered.length === 0 && (
           <p className="px-5 py-4 text-soft">No matching events.</p>
         )}
         {filter.action !== '' && (
-          <OneAction entries={wanted} nowMs={nowMs} onLeave={() => setFilter({ ...filter, action: '' })} />
+          <ActionFilterBar
+            entries={filtered}
+            nowMs={nowMs}
+            onClear={() => setFilter({ ...filter, action: '' })}
+          />
         )}
-        {wanted.length > 0 && (
+        {filtered.length > 0 && (
           <DataTable
             label="Audit log, newest first"
-            rows={wanted}
+            rows={filtered}
             keyOf={({ id }) => String(id)}
-            first={200}
+            initialRows={200}
             columns={[
-              { head: 'Time', cell: ({ atMs }) => <Moment atMs={atMs} nowMs={nowMs} /> },
-              { head: 'User', cell: ({ name }) => (name === null ? '–' : <Foreign text={name} />) },
-              { head: 'Event', cell: ({ kind }) => KIND_WORDS[kind] },
+              { head: 'Time', cell: ({ atMs }) => <Timestamp atMs={atMs} nowMs={nowMs} /> },
+              { head: 'User', cell: ({ name }) => (name === null ? '–' : <UntrustedText text={name} />) },
+              { head: 'Event', cell: ({ kind }) => KIND_LABELS[kind] },
               {
                 head: 'Detail',
                 cell: (entry) => (
@@ -159,7 +163,8 @@ export function AuditPage() {
                 head: 'Source',
                 cell: ({ address, by }) => (
                   <>
-                    <Foreign text={address} /> <span className="text-faint">{WAY_WORDS[by]}</span>
+                    <UntrustedText text={address} />{' '}
+                    <span className="text-faint">{AUTH_METHOD_LABELS[by]}</span>
                   </>
                 ),
               },
@@ -168,7 +173,7 @@ export function AuditPage() {
         )}
         {data !== undefined && data.cutAtMs !== null && (
           <p className="border-t border-line px-5 py-2 text-soft">
-            More events exist before <Moment atMs={data.cutAtMs} nowMs={nowMs} />.
+            More events exist before <Timestamp atMs={data.cutAtMs} nowMs={nowMs} />.
           </p>
         )}
       </Panel>
@@ -181,25 +186,25 @@ type DetailProps = { entry: AuditEntry; onChoose(action: string): void };
 
 function Detail({ entry, onChoose }: DetailProps) {
   const action = actionOf(entry);
-  if (action === null) return entry.detail !== null && <Foreign text={entry.detail} />;
+  if (action === null) return entry.detail !== null && <UntrustedText text={entry.detail} />;
   const { id, cluster, what } = action;
   return (
     <>
-      <Foreign text={cluster} />: <Foreign text={what} />{' '}
-      <button type="button" onClick={() => onChoose(id)} className={linkLook}>
+      <UntrustedText text={cluster} />: <UntrustedText text={what} />{' '}
+      <button type="button" onClick={() => onChoose(id)} className={linkClass}>
         Show only this action
       </button>
     </>
   );
 }
 
-type OneActionProps = { entries: readonly AuditEntry[]; nowMs: number; onLeave(): void };
+type ActionFilterBarProps = { entries: readonly AuditEntry[]; nowMs: number; onClear(): void };
 
 /**
  * Shown while the log is filtered to one action. Links to the cluster timeline for that action and clears the
  * filter.
  */
-function OneAction({ entries, nowMs, onLeave }: OneActionProps) {
+function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
   const [last, first] = [entries[0], entries.at(-1)];
   const cluster = last && actionOf(last)?.cluster;
   const endMs = last?.kind === 'action-ended' ? last.atMs : nowMs;
@@ -211,12 +216,12 @@ function OneAction({ entries, nowMs, onLeave }: OneActionProps) {
             fromMs: first.atMs - MINUTE_MS,
             toMs: Math.min(endMs + MINUTE_MS, nowMs),
           })}
-          className={linkLook}
+          className={linkClass}
         >
-          View the <Foreign text={cluster} /> timeline for this action
+          View the <UntrustedText text={cluster} /> timeline for this action
         </Link>
       )}
-      <button type="button" onClick={onLeave} className={linkLook}>
+      <button type="button" onClick={onClear} className={linkClass}>
         Show all events
       </button>
     </p>

@@ -5,14 +5,14 @@ import { productName } from '~domain/witness.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
-import { Validity } from '../../components/Validity.tsx';
-import { stepsToNarrower } from '../../lib/narrower.ts';
+import { CertificateValidity } from '../../components/Validity.tsx';
+import { readOnlyCertificateSteps } from '../../lib/narrower.ts';
 import { formatCount } from '../../lib/units.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { Names } from './Names.tsx';
+import { NameList } from './Names.tsx';
 
 type ClustersPanelProps = {
   clusters: readonly ClusterSettings[];
@@ -21,7 +21,7 @@ type ClustersPanelProps = {
   nowMs: number;
 };
 
-const FROM = {
+const SOURCE_LABELS = {
   file: 'in the configuration file',
   environment: 'in the environment (LXD_*)',
   demo: 'not configured: simulated',
@@ -53,31 +53,31 @@ function Cluster({
     <section aria-label={name}>
       <h3 className="px-5 pt-3 font-semibold break-words">
         <Link to={paths.cluster(key)} className="hover:text-accent hover:underline">
-          <Foreign text={name} />
+          <UntrustedText text={name} />
         </Link>
         {product !== null && <span className="font-normal text-faint"> {productName({ product })}</span>}
       </h3>
       <FactList>
         {key !== name && (
           <Fact label="Key">
-            <Foreign text={key} />
+            <UntrustedText text={key} />
           </Fact>
         )}
-        <Fact label="Configured">{FROM[from]}</Fact>
+        <Fact label="Configured">{SOURCE_LABELS[from]}</Fact>
         <Fact label="Endpoints">
-          <Names names={endpoints} label={`Endpoints of ${name}`} mono />
+          <NameList names={endpoints} label={`Endpoints of ${name}`} mono />
         </Fact>
         <Fact label="Rollcall’s certificate">
           <GrantNote grant={grant} server={cluster} />
           {from === 'demo' ? (
             <p className="text-soft">Regenerated at each startup.</p>
           ) : (
-            <Validity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
+            <CertificateValidity notAfterMs={clientNotAfterMs} nowMs={nowMs} />
           )}
           {grant?.kind === 'unrestricted' && from !== 'demo' && (
             <div className="mt-2 flex flex-col gap-2 border-l-2 border-line pl-3">
-              {stepsToNarrower(cluster, configOption).map(({ what, command }) => (
-                <CommandLine key={what} what={what} command={command} />
+              {readOnlyCertificateSteps(cluster, configOption).map(({ description, command }) => (
+                <CommandLine key={description} description={description} command={command} />
               ))}
             </div>
           )}
@@ -90,7 +90,7 @@ function Cluster({
             </span>
             <CopyButton text={pin} label={`Copy fingerprint of ${name}`} />
           </p>
-          <Validity notAfterMs={serverNotAfterMs} nowMs={nowMs} />
+          <CertificateValidity notAfterMs={serverNotAfterMs} nowMs={nowMs} />
         </Fact>
       </FactList>
     </section>

@@ -1,22 +1,22 @@
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 
 /** Longer lists scroll. */
-const IN_SIGHT = 6;
+const MAX_VISIBLE = 6;
 
-type NamesProps = { names: readonly string[]; label: string; mono?: boolean };
+type NameListProps = { names: readonly string[]; label: string; mono?: boolean };
 
 /** Lists one name per line. A long list gets a focusable scroll container. */
-export function Names({ names, label, mono = false }: NamesProps) {
+export function NameList({ names, label, mono = false }: NameListProps) {
   const list = (
     <ul className={`flex flex-col break-all ${mono ? 'font-mono text-sm' : ''}`}>
       {names.map((name) => (
         <li key={name}>
-          <Foreign text={name} />
+          <UntrustedText text={name} />
         </li>
       ))}
     </ul>
   );
-  if (names.length <= IN_SIGHT) return list;
+  if (names.length <= MAX_VISIBLE) return list;
   return (
     <div role="group" aria-label={label} tabIndex={0} className="max-h-40 overflow-y-auto">
       {list}

@@ -1,6 +1,6 @@
-import { switchNotifications, useNotifying } from '../../components/useNotifications.ts';
+import { setNotificationsEnabled, useNotificationState } from '../../components/useNotifications.ts';
 
-const WHY_NOT = {
+const UNAVAILABLE_MESSAGES = {
   blocked: 'Notifications are blocked for this site. Allow them in your browser settings.',
   impossible: 'Browser notifications require HTTPS or localhost, and are not supported on Android.',
 };
@@ -9,15 +9,15 @@ const WHY_NOT = {
  * Toggles browser notifications for alerts. Available to all users, regardless of the configured channels.
  */
 export function NotifySwitch() {
-  const notifying = useNotifying();
+  const notifying = useNotificationState();
   if (notifying === 'blocked' || notifying === 'impossible')
-    return <p className="text-soft">{WHY_NOT[notifying]}</p>;
+    return <p className="text-soft">{UNAVAILABLE_MESSAGES[notifying]}</p>;
   return (
     <label className="flex items-center gap-2.5">
       <input
         type="checkbox"
         checked={notifying === 'on'}
-        onChange={({ target }) => void switchNotifications(target.checked)}
+        onChange={({ target }) => void setNotificationsEnabled(target.checked)}
         className="accent-accent"
       />
       Notify me in this browser while Rollcall is open

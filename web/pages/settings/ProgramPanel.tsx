@@ -2,7 +2,7 @@ import { formatDuration } from '~domain/duration.ts';
 import type { ProgramSettings } from '~wire/settings.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Fact, FactList } from '../../components/FactList.tsx';
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
@@ -18,10 +18,10 @@ export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps
       <FactList>
         <Fact label="Version">{version}</Fact>
         <Fact label="Started">
-          <Moment atMs={startedAtMs} nowMs={nowMs} />, {formatDuration(nowMs - startedAtMs)} ago
+          <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {formatDuration(nowMs - startedAtMs)} ago
         </Fact>
-        <Fact label="Member poll">every {inSeconds(rollCallIntervalMs)}</Fact>
-        <Fact label="Probes">every {inSeconds(probeIntervalMs)}</Fact>
+        <Fact label="Member poll">every {formatInterval(rollCallIntervalMs)}</Fact>
+        <Fact label="Probes">every {formatInterval(probeIntervalMs)}</Fact>
         <Fact label="Configuration source">
           <LongText text={source} label="Configuration source" />
         </Fact>
@@ -46,9 +46,9 @@ export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps
                 </>
               )}
             </p>
-            <CommandLine what="Validate the configuration" command={command('check')} />
+            <CommandLine description="Validate the configuration" command={command('check')} />
             <CommandLine
-              what="Check the configuration, connections, certificates and history"
+              description="Check the configuration, connections, certificates and history"
               command={command('doctor')}
             />
           </div>
@@ -59,4 +59,4 @@ export function ProgramPanel({ program, configOption, nowMs }: ProgramPanelProps
 }
 
 /** Keeps fractions of a second, because intervals can be as short as 0.5 s. */
-const inSeconds = (ms: number): string => (ms < 60_000 ? `${ms / 1000} s` : formatDuration(ms));
+const formatInterval = (ms: number): string => (ms < 60_000 ? `${ms / 1000} s` : formatDuration(ms));

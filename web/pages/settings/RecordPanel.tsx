@@ -1,24 +1,28 @@
 import { formatDuration } from '~domain/duration.ts';
-import type { ClusterSettings, RecordSettings } from '~wire/settings.ts';
+import type { ClusterSettings, HistoryStoreSettings } from '~wire/settings.ts';
 import { Fact, FactList } from '../../components/FactList.tsx';
-import { Moment, SinceWhen } from '../../components/Moment.tsx';
+import { Timestamp, SinceWhen } from '../../components/Moment.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatBytes } from '../../lib/units.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
-type RecordPanelProps = { record: RecordSettings; clusters: readonly ClusterSettings[]; nowMs: number };
+type HistoryPanelProps = {
+  record: HistoryStoreSettings;
+  clusters: readonly ClusterSettings[];
+  nowMs: number;
+};
 
 /** Shows the recording status, location and retention of the history. */
-export function RecordPanel({ record, clusters, nowMs }: RecordPanelProps) {
+export function HistoryPanel({ record, clusters, nowMs }: HistoryPanelProps) {
   const { file, bytes, retention } = record;
-  const firsts = clusters.flatMap(({ recording }) => recording.firstMs ?? []);
+  const startTimes = clusters.flatMap(({ recording }) => recording.firstMs ?? []);
   return (
     <Panel title="History">
       <FactList>
         <Fact label="Status">
-          <Now clusters={clusters} nowMs={nowMs} />
+          <RecordingStatus clusters={clusters} nowMs={nowMs} />
         </Fact>
         <Fact label="Location">
           {file === null ? (
@@ -30,7 +34,11 @@ export function RecordPanel({ record, clusters, nowMs }: RecordPanelProps) {
           )}
         </Fact>
         <Fact label="Since">
-          {firsts.length === 0 ? 'no data yet' : <Moment atMs={Math.min(...firsts)} nowMs={nowMs} />}
+          {startTimes.length === 0 ? (
+            'no data yet'
+          ) : (
+            <Timestamp atMs={Math.min(...startTimes)} nowMs={nowMs} />
+          )}
         </Fact>
         <Fact label="Size">
           {bytes !== null && `${formatBytes(bytes)} of at most `}
@@ -50,7 +58,7 @@ export function RecordPanel({ record, clusters, nowMs }: RecordPanelProps) {
   );
 }
 
-function Now({ clusters, nowMs }: Pick<RecordPanelProps, 'clusters' | 'nowMs'>) {
+function RecordingStatus({ clusters, nowMs }: Pick<HistoryPanelProps, 'clusters' | 'nowMs'>) {
   const failing = clusters.filter(({ recording }) => recording.state === 'failing');
   if (failing.length === 0)
     return (
@@ -65,8 +73,8 @@ function Now({ clusters, nowMs }: Pick<RecordPanelProps, 'clusters' | 'nowMs'>) 
         <li key={key} className="flex items-baseline gap-2">
           <StatusShape shape="attention" className="size-3.5 translate-y-0.5" />
           <span className="min-w-0 break-words">
-            <Foreign text={name} /> has not been recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
-            <Foreign after=": " text={reason} />
+            <UntrustedText text={name} /> has not been recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
+            <UntrustedText prefix=": " text={reason} />
           </span>
         </li>
       ))}

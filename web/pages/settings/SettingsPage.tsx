@@ -1,10 +1,10 @@
 import { type QueryClient, useQuery } from '@tanstack/react-query';
 import type { LoaderFunction } from 'react-router';
 import { useNow } from '../../api/live-context.tsx';
-import { isForOperators, settingsQuery } from '../../api/settings.ts';
-import { Moment } from '../../components/Moment.tsx';
+import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
+import { Timestamp } from '../../components/Moment.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { shellWord } from '../../lib/cli.ts';
+import { shellQuote } from '../../lib/cli.ts';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { AccessPanel } from './AccessPanel.tsx';
@@ -12,7 +12,7 @@ import { AlertsPanel } from './AlertsPanel.tsx';
 import { ClustersPanel } from './ClustersPanel.tsx';
 import { NotifySwitch } from './NotifySwitch.tsx';
 import { ProgramPanel } from './ProgramPanel.tsx';
-import { RecordPanel } from './RecordPanel.tsx';
+import { HistoryPanel } from './RecordPanel.tsx';
 import { TokensPanel } from './TokensPanel.tsx';
 import { concernsOf } from './concerns.ts';
 
@@ -23,7 +23,7 @@ export const loadSettings =
       await queryClient.fetchQuery(settingsQuery());
     } catch (error) {
       // The page renders its own message for viewers.
-      if (!isForOperators(error)) throw error;
+      if (!isOperatorOnlyError(error)) throw error;
     }
     return null;
   };
@@ -33,18 +33,19 @@ export function SettingsPage() {
   usePageTitle('Settings');
   const nowMs = useNow('live');
   const { data, error } = useQuery(settingsQuery());
-  if (isForOperators(error)) return <ForOperators />;
+  if (isOperatorOnlyError(error)) return <OperatorRequired />;
   if (data === undefined) return <main aria-busy="true" />;
   const concerns = concernsOf(data);
   const { configFile } = data.program;
-  const word = configFile === null ? '' : shellWord(configFile);
-  const configOption = word === null ? null : word === '' ? '' : ` --config ${word}`;
+  const quotedPath = configFile === null ? '' : shellQuote(configFile);
+  const configOption = quotedPath === null ? null : quotedPath === '' ? '' : ` --config ${quotedPath}`;
   return (
     <main className="mx-auto flex w-full max-w-[80rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
       <header className="flex flex-col gap-2">
         <h1 className="text-verdict font-medium text-balance">Settings</h1>
         <p className="text-soft">
-          As of <Moment atMs={data.nowMs} nowMs={nowMs} />. To change settings, edit the configuration file.
+          As of <Timestamp atMs={data.nowMs} nowMs={nowMs} />. To change settings, edit the configuration
+          file.
         </p>
         {error !== null && (
           <p role="status" className="flex items-baseline gap-2">
@@ -76,7 +77,7 @@ export function SettingsPage() {
       <div className="grid items-start gap-5 xl:grid-cols-2">
         <AccessPanel access={data.access} nowMs={nowMs} />
         <div className="flex min-w-0 flex-col gap-5">
-          <RecordPanel record={data.record} clusters={data.clusters} nowMs={nowMs} />
+          <HistoryPanel record={data.record} clusters={data.clusters} nowMs={nowMs} />
           <ProgramPanel program={data.program} configOption={configOption} nowMs={nowMs} />
         </div>
       </div>
@@ -84,7 +85,7 @@ export function SettingsPage() {
   );
 }
 
-function ForOperators() {
+function OperatorRequired() {
   return (
     <Prose title="Settings require the operator role">
       <p>You are logged in as a viewer. Viewers can see clusters but not settings.</p>

@@ -3,29 +3,29 @@ import { HOUR_MS } from '~domain/time.ts';
 import type { Silence } from '~wire/alerts.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { addSilence, endSilence } from '../../api/alerts.ts';
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Failure } from '../../ui/Failure.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
-import { ClusterField, control, textsOf } from './fields.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
+import { ClusterField, control, formValues } from './fields.tsx';
 
 type SilencesProps = { silences: readonly Silence[]; clusters: readonly ClusterSettings[]; nowMs: number };
 
 /** Creates and lists silences, which suppress alert notifications during maintenance. */
 export function Silences({ silences, clusters, nowMs }: SilencesProps) {
-  const adding = useMutation(addSilence());
-  const ending = useMutation(endSilence());
+  const addMutation = useMutation(addSilence());
+  const endMutation = useMutation(endSilence());
   const add = (form: HTMLFormElement): void => {
-    const texts = textsOf(form);
-    const begins = texts.get('from') || null;
-    const fromMs = begins === null ? nowMs : new Date(begins).getTime();
-    adding.mutate(
+    const values = formValues(form);
+    const start = values.get('from') || null;
+    const fromMs = start === null ? nowMs : new Date(start).getTime();
+    addMutation.mutate(
       {
-        cluster: texts.get('cluster') || null,
-        member: texts.get('member') || null,
+        cluster: values.get('cluster') || null,
+        member: values.get('member') || null,
         fromMs,
-        toMs: fromMs + Number(texts.get('hours')) * HOUR_MS,
-        why: texts.get('why') ?? '',
+        toMs: fromMs + Number(values.get('hours')) * HOUR_MS,
+        why: values.get('why') ?? '',
       },
       { onSuccess: () => form.reset() },
     );
@@ -63,27 +63,28 @@ export function Silences({ silences, clusters, nowMs }: SilencesProps) {
         <label className="flex flex-col gap-1">
           Reason <input name="why" maxLength={200} autoComplete="off" className={`${control} w-48`} />
         </label>
-        <Button type="submit" disabled={adding.isPending}>
+        <Button type="submit" disabled={addMutation.isPending}>
           Silence
         </Button>
       </form>
-      <Failure of={adding.error ?? ending.error} />
+      <Failure of={addMutation.error ?? endMutation.error} />
       {silences.length > 0 && (
         <ul aria-label="Silences" className="border-t border-line">
           {silences.map((silence) => (
             <li key={silence.id} className="flex flex-wrap items-baseline gap-x-6 border-b border-line py-2">
               <span className="min-w-0 flex-1 basis-64 break-words">
-                <Foreign
+                <UntrustedText
                   text={silence.member ?? silence.cluster ?? 'all clusters'}
                   className="font-semibold"
                 />
-                <Foreign after=": " text={silence.why} />
+                <UntrustedText prefix=": " text={silence.why} />
               </span>
               <span className="text-soft">
-                <Moment atMs={silence.fromMs} nowMs={nowMs} /> to <Moment atMs={silence.toMs} nowMs={nowMs} />
-                <Foreign after=", by " text={silence.by} />
+                <Timestamp atMs={silence.fromMs} nowMs={nowMs} /> to{' '}
+                <Timestamp atMs={silence.toMs} nowMs={nowMs} />
+                <UntrustedText prefix=", by " text={silence.by} />
               </span>
-              <Button look="small" onClick={() => ending.mutate(silence)}>
+              <Button look="small" onClick={() => endMutation.mutate(silence)}>
                 End silence
               </Button>
             </li>

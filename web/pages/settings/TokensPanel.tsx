@@ -3,33 +3,33 @@ import { useState } from 'react';
 import { DAY_MS } from '~domain/time.ts';
 import { MAX_DISPLAY_NAME } from '~wire/display.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
-import type { Token, TokenMade } from '~wire/token.ts';
-import { makeToken, revokeToken, tokensQuery } from '../../api/tokens.ts';
-import { Moment } from '../../components/Moment.tsx';
+import type { Token, CreateTokenResponse } from '~wire/token.ts';
+import { createToken, revokeToken, tokensQuery } from '../../api/tokens.ts';
+import { Timestamp } from '../../components/Moment.tsx';
 import { RelativeTime } from '../../components/RelativeTime.tsx';
 import { RevokeDialog } from '../../components/RevokeDialog.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Failure } from '../../ui/Failure.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { ClusterField, control, textsOf } from './fields.tsx';
+import { ClusterField, control, formValues } from './fields.tsx';
 
 type TokensPanelProps = { clusters: readonly ClusterSettings[]; nowMs: number };
 
 /** Creates, lists and revokes API tokens. */
 export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
   const tokens = useQuery(tokensQuery());
-  const making = useMutation(makeToken());
+  const createMutation = useMutation(createToken());
   const [revoking, setRevoking] = useState<Token | null>(null);
-  const make = (form: HTMLFormElement): void => {
-    const texts = textsOf(form);
-    const cluster = texts.get('cluster');
-    const days = Number(texts.get('days'));
-    making.mutate(
+  const create = (form: HTMLFormElement): void => {
+    const values = formValues(form);
+    const cluster = values.get('cluster');
+    const days = Number(values.get('days'));
+    createMutation.mutate(
       {
-        name: texts.get('name') ?? '',
-        role: texts.get('role') === 'operator' ? 'operator' : 'viewer',
+        name: values.get('name') ?? '',
+        role: values.get('role') === 'operator' ? 'operator' : 'viewer',
         clusters: cluster ? [cluster] : 'all',
         forMs: days === 0 ? null : days * DAY_MS,
       },
@@ -46,7 +46,7 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
           className="flex flex-wrap items-end gap-x-4 gap-y-3"
           onSubmit={(event) => {
             event.preventDefault();
-            make(event.currentTarget);
+            create(event.currentTarget);
           }}
         >
           <label className="flex flex-col gap-1">
@@ -80,12 +80,14 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
               <option value="365">in 1 year</option>
             </select>
           </label>
-          <Button type="submit" disabled={making.isPending}>
+          <Button type="submit" disabled={createMutation.isPending}>
             Create token
           </Button>
         </form>
-        <Failure of={making.error} />
-        {making.data !== undefined && <MadeToken made={making.data} onDone={making.reset} />}
+        <Failure of={createMutation.error} />
+        {createMutation.data !== undefined && (
+          <CreatedToken created={createMutation.data} onDone={createMutation.reset} />
+        )}
         {tokens.isError && <p className="text-soft">{tokens.error.message}</p>}
         {tokens.data?.length === 0 && <p className="text-soft">No tokens yet.</p>}
         {tokens.data !== undefined && tokens.data.length > 0 && (
@@ -105,7 +107,13 @@ export function TokensPanel({ clusters, nowMs }: TokensPanelProps) {
   );
 }
 
-function MadeToken({ made: { token, secret }, onDone }: { made: TokenMade; onDone(): void }) {
+function CreatedToken({
+  created: { token, secret },
+  onDone,
+}: {
+  created: CreateTokenResponse;
+  onDone(): void;
+}) {
   return (
     <div
       role="group"
@@ -113,12 +121,12 @@ function MadeToken({ made: { token, secret }, onDone }: { made: TokenMade; onDon
       className="flex flex-col items-start gap-3 border border-edge px-4 py-3"
     >
       <p role="alert">
-        Token created for <Foreign text={token.name} />.{' '}
+        Token created for <UntrustedText text={token.name} />.{' '}
         <strong className="font-semibold text-attention">Copy it now. It will not be shown again.</strong>
       </p>
       <output className="font-mono text-sm break-all">{secret}</output>
       <div className="flex flex-wrap items-center gap-3">
-        <CopyButton text={secret} label="Copy token" word="Copy" />
+        <CopyButton text={secret} label="Copy token" caption="Copy" />
         <Button look="small" onClick={onDone}>
           Done
         </Button>
@@ -131,9 +139,9 @@ function TokenRow({ token, nowMs, onRevoke }: { token: Token; nowMs: number; onR
   const { name, role, clusters, lastUsedAtMs, expiresAtMs } = token;
   return (
     <li className="flex flex-wrap items-baseline gap-x-6 border-b border-line py-2">
-      <Foreign text={name} className="min-w-0 flex-1 basis-40 font-semibold break-words" />
+      <UntrustedText text={name} className="min-w-0 flex-1 basis-40 font-semibold break-words" />
       <span className="min-w-0 flex-1 basis-40 break-words text-soft">
-        {role}, {clusters === 'all' ? 'all clusters' : <Foreign text={clusters.join(', ')} />}
+        {role}, {clusters === 'all' ? 'all clusters' : <UntrustedText text={clusters.join(', ')} />}
       </span>
       <span className="flex-1 basis-40 text-soft">
         {lastUsedAtMs === null ? (
@@ -149,7 +157,7 @@ function TokenRow({ token, nowMs, onRevoke }: { token: Token; nowMs: number; onR
           'never expires'
         ) : (
           <>
-            {expiresAtMs <= nowMs ? 'expired' : 'expires'} <Moment atMs={expiresAtMs} nowMs={nowMs} />
+            {expiresAtMs <= nowMs ? 'expired' : 'expires'} <Timestamp atMs={expiresAtMs} nowMs={nowMs} />
           </>
         )}
       </span>

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { DAY, NOW_MS } from '~domain/testing/scenes.ts';
 import { LOG_IN, clusterSettings, settingsAnswer } from '~domain/testing/settings.ts';
-import type { SettingsAnswer } from '~wire/settings.ts';
+import type { SettingsResponse } from '~wire/settings.ts';
 import { concernsOf } from './concerns.ts';
 
 const grant = { kind: 'unrestricted' as const, projects: [], groups: [] };
-const of = (differs: Partial<SettingsAnswer>) => concernsOf(settingsAnswer(differs)).map(({ text }) => text);
+const of = (differs: Partial<SettingsResponse>) =>
+  concernsOf(settingsAnswer(differs)).map(({ text }) => text);
 const access = settingsAnswer().access;
 
 describe('what asks for attention', () => {

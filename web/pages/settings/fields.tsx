@@ -2,7 +2,7 @@ import type { ClusterSettings } from '~wire/settings.ts';
 
 export const control = 'h-8 max-w-full rounded-sm border border-control bg-surface px-2';
 
-export const textsOf = (form: HTMLFormElement): ReadonlyMap<string, string> =>
+export const formValues = (form: HTMLFormElement): ReadonlyMap<string, string> =>
   new Map([...new FormData(form)].map(([name, value]) => [name, typeof value === 'string' ? value : '']));
 
 /** Cluster selector. The empty value means all clusters. */

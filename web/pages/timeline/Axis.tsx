@@ -7,7 +7,7 @@ import { TICK_LABEL_PX } from './useTicks.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 
 /** Passed to `formatDay` as "now". No tick falls on the epoch day, so the date is never omitted. */
-const NO_DAY_MS = 0;
+const EPOCH_MS = 0;
 
 type AxisProps = {
   bounds: Bounds;
@@ -23,7 +23,7 @@ export function Axis({ bounds, widthPx, stepMs, ticks }: AxisProps) {
     const x = toPx(atMs, bounds, widthPx);
     if (x > widthPx - TICK_LABEL_PX) return null;
     const clock = formatClock(atMs, zone);
-    const day = midnight ? formatDay(atMs, zone, NO_DAY_MS) : null;
+    const day = midnight ? formatDay(atMs, zone, EPOCH_MS) : null;
     return (
       <span
         key={atMs}

@@ -1,29 +1,29 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/duration.ts';
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import type { At } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import type { Selection, TimelineView } from '../../url/period.ts';
-import { type Memory, between } from './bounds.ts';
+import { type HistoryExtent, periodBetween } from './bounds.ts';
 
 const button = 'text-accent underline decoration-edge underline-offset-3 hover:decoration-current';
 
-type ChosenProps = { cluster: string; at: At; view: TimelineView; memory: Memory };
+type SelectionBarProps = { cluster: string; at: At; view: TimelineView; extent: HistoryExtent };
 
 /**
  * Shows the selected time and the selected range, with their actions. The selected time is hidden on narrow
  * screens because the bar above every page also shows it.
  */
-export function Chosen({ cluster, at, view, memory }: ChosenProps) {
+export function SelectionBar({ cluster, at, view, extent }: SelectionBarProps) {
   const paths = usePaths();
-  const { nowMs } = memory;
+  const { nowMs } = extent;
   if (at === 'live' && view.selection === null) return null;
   return (
     <div className="flex shrink-0 flex-wrap gap-x-6 border-b border-line bg-accent-tint px-5 py-1.5 text-sm">
       {at !== 'live' && (
         <Line label="Selected time" className="max-sm:hidden">
-          <Moment atMs={at} nowMs={nowMs} />
+          <Timestamp atMs={at} nowMs={nowMs} />
           <Link to={paths.cluster(cluster)} className={button}>
             View cluster at this time
           </Link>
@@ -32,21 +32,25 @@ export function Chosen({ cluster, at, view, memory }: ChosenProps) {
           </button>
         </Line>
       )}
-      {view.selection !== null && <Marked selection={view.selection} view={view} memory={memory} />}
+      {view.selection !== null && <SelectedRange selection={view.selection} view={view} extent={extent} />}
     </div>
   );
 }
 
-type MarkedProps = { selection: NonNullable<Selection>; view: TimelineView; memory: Memory };
+type SelectedRangeProps = { selection: NonNullable<Selection>; view: TimelineView; extent: HistoryExtent };
 
-function Marked({ selection: { fromMs, toMs }, view, memory }: MarkedProps) {
+function SelectedRange({ selection: { fromMs, toMs }, view, extent }: SelectedRangeProps) {
   return (
     <Line label="Selection">
       <span>
-        <Moment atMs={fromMs} nowMs={memory.nowMs} /> to <Moment atMs={toMs} nowMs={memory.nowMs} />,{' '}
+        <Timestamp atMs={fromMs} nowMs={extent.nowMs} /> to <Timestamp atMs={toMs} nowMs={extent.nowMs} />,{' '}
         {formatDuration(toMs - fromMs)}
       </span>
-      <button type="button" className={button} onClick={() => view.setPeriod(between(fromMs, toMs, memory))}>
+      <button
+        type="button"
+        className={button}
+        onClick={() => view.setPeriod(periodBetween(fromMs, toMs, extent))}
+      >
         Zoom to selection
       </button>
       <button type="button" className={button} onClick={() => view.setSelection(null)}>

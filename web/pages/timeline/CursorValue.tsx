@@ -1,43 +1,43 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
-import { BLIND_CAUSE_WORDS } from '~wire/moment.ts';
+import { DATA_GAP_LABELS } from '~wire/moment.ts';
 import {
-  at as stretchAt,
-  oursShape,
-  oursWord,
+  intervalAt as stretchAt,
+  laneProbeShape,
+  laneProbeLabel,
   statusShape,
-  statusWord,
+  laneStatusLabel,
 } from '../../components/lanes/member-lanes.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { type Zone, formatClock, formatDay, formatInstant } from '../../lib/instant.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import type { Bounds } from '../../lib/stretches.ts';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 import { useZone } from '../../url/display.tsx';
-import type { Memory } from './bounds.ts';
-import { type Cursor, type Told, cursorMs, happeningsNear, heldAt } from './cursor.ts';
-import type { Happening } from './happening.ts';
-import type { MemberRow, TimelineData } from './timeline-data.ts';
+import type { HistoryExtent } from './bounds.ts';
+import { type Cursor, type CursorEntry, cursorMs, eventsNear, stateAt } from './cursor.ts';
+import type { TimelineEvent } from './happening.ts';
+import type { TimelineMemberRow, TimelineData } from './timeline-data.ts';
 
 /** Events within this distance of the cursor are included in the readout. */
 const NEAR_PX = 6;
 
 type CursorValueProps = {
   cursor: Cursor | null;
-  scene: TimelineData;
+  timeline: TimelineData;
   bounds: Bounds;
   widthPx: number;
-  memory: Memory;
+  extent: HistoryExtent;
   /** True while a range is being selected with the keyboard. */
-  marking: boolean;
+  selecting: boolean;
 };
 
 /** Describes the data under the cursor. The line is always rendered, so hovering causes no layout shift. */
-export function CursorValue({ cursor, scene, bounds, widthPx, memory, marking }: CursorValueProps) {
+export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecting }: CursorValueProps) {
   const zone = useZone();
   const atMs = cursor === null ? 0 : cursorMs(cursor, bounds, widthPx);
-  const near = (happenings: readonly Happening[]): Happening[] =>
-    happeningsNear(happenings, atMs, bounds, widthPx, NEAR_PX);
+  const near = (events: readonly TimelineEvent[]): TimelineEvent[] =>
+    eventsNear(events, atMs, bounds, widthPx, NEAR_PX);
   return (
     <p
       aria-label="Cursor details"
@@ -52,19 +52,19 @@ export function CursorValue({ cursor, scene, bounds, widthPx, memory, marking }:
         </span>
       ) : (
         <>
-          <span className="font-medium whitespace-nowrap">{formatInstant(atMs, zone, memory.nowMs)}</span>
-          {marking && <span className="text-accent">Press s to finish selecting</span>}
-          {atMs < memory.firstMs ? (
+          <span className="font-medium whitespace-nowrap">{formatInstant(atMs, zone, extent.nowMs)}</span>
+          {selecting && <span className="text-accent">Press s to finish selecting</span>}
+          {atMs < extent.firstMs ? (
             <span className="text-soft">before history starts</span>
           ) : (
-            <Row row={cursor.row} atMs={atMs} near={near} scene={scene} />
+            <Row row={cursor.row} atMs={atMs} near={near} timeline={timeline} />
           )}
-          <All
-            told={heldAt(scene.blind, atMs, scene.endMs, (cause) => ({
-              text: BLIND_CAUSE_WORDS[cause],
+          <EntryList
+            entries={stateAt(timeline.blind, atMs, timeline.endMs, (cause) => ({
+              text: DATA_GAP_LABELS[cause],
               shape: 'unknown',
-            })).map((spot) => ({ ...spot, atLeast: false }))}
-            nowMs={memory.nowMs}
+            })).map((gap) => ({ ...gap, atLeast: false }))}
+            nowMs={extent.nowMs}
           />
         </>
       )}
@@ -75,67 +75,77 @@ export function CursorValue({ cursor, scene, bounds, widthPx, memory, marking }:
 type RowProps = {
   row: number;
   atMs: number;
-  near(happenings: readonly Happening[]): Happening[];
-  scene: TimelineData;
+  near(events: readonly TimelineEvent[]): TimelineEvent[];
+  timeline: TimelineData;
 };
 
-const NOTHING_WORDS = {
+const EMPTY_LABELS = {
   events: 'No events.',
   operations: 'No operations.',
   warnings: 'No warnings.',
   alerts: 'No alerts.',
   notes: 'Notes',
 } as const;
-const NOT_KNOWN = 'No data for this time.';
+const NO_DATA_LABEL = 'No data for this time.';
 
-function Row({ row, atMs, near, scene }: RowProps) {
-  const content = scene.rowAt(row);
-  const { nowMs } = scene;
+function Row({ row, atMs, near, timeline }: RowProps) {
+  const content = timeline.rowAt(row);
+  const { nowMs } = timeline;
   if (content === null) return null;
   switch (content.kind) {
     case 'verdict':
       return (
         <>
           <span className="font-medium">Cluster status</span>
-          <All
-            told={heldAt(scene.levels, atMs, nowMs, (level) => ({
-              text: LEVEL_LOOKS[level].word,
-              shape: LEVEL_LOOKS[level].shape,
+          <EntryList
+            entries={stateAt(timeline.levels, atMs, nowMs, (level) => ({
+              text: LEVEL_STYLES[level].label,
+              shape: LEVEL_STYLES[level].shape,
             }))}
-            none={NOT_KNOWN}
+            placeholder={NO_DATA_LABEL}
             nowMs={nowMs}
           />
         </>
       );
     case 'member':
-      return <MemberReading member={content.member} atMs={atMs} near={near} scene={scene} />;
+      return <MemberDetails member={content.member} atMs={atMs} near={near} timeline={timeline} />;
     default:
       return (
-        <All
-          told={near(scene.happeningsIn(content.kind))}
-          named
-          none={NOTHING_WORDS[content.kind]}
+        <EntryList
+          entries={near(timeline.eventsIn(content.kind))}
+          showMember
+          placeholder={EMPTY_LABELS[content.kind]}
           nowMs={nowMs}
         />
       );
   }
 }
 
-type MemberReadingProps = Omit<RowProps, 'row'> & { member: MemberRow };
+type MemberDetailsProps = Omit<RowProps, 'row'> & { member: TimelineMemberRow };
 
-function MemberReading({ member, atMs, near, scene }: MemberReadingProps) {
+function MemberDetails({ member, atMs, near, timeline }: MemberDetailsProps) {
   const { name } = member;
-  const { nowMs } = scene;
-  const { status, ours } = scene.laneOf(member);
-  const said = heldAt(status, atMs, nowMs, (word) => ({ text: statusWord(word), shape: statusShape(word) }));
-  const seen = heldAt(ours, atMs, nowMs, (word) => ({ text: oursWord(word), shape: oursShape(word) }));
-  const isThere = stretchAt(ours, atMs)?.value !== 'absent';
+  const { nowMs } = timeline;
+  const { status, ours } = timeline.laneOf(member);
+  const statusEntries = stateAt(status, atMs, nowMs, (word) => ({
+    text: laneStatusLabel(word),
+    shape: statusShape(word),
+  }));
+  const probeEntries = stateAt(ours, atMs, nowMs, (word) => ({
+    text: laneProbeLabel(word),
+    shape: laneProbeShape(word),
+  }));
+  const isMember = stretchAt(ours, atMs)?.value !== 'absent';
   return (
     <>
-      <Foreign text={name} className="one-line max-w-80 font-medium" />
-      <All told={isThere ? [...said, ...seen] : said} none={NOT_KNOWN} nowMs={nowMs} />
-      {stretchAt(scene.leaders, atMs)?.value === name && <span>database leader</span>}
-      <All told={near(scene.happeningsOf(name))} nowMs={nowMs} />
+      <UntrustedText text={name} className="one-line max-w-80 font-medium" />
+      <EntryList
+        entries={isMember ? [...statusEntries, ...probeEntries] : statusEntries}
+        placeholder={NO_DATA_LABEL}
+        nowMs={nowMs}
+      />
+      {stretchAt(timeline.leaders, atMs)?.value === name && <span>database leader</span>}
+      <EntryList entries={near(timeline.eventsOf(name))} nowMs={nowMs} />
     </>
   );
 }
@@ -147,43 +157,47 @@ function shortTime(atMs: number, zone: Zone, nowMs: number): string {
 }
 
 /** Formats the time of an event, or its start, end and duration. */
-function timeWords({ atMs, endMs, sinceMs, atLeast = false }: Told, zone: Zone, nowMs: number): string {
+function formatEntryTime(
+  { atMs, endMs, sinceMs, atLeast = false }: CursorEntry,
+  zone: Zone,
+  nowMs: number,
+): string {
   const from = shortTime(atMs, zone, nowMs);
   if (sinceMs !== null) return `between ${shortTime(sinceMs, zone, nowMs)} and ${from}`;
   if (endMs === atMs) return from;
-  const long = `${atLeast ? 'at least ' : ''}${formatDuration((endMs ?? nowMs) - atMs)}`;
-  if (endMs === null) return `since ${from}, ${long}`;
+  const duration = `${atLeast ? 'at least ' : ''}${formatDuration((endMs ?? nowMs) - atMs)}`;
+  if (endMs === null) return `since ${from}, ${duration}`;
   // Include the end date only if it differs from the start date.
   const sameDay = formatDay(endMs, zone, atMs) === null;
-  return `${from} to ${shortTime(endMs, zone, sameDay ? endMs : nowMs)}, ${long}`;
+  return `${from} to ${shortTime(endMs, zone, sameDay ? endMs : nowMs)}, ${duration}`;
 }
 
 /** Only this many entries fit on one line. */
-const MOST = 2;
+const MAX_ENTRIES = 2;
 
-type AllProps = {
-  told: readonly Told[];
+type EntryListProps = {
+  entries: readonly CursorEntry[];
   /** Whether to prefix each entry with its member's name. */
-  named?: boolean;
+  showMember?: boolean;
   /** Placeholder for an empty list. */
-  none?: ReactNode;
+  placeholder?: ReactNode;
   nowMs: number;
 };
 
-function All({ told, named = false, none = null, nowMs }: AllProps) {
+function EntryList({ entries, showMember = false, placeholder = null, nowMs }: EntryListProps) {
   const zone = useZone();
-  if (told.length === 0) return none !== null && <span className="text-soft">{none}</span>;
-  const times = told.map((each) => timeWords(each, zone, nowMs));
+  if (entries.length === 0) return placeholder !== null && <span className="text-soft">{placeholder}</span>;
+  const times = entries.map((each) => formatEntryTime(each, zone, nowMs));
   return (
     <>
-      {told.slice(0, MOST).map((each, index) => (
+      {entries.slice(0, MAX_ENTRIES).map((each, index) => (
         <span key={each.key} className="flex max-w-full min-w-0 items-center gap-1.5">
           {each.shape !== null && <StatusShape shape={each.shape} className="size-3" />}
           <span className="one-line">
-            {named && <Foreign text={each.member} className="font-medium" />}
-            <Foreign after={named && each.member !== null ? ' ' : ''} text={each.text} />
+            {showMember && <UntrustedText text={each.member} className="font-medium" />}
+            <UntrustedText prefix={showMember && each.member !== null ? ' ' : ''} text={each.text} />
             <span className="text-soft">
-              <Foreign after=" by " text={each.by} />
+              <UntrustedText prefix=" by " text={each.by} />
             </span>
           </span>
           {times[index] !== times[index - 1] && (
@@ -191,7 +205,9 @@ function All({ told, named = false, none = null, nowMs }: AllProps) {
           )}
         </span>
       ))}
-      {told.length > MOST && <span className="text-soft">and {told.length - MOST} more</span>}
+      {entries.length > MAX_ENTRIES && (
+        <span className="text-soft">and {entries.length - MAX_ENTRIES} more</span>
+      )}
     </>
   );
 }

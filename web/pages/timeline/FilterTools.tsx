@@ -6,10 +6,10 @@ import {
   type TimelineFilter,
   type TimelineKind,
   toggleKind,
-  wants,
+  includesKind,
 } from '../../url/timeline-filter.ts';
 
-const KIND_WORDS: Readonly<Record<TimelineKind, string>> = {
+const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
   status: 'Status in LXD or Incus',
   answers: 'Reachability',
   verdict: 'Cluster status',
@@ -53,11 +53,11 @@ export function FilterTools({ filter, onChange }: FilterToolsProps) {
             <label key={kind} className="flex items-center gap-2.5 rounded-sm px-2.5 py-1 hover:bg-hover">
               <input
                 type="checkbox"
-                checked={wants(filter, kind)}
+                checked={includesKind(filter, kind)}
                 onChange={() => onChange(toggleKind(filter, kind))}
                 className="accent-accent"
               />
-              {KIND_WORDS[kind]}
+              {KIND_LABELS[kind]}
             </label>
           ))}
           <Button

@@ -1,17 +1,17 @@
-import { type Bounds, piecesOf } from '../../lib/stretches.ts';
+import { type Bounds, toSegments } from '../../lib/stretches.ts';
 import type { TimelineData } from './timeline-data.ts';
 
 type GapsProps = Pick<TimelineData, 'gaps'> & { bounds: Bounds; widthPx: number };
 
 /** Minimum width, so that very short gaps stay visible. */
-const LEAST_PX = 2;
+const MIN_WIDTH_PX = 2;
 
 /** Draws hatching over all rows where Rollcall collected no data. The cluster status row shows the cause. */
 export function Gaps({ gaps, bounds, widthPx }: GapsProps) {
-  const pieces = piecesOf(
+  const pieces = toSegments(
     gaps,
     () => 'gap',
-    () => LEAST_PX,
+    () => MIN_WIDTH_PX,
     bounds,
     widthPx,
   ).get('gap');

@@ -4,13 +4,13 @@ import type { Tick } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import { Axis } from './Axis.tsx';
 import { BarsRow, TicksRow } from './HappeningRows.tsx';
-import { Slid } from './Slid.tsx';
+import { SlideLayer } from './Slid.tsx';
 import { VerdictRow } from './VerdictRow.tsx';
 import { AXIS_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from './geometry.ts';
 import type { TimelineData } from './timeline-data.ts';
-import type { Drawn, Line } from './slide.ts';
+import type { RenderedScale, TimelineScale } from './slide.ts';
 
-const ROW_WORDS: Readonly<Record<HeadRow, string>> = {
+const ROW_LABELS: Readonly<Record<HeadRow, string>> = {
   verdict: 'Cluster status',
   events: 'Events',
   operations: 'Operations',
@@ -20,38 +20,38 @@ const ROW_WORDS: Readonly<Record<HeadRow, string>> = {
 };
 
 type HeadRowsProps = {
-  drawn: Drawn;
+  drawn: RenderedScale;
   moving: boolean;
-  scene: TimelineData;
+  timeline: TimelineData;
   ticks: readonly Tick[];
   stepMs: number;
   labelPx: number;
-  chosenRow: number | null;
-  notes(line: Line): ReactNode;
+  activeRow: number | null;
+  notes(line: TimelineScale): ReactNode;
 };
 
 /** The sticky header: the time axis and the cluster-wide rows. */
 export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
-  const { drawn, moving, scene, ticks, stepMs, labelPx, chosenRow, notes } = props;
+  const { drawn, moving, timeline, ticks, stepMs, labelPx, activeRow, notes } = props;
   const line = { bounds: drawn.bounds, widthPx: drawn.widthPx };
   const zone = useZone();
   const contentOf = (row: HeadRow): ReactNode => {
     switch (row) {
       case 'verdict':
-        return <VerdictRow {...line} levels={scene.levels} gaps={scene.gaps} />;
+        return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
       case 'events':
-        return <TicksRow {...line} happenings={scene.happeningsIn(row)} />;
+        return <TicksRow {...line} events={timeline.eventsIn(row)} />;
       case 'operations':
       case 'warnings':
       case 'alerts':
-        return <BarsRow {...line} happenings={scene.happeningsIn(row)} endMs={scene.endMs} />;
+        return <BarsRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
       case 'notes':
         return notes(line);
     }
   };
   return (
     <div
-      style={{ height: headHeightPx(scene.headRows.length) }}
+      style={{ height: headHeightPx(timeline.headRows.length) }}
       className="sticky top-0 z-10 overflow-hidden border-b border-edge bg-surface text-sm"
     >
       <div style={{ height: AXIS_PX }} className="flex bg-sunken text-faint">
@@ -62,25 +62,25 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
           {zoneName(drawn.bounds.toMs, zone)}
         </span>
       </div>
-      {scene.headRows.map((row, index) => (
+      {timeline.headRows.map((row, index) => (
         <div
           key={row}
           style={{ height: HEAD_ROW_PX }}
-          className={`flex ${chosenRow === index ? 'bg-hover' : ''}`}
+          className={`flex ${activeRow === index ? 'bg-hover' : ''}`}
         >
           <span
             style={{ width: labelPx }}
             className="flex shrink-0 items-center border-r border-line pl-5 text-soft max-sm:pl-3"
           >
-            {ROW_WORDS[row]}
+            {ROW_LABELS[row]}
           </span>
         </div>
       ))}
-      <Slid drawn={drawn} moving={moving} leftPx={labelPx}>
+      <SlideLayer drawn={drawn} moving={moving} leftPx={labelPx}>
         <div style={{ height: AXIS_PX }} className="absolute inset-x-0 top-0 text-faint">
           <Axis {...line} ticks={ticks} stepMs={stepMs} />
         </div>
-        {scene.headRows.map((row, index) => (
+        {timeline.headRows.map((row, index) => (
           <div
             key={row}
             style={{ top: AXIS_PX + index * HEAD_ROW_PX, height: HEAD_ROW_PX }}
@@ -89,7 +89,7 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
             {contentOf(row)}
           </div>
         ))}
-      </Slid>
+      </SlideLayer>
     </div>
   );
 });

@@ -1,30 +1,37 @@
 import { memo } from 'react';
 import { Link } from 'react-router';
-import type { Shape } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Foreign } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/Foreign.tsx';
 
 type LaneLabelProps = {
   name: string;
   to: string;
-  shape: Shape;
-  word: string;
+  shape: StatusShapeKind;
+  statusLabel: string;
   /** `left` means that the member is no longer in the cluster. */
   role: 'leader' | 'left' | null;
   widthPx: number;
 };
 
 /** Shows a member's name and its status at the end of the visible range. */
-export const LaneLabel = memo(function LaneLabel({ name, to, shape, word, role, widthPx }: LaneLabelProps) {
+export const LaneLabel = memo(function LaneLabel({
+  name,
+  to,
+  shape,
+  statusLabel,
+  role,
+  widthPx,
+}: LaneLabelProps) {
   return (
     <div
       style={{ width: widthPx }}
       className="flex shrink-0 cursor-default items-center gap-2 border-r border-line pr-2 pl-5 max-sm:pl-3"
     >
-      <span title={word} className="flex">
+      <span title={statusLabel} className="flex">
         <StatusShape shape={shape} className="size-3" />
         <span className="sr-only">
-          <Foreign text={word} />
+          <UntrustedText text={statusLabel} />
         </span>
       </span>
       {/* The name has priority. If the role does not fit, it wraps onto a second line that is clipped. */}
@@ -35,7 +42,7 @@ export const LaneLabel = memo(function LaneLabel({ name, to, shape, word, role, 
           title={name}
           className="one-line max-w-full flex-auto font-medium hover:text-accent hover:underline"
         >
-          <Foreign text={name} />
+          <UntrustedText text={name} />
         </Link>
         {role !== null && <span className="text-xs text-soft">{role}</span>}
       </span>

@@ -1,73 +1,86 @@
 import { type PointerEvent, type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
 import { type Bounds, toMs, toPx } from '../../lib/stretches.ts';
-import { useRowsInSight } from '../../ui/useRowsInSight.ts';
+import { useVirtualRows } from '../../ui/useRowsInSight.ts';
 import { useSize } from '../../ui/useSize.ts';
 import type { At } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import type { TimelineView } from '../../url/period.ts';
-import { wants } from '../../url/timeline-filter.ts';
+import { includesKind } from '../../url/timeline-filter.ts';
 import { Gaps } from './Gaps.tsx';
 import { HeadRows } from './HeadRows.tsx';
 import { LaneLabel } from './LaneLabel.tsx';
-import { BrushMark, Crosshair, MomentMark } from '../../components/lanes/Overlays.tsx';
+import { BrushMark, Crosshair, SelectedTimeMark } from '../../components/lanes/Overlays.tsx';
 import { CursorValue } from './CursorValue.tsx';
-import { Slid } from './Slid.tsx';
+import { SlideLayer } from './Slid.tsx';
 import { Tracks } from './Tracks.tsx';
-import { type Memory, between } from './bounds.ts';
+import { type HistoryExtent, periodBetween } from './bounds.ts';
 import { AXIS_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from './geometry.ts';
-import type { Hand } from './gesture.ts';
-import { type Place, wishOf } from './lane-keys.ts';
-import { at as stretchAt, statusShape, statusWord } from '../../components/lanes/member-lanes.ts';
+import type { DragMode } from './gesture.ts';
+import { type LanePosition, actionForKey } from './lane-keys.ts';
+import {
+  intervalAt as stretchAt,
+  statusShape,
+  laneStatusLabel,
+} from '../../components/lanes/member-lanes.ts';
 import { type Cursor, cursorMs } from './cursor.ts';
 import type { TimelineData } from './timeline-data.ts';
 import { useGestures } from './useGestures.ts';
-import type { Line } from './slide.ts';
+import type { TimelineScale } from './slide.ts';
 import { useSlide } from './useSlide.ts';
 import { useTicks } from './useTicks.ts';
 
 type LanesProps = {
-  scene: TimelineData;
+  timeline: TimelineData;
   cluster: string;
   view: TimelineView;
   /** The view's period, resolved against the current time. */
   bounds: Bounds;
-  memory: Memory;
+  extent: HistoryExtent;
   /** The selected time. */
   at: At;
-  hand: Hand;
+  dragMode: DragMode;
   /** Renders the content of the notes row. */
-  notes(line: Line): ReactNode;
+  notes(line: TimelineScale): ReactNode;
 };
 
 const LABEL_PX = { wide: 184, narrow: 112 } as const;
 const NARROW_PX = 640;
 
 /** Renders one lane per member below the cluster-wide rows. The lanes are virtualized. */
-export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand, notes }: LanesProps) {
+export function Lanes({
+  timeline,
+  cluster,
+  view,
+  bounds: committedBounds,
+  extent,
+  at,
+  dragMode,
+  notes,
+}: LanesProps) {
   const paths = usePaths();
   const navigate = useNavigate();
   const scroller = useRef<HTMLDivElement>(null);
   const { ref, size } = useSize();
   const [cursor, setCursor] = useState<Cursor | null>(null);
   /** Start of the keyboard selection in progress, or null if there is none. */
-  const [markedMs, setMarkedMs] = useState<number | null>(null);
+  const [anchorMs, setAnchorMs] = useState<number | null>(null);
   const { filter } = view;
   const labelPx = (size?.widthPx ?? 0) < NARROW_PX ? LABEL_PX.narrow : LABEL_PX.wide;
   const widthPx = Math.max(1, (size?.widthPx ?? 0) - labelPx);
   const content = useRef<HTMLDivElement>(null);
-  const sliding = useSlide(content, view.period, settled, widthPx, view.setPeriod);
+  const sliding = useSlide(content, view.period, committedBounds, widthPx, view.setPeriod);
   const { drawn, bounds, moving } = sliding;
-  const rowPx = laneHeightPx(scene.rows.length);
-  const headRows = scene.headRows.length;
+  const rowPx = laneHeightPx(timeline.rows.length);
+  const headRows = timeline.headRows.length;
   const headPx = headHeightPx(headRows);
-  const lanes = useRowsInSight({
-    count: scene.rows.length,
+  const lanes = useVirtualRows({
+    count: timeline.rows.length,
     scroller,
     keyOf: String,
-    guessPx: useCallback(() => rowPx, [rowPx]),
+    estimateHeightPx: useCallback(() => rowPx, [rowPx]),
   });
-  const momentOf = (px: number): number => Math.round(toMs(px, sliding.visible(), widthPx));
+  const timeAtPx = (px: number): number => Math.round(toMs(px, sliding.visible(), widthPx));
 
   const rowOf = (event: PointerEvent): number => {
     const contentTop = event.currentTarget.getBoundingClientRect().top;
@@ -79,71 +92,71 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
     visible: sliding.visible,
     widthPx,
     leftPx: labelPx,
-    memory,
-    hand,
+    extent,
+    dragMode,
     onMove: sliding.move,
-    onSettled: sliding.settle,
-    onMarked: ({ startPx, endPx }) => mark(momentOf(startPx), momentOf(endPx)),
-    onPressed: (px) => view.setAt(momentOf(Math.min(px, widthPx))),
+    onMoveEnd: sliding.commit,
+    onSelect: ({ startPx, endPx }) => selectRange(timeAtPx(startPx), timeAtPx(endPx)),
+    onClick: (px) => view.setAt(timeAtPx(Math.min(px, widthPx))),
   });
-  const mark = (aMs: number, bMs: number): void => {
+  const selectRange = (aMs: number, bMs: number): void => {
     const { fromMs, toMs: endMs } = { fromMs: Math.min(aMs, bMs), toMs: Math.max(aMs, bMs) };
     view.setSelection(endMs > fromMs ? { fromMs, toMs: endMs } : null);
   };
 
-  const goTo = ({ row, atMs }: Place): void => {
+  const goTo = ({ row, atMs }: LanePosition): void => {
     setCursor({ row, by: 'keys', atMs });
     if (row >= headRows) lanes.scrollTo(row - headRows, headPx);
   };
-  const start: Place = { row: 0, atMs: bounds.toMs - 1 };
+  const start: LanePosition = { row: 0, atMs: bounds.toMs - 1 };
   const onKey = (key: string, shift: boolean): boolean => {
-    const place = cursor === null ? start : { row: cursor.row, atMs: cursorMs(cursor, bounds, widthPx) };
-    const wish = wishOf(key, shift, place, { scene, bounds, memory });
-    if (wish === null) return false;
-    switch (wish.kind) {
+    const position = cursor === null ? start : { row: cursor.row, atMs: cursorMs(cursor, bounds, widthPx) };
+    const action = actionForKey(key, shift, position, { timeline, bounds, extent });
+    if (action === null) return false;
+    switch (action.kind) {
       case 'go':
-        goTo(wish.place);
+        goTo(action.position);
         break;
       case 'period':
-        view.setPeriod(wish.period);
+        view.setPeriod(action.period);
         break;
       case 'moment':
-        view.setAt(Math.round(wish.atMs));
+        view.setAt(Math.round(action.atMs));
         break;
       case 'mark':
-        if (markedMs !== null) mark(markedMs, Math.round(wish.atMs));
-        setMarkedMs(markedMs === null ? Math.round(wish.atMs) : null);
-        goTo(place);
+        if (anchorMs !== null) selectRange(anchorMs, Math.round(action.atMs));
+        setAnchorMs(anchorMs === null ? Math.round(action.atMs) : null);
+        goTo(position);
         break;
       case 'zoom':
         if (view.selection !== null)
-          view.setPeriod(between(view.selection.fromMs, view.selection.toMs, memory));
+          view.setPeriod(periodBetween(view.selection.fromMs, view.selection.toMs, extent));
         break;
       case 'open':
-        void navigate(paths.member(cluster, wish.member));
+        void navigate(paths.member(cluster, action.member));
         break;
       case 'leave':
-        leave();
+        dismiss();
     }
     return true;
   };
   /** Each press of Escape clears one piece of state, starting with the most transient. */
-  const leave = (): void => {
+  const dismiss = (): void => {
     if (gestures.brush !== null) gestures.cancel();
-    else if (markedMs !== null) setMarkedMs(null);
+    else if (anchorMs !== null) setAnchorMs(null);
     else if (view.selection !== null) view.setSelection(null);
     else if (at !== 'live') view.setAt('live');
     else setCursor(null);
   };
 
   const { ticks, stepMs } = useTicks(drawn);
-  const shown = useMemo(
-    () => ({ status: wants(filter, 'status'), ours: wants(filter, 'answers') }),
+  const sources = useMemo(
+    () => ({ status: includesKind(filter, 'status'), ours: includesKind(filter, 'answers') }),
     [filter],
   );
   const line = useMemo(() => ({ bounds: drawn.bounds, widthPx: drawn.widthPx }), [drawn]);
   const [first = 0, last = -1] = [lanes.rows.at(0)?.index, lanes.rows.at(-1)?.index];
-  const sighted = useMemo(
+  const visibleLanes = useMemo(
     () =>
       Array.from({ length: last - first + 1 }, (_, nth) => ({
         index: first + nth,
@@ -152,21 +165,21 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
     [first, last, headPx, rowPx],
   );
   // Hide the cursor during a pan or zoom, when the values change too quickly to read.
-  const read = moving ? null : cursor;
-  const readMs = read === null ? null : cursorMs(read, bounds, widthPx);
-  const onLine = (atMs: number): number => toPx(atMs, drawn.bounds, drawn.widthPx);
+  const activeCursor = moving ? null : cursor;
+  const activeMs = activeCursor === null ? null : cursorMs(activeCursor, bounds, widthPx);
+  const toDrawnPx = (atMs: number): number => toPx(atMs, drawn.bounds, drawn.widthPx);
   const { brush } = gestures;
-  const lastMs = Math.min(bounds.toMs, scene.endMs) - 1;
-  const leader = stretchAt(scene.leaders, lastMs)?.value;
+  const lastMs = Math.min(bounds.toMs, timeline.endMs) - 1;
+  const leader = stretchAt(timeline.leaders, lastMs)?.value;
   return (
     <>
       <CursorValue
-        cursor={read}
-        scene={scene}
+        cursor={activeCursor}
+        timeline={timeline}
         bounds={bounds}
         widthPx={widthPx}
-        memory={memory}
-        marking={markedMs !== null}
+        extent={extent}
+        selecting={anchorMs !== null}
       />
       <div
         ref={scroller}
@@ -175,14 +188,20 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
         aria-label="Lanes: use the up and down arrows to move between lanes, and left and right to move between changes"
         tabIndex={0}
         onKeyDown={(event) => {
-          const ours = event.target === event.currentTarget;
-          if (ours && !event.ctrlKey && !event.metaKey && !event.altKey && onKey(event.key, event.shiftKey))
+          const isOwnEvent = event.target === event.currentTarget;
+          if (
+            isOwnEvent &&
+            !event.ctrlKey &&
+            !event.metaKey &&
+            !event.altKey &&
+            onKey(event.key, event.shiftKey)
+          )
             event.preventDefault();
         }}
         onFocus={(event) => {
           if (event.target === event.currentTarget && event.target.matches(':focus-visible')) goTo(start);
         }}
-        onBlur={() => setCursor((was) => (was?.by === 'keys' ? null : was))}
+        onBlur={() => setCursor((previous) => (previous?.by === 'keys' ? null : previous))}
         className="max-h-[70dvh] min-h-0 flex-1 overflow-x-hidden overflow-y-auto overscroll-y-contain outline-offset-[-2px]"
       >
         <div
@@ -191,73 +210,73 @@ export function Lanes({ scene, cluster, view, bounds: settled, memory, at, hand,
             return ref(element);
           }}
           style={{ height: headPx + lanes.heightPx }}
-          className={`relative touch-pan-y select-none ${moving || hand === 'move' ? 'cursor-grab' : 'cursor-crosshair'}`}
+          className={`relative touch-pan-y select-none ${moving || dragMode === 'move' ? 'cursor-grab' : 'cursor-crosshair'}`}
           {...gestures.handlers}
           onPointerMove={(event) => {
             const px = event.clientX - event.currentTarget.getBoundingClientRect().left - labelPx;
             setCursor(px < 0 || px > widthPx ? null : { row: rowOf(event), by: 'pointer', px });
             gestures.handlers.onPointerMove(event);
           }}
-          onPointerLeave={() => setCursor((was) => (was?.by === 'pointer' ? null : was))}
+          onPointerLeave={() => setCursor((previous) => (previous?.by === 'pointer' ? null : previous))}
         >
-          {sighted.map(({ index, top }) => {
-            const row = scene.rows[index];
+          {visibleLanes.map(({ index, top }) => {
+            const row = timeline.rows[index];
             if (row === undefined) return null;
-            const status = stretchAt(scene.laneOf(row).status, lastMs)?.value ?? null;
+            const status = stretchAt(timeline.laneOf(row).status, lastMs)?.value ?? null;
             return (
               <div
                 key={row.name}
                 style={{ top, height: rowPx }}
-                className={`absolute inset-x-0 flex border-b border-line ${read?.row === index + headRows ? 'bg-hover/60' : ''}`}
+                className={`absolute inset-x-0 flex border-b border-line ${activeCursor?.row === index + headRows ? 'bg-hover/60' : ''}`}
               >
                 <LaneLabel
                   name={row.name}
                   to={paths.member(cluster, row.name)}
                   shape={statusShape(status)}
-                  word={statusWord(status)}
+                  statusLabel={laneStatusLabel(status)}
                   role={row.member === null ? 'left' : leader === row.name ? 'leader' : null}
                   widthPx={labelPx}
                 />
               </div>
             );
           })}
-          <Slid drawn={drawn} moving={moving} leftPx={labelPx}>
+          <SlideLayer drawn={drawn} moving={moving} leftPx={labelPx}>
             <Tracks
               line={line}
-              scene={scene}
+              timeline={timeline}
               ticks={ticks}
-              sighted={sighted}
-              shown={shown}
-              leader={wants(filter, 'leader')}
-              firstMs={memory.firstMs}
+              visibleLanes={visibleLanes}
+              sources={sources}
+              leader={includesKind(filter, 'leader')}
+              firstMs={extent.firstMs}
               rowPx={rowPx}
               topPx={headPx}
             />
-          </Slid>
+          </SlideLayer>
           <HeadRows
             drawn={drawn}
             moving={moving}
-            scene={scene}
+            timeline={timeline}
             ticks={ticks}
             stepMs={stepMs}
             labelPx={labelPx}
-            chosenRow={read?.row ?? null}
+            activeRow={activeCursor?.row ?? null}
             notes={notes}
           />
-          <Slid drawn={drawn} moving={moving} leftPx={labelPx} className="z-[11]">
-            <Gaps {...line} gaps={scene.gaps} />
+          <SlideLayer drawn={drawn} moving={moving} leftPx={labelPx} className="z-[11]">
+            <Gaps {...line} gaps={timeline.gaps} />
             {view.selection !== null && (
-              <BrushMark fromPx={onLine(view.selection.fromMs)} toPx={onLine(view.selection.toMs)} />
+              <BrushMark fromPx={toDrawnPx(view.selection.fromMs)} toPx={toDrawnPx(view.selection.toMs)} />
             )}
-            {markedMs !== null && readMs !== null && (
-              <BrushMark fromPx={onLine(markedMs)} toPx={onLine(readMs)} />
+            {anchorMs !== null && activeMs !== null && (
+              <BrushMark fromPx={toDrawnPx(anchorMs)} toPx={toDrawnPx(activeMs)} />
             )}
             {brush !== null && (
               <BrushMark fromPx={brush.startPx - drawn.leftPx} toPx={brush.endPx - drawn.leftPx} />
             )}
-            {at !== 'live' && <MomentMark px={onLine(at)} />}
-          </Slid>
-          {readMs !== null && <Crosshair px={labelPx + toPx(readMs, bounds, widthPx)} />}
+            {at !== 'live' && <SelectedTimeMark px={toDrawnPx(at)} />}
+          </SlideLayer>
+          {activeMs !== null && <Crosshair px={labelPx + toPx(activeMs, bounds, widthPx)} />}
         </div>
       </div>
     </>

@@ -1,18 +1,18 @@
-import { Moment } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Moment.tsx';
 import type { Bounds } from '../../lib/stretches.ts';
-import type { Memory } from './bounds.ts';
-import type { Recorded } from './useRecord.ts';
+import type { HistoryExtent } from './bounds.ts';
+import type { LoadedHistory } from './useRecord.ts';
 
-type RecordNoteProps = { record: Recorded; memory: Memory; bounds: Bounds };
+type HistoryNoteProps = { history: LoadedHistory; extent: HistoryExtent; bounds: Bounds };
 
 /** Shows when the history starts and warns if the displayed data is incomplete. */
-export function RecordNote({ record, memory, bounds }: RecordNoteProps) {
-  const { cutAtMs, unreadable, pending, failure } = record;
-  const { firstMs, nowMs } = memory;
+export function HistoryNote({ history, extent, bounds }: HistoryNoteProps) {
+  const { cutAtMs, unreadable, pending, failure } = history;
+  const { firstMs, nowMs } = extent;
   return (
     <div className="text-sm text-faint">
       <p>
-        Recorded since <Moment atMs={firstMs} nowMs={nowMs} />; no earlier data.{' '}
+        Recorded since <Timestamp atMs={firstMs} nowMs={nowMs} />; no earlier data.{' '}
         <span role="status">{pending && failure === null && 'Loading history…'}</span>
       </p>
       {failure !== null && (
@@ -28,8 +28,8 @@ export function RecordNote({ record, memory, bounds }: RecordNoteProps) {
       )}
       {cutAtMs !== null && cutAtMs > bounds.fromMs && (
         <p className="text-soft">
-          Too many events to show. Some events before <Moment atMs={cutAtMs} nowMs={nowMs} /> are hidden. Zoom
-          in to see them.
+          Too many events to show. Some events before <Timestamp atMs={cutAtMs} nowMs={nowMs} /> are hidden.
+          Zoom in to see them.
         </p>
       )}
     </div>

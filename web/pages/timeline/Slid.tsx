@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
-import type { Drawn } from './slide.ts';
-import { SLID } from './useSlide.ts';
+import type { RenderedScale } from './slide.ts';
+import { SLIDE_ATTRIBUTE } from './useSlide.ts';
 
-type SlidProps = {
-  drawn: Drawn;
+type SlideLayerProps = {
+  drawn: RenderedScale;
   moving: boolean;
   /** Offset of the plot area from the left edge of the row. */
   leftPx: number;
@@ -12,14 +12,14 @@ type SlidProps = {
 };
 
 /** A layer that `useSlide` transforms during a pan or zoom. Its content is clipped to the plot area. */
-export function Slid({ drawn, moving, leftPx, className = '', children }: SlidProps) {
+export function SlideLayer({ drawn, moving, leftPx, className = '', children }: SlideLayerProps) {
   return (
     <div
       style={{ left: leftPx }}
       className={`pointer-events-none absolute inset-y-0 right-0 overflow-x-clip ${className}`}
     >
       <div
-        {...{ [SLID]: '' }}
+        {...{ [SLIDE_ATTRIBUTE]: '' }}
         style={{ left: drawn.leftPx, width: drawn.widthPx }}
         className={`absolute inset-y-0 origin-left ${moving ? 'will-change-transform' : ''}`}
       >

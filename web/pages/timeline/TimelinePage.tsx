@@ -5,33 +5,33 @@ import { formatDuration } from '~domain/duration.ts';
 import { productName } from '~domain/witness.ts';
 import { clusterQuery } from '../../api/queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
-import { Moment } from '../../components/Moment.tsx';
-import { RingNote } from '../../components/RingNote.tsx';
-import { useBoard } from '../../components/useBoard.ts';
+import { Timestamp } from '../../components/Moment.tsx';
+import { PollStatusNote } from '../../components/RingNote.tsx';
+import { useDashboard } from '../../components/useBoard.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { Panel } from '../../ui/Panel.tsx';
-import { useUnchanged } from '../../ui/useUnchanged.ts';
+import { useStableValue } from '../../ui/useUnchanged.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { useTimelineView } from '../../url/period.ts';
-import { Chosen } from './Chosen.tsx';
+import { SelectionBar } from './Chosen.tsx';
 import { FilterTools } from './FilterTools.tsx';
 import { Lanes } from './Lanes.tsx';
 import { Legend } from './Legend.tsx';
 import { PeriodTools } from './PeriodTools.tsx';
-import { RecordNote } from './RecordNote.tsx';
+import { HistoryNote } from './RecordNote.tsx';
 import { TimelineTable } from './TimelineTable.tsx';
 import { TrackTextures } from '../../components/lanes/Track.tsx';
 import { ViewTools } from './ViewTools.tsx';
 import { fetchRangeOf } from './fetch-range.ts';
-import { type Memory, boundsOf } from './bounds.ts';
+import { type HistoryExtent, boundsOf } from './bounds.ts';
 import { laneHeightPx } from './geometry.ts';
-import type { Hand } from './gesture.ts';
-import { isQuiet, wasThere } from '../../components/lanes/member-lanes.ts';
+import type { DragMode } from './gesture.ts';
+import { isQuiet, wasMember } from '../../components/lanes/member-lanes.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
-import { pastOf, sceneOf } from './timeline-data.ts';
-import { useRecord } from './useRecord.ts';
-import { wantsMember } from './filter.ts';
+import { buildHistory, buildTimelineData } from './timeline-data.ts';
+import { useTimelineHistory } from './useRecord.ts';
+import { matchesMember } from './filter.ts';
 
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
@@ -51,81 +51,90 @@ export function TimelinePage() {
   const { cluster = '' } = useParams();
   const at = useAt();
   // Use live data even when a past time is selected, because the timeline extends to the present.
-  const { view: board, verdict, nowMs } = useBoard(cluster, 'live');
-  const { snapshot } = board;
+  const { view: clusterView, verdict, nowMs } = useDashboard(cluster, 'live');
+  const { snapshot } = clusterView;
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
   const view = useTimelineView();
-  const [hand, setHand] = useState<Hand>('mark');
+  const [dragMode, setDragMode] = useState<DragMode>('mark');
 
   const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
-  const memory: Memory = { firstMs, nowMs };
-  const wanted = boundsOf(view.period, memory);
+  const extent: HistoryExtent = { firstMs, nowMs };
+  const requested = boundsOf(view.period, extent);
   // Keep the object identity stable so that memoized children do not re-render.
-  const bounds = useMemo(() => ({ fromMs: wanted.fromMs, toMs: wanted.toMs }), [wanted.fromMs, wanted.toMs]);
-  const record = useRecord(cluster, fetchRangeOf(bounds, memory), board, nowMs);
-  const { told, trails, live } = record;
-  const filter = useUnchanged(view.filter);
-  const past = useMemo(() => pastOf(trails, live, told, filter), [trails, live, told, filter]);
-
-  const everyone = useMemo(() => {
-    const now = new Set(snapshot.members.map(({ server_name }) => server_name));
-    return [...new Set([...past.names, ...now])].toSorted(compareNatural);
-  }, [snapshot.members, past]);
-  const there = everyone.filter((name) => wasThere(past.laneOf(name), bounds));
-  const names = there.filter(
-    (name) => wantsMember(filter, name) && (view.lanes === 'all' || !isQuiet(past.laneOf(name), bounds)),
+  const bounds = useMemo(
+    () => ({ fromMs: requested.fromMs, toMs: requested.toMs }),
+    [requested.fromMs, requested.toMs],
   );
-  const scene = sceneOf(names, past, { view: board, verdict, nowMs }, filter);
-  const count = names.length === there.length ? String(there.length) : `${names.length} of ${there.length}`;
+  const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
+  const { sources, trails, live } = loaded;
+  const filter = useStableValue(view.filter);
+  const history = useMemo(() => buildHistory(trails, live, sources, filter), [trails, live, sources, filter]);
+
+  const allNames = useMemo(() => {
+    const now = new Set(snapshot.members.map(({ server_name }) => server_name));
+    return [...new Set([...history.names, ...now])].toSorted(compareNatural);
+  }, [snapshot.members, history]);
+  const namesInRange = allNames.filter((name) => wasMember(history.laneOf(name), bounds));
+  const names = namesInRange.filter(
+    (name) => matchesMember(filter, name) && (view.lanes === 'all' || !isQuiet(history.laneOf(name), bounds)),
+  );
+  const timeline = buildTimelineData(names, history, { view: clusterView, verdict, nowMs }, filter);
+  const count =
+    names.length === namesInRange.length
+      ? String(namesInRange.length)
+      : `${names.length} of ${namesInRange.length}`;
 
   const step = (ms: number): number =>
     view.period.kind === 'last' ? Math.floor(ms / REVIEW_STEP_MS) * REVIEW_STEP_MS : ms;
   const [reviewFromMs, reviewToMs] = [step(bounds.fromMs), step(bounds.toMs)];
-  const reviewed = useMemo(() => ({ fromMs: reviewFromMs, toMs: reviewToMs }), [reviewFromMs, reviewToMs]);
-  const reviewPast = useMemo(
+  const reviewBounds = useMemo(
+    () => ({ fromMs: reviewFromMs, toMs: reviewToMs }),
+    [reviewFromMs, reviewToMs],
+  );
+  const reviewHistory = useMemo(
     () =>
       trails && {
         trails: live
           ? { ...trails, toMs: Math.max(trails.toMs, reviewToMs), nowMs: Math.max(trails.nowMs, reviewToMs) }
           : trails,
-        changes: told.changes,
-        occurrences: told.occurrences,
-        completeFromMs: record.cutAtMs ?? -Infinity,
+        changes: sources.changes,
+        occurrences: sources.occurrences,
+        completeFromMs: loaded.cutAtMs ?? -Infinity,
       },
-    [trails, live, told, record.cutAtMs, reviewToMs],
+    [trails, live, sources, loaded.cutAtMs, reviewToMs],
   );
-  const selection = useUnchanged(view.selection);
+  const selection = useStableValue(view.selection);
   // Mark demo data in copied and printed reports too.
   const name = snapshot.cluster.name + (snapshot.cluster.demo ? ' (DEMO)' : '');
   const product = productName(snapshot.cluster);
-  const chosenMs = at === 'live' ? null : at;
+  const selectedMs = at === 'live' ? null : at;
   const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
   const review = useMemo(
     () =>
-      reviewPast && (
+      reviewHistory && (
         <Suspense>
           <Review
             cluster={cluster}
             name={name}
             product={product}
-            past={reviewPast}
-            bounds={reviewed}
+            history={reviewHistory}
+            bounds={reviewBounds}
             selection={selection}
-            chosenMs={chosenMs}
+            selectedMs={selectedMs}
             nowMs={reviewNowMs}
           />
         </Suspense>
       ),
-    [cluster, name, product, reviewPast, reviewed, selection, chosenMs, reviewNowMs],
+    [cluster, name, product, reviewHistory, reviewBounds, selection, selectedMs, reviewNowMs],
   );
   const tools = (
     <>
       <p className="text-sm text-soft">
-        <Moment atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
-        {view.period.kind === 'last' ? 'now' : <Moment atMs={bounds.toMs} nowMs={nowMs} />},{' '}
+        <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
+        {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
         {formatDuration(bounds.toMs - bounds.fromMs)}
       </p>
-      <ViewTools view={view} hand={hand} onHand={setHand} />
+      <ViewTools view={view} dragMode={dragMode} onDragModeChange={setDragMode} />
     </>
   );
   return (
@@ -133,46 +142,51 @@ export function TimelinePage() {
       <TrackTextures />
       <header className="flex flex-wrap items-end justify-between gap-x-6 gap-y-2">
         <ClusterTitle cluster={snapshot.cluster.name} title="Timeline" />
-        <PeriodTools view={view} bounds={bounds} memory={memory} />
+        <PeriodTools view={view} bounds={bounds} extent={extent} />
       </header>
       <Panel title="Members" count={count} tools={tools}>
         <div className="shrink-0 border-b border-line px-5 py-2">
           <FilterTools filter={filter} onChange={view.setFilter} />
         </div>
-        <Chosen cluster={cluster} at={at} view={view} memory={memory} />
+        <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
         {view.form === 'lanes' ? (
           <Lanes
             key={laneHeightPx(names.length)}
-            scene={scene}
+            timeline={timeline}
             cluster={cluster}
             view={view}
             bounds={bounds}
-            memory={memory}
+            extent={extent}
             at={at}
-            hand={hand}
-            notes={(line) => <NotesRow {...line} cluster={cluster} settled={bounds} />}
+            dragMode={dragMode}
+            notes={(line) => <NotesRow {...line} cluster={cluster} committedBounds={bounds} />}
           />
         ) : (
           <TimelineTable
-            scene={scene}
-            past={past}
+            timeline={timeline}
+            history={history}
             filter={filter}
             bounds={bounds}
             live={view.period.kind === 'last'}
             nowMs={nowMs}
           />
         )}
-        {names.length === 0 && !record.pending && (
+        {names.length === 0 && !loaded.pending && (
           <p className="px-5 py-6 text-center text-soft">
-            {there.length === 0
+            {namesInRange.length === 0
               ? 'No data for this time.'
               : 'No problems recorded for these members in this time range.'}
           </p>
         )}
         <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
           <Legend product={productName(snapshot.cluster)} />
-          <RecordNote record={record} memory={memory} bounds={bounds} />
-          <RingNote topic="events" part={snapshot.rings.events} cluster={snapshot.cluster} nowMs={nowMs} />
+          <HistoryNote history={loaded} extent={extent} bounds={bounds} />
+          <PollStatusNote
+            topic="events"
+            part={snapshot.rings.events}
+            cluster={snapshot.cluster}
+            nowMs={nowMs}
+          />
         </footer>
       </Panel>
       {review}

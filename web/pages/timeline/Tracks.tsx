@@ -1,19 +1,19 @@
 import { memo } from 'react';
 import type { Tick } from '../../lib/time-ticks.ts';
 import { Leadership } from '../../components/lanes/Leadership.tsx';
-import { MemberLane, type Witnesses } from '../../components/lanes/MemberLane.tsx';
+import { MemberLane, type VisibleSources } from '../../components/lanes/MemberLane.tsx';
 import { Grid } from '../../components/lanes/Overlays.tsx';
 import type { TimelineData } from './timeline-data.ts';
-import type { Line } from './slide.ts';
+import type { TimelineScale } from './slide.ts';
 
-export type Sighted = { index: number; top: number };
+export type VisibleLane = { index: number; top: number };
 
 type TracksProps = {
-  line: Line;
-  scene: TimelineData;
+  line: TimelineScale;
+  timeline: TimelineData;
   ticks: readonly Tick[];
-  sighted: readonly Sighted[];
-  shown: Witnesses;
+  visibleLanes: readonly VisibleLane[];
+  sources: VisibleSources;
   leader: boolean;
   firstMs: number;
   rowPx: number;
@@ -22,14 +22,14 @@ type TracksProps = {
 
 /** Draws the member lanes and the leader line. */
 export const Tracks = memo(function Tracks(props: TracksProps) {
-  const { line, scene, ticks, sighted, shown, leader, firstMs, rowPx, topPx } = props;
+  const { line, timeline, ticks, visibleLanes, sources, leader, firstMs, rowPx, topPx } = props;
   return (
     <>
       <Grid {...line} ticks={ticks} firstMs={firstMs} />
-      {sighted.map(({ index, top }) => {
-        const row = scene.rows[index];
+      {visibleLanes.map(({ index, top }) => {
+        const row = timeline.rows[index];
         if (row === undefined) return null;
-        const { lxdMs, oursMs } = scene.heard(row);
+        const { lxdMs, oursMs } = timeline.lastSeen(row);
         return (
           <div key={row.name} style={{ top, height: rowPx }} className="absolute inset-x-0 overflow-hidden">
             <MemberLane
@@ -37,16 +37,16 @@ export const Tracks = memo(function Tracks(props: TracksProps) {
               lxdMs={lxdMs}
               oursMs={oursMs}
               lane={row.lane}
-              endMs={scene.endMs}
-              happenings={scene.happeningsOf(row.name)}
-              shown={shown}
+              endMs={timeline.endMs}
+              events={timeline.eventsOf(row.name)}
+              shown={sources}
               rowPx={rowPx}
             />
           </div>
         );
       })}
       {leader && (
-        <Leadership {...line} leaders={scene.leaders} rows={scene.rows} rowPx={rowPx} topPx={topPx} />
+        <Leadership {...line} leaders={timeline.leaders} rows={timeline.rows} rowPx={rowPx} topPx={topPx} />
       )}
     </>
   );

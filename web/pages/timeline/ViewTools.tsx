@@ -1,35 +1,41 @@
 import { Choice } from '../../ui/Choice.tsx';
 import { FORMS, LANE_CHOICES, type TimelineView } from '../../url/period.ts';
-import type { Hand } from './gesture.ts';
+import type { DragMode } from './gesture.ts';
 
-const HANDS = ['mark', 'move'] as const satisfies readonly Hand[];
-const HAND_WORDS = { mark: 'Select', move: 'Pan' } as const;
-const LANE_WORDS = { all: 'All members', changed: 'With problems' } as const;
-const FORM_WORDS = { lanes: 'Lanes', table: 'Table' } as const;
+const DRAG_MODES = ['mark', 'move'] as const satisfies readonly DragMode[];
+const DRAG_MODE_LABELS = { mark: 'Select', move: 'Pan' } as const;
+const LANE_LABELS = { all: 'All members', changed: 'With problems' } as const;
+const VIEW_LABELS = { lanes: 'Lanes', table: 'Table' } as const;
 
-type ViewToolsProps = { view: TimelineView; hand: Hand; onHand(hand: Hand): void };
+type ViewToolsProps = { view: TimelineView; dragMode: DragMode; onDragModeChange(hand: DragMode): void };
 
-export function ViewTools({ view, hand, onHand }: ViewToolsProps) {
+export function ViewTools({ view, dragMode, onDragModeChange }: ViewToolsProps) {
   return (
     <div className="ml-auto flex flex-wrap items-center gap-2 max-sm:ml-0">
       {view.form === 'lanes' && (
         <Choice
           label="Drag mode"
-          of={HANDS}
-          words={HAND_WORDS}
-          chosen={hand}
-          onChoose={onHand}
+          options={DRAG_MODES}
+          labels={DRAG_MODE_LABELS}
+          selected={dragMode}
+          onSelect={onDragModeChange}
           className="max-sm:hidden"
         />
       )}
       <Choice
         label="Members to show"
-        of={LANE_CHOICES}
-        words={LANE_WORDS}
-        chosen={view.lanes}
-        onChoose={view.setLanes}
+        options={LANE_CHOICES}
+        labels={LANE_LABELS}
+        selected={view.lanes}
+        onSelect={view.setLanes}
       />
-      <Choice label="View" of={FORMS} words={FORM_WORDS} chosen={view.form} onChoose={view.setForm} />
+      <Choice
+        label="View"
+        options={FORMS}
+        labels={VIEW_LABELS}
+        selected={view.form}
+        onSelect={view.setForm}
+      />
     </div>
   );
 }

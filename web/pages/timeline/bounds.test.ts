@@ -1,10 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Period } from '../../url/period.ts';
-import { type Memory, between, boundsOf, closer, moved, panned, wider, zoomed } from './bounds.ts';
+import {
+  type HistoryExtent,
+  periodBetween,
+  boundsOf,
+  zoomIn,
+  shiftPeriod,
+  panBounds,
+  zoomOut,
+  zoomBounds,
+} from './bounds.ts';
 
 const MINUTE = 60_000;
-const memory: Memory = { firstMs: 0, nowMs: 600 * MINUTE };
+const memory: HistoryExtent = { firstMs: 0, nowMs: 600 * MINUTE };
 
 const lengthOf = (period: Period | null): number =>
   period?.kind === 'between' ? period.toMs - period.fromMs : NaN;
@@ -19,9 +28,9 @@ describe('a preset', () => {
   });
 
   it('does not begin before the memory does, but is never shorter than a minute', () => {
-    const young: Memory = { firstMs: 0, nowMs: 5 * MINUTE };
+    const young: HistoryExtent = { firstMs: 0, nowMs: 5 * MINUTE };
     expect(boundsOf({ kind: 'last', range: '6h' }, young)).toEqual({ fromMs: 0, toMs: 5 * MINUTE });
-    const born: Memory = { firstMs: 0, nowMs: 1000 };
+    const born: HistoryExtent = { firstMs: 0, nowMs: 1000 };
     expect(boundsOf({ kind: 'last', range: 'all' }, born)).toEqual({ fromMs: 1000 - MINUTE, toMs: 1000 });
   });
 });
@@ -32,7 +41,7 @@ describe('steps', () => {
   it('stay within the memory, whatever is dragged', () => {
     fc.assert(
       fc.property(moments, moments, (a, b) => {
-        const period = between(a, b, memory);
+        const period = periodBetween(a, b, memory);
         const { fromMs, toMs } = boundsOf(period, memory);
         expect(fromMs).toBeGreaterThanOrEqual(0);
         expect(toMs - fromMs).toBeGreaterThanOrEqual(10_000);
@@ -43,15 +52,19 @@ describe('steps', () => {
 
   it('go back and forth by half, and not beyond the ends', () => {
     const middle = { fromMs: 100 * MINUTE, toMs: 120 * MINUTE };
-    expect(moved(middle, -1, memory)).toEqual({
+    expect(shiftPeriod(middle, -1, memory)).toEqual({
       kind: 'between',
       fromMs: 90 * MINUTE,
       toMs: 110 * MINUTE,
     });
-    expect(moved(middle, 1, memory)).toEqual({ kind: 'between', fromMs: 110 * MINUTE, toMs: 130 * MINUTE });
-    expect(moved({ fromMs: 0, toMs: MINUTE }, -1, memory)).toBeNull();
-    expect(moved({ fromMs: 599 * MINUTE, toMs: 600 * MINUTE }, 1, memory)).toBeNull();
-    expect(moved({ fromMs: 2 * MINUTE, toMs: 12 * MINUTE }, -1, memory)).toEqual({
+    expect(shiftPeriod(middle, 1, memory)).toEqual({
+      kind: 'between',
+      fromMs: 110 * MINUTE,
+      toMs: 130 * MINUTE,
+    });
+    expect(shiftPeriod({ fromMs: 0, toMs: MINUTE }, -1, memory)).toBeNull();
+    expect(shiftPeriod({ fromMs: 599 * MINUTE, toMs: 600 * MINUTE }, 1, memory)).toBeNull();
+    expect(shiftPeriod({ fromMs: 2 * MINUTE, toMs: 12 * MINUTE }, -1, memory)).toEqual({
       kind: 'between',
       fromMs: 0,
       toMs: 10 * MINUTE,
@@ -59,23 +72,23 @@ describe('steps', () => {
   });
 
   it('go closer around a moment, to ten seconds at the least', () => {
-    const period = closer({ fromMs: 0, toMs: 60 * MINUTE }, 30 * MINUTE, memory);
+    const period = zoomIn({ fromMs: 0, toMs: 60 * MINUTE }, 30 * MINUTE, memory);
     expect(period).toEqual({ kind: 'between', fromMs: 15 * MINUTE, toMs: 45 * MINUTE });
-    expect(lengthOf(closer({ fromMs: 0, toMs: 12_000 }, 6000, memory))).toBe(10_000);
-    expect(closer({ fromMs: 0, toMs: 10_000 }, 0, memory)).toBeNull();
+    expect(lengthOf(zoomIn({ fromMs: 0, toMs: 12_000 }, 6000, memory))).toBe(10_000);
+    expect(zoomIn({ fromMs: 0, toMs: 10_000 }, 0, memory)).toBeNull();
   });
 
   it('go wider until all is seen', () => {
-    expect(wider({ fromMs: 100 * MINUTE, toMs: 120 * MINUTE }, memory)).toEqual({
+    expect(zoomOut({ fromMs: 100 * MINUTE, toMs: 120 * MINUTE }, memory)).toEqual({
       kind: 'between',
       fromMs: 90 * MINUTE,
       toMs: 130 * MINUTE,
     });
-    expect(wider({ fromMs: 10 * MINUTE, toMs: 500 * MINUTE }, memory)).toEqual({
+    expect(zoomOut({ fromMs: 10 * MINUTE, toMs: 500 * MINUTE }, memory)).toEqual({
       kind: 'last',
       range: 'all',
     });
-    expect(wider({ fromMs: 0, toMs: 600 * MINUTE }, memory)).toBeNull();
+    expect(zoomOut({ fromMs: 0, toMs: 600 * MINUTE }, memory)).toBeNull();
   });
 });
 
@@ -86,7 +99,7 @@ describe('what is moved by hand', () => {
   it('stays as long as it is, and within the memory', () => {
     fc.assert(
       fc.property(starts, lengths, fc.integer({ min: -1e9, max: 1e9 }), (fromMs, lengthMs, byMs) => {
-        const { fromMs: begin, toMs } = panned({ fromMs, toMs: fromMs + lengthMs }, byMs, memory);
+        const { fromMs: begin, toMs } = panBounds({ fromMs, toMs: fromMs + lengthMs }, byMs, memory);
         expect(toMs - begin).toBe(lengthMs);
         expect(begin).toBeGreaterThanOrEqual(0);
         expect(toMs).toBeLessThanOrEqual(600 * MINUTE);
@@ -96,12 +109,12 @@ describe('what is moved by hand', () => {
 
   it('is looked at more closely around what is under the pointer', () => {
     const hour = { fromMs: 300 * MINUTE, toMs: 360 * MINUTE };
-    expect(zoomed(hour, 345 * MINUTE, 0.5, memory)).toEqual({
+    expect(zoomBounds(hour, 345 * MINUTE, 0.5, memory)).toEqual({
       fromMs: 322.5 * MINUTE,
       toMs: 352.5 * MINUTE,
     });
-    expect(zoomed(hour, 345 * MINUTE, 1000, memory)).toEqual({ fromMs: 0, toMs: 600 * MINUTE });
-    expect(zoomed(hour, hour.fromMs, 0, memory)).toEqual({
+    expect(zoomBounds(hour, 345 * MINUTE, 1000, memory)).toEqual({ fromMs: 0, toMs: 600 * MINUTE });
+    expect(zoomBounds(hour, hour.fromMs, 0, memory)).toEqual({
       fromMs: hour.fromMs,
       toMs: hour.fromMs + 10_000,
     });

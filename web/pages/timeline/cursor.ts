@@ -1,6 +1,14 @@
 /** Looks up the data under the cursor and the stops for keyboard navigation. */
-import { type Bounds, type Stretch, indexAt, momentsIn, toMs, toPx, within } from '../../lib/stretches.ts';
-import { type Happening, held } from './happening.ts';
+import {
+  type Bounds,
+  type ValueInterval,
+  indexAt,
+  itemsWithin,
+  toMs,
+  toPx,
+  within,
+} from '../../lib/stretches.ts';
+import { type TimelineEvent, eventFromInterval } from './happening.ts';
 
 /**
  * Row 0 is the first cluster-wide row. A pointer cursor is anchored to a pixel, so it stays still as time
@@ -15,51 +23,56 @@ export function cursorMs(cursor: Cursor, bounds: Bounds, widthPx: number): numbe
 }
 
 /** `atLeast` is set when the state predates its first observation, so the duration is a lower bound. */
-export type Told = Happening & { atLeast?: boolean };
+export type CursorEntry = TimelineEvent & { atLeast?: boolean };
 
 /**
  * Returns the state at `atMs`, or an empty array if there is no data. An interval that reaches `nowMs` is
  * ongoing.
  */
-export function heldAt<T>(
-  stretches: readonly Stretch<T>[],
+export function stateAt<T>(
+  intervals: readonly ValueInterval<T>[],
   atMs: number,
   nowMs: number,
-  say: (value: T) => Pick<Happening, 'text' | 'shape'>,
-): Told[] {
-  const index = indexAt(stretches, atMs);
-  const stretch = stretches[index];
-  if (stretch === undefined) return [];
-  return [{ ...held(stretch, nowMs, { kind: 'status', ...say(stretch.value) }), atLeast: index === 0 }];
+  describe: (value: T) => Pick<TimelineEvent, 'text' | 'shape'>,
+): CursorEntry[] {
+  const index = indexAt(intervals, atMs);
+  const interval = intervals[index];
+  if (interval === undefined) return [];
+  return [
+    {
+      ...eventFromInterval(interval, nowMs, { kind: 'status', ...describe(interval.value) }),
+      atLeast: index === 0,
+    },
+  ];
 }
 
 /** Returns the events that were in progress at `atMs` or within `nearPx` of it. */
-export function happeningsNear(
-  happenings: readonly Happening[],
+export function eventsNear(
+  events: readonly TimelineEvent[],
   atMs: number,
   bounds: Bounds,
   widthPx: number,
   nearPx: number,
-): Happening[] {
+): TimelineEvent[] {
   const px = toPx(atMs, bounds, widthPx);
-  return happenings.filter(
-    (happening) =>
-      toPx(happening.atMs, bounds, widthPx) <= px + nearPx &&
-      (happening.endMs === null || toPx(happening.endMs, bounds, widthPx) >= px - nearPx),
+  return events.filter(
+    (event) =>
+      toPx(event.atMs, bounds, widthPx) <= px + nearPx &&
+      (event.endMs === null || toPx(event.endMs, bounds, widthPx) >= px - nearPx),
   );
 }
 
 /** Returns the sorted times within `bounds` at which an interval starts or an event occurs. */
 export function stopsOf(
-  stretches: readonly (readonly Bounds[])[],
-  happenings: readonly Happening[],
+  intervals: readonly (readonly Bounds[])[],
+  events: readonly TimelineEvent[],
   bounds: Bounds,
 ): number[] {
-  const begun = stretches.flatMap((line) =>
+  const starts = intervals.flatMap((line) =>
     within(line, bounds).map(({ fromMs }) => Math.max(fromMs, bounds.fromMs)),
   );
-  const happened = momentsIn(happenings, bounds).map(({ atMs }) => atMs);
-  return [...new Set([...begun, ...happened])].toSorted((a, b) => a - b);
+  const eventTimes = itemsWithin(events, bounds).map(({ atMs }) => atMs);
+  return [...new Set([...starts, ...eventTimes])].toSorted((a, b) => a - b);
 }
 
 /** Returns the previous (-1) or next (1) stop, or `atMs` if there is none. */

@@ -13,15 +13,15 @@ describe('what is asked for', () => {
     fc.assert(
       fc.property(lengths, ends, (lengthMs, agoMs) => {
         const bounds = { fromMs: NOW_MS - agoMs - lengthMs, toMs: NOW_MS - agoMs };
-        const { over, tail } = fetchRangeOf(bounds, memory);
+        const { closed, tail } = fetchRangeOf(bounds, memory);
         const [fromMs, toMs] = [
-          over?.fromMs ?? tail?.fromMs ?? NaN,
-          tail === null ? (over?.toMs ?? NaN) : NOW_MS,
+          closed?.fromMs ?? tail?.fromMs ?? NaN,
+          tail === null ? (closed?.toMs ?? NaN) : NOW_MS,
         ];
         expect(fromMs).toBeLessThanOrEqual(bounds.fromMs);
         expect(toMs).toBeGreaterThanOrEqual(bounds.toMs);
         expect(toMs - fromMs).toBeLessThanOrEqual(3 * lengthMs + HOUR + 1);
-        if (over !== null && tail !== null) expect(over.toMs).toBe(tail.fromMs);
+        if (closed !== null && tail !== null) expect(closed.toMs).toBe(tail.fromMs);
       }),
     );
   });
@@ -30,12 +30,12 @@ describe('what is asked for', () => {
     const at = (nowMs: number) => fetchRangeOf({ fromMs: nowMs - HOUR, toMs: nowMs }, { ...memory, nowMs });
     expect(at(NOW_MS + 60_000)).toEqual(at(NOW_MS));
     expect(fetchRangeOf({ fromMs: NOW_MS - 50 * HOUR, toMs: NOW_MS - 49 * HOUR }, memory).tail).toBeNull();
-    expect(fetchRangeOf({ fromMs: NOW_MS - 60_000, toMs: NOW_MS }, memory).over).toBeNull();
+    expect(fetchRangeOf({ fromMs: NOW_MS - 60_000, toMs: NOW_MS }, memory).closed).toBeNull();
   });
 
   it('begins with the record', () => {
     const young = { firstMs: NOW_MS - HOUR, nowMs: NOW_MS };
-    expect(fetchRangeOf({ fromMs: NOW_MS - 30 * HOUR, toMs: NOW_MS }, young).over?.fromMs).toBe(
+    expect(fetchRangeOf({ fromMs: NOW_MS - 30 * HOUR, toMs: NOW_MS }, young).closed?.fromMs).toBe(
       young.firstMs,
     );
   });

@@ -1,13 +1,13 @@
 import { hasWords } from '../../lib/rows.ts';
-import { type TimelineFilter, wants } from '../../url/timeline-filter.ts';
-import type { Happening } from './happening.ts';
+import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
+import type { TimelineEvent } from './happening.ts';
 
-export const wantsMember = ({ member }: TimelineFilter, name: string): boolean => hasWords(name, member);
+export const matchesMember = ({ member }: TimelineFilter, name: string): boolean => hasWords(name, member);
 
 /** Applies the member and search filters to an entry. `member` is null for a cluster-wide entry. */
-export const wantsWords = (filter: TimelineFilter, member: string | null, words: string): boolean =>
-  (filter.member === '' || (member !== null && wantsMember(filter, member))) &&
-  hasWords(`${member ?? ''} ${words}`, filter.text);
+export const matchesText = (filter: TimelineFilter, member: string | null, entryText: string): boolean =>
+  (filter.member === '' || (member !== null && matchesMember(filter, member))) &&
+  hasWords(`${member ?? ''} ${entryText}`, filter.text);
 
-export const wantsHappening = (filter: TimelineFilter, { kind, member, text, by }: Happening): boolean =>
-  wants(filter, kind) && wantsWords(filter, member, `${text} ${by ?? ''}`);
+export const matchesEvent = (filter: TimelineFilter, { kind, member, text, by }: TimelineEvent): boolean =>
+  includesKind(filter, kind) && matchesText(filter, member, `${text} ${by ?? ''}`);

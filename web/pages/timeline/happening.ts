@@ -1,4 +1,4 @@
-import type { Shape } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
 import type { Bounds } from '../../lib/stretches.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 
@@ -7,7 +7,7 @@ import type { TimelineKind } from '../../url/timeline-filter.ts';
  * If the event was detected after a data gap, `sinceMs` is the last observation before it. `member` is null
  * for a cluster-wide event. `by` is the requester, if known. `shape` is set only for a problem.
  */
-export type Happening = {
+export type TimelineEvent = {
   key: string;
   kind: TimelineKind;
   atMs: number;
@@ -16,26 +16,32 @@ export type Happening = {
   member: string | null;
   text: string;
   by: string | null;
-  shape: Shape | null;
+  shape: StatusShapeKind | null;
 };
 
-type Told = Partial<Happening> & Pick<Happening, 'kind' | 'text'>;
+type EventFields = Partial<TimelineEvent> & Pick<TimelineEvent, 'kind' | 'text'>;
 
 /** Creates an event, which is instantaneous unless `endMs` is given. */
-export const happening = (told: Told & Pick<Happening, 'key' | 'atMs'>): Happening => ({
-  endMs: told.atMs,
+export const createTimelineEvent = (
+  fields: EventFields & Pick<TimelineEvent, 'key' | 'atMs'>,
+): TimelineEvent => ({
+  endMs: fields.atMs,
   sinceMs: null,
   member: null,
   by: null,
   shape: null,
-  ...told,
+  ...fields,
 });
 
 /** Creates an event from an interval. An interval that reaches `untilMs` is ongoing. */
-export const held = ({ fromMs, toMs }: Bounds, untilMs: number, told: Told): Happening =>
-  happening({
-    key: `${fromMs} ${told.member ?? ''} ${told.text}`,
+export const eventFromInterval = (
+  { fromMs, toMs }: Bounds,
+  untilMs: number,
+  fields: EventFields,
+): TimelineEvent =>
+  createTimelineEvent({
+    key: `${fromMs} ${fields.member ?? ''} ${fields.text}`,
     atMs: fromMs,
     endMs: toMs >= untilMs ? null : toMs,
-    ...told,
+    ...fields,
   });

@@ -1,18 +1,18 @@
 /** Maps key presses on the lanes to actions. */
 import type { Bounds } from '../../lib/stretches.ts';
 import type { Period } from '../../url/period.ts';
-import { type Memory, closer, moved, wider } from './bounds.ts';
+import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from './bounds.ts';
 import { nextStop, stopsOf } from './cursor.ts';
-import type { MemberRow, TimelineData } from './timeline-data.ts';
+import type { TimelineMemberRow, TimelineData } from './timeline-data.ts';
 
 /** Number of rows that Page Up and Page Down skip. */
 const PAGE_ROWS = 10;
 
-export type Place = { row: number; atMs: number };
+export type LanePosition = { row: number; atMs: number };
 
 /** The `mark` action sets the start of a selection, or its end if one is in progress. */
-export type Wish =
-  | { kind: 'go'; place: Place }
+export type LaneKeyAction =
+  | { kind: 'go'; position: LanePosition }
   | { kind: 'period'; period: Period }
   | { kind: 'moment'; atMs: number }
   | { kind: 'mark'; atMs: number }
@@ -20,21 +20,21 @@ export type Wish =
   | { kind: 'open'; member: string }
   | { kind: 'leave' };
 
-type Where = { scene: TimelineData; bounds: Bounds; memory: Memory };
+type KeyContext = { timeline: TimelineData; bounds: Bounds; extent: HistoryExtent };
 
 /** Returns null if the key has no binding. */
-export function wishOf(
+export function actionForKey(
   key: string,
   shift: boolean,
-  { row, atMs }: Place,
-  { scene, bounds, memory }: Where,
-): Wish | null {
-  const toRow = (wanted: number): Wish => ({
+  { row, atMs }: LanePosition,
+  { timeline, bounds, extent }: KeyContext,
+): LaneKeyAction | null {
+  const toRow = (target: number): LaneKeyAction => ({
     kind: 'go',
-    place: { row: Math.min(Math.max(wanted, 0), scene.rowCount - 1), atMs },
+    position: { row: Math.min(Math.max(target, 0), timeline.rowCount - 1), atMs },
   });
-  const toMoment = (wantedMs: number): Wish => ({ kind: 'go', place: { row, atMs: wantedMs } });
-  const toPeriod = (period: Period | null): Wish | null =>
+  const toTime = (targetMs: number): LaneKeyAction => ({ kind: 'go', position: { row, atMs: targetMs } });
+  const toPeriod = (period: Period | null): LaneKeyAction | null =>
     period === null ? null : { kind: 'period', period };
   switch (key) {
     case 'ArrowUp':
@@ -47,29 +47,29 @@ export function wishOf(
       return toRow(row + PAGE_ROWS);
     case 'ArrowLeft':
       return shift
-        ? toPeriod(moved(bounds, -1, memory))
-        : toMoment(nextStop(stopsIn(row, scene, bounds), atMs, -1));
+        ? toPeriod(shiftPeriod(bounds, -1, extent))
+        : toTime(nextStop(stopsIn(row, timeline, bounds), atMs, -1));
     case 'ArrowRight':
       return shift
-        ? toPeriod(moved(bounds, 1, memory))
-        : toMoment(nextStop(stopsIn(row, scene, bounds), atMs, 1));
+        ? toPeriod(shiftPeriod(bounds, 1, extent))
+        : toTime(nextStop(stopsIn(row, timeline, bounds), atMs, 1));
     case '[':
-      return toPeriod(moved(bounds, -1, memory));
+      return toPeriod(shiftPeriod(bounds, -1, extent));
     case ']':
-      return toPeriod(moved(bounds, 1, memory));
+      return toPeriod(shiftPeriod(bounds, 1, extent));
     case 'p':
-      return toMoment(nextStop(allStops(scene, bounds), atMs, -1));
+      return toTime(nextStop(allStops(timeline, bounds), atMs, -1));
     case 'n':
-      return toMoment(nextStop(allStops(scene, bounds), atMs, 1));
+      return toTime(nextStop(allStops(timeline, bounds), atMs, 1));
     case 'Home':
-      return toMoment(bounds.fromMs);
+      return toTime(bounds.fromMs);
     case 'End':
-      return toMoment(bounds.toMs - 1);
+      return toTime(bounds.toMs - 1);
     case '+':
     case '=':
-      return toPeriod(closer(bounds, atMs, memory));
+      return toPeriod(zoomIn(bounds, atMs, extent));
     case '-':
-      return toPeriod(wider(bounds, memory));
+      return toPeriod(zoomOut(bounds, extent));
     case 'Enter':
       return { kind: 'moment', atMs };
     case 's':
@@ -77,7 +77,7 @@ export function wishOf(
     case 'z':
       return { kind: 'zoom' };
     case 'm': {
-      const content = scene.rowAt(row);
+      const content = timeline.rowAt(row);
       return content?.kind === 'member' ? { kind: 'open', member: content.member.name } : null;
     }
     case 'Escape':
@@ -87,7 +87,7 @@ export function wishOf(
   }
 }
 
-function linesOf(row: MemberRow, scene: TimelineData): Bounds[][] {
+function linesOf(row: TimelineMemberRow, scene: TimelineData): Bounds[][] {
   const { status, ours } = scene.laneOf(row);
   return [status, ours];
 }
@@ -99,15 +99,15 @@ function stopsIn(row: number, scene: TimelineData, bounds: Bounds): number[] {
     case 'verdict':
       return stopsOf([scene.levels], [], bounds);
     case 'member':
-      return stopsOf(linesOf(content.member, scene), scene.happeningsOf(content.member.name), bounds);
+      return stopsOf(linesOf(content.member, scene), scene.eventsOf(content.member.name), bounds);
     default:
-      return stopsOf([], scene.happeningsIn(content.kind), bounds);
+      return stopsOf([], scene.eventsIn(content.kind), bounds);
   }
 }
 
 const allStops = (scene: TimelineData, bounds: Bounds): number[] =>
   stopsOf(
     [scene.levels, scene.leaders, ...scene.rows.flatMap((row) => linesOf(row, scene))],
-    scene.happenings,
+    scene.events,
     bounds,
   );

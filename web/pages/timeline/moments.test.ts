@@ -8,10 +8,10 @@ import {
   heartbeatWarning,
   lifecycle,
   operation,
-  threeWell,
+  threeHealthy,
   warning,
 } from '~domain/testing/scenes.ts';
-import { type RecordAndPresent, happeningsOf } from './moments.ts';
+import { type EventSources, collectEvents } from './moments.ts';
 
 const change = (id: number, differs: Partial<RecordedChange> = {}): RecordedChange => ({
   id,
@@ -26,17 +26,17 @@ const change = (id: number, differs: Partial<RecordedChange> = {}): RecordedChan
 });
 
 const NOTHING = { changes: [], events: [], operations: [], warnings: [], members: [] };
-const told = (differs: Partial<RecordAndPresent>): RecordAndPresent => ({
+const told = (differs: Partial<EventSources>): EventSources => ({
   changes: [],
   occurrences: [],
   alerts: [],
-  present: null,
+  live: null,
   ...differs,
 });
 
 describe('what happened', () => {
   it('is told of both, the oldest first, and not of what is drawn as a stretch', () => {
-    const happenings = happeningsOf({
+    const happenings = collectEvents({
       changes: [
         change(9),
         change(5, { kind: 'status' }),
@@ -44,7 +44,7 @@ describe('what happened', () => {
       ],
       occurrences: [],
       alerts: [],
-      present: { ...NOTHING, events: [lifecycle(7), lifecycle(1, { requestor: null })] },
+      live: { ...NOTHING, events: [lifecycle(7), lifecycle(1, { requestor: null })] },
     });
     expect(happenings.map(({ kind, member, by }) => [kind, member, by])).toEqual([
       ['events', 'node-1', null],
@@ -63,21 +63,21 @@ describe('what happened', () => {
   it('is one, though the record and the present both tell of it', () => {
     const { id: _id, ...event } = lifecycle(4);
     const recorded: Occurrence = { id: 1000, atMs: event.atMs, member: 'node-1', kind: 'lifecycle', event };
-    const happenings = happeningsOf({
+    const happenings = collectEvents({
       changes: [change(3)],
       occurrences: [recorded],
       alerts: [],
-      present: { ...NOTHING, changes: [change(3)], events: [lifecycle(4)] },
+      live: { ...NOTHING, changes: [change(3)], events: [lifecycle(4)] },
     });
     expect(happenings.map(({ kind }) => kind)).toEqual(['roles', 'events']);
   });
 
   it('to a member is on its lane, and anything else on that of the one that acted', () => {
-    const happenings = happeningsOf({
+    const happenings = collectEvents({
       changes: [change(3)],
       occurrences: [],
       alerts: [],
-      present: {
+      live: {
         ...NOTHING,
         events: [
           lifecycle(1, {
@@ -101,7 +101,7 @@ describe('an operation', () => {
     kind: 'operation',
     operation: operation('a', { status_code: code, status, err: code === 400 ? 'no space' : '' }),
   });
-  const only = (differs: Partial<RecordAndPresent>) => happeningsOf(told(differs));
+  const only = (differs: Partial<EventSources>) => collectEvents(told(differs));
 
   it('lasts from when it was asked for until its end, and says how it went where not well', () => {
     expect(only({ occurrences: [ended(200, 'Success')] })).toMatchObject([
@@ -114,9 +114,9 @@ describe('an operation', () => {
   });
 
   it('has no end time until its completion is recorded', () => {
-    const present = { ...NOTHING, operations: [operation('a')] };
-    expect(only({ present })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (in progress)' }]);
-    expect(only({ present, occurrences: [ended(200, 'Success')] })).toMatchObject([{ endMs: NOW_MS }]);
+    const live = { ...NOTHING, operations: [operation('a')] };
+    expect(only({ live })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (in progress)' }]);
+    expect(only({ live, occurrences: [ended(200, 'Success')] })).toMatchObject([{ endMs: NOW_MS }]);
   });
 });
 
@@ -153,14 +153,14 @@ describe('an action of an operator', () => {
   });
 
   it('says who did what and what came of it, once', () => {
-    const present = { ...NOTHING, actions: [run] };
-    expect(happeningsOf(told({ present }))).toMatchObject([
+    const live = { ...NOTHING, actions: [run] };
+    expect(collectEvents(told({ live }))).toMatchObject([
       { atMs: NOW_MS - MINUTE, endMs: null, member: 'node-3', text: 'ana is evacuating node-3' },
     ]);
-    expect(happeningsOf(told({ present, occurrences: [ended('done', null)] }))).toMatchObject([
+    expect(collectEvents(told({ live, occurrences: [ended('done', null)] }))).toMatchObject([
       { endMs: NOW_MS, text: 'ana evacuated node-3: 2 instances moved, 1 stopped', shape: null },
     ]);
-    expect(happeningsOf(told({ occurrences: [ended('failed', 'no space')] }))).toMatchObject([
+    expect(collectEvents(told({ occurrences: [ended('failed', 'no space')] }))).toMatchObject([
       {
         text: 'ana tried to evacuate node-3, which failed after 2 instances moved, 1 stopped: no space',
         shape: 'offline',
@@ -179,7 +179,7 @@ describe('a warning', () => {
     warning: warning('w', { firstSeenAtMs: NOW_MS - 10 * MINUTE }),
   });
   const spans = (...occurrences: Occurrence[]) =>
-    happeningsOf(told({ occurrences })).map(({ atMs, endMs }) => [
+    collectEvents(told({ occurrences })).map(({ atMs, endMs }) => [
       NOW_MS - atMs,
       endMs === null ? null : NOW_MS - endMs,
     ]);
@@ -199,15 +199,15 @@ describe('a warning', () => {
 
   it('is on the lane of the member in trouble, and not of the one that noticed', () => {
     const warnings = [heartbeatWarning('x', 'node-3', { location: 'node-1' })];
-    const present = { ...NOTHING, warnings, members: threeWell() };
+    const live = { ...NOTHING, warnings, members: threeHealthy() };
     const began: Occurrence = { ...phase(1, NOW_MS, 'began'), member: 'node-2' };
-    const happenings = happeningsOf(told({ present, occurrences: [began] }));
+    const happenings = collectEvents(told({ live, occurrences: [began] }));
     expect(new Set(happenings.map(({ member }) => member))).toEqual(new Set(['node-2', 'node-3']));
   });
 
   it('whose birth is not told of has been there since it was first seen', () => {
     expect(spans(phase(2, NOW_MS - 6000, 'ended'))).toEqual([[10 * MINUTE, 6000]]);
-    const present = { ...NOTHING, warnings: [warning('x')] };
-    expect(happeningsOf(told({ present }))).toMatchObject([{ atMs: NOW_MS - MINUTE, endMs: null }]);
+    const live = { ...NOTHING, warnings: [warning('x')] };
+    expect(collectEvents(told({ live }))).toMatchObject([{ atMs: NOW_MS - MINUTE, endMs: null }]);
   });
 });

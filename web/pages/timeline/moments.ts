@@ -9,16 +9,16 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { foldMoves, instancesIn } from '~domain/instance-events.ts';
 import { type NearbyInstances, actorOf, describeEvents } from '../../lib/event-words.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
-import { type Happening, happening } from './happening.ts';
+import { type TimelineEvent, createTimelineEvent } from './happening.ts';
 import { actionSpans, operationSpans } from './operations.ts';
 import { warningSpans } from './warnings.ts';
 
 /** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
-export type RecordAndPresent = {
+export type EventSources = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   alerts: readonly Alert[];
-  present:
+  live:
     | (Pick<ClusterView, 'changes' | 'events'> &
         Pick<ClusterSnapshot, 'operations' | 'warnings' | 'members' | 'actions'>)
     | null;
@@ -49,16 +49,16 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
 };
 
 /** These changes are drawn as intervals on the lanes, so they are not listed as events. */
-const DRAWN: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'leader', 'verdict']);
+const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'leader', 'verdict']);
 
 /**
  * An event about a member goes on that member's lane. Other events go on the lane of the member that handled
  * them.
  */
-const MEMBERS = '/1.0/cluster/members/';
+const MEMBERS_PATH = '/1.0/cluster/members/';
 
-const fromChange = (change: RecordedChange): Happening =>
-  happening({
+const fromChange = (change: RecordedChange): TimelineEvent =>
+  createTimelineEvent({
     key: `change-${change.id}`,
     kind: KINDS[change.kind],
     atMs: change.atMs,
@@ -73,20 +73,20 @@ const fromChange = (change: RecordedChange): Happening =>
 const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
   `event-${atMs} ${action} ${project} ${source}`;
 
-function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): Happening {
+function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
   const { before, name, after } = describeEvents([event], nearby);
-  return happening({
+  return createTimelineEvent({
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
-    member: event.source.startsWith(MEMBERS) ? event.subject : (event.location ?? event.movedTo ?? null),
+    member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
     text: [before, name, after].filter((word) => word !== '').join(' '),
     by: actorOf(event),
   });
 }
 
-function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): Happening {
-  return happening({
+function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): TimelineEvent {
+  return createTimelineEvent({
     key: `alert-${id}`,
     kind: 'alerts',
     atMs: beganAtMs,
@@ -98,21 +98,21 @@ function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): H
 }
 
 /** Returns the deduplicated events, sorted by start time, oldest first. */
-export function happeningsOf({ changes, occurrences, alerts, present }: RecordAndPresent): Happening[] {
-  const heard = [
-    ...(present?.events ?? []),
+export function collectEvents({ changes, occurrences, alerts, live }: EventSources): TimelineEvent[] {
+  const received = [
+    ...(live?.events ?? []),
     ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
   ];
-  const events = foldMoves([...new Map(heard.map((event) => [eventKey(event), event])).values()]);
+  const events = foldMoves([...new Map(received.map((event) => [eventKey(event), event])).values()]);
   const nearby = instancesIn(events);
   const all = [
-    ...[...(present?.changes ?? []), ...changes].filter(({ kind }) => !DRAWN.has(kind)).map(fromChange),
+    ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
     ...events.map((event) => fromEvent(event, nearby)),
-    ...operationSpans(occurrences, present?.operations ?? []),
-    ...actionSpans(occurrences, present?.actions ?? []),
-    ...warningSpans(occurrences, present?.warnings ?? [], present?.members ?? []),
+    ...operationSpans(occurrences, live?.operations ?? []),
+    ...actionSpans(occurrences, live?.actions ?? []),
+    ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),
     ...alerts.map(fromAlert),
   ];
-  const once = new Map(all.map((each) => [each.key, each]));
-  return [...once.values()].toSorted((a, b) => a.atMs - b.atMs);
+  const unique = new Map(all.map((each) => [each.key, each]));
+  return [...unique.values()].toSorted((a, b) => a.atMs - b.atMs);
 }

@@ -1,11 +1,11 @@
 /** Converts operations and operator actions to timeline events that span from request to completion. */
-import { type ToldAction, describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
+import { type DescribedAction, describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal } from '~domain/operation.ts';
 import { subjectLabels } from '../../lib/progress.ts';
-import { type Happening, happening } from './happening.ts';
+import { type TimelineEvent, createTimelineEvent } from './happening.ts';
 
 const FAILURE = 400;
 const SUCCESS = 200;
@@ -16,62 +16,62 @@ const SUCCESS = 200;
  */
 export function operationSpans(
   occurrences: readonly Occurrence[],
-  present: readonly Operation[],
-): Happening[] {
-  const told = occurrences.flatMap((occurrence) =>
+  live: readonly Operation[],
+): TimelineEvent[] {
+  const recorded = occurrences.flatMap((occurrence) =>
     occurrence.kind === 'operation' ? [toSpan(occurrence.operation, occurrence.atMs, occurrence.member)] : [],
   );
-  const now = present.map((operation) =>
+  const current = live.map((operation) =>
     toSpan(
       operation,
       isFinal(operation) ? (operation.updatedAtMs ?? operation.createdAtMs) : null,
       operation.location === '' ? null : operation.location,
     ),
   );
-  return [...now, ...told].filter((span) => span !== null);
+  return [...current, ...recorded].filter((span) => span !== null);
 }
 
 /** `endMs` is null for a running operation. Returns null if the operation has no timestamp. */
-function toSpan(operation: Operation, endMs: number | null, member: string | null): Happening | null {
+function toSpan(operation: Operation, endMs: number | null, member: string | null): TimelineEvent | null {
   const atMs = operation.createdAtMs ?? endMs;
   if (atMs === null) return null;
   const { id, requestor, status_code: code } = operation;
-  return happening({
+  return createTimelineEvent({
     key: `operation-${id}`,
     kind: 'operations',
     atMs,
     endMs: endMs === null ? null : Math.max(endMs, atMs),
     member,
-    text: words(operation),
+    text: describeOperation(operation),
     by: requestor,
     shape: code === FAILURE ? 'offline' : code > SUCCESS ? 'attention' : null,
   });
 }
 
 /** Includes the outcome unless the operation succeeded: `Creating instance web-1: Failure, no space left`. */
-function words(operation: Operation): string {
+function describeOperation(operation: Operation): string {
   const { description, status, status_code: code, err } = operation;
-  const what = [description, ...subjectLabels(operation)].join(' ');
-  if (code < SUCCESS) return `${what} (in progress)`;
-  return code === SUCCESS ? what : `${what}: ${[status, err].filter((part) => part !== '').join(', ')}`;
+  const summary = [description, ...subjectLabels(operation)].join(' ');
+  if (code < SUCCESS) return `${summary} (in progress)`;
+  return code === SUCCESS ? summary : `${summary}: ${[status, err].filter((part) => part !== '').join(', ')}`;
 }
 
 /** Combines live and recorded operator actions. */
-export function actionSpans(occurrences: readonly Occurrence[], present: readonly ActionRun[]): Happening[] {
-  const told = occurrences.flatMap((occurrence) =>
+export function actionSpans(occurrences: readonly Occurrence[], live: readonly ActionRun[]): TimelineEvent[] {
+  const recorded = occurrences.flatMap((occurrence) =>
     occurrence.kind === 'action' ? [toActionSpan(occurrence.action, occurrence.atMs, occurrence.member)] : [],
   );
-  const now = present.map((run) =>
+  const current = live.map((run) =>
     toActionSpan({ ...run, ...partsOfAction(run.action) }, run.endedAtMs, memberOfAction(run.action)),
   );
-  return [...now, ...told];
+  return [...current, ...recorded];
 }
 
-type TimedAction = ToldAction & Pick<ActionRun, 'id' | 'startedAtMs' | 'message'>;
+type TimedAction = DescribedAction & Pick<ActionRun, 'id' | 'startedAtMs' | 'message'>;
 
-function toActionSpan(action: TimedAction, endMs: number | null, member: string | null): Happening {
+function toActionSpan(action: TimedAction, endMs: number | null, member: string | null): TimelineEvent {
   const { id, startedAtMs, state, message } = action;
-  return happening({
+  return createTimelineEvent({
     key: `action-${id}`,
     kind: 'operations',
     atMs: startedAtMs,

@@ -1,61 +1,70 @@
 /** Flattens the timeline into filtered table entries, newest first. */
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
-import { type Bounds, type Stretch, within } from '../../lib/stretches.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { type Bounds, type ValueInterval, within } from '../../lib/stretches.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
-import { BLIND_CAUSE_WORDS } from '~wire/moment.ts';
-import { type Happening, held } from './happening.ts';
+import { DATA_GAP_LABELS } from '~wire/moment.ts';
+import { type TimelineEvent, eventFromInterval } from './happening.ts';
 import {
   levelShape,
-  oursShape,
-  oursWord,
+  laneProbeShape,
+  laneProbeLabel,
   statusShape,
-  statusWord,
+  laneStatusLabel,
 } from '../../components/lanes/member-lanes.ts';
 import type { TimelineData } from './timeline-data.ts';
-import { wantsHappening, wantsWords } from './filter.ts';
+import { matchesEvent, matchesText } from './filter.ts';
 
-export function entriesOf(scene: TimelineData, bounds: Bounds, filter: TimelineFilter): Happening[] {
-  const { rows, levels, leaders, blind, happenings } = scene;
-  const told = <T>(
+export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: TimelineFilter): TimelineEvent[] {
+  const { rows, levels, leaders, blind, events } = timeline;
+  const toEntries = <T>(
     kind: TimelineKind,
-    stretches: readonly Stretch<T>[],
-    say: (value: T) => Partial<Happening> & { text: string },
-  ): Happening[] =>
-    within(stretches, bounds).map((stretch) => held(stretch, scene.endMs, { kind, ...say(stretch.value) }));
+    intervals: readonly ValueInterval<T>[],
+    describe: (value: T) => Partial<TimelineEvent> & { text: string },
+  ): TimelineEvent[] =>
+    within(intervals, bounds).map((interval) =>
+      eventFromInterval(interval, timeline.endMs, { kind, ...describe(interval.value) }),
+    );
   const entries = [
-    ...told('verdict', levels, (level) => ({
-      text: `status ${LEVEL_LOOKS[level].word}`,
+    ...toEntries('verdict', levels, (level) => ({
+      text: `status ${LEVEL_STYLES[level].label}`,
       shape: levelShape(level),
     })),
-    ...told('leader', leaders, (member) => ({
+    ...toEntries('leader', leaders, (member) => ({
       member,
       text: member === null ? 'leader unknown' : 'database leader',
     })),
     ...rows.flatMap((row) => {
       const { name: member, status, ours } = row.lane;
-      const lane = scene.laneOf(row);
+      const lane = timeline.laneOf(row);
       // Drop the trailing intervals that `endLane` adds. They only mean that no newer data has arrived.
-      const said = lane.status.slice(0, status.length);
-      const seen = lane.ours.slice(0, ours.length).filter(({ value }) => value !== 'absent');
+      const reported = lane.status.slice(0, status.length);
+      const probed = lane.ours.slice(0, ours.length).filter(({ value }) => value !== 'absent');
       return [
-        ...told('status', said, (value) => ({
+        ...toEntries('status', reported, (value) => ({
           member,
-          text: statusWord(value),
+          text: laneStatusLabel(value),
           shape: statusShape(value),
         })),
-        ...told('answers', seen, (value) => ({ member, text: oursWord(value), shape: oursShape(value) })),
+        ...toEntries('answers', probed, (value) => ({
+          member,
+          text: laneProbeLabel(value),
+          shape: laneProbeShape(value),
+        })),
       ];
     }),
-    ...happenings.filter(
+    ...events.filter(
       ({ atMs, endMs }) => atMs < bounds.toMs && Math.max(endMs ?? Infinity, atMs + 1) > bounds.fromMs,
     ),
   ];
   // Data gaps ignore the type and member filters. Otherwise, missing data would look like a period without
   // changes.
-  const unseen = told('verdict', blind, (cause) => ({ text: BLIND_CAUSE_WORDS[cause], shape: 'unknown' }));
+  const gapEntries = toEntries('verdict', blind, (cause) => ({
+    text: DATA_GAP_LABELS[cause],
+    shape: 'unknown',
+  }));
   return [
-    ...unseen.filter(({ text }) => wantsWords({ ...filter, member: '' }, null, text)),
-    ...entries.filter((entry) => wantsHappening(filter, entry)),
+    ...gapEntries.filter(({ text }) => matchesText({ ...filter, member: '' }, null, text)),
+    ...entries.filter((entry) => matchesEvent(filter, entry)),
     // The sort is stable, so for equal times the cluster's entries come before the members'.
   ].toSorted((a, b) => b.atMs - a.atMs);
 }

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import type { Trails } from '~wire/series.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { verdictOf } from '~domain/testing/reasons.ts';
 import { MINUTE, NOW_MS, failed, lifecycle, memberRow, online, snapshotOf } from '~domain/testing/scenes.ts';
-import { statusShape, statusWord } from '../../components/lanes/member-lanes.ts';
+import { statusShape, laneStatusLabel } from '../../components/lanes/member-lanes.ts';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
-import type { Memory } from './bounds.ts';
-import { type Place, wishOf } from './lane-keys.ts';
-import { cursorMs, happeningsNear, heldAt, nextStop, stopsOf } from './cursor.ts';
-import { type Present, pastOf, sceneOf } from './timeline-data.ts';
+import type { HistoryExtent } from './bounds.ts';
+import { type LanePosition, actionForKey } from './lane-keys.ts';
+import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './cursor.ts';
+import { type LiveClusterState, buildHistory, buildTimelineData } from './timeline-data.ts';
 import { entriesOf } from './table-entries.ts';
 
 const ago = (ms: number): number => NOW_MS - ms;
 const members = memberRow(30, (name) => online(name));
 const snapshot = snapshotOf({ members, watchedSinceMs: ago(10 * MINUTE) });
 const view = { seq: 1, snapshot, changes: [], events: [lifecycle(1, { atMs: ago(30_000) })] };
-const trails: Trails = {
+const trails: StatusHistory = {
   nowMs: NOW_MS,
   fromMs: ago(10 * MINUTE),
   toMs: NOW_MS,
@@ -39,20 +39,20 @@ const trails: Trails = {
   levels: [{ fromMs: ago(10 * MINUTE), level: 'ok' }],
 };
 const ALL: TimelineFilter = { member: '', text: '', kinds: [] };
-const present = { changes: [], events: view.events, operations: [], warnings: [], members: [] };
-const told = { changes: [], occurrences: [], alerts: [], present };
-const past = pastOf(trails, true, told, ALL);
+const live = { changes: [], events: view.events, operations: [], warnings: [], members: [] };
+const told = { changes: [], occurrences: [], alerts: [], live };
+const past = buildHistory(trails, true, told, ALL);
 const names = members.map(({ server_name }) => server_name);
-const sceneAt = (filter: TimelineFilter, differs: Partial<Present> = {}) =>
-  sceneOf(
+const sceneAt = (filter: TimelineFilter, differs: Partial<LiveClusterState> = {}) =>
+  buildTimelineData(
     names,
-    pastOf(trails, true, told, filter),
+    buildHistory(trails, true, told, filter),
     { view, verdict: verdictOf({ members }), nowMs: NOW_MS, ...differs },
     filter,
   );
-const scene = sceneAt(ALL);
+const timeline = sceneAt(ALL);
 const bounds = { fromMs: ago(5 * MINUTE), toMs: NOW_MS };
-const memory: Memory = { firstMs: ago(10 * MINUTE), nowMs: NOW_MS };
+const extent: HistoryExtent = { firstMs: ago(10 * MINUTE), nowMs: NOW_MS };
 
 describe('a time in which no member gave a list', () => {
   it('hides nothing of what Rollcall saw itself, unlike one in which it was stopped', () => {
@@ -60,9 +60,9 @@ describe('a time in which no member gave a list', () => {
       { fromMs: ago(90_000), toMs: ago(60_000), cause: 'unanswered' as const },
       { fromMs: ago(50_000), toMs: ago(40_000), cause: 'not-running' as const },
     ];
-    const { blind: spots, gaps } = sceneOf(
+    const { blind: spots, gaps } = buildTimelineData(
       names,
-      pastOf({ ...trails, blind }, true, { changes: [], occurrences: [], alerts: [], present }, ALL),
+      buildHistory({ ...trails, blind }, true, { changes: [], occurrences: [], alerts: [], live }, ALL),
       { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
       ALL,
     );
@@ -73,7 +73,7 @@ describe('a time in which no member gave a list', () => {
 
 describe('the rows', () => {
   it('are those of the cluster and then the members', () => {
-    expect([0, 1, 4, 5, 34, 35].map((row) => scene.rowAt(row)?.kind)).toEqual([
+    expect([0, 1, 4, 5, 34, 35].map((row) => timeline.rowAt(row)?.kind)).toEqual([
       'verdict',
       'events',
       'notes',
@@ -81,26 +81,26 @@ describe('the rows', () => {
       'member',
       undefined,
     ]);
-    expect(scene.rowCount).toBe(35);
+    expect(timeline.rowCount).toBe(35);
   });
 
   it('are those that are wanted', () => {
     expect(sceneAt({ ...ALL, kinds: ['status', 'warnings'] }).headRows).toEqual(['warnings', 'notes']);
     expect(sceneAt({ ...ALL, kinds: ['config'] }).headRows).toEqual(['events', 'notes']);
-    expect(sceneAt({ ...ALL, kinds: ['config'] }).happenings).toEqual([]);
-    expect(sceneAt({ ...ALL, text: 'WEB-1 start' }).happenings).toHaveLength(1);
-    expect(sceneAt({ ...ALL, text: 'web-2' }).happenings).toEqual([]);
-    expect(sceneAt({ ...ALL, member: 'node-2' }).happenings).toEqual([]);
+    expect(sceneAt({ ...ALL, kinds: ['config'] }).events).toEqual([]);
+    expect(sceneAt({ ...ALL, text: 'WEB-1 start' }).events).toHaveLength(1);
+    expect(sceneAt({ ...ALL, text: 'web-2' }).events).toEqual([]);
+    expect(sceneAt({ ...ALL, member: 'node-2' }).events).toEqual([]);
   });
 });
 
 describe('the keys', () => {
   const NODE_2 = 6;
-  const press = (key: string, place: Place = { row: NODE_2, atMs: NOW_MS - 1 }, shift = false) =>
-    wishOf(key, shift, place, { scene, bounds, memory });
-  const placeAfter = (key: string, place?: Place): Place | undefined => {
+  const press = (key: string, place: LanePosition = { row: NODE_2, atMs: NOW_MS - 1 }, shift = false) =>
+    actionForKey(key, shift, place, { timeline, bounds, extent });
+  const placeAfter = (key: string, place?: LanePosition): LanePosition | undefined => {
     const wish = press(key, place);
-    return wish?.kind === 'go' ? wish.place : undefined;
+    return wish?.kind === 'go' ? wish.position : undefined;
   };
 
   it('go from lane to lane, and not beyond the last', () => {
@@ -112,7 +112,7 @@ describe('the keys', () => {
 
   it('go from change to change of either witness, and to the ends', () => {
     const stops: number[] = [];
-    let place: Place = { row: NODE_2, atMs: NOW_MS - 1 };
+    let place: LanePosition = { row: NODE_2, atMs: NOW_MS - 1 };
     for (let step = 0; step < 5; step += 1) {
       place = placeAfter('ArrowLeft', place) ?? place;
       stops.push(NOW_MS - place.atMs);
@@ -124,7 +124,7 @@ describe('the keys', () => {
   });
 
   it('go from change to change of all lanes', () => {
-    const at = (agoMs: number): Place => ({ row: 0, atMs: ago(agoMs) });
+    const at = (agoMs: number): LanePosition => ({ row: 0, atMs: ago(agoMs) });
     expect(placeAfter('p', at(1000))).toEqual(at(20_000));
     expect(placeAfter('p', at(20_000))).toEqual(at(30_000));
     expect(placeAfter('n', at(90_000))).toEqual(at(60_000));
@@ -153,11 +153,11 @@ describe('the keys', () => {
 
 describe('a reading', () => {
   it('says since when and for how long, and what it does not know', () => {
-    const { status } = scene.laneOf(
-      scene.rows[1] ?? { name: '', member: online('x'), lane: past.laneOf('x') },
+    const { status } = timeline.laneOf(
+      timeline.rows[1] ?? { name: '', member: online('x'), lane: past.laneOf('x') },
     );
     const readAt = (atMs: number) =>
-      heldAt(status, atMs, NOW_MS, (word) => ({ text: statusWord(word), shape: statusShape(word) }));
+      stateAt(status, atMs, NOW_MS, (word) => ({ text: laneStatusLabel(word), shape: statusShape(word) }));
     const offline = { text: 'Offline', atMs: ago(60_000), endMs: ago(20_000), atLeast: false };
     expect(readAt(ago(40_000))).toMatchObject([offline]);
     expect(readAt(ago(1000))).toMatchObject([{ atMs: ago(20_000), endMs: null }]);
@@ -169,20 +169,20 @@ describe('a reading', () => {
     expect(cursorMs({ row: 0, by: 'pointer', px: 50 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(500);
     expect(cursorMs({ row: 0, by: 'pointer', px: 500 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(999);
     expect(cursorMs({ row: 0, by: 'keys', atMs: -5 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(0);
-    const found = happeningsNear(scene.happenings, ago(31_000), bounds, 600, 6);
+    const found = eventsNear(timeline.events, ago(31_000), bounds, 600, 6);
     expect(found.map(({ text }) => text)).toEqual(['started web-1']);
-    expect(happeningsNear(scene.happenings, ago(60_000), bounds, 600, 6)).toEqual([]);
+    expect(eventsNear(timeline.events, ago(60_000), bounds, 600, 6)).toEqual([]);
   });
 
   it('knows where something begins', () => {
-    expect(stopsOf([scene.levels], scene.happenings, bounds)).toEqual([bounds.fromMs, ago(30_000)]);
+    expect(stopsOf([timeline.levels], timeline.events, bounds)).toEqual([bounds.fromMs, ago(30_000)]);
     expect([nextStop([1, 5], 1, 1), nextStop([1, 5], 5, 1), nextStop([1, 5], 4, -1)]).toEqual([5, 5, 1]);
   });
 });
 
 describe('the table', () => {
   it('has all that is drawn in that time, the newest first', () => {
-    const entries = entriesOf(scene, bounds, ALL);
+    const entries = entriesOf(timeline, bounds, ALL);
     const times = entries.map(({ atMs }) => atMs);
     expect(times).toEqual(times.toSorted((a, b) => b - a));
     // One status and one probe entry per member, two more of each for node-2, the verdict, the leader and one
@@ -204,16 +204,16 @@ describe('the table', () => {
   });
 
   it('has no entry for a member of whom no more was heard since the record was read', () => {
-    const read = pastOf({ ...trails, toMs: ago(3000) }, true, told, ALL);
+    const read = buildHistory({ ...trails, toMs: ago(3000) }, true, told, ALL);
     const without = snapshotOf({ members: members.slice(0, -1), watchedSinceMs: ago(10 * MINUTE) });
     const now = { view: { ...view, snapshot: without }, verdict: verdictOf({ members }), nowMs: NOW_MS };
-    const entries = entriesOf(sceneOf(names, read, now, ALL), bounds, ALL);
+    const entries = entriesOf(buildTimelineData(names, read, now, ALL), bounds, ALL);
     const left = entries.filter(({ member }) => member === names.at(-1));
     expect(left.map(({ text }) => text)).toEqual(['Online', 'reachable']);
   });
 
   it('leaves out what ended before or began after', () => {
-    const early = entriesOf(scene, { fromMs: ago(5 * MINUTE), toMs: ago(4 * MINUTE) }, ALL);
+    const early = entriesOf(timeline, { fromMs: ago(5 * MINUTE), toMs: ago(4 * MINUTE) }, ALL);
     expect(early).toHaveLength(30 * 2 + 2);
   });
 });
@@ -229,15 +229,20 @@ describe('what ends', () => {
   };
 
   it('is the present while data come, and the last of them otherwise', () => {
-    expect(scene.levels.at(-1)).toMatchObject({ toMs: NOW_MS, value: 'ok' });
+    expect(timeline.levels.at(-1)).toMatchObject({ toMs: NOW_MS, value: 'ok' });
     const old = sceneAt(ALL, stale);
     expect(old.levels.at(-1)).toEqual({ fromMs: ago(staleMs), toMs: NOW_MS, value: 'unknown' });
     expect(old.leaders.at(-1)).toEqual({ fromMs: ago(staleMs), toMs: NOW_MS, value: null });
   });
 
   it('is the end of what was read where that does not reach to now', () => {
-    const over = pastOf({ ...trails, toMs: ago(MINUTE) }, false, told, ALL);
-    const then = sceneOf(names, over, { view, verdict: verdictOf({ members }), nowMs: NOW_MS }, ALL);
+    const over = buildHistory({ ...trails, toMs: ago(MINUTE) }, false, told, ALL);
+    const then = buildTimelineData(
+      names,
+      over,
+      { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
+      ALL,
+    );
     expect(then.endMs).toBe(ago(MINUTE));
     expect(then.levels.at(-1)?.toMs).toBe(ago(MINUTE));
     const [row] = then.rows;

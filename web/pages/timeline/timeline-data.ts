@@ -1,48 +1,42 @@
 /** Builds the data model that all timeline components share. */
 import type { ClusterView } from '~wire/delta.ts';
-import type { BlindSpot } from '~wire/moment.ts';
-import type { Trails } from '~wire/series.ts';
+import type { DataGap } from '~wire/moment.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
-import { sawNothing } from '~domain/recording-gap.ts';
-import { lxdWord } from '~domain/witness.ts';
-import { type Stretch, endedAt, stretchesOf } from '../../lib/stretches.ts';
-import { type TimelineFilter, type TimelineKind, wants } from '../../url/timeline-filter.ts';
+import { isUnrecordedGap } from '~domain/recording-gap.ts';
+import { reportedStatusOf } from '~domain/witness.ts';
+import { type ValueInterval, endedAt, toIntervals } from '../../lib/stretches.ts';
+import { type TimelineFilter, type TimelineKind, includesKind } from '../../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './geometry.ts';
-import type { Happening } from './happening.ts';
-import {
-  type LastSeen,
-  type Lane,
-  endLane,
-  heardUntil,
-  lanesOf,
-} from '../../components/lanes/member-lanes.ts';
-import { type RecordAndPresent, happeningsOf } from './moments.ts';
-import { wantsHappening } from './filter.ts';
+import type { TimelineEvent } from './happening.ts';
+import { type LastSeen, type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
+import { type EventSources, collectEvents } from './moments.ts';
+import { matchesEvent } from './filter.ts';
 
 /** `member` is null if the member is no longer in the cluster. */
-export type MemberRow = { name: string; member: Member | null; lane: Lane };
+export type TimelineMemberRow = { name: string; member: Member | null; lane: Lane };
 
-export type Row = { kind: HeadRow } | { kind: 'member'; member: MemberRow };
+export type TimelineRow = { kind: HeadRow } | { kind: 'member'; member: TimelineMemberRow };
 
 /** The part of the timeline data that does not change on each clock tick. */
-export type Past = {
+export type TimelineHistory = {
   /** Whether the range extends to now and continues with live data. */
   live: boolean;
   /** End of the loaded range. */
   toMs: number;
   names: readonly string[];
   laneOf(name: string): Lane;
-  levels: readonly Stretch<Level>[];
-  leaders: readonly Stretch<string | null>[];
-  blind: readonly BlindSpot[];
-  happenings: readonly Happening[];
+  levels: readonly ValueInterval<Level>[];
+  leaders: readonly ValueInterval<string | null>[];
+  blind: readonly DataGap[];
+  events: readonly TimelineEvent[];
   /** Cluster-wide events are stored under the null key. */
-  byMember: ReadonlyMap<string | null, Happening[]>;
-  byRow: ReadonlyMap<HeadRow, Happening[]>;
+  byMember: ReadonlyMap<string | null, TimelineEvent[]>;
+  byRow: ReadonlyMap<HeadRow, TimelineEvent[]>;
 };
 
-const NOTHING: Pick<Trails, 'toMs' | 'blind' | 'members' | 'leaders' | 'levels'> = {
+const EMPTY_HISTORY: Pick<StatusHistory, 'toMs' | 'blind' | 'members' | 'leaders' | 'levels'> = {
   toMs: 0,
   blind: [],
   members: {},
@@ -55,97 +49,99 @@ const rowOf = (kind: TimelineKind): HeadRow =>
   kind === 'operations' || kind === 'warnings' || kind === 'alerts' ? kind : 'events';
 
 /** Combines the status history with the events that match the filter. */
-export function pastOf(
-  trails: Trails | null,
+export function buildHistory(
+  trails: StatusHistory | null,
   live: boolean,
-  told: RecordAndPresent,
+  sources: EventSources,
   filter: TimelineFilter,
-): Past {
-  const { toMs, members, levels, leaders, blind } = trails ?? NOTHING;
-  const happenings = happeningsOf(told).filter((happening) => wantsHappening(filter, happening));
+): TimelineHistory {
+  const { toMs, members, levels, leaders, blind } = trails ?? EMPTY_HISTORY;
+  const events = collectEvents(sources).filter((event) => matchesEvent(filter, event));
   return {
     live,
     toMs,
     names: Object.keys(members),
     laneOf: lanesOf(members),
-    levels: stretchesOf(levels, ({ level }) => level),
-    leaders: stretchesOf(leaders, ({ member }) => member),
+    levels: toIntervals(levels, ({ level }) => level),
+    leaders: toIntervals(leaders, ({ member }) => member),
     blind,
-    happenings,
-    byMember: Map.groupBy(happenings, ({ member }) => member),
-    byRow: Map.groupBy(happenings, ({ kind }) => rowOf(kind)),
+    events,
+    byMember: Map.groupBy(events, ({ member }) => member),
+    byRow: Map.groupBy(events, ({ kind }) => rowOf(kind)),
   };
 }
 
-export type Present = { view: Pick<ClusterView, 'snapshot'>; verdict: Verdict; nowMs: number };
+export type LiveClusterState = { view: Pick<ClusterView, 'snapshot'>; verdict: Verdict; nowMs: number };
 
 export type TimelineData = {
-  rows: readonly MemberRow[];
+  rows: readonly TimelineMemberRow[];
   headRows: readonly HeadRow[];
-  levels: readonly Stretch<Level>[];
-  leaders: readonly Stretch<string | null>[];
+  levels: readonly ValueInterval<Level>[];
+  leaders: readonly ValueInterval<string | null>[];
   /** Data gaps. `open` is true if a gap has no known end. */
-  blind: readonly (Stretch<BlindSpot['cause']> & { open: boolean })[];
+  blind: readonly (ValueInterval<DataGap['cause']> & { open: boolean })[];
   /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
   gaps: TimelineData['blind'];
-  happenings: readonly Happening[];
+  events: readonly TimelineEvent[];
   nowMs: number;
   /** End of the available data. */
   endMs: number;
-  happeningsOf(member: string): readonly Happening[];
-  happeningsIn(row: HeadRow): readonly Happening[];
+  eventsOf(member: string): readonly TimelineEvent[];
+  eventsIn(row: HeadRow): readonly TimelineEvent[];
   /** Returns the times of the member's latest reported status and latest probe. */
-  heard(row: MemberRow): LastSeen;
+  lastSeen(row: TimelineMemberRow): LastSeen;
   /** Returns the member's lane, extended to `endMs`. */
-  laneOf(row: MemberRow): Lane;
+  laneOf(row: TimelineMemberRow): Lane;
   rowCount: number;
   /** Index 0 is the first cluster-wide row. Returns null if the index is out of range. */
-  rowAt(index: number): Row | null;
+  rowAt(index: number): TimelineRow | null;
 };
 
-const NONE: readonly Happening[] = [];
+const NO_EVENTS: readonly TimelineEvent[] = [];
 
 /**
  * Returns the cluster-wide rows to show. Notes are never filtered out. Alerts are rare, so their row appears
  * only when there are any.
  */
-function headRowsOf(filter: TimelineFilter, { byRow }: Past): HeadRow[] {
-  const events = (['members', 'roles', 'config', 'events'] as const).some((kind) => wants(filter, kind));
-  const wanted: Readonly<Record<HeadRow, boolean>> = {
-    verdict: wants(filter, 'verdict'),
+function headRowsOf(filter: TimelineFilter, { byRow }: TimelineHistory): HeadRow[] {
+  const events = (['members', 'roles', 'config', 'events'] as const).some((kind) =>
+    includesKind(filter, kind),
+  );
+  const visible: Readonly<Record<HeadRow, boolean>> = {
+    verdict: includesKind(filter, 'verdict'),
     events,
-    operations: wants(filter, 'operations'),
-    warnings: wants(filter, 'warnings'),
-    alerts: (byRow.get('alerts') ?? NONE).length > 0,
+    operations: includesKind(filter, 'operations'),
+    warnings: includesKind(filter, 'warnings'),
+    alerts: (byRow.get('alerts') ?? NO_EVENTS).length > 0,
     notes: true,
   };
-  return HEAD_ROWS.filter((row) => wanted[row]);
+  return HEAD_ROWS.filter((row) => visible[row]);
 }
 
 /** Builds the timeline data for the current time, with one row per name in the given order. */
-export function sceneOf(
+export function buildTimelineData(
   names: readonly string[],
-  past: Past,
-  { view, verdict, nowMs }: Present,
+  history: TimelineHistory,
+  { view, verdict, nowMs }: LiveClusterState,
   filter: TimelineFilter,
 ): TimelineData {
   const { snapshot } = view;
-  const { live, toMs: knownToMs } = past;
+  const { live, toMs: knownToMs } = history;
   const endMs = live ? nowMs : knownToMs;
   const present = new Map(snapshot.members.map((member) => [member.server_name, member]));
-  const rows = names.map((name): MemberRow => ({
+  const rows = names.map((name): TimelineMemberRow => ({
     name,
     member: present.get(name) ?? null,
-    lane: past.laneOf(name),
+    lane: history.laneOf(name),
   }));
-  const heard = ({ member }: MemberRow): LastSeen =>
-    live && member !== null ? heardUntil(member, snapshot, nowMs) : { lxdMs: knownToMs, oursMs: knownToMs };
+  const heard = ({ member }: TimelineMemberRow): LastSeen =>
+    live && member !== null ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, oursMs: knownToMs };
   const listMs = snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs;
-  const stale = snapshot.members.some((member) => lxdWord(member, snapshot, nowMs).stale);
+  const stale = snapshot.members.some((member) => reportedStatusOf(member, snapshot, nowMs).stale);
   const untilMs = (lost: boolean): number => (live ? (lost ? listMs : nowMs) : knownToMs);
-  const headRows = headRowsOf(filter, past);
-  const lanes = new Map<MemberRow, Lane>();
-  const blind = past.blind.map(({ fromMs, toMs, cause }) => ({
+  const headRows = headRowsOf(filter, history);
+  const lanes = new Map<TimelineMemberRow, Lane>();
+  const blind = history.blind.map(({ fromMs, toMs, cause }) => ({
     fromMs,
     toMs: toMs ?? endMs,
     value: cause,
@@ -154,16 +150,16 @@ export function sceneOf(
   return {
     rows,
     headRows,
-    levels: endedAt(past.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
-    leaders: endedAt(past.leaders, null, untilMs(stale), endMs),
+    levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
+    leaders: endedAt(history.leaders, null, untilMs(stale), endMs),
     blind,
-    gaps: blind.filter(({ value }) => sawNothing({ cause: value })),
-    happenings: past.happenings,
+    gaps: blind.filter(({ value }) => isUnrecordedGap({ cause: value })),
+    events: history.events,
     nowMs,
     endMs,
-    happeningsOf: (name) => past.byMember.get(name) ?? NONE,
-    happeningsIn: (row) => past.byRow.get(row) ?? NONE,
-    heard,
+    eventsOf: (name) => history.byMember.get(name) ?? NO_EVENTS,
+    eventsIn: (row) => history.byRow.get(row) ?? NO_EVENTS,
+    lastSeen: heard,
     laneOf(row) {
       const lane = lanes.get(row) ?? endLane(row.lane, heard(row), endMs);
       lanes.set(row, lane);

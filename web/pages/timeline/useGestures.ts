@@ -1,49 +1,49 @@
 import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { Bounds } from '../../lib/stretches.ts';
-import type { Memory } from './bounds.ts';
+import type { HistoryExtent } from './bounds.ts';
 import {
   DRAG_PX,
-  type Fingers,
-  type Hand,
+  type TouchPair,
+  type DragMode,
   LONG_PRESS_MS,
-  type Manner,
-  mannerOf,
-  pinched,
-  pulled,
-  turnOf,
-  turned,
+  type GestureMode,
+  gestureModeOf,
+  applyPinch,
+  applyDrag,
+  normalizeWheel,
+  applyWheel,
 } from './gesture.ts';
 
 /** A selection in progress, in pixels from the left edge of the plot area. */
 export type Brush = { startPx: number; endPx: number };
 
 /** Debounce delay between the last wheel event and committing the new range. */
-const SETTLED_AFTER_MS = 180;
+const WHEEL_DEBOUNCE_MS = 180;
 
 type GestureOptions = {
   visible(): Bounds;
   widthPx: number;
   /** Offset of the plot area from the left edge of the element. */
   leftPx: number;
-  memory: Memory;
-  hand: Hand;
+  extent: HistoryExtent;
+  dragMode: DragMode;
   /** Called with the new bounds during a pan or zoom, before the URL is updated. */
   onMove(bounds: Bounds): void;
   /** Called when the pan or zoom ends. */
-  onSettled(): void;
-  onMarked(brush: Brush): void;
-  onPressed(px: number): void;
+  onMoveEnd(): void;
+  onSelect(brush: Brush): void;
+  onClick(px: number): void;
 };
 
-type Begun = {
-  manner: Manner;
+type ActiveGesture = {
+  mode: GestureMode;
   /** Current position of each pointer, by pointer ID. */
-  fingers: Map<number, number>;
+  pointers: Map<number, number>;
   startPx: number;
   /** The visible range when the gesture started. */
   bounds: Bounds;
   /** Finger positions at the start of a pinch, or null if the gesture is not a pinch. */
-  pinchedFrom: Fingers | null;
+  pinchStart: TouchPair | null;
   moved: boolean;
   longPress: ReturnType<typeof setTimeout> | undefined;
 };
@@ -53,37 +53,37 @@ type Begun = {
  * Shift. On a touch screen, one finger pans, two fingers zoom and a long press starts a selection.
  */
 export function useGestures(element: RefObject<HTMLElement | null>, options: GestureOptions) {
-  const { visible, widthPx, leftPx, memory, hand } = options;
+  const { visible, widthPx, leftPx, extent, dragMode } = options;
   const [brush, setBrush] = useState<Brush | null>(null);
-  const begun = useRef<Begun | null>(null);
+  const gestureRef = useRef<ActiveGesture | null>(null);
 
   const pxOf = (event: { clientX: number }): number =>
     event.clientX - (element.current?.getBoundingClientRect().left ?? 0) - leftPx;
 
   const end = (): void => {
-    clearTimeout(begun.current?.longPress);
-    begun.current = null;
+    clearTimeout(gestureRef.current?.longPress);
+    gestureRef.current = null;
     setBrush(null);
   };
 
-  const turn = useEffectEvent((event: WheelEvent): boolean => {
+  const handleWheel = useEffectEvent((event: WheelEvent): boolean => {
     const px = pxOf(event);
-    const wanted = turnOf(event);
+    const delta = normalizeWheel(event);
     // Keep the browser's default behavior over the labels, and for page zoom with Ctrl or Meta.
     if (px < 0 || event.ctrlKey || event.metaKey) return false;
-    options.onMove(turned(wanted, px, { bounds: visible(), widthPx }, memory));
+    options.onMove(applyWheel(delta, px, { bounds: visible(), widthPx }, extent));
     return true;
   });
-  const settle = useEffectEvent(() => options.onSettled());
+  const settle = useEffectEvent(() => options.onMoveEnd());
   useEffect(() => {
     const line = element.current;
     if (line === null) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const onWheel = (event: WheelEvent): void => {
-      if (!turn(event)) return;
+      if (!handleWheel(event)) return;
       event.preventDefault();
       clearTimeout(timer);
-      timer = setTimeout(settle, SETTLED_AFTER_MS);
+      timer = setTimeout(settle, WHEEL_DEBOUNCE_MS);
     };
     // React's wheel listeners are passive, so they cannot prevent scrolling.
     line.addEventListener('wheel', onWheel, { passive: false });
@@ -93,8 +93,8 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
     };
   }, [element]);
 
-  const startMarking = (from: Begun): void => {
-    from.manner = 'mark';
+  const startSelection = (from: ActiveGesture): void => {
+    from.mode = 'mark';
     from.moved = true;
     setBrush({ startPx: from.startPx, endPx: from.startPx });
   };
@@ -102,78 +102,78 @@ export function useGestures(element: RefObject<HTMLElement | null>, options: Ges
   const handlers = {
     onPointerDown(event: PointerEvent): void {
       const px = pxOf(event);
-      const open = begun.current;
-      if (open !== null && event.pointerType === 'touch' && open.fingers.size === 1) {
-        clearTimeout(open.longPress);
-        const [first = px] = open.fingers.values();
-        open.fingers.set(event.pointerId, px);
-        Object.assign(open, { manner: 'move', moved: true, bounds: visible(), pinchedFrom: [first, px] });
+      const gesture = gestureRef.current;
+      if (gesture !== null && event.pointerType === 'touch' && gesture.pointers.size === 1) {
+        clearTimeout(gesture.longPress);
+        const [first = px] = gesture.pointers.values();
+        gesture.pointers.set(event.pointerId, px);
+        Object.assign(gesture, { mode: 'move', moved: true, bounds: visible(), pinchStart: [first, px] });
         setBrush(null);
         return;
       }
-      const manner = mannerOf(event, hand);
-      if (open !== null || manner === null || px < 0) return;
+      const mode = gestureModeOf(event, dragMode);
+      if (gesture !== null || mode === null || px < 0) return;
       if (event.button === 1) event.preventDefault();
-      const next: Begun = {
-        manner,
-        fingers: new Map([[event.pointerId, px]]),
+      const next: ActiveGesture = {
+        mode,
+        pointers: new Map([[event.pointerId, px]]),
         startPx: px,
         bounds: visible(),
-        pinchedFrom: null,
+        pinchStart: null,
         moved: false,
         longPress: undefined,
       };
-      if (manner === 'wait') {
-        next.longPress = setTimeout(() => startMarking(next), LONG_PRESS_MS);
+      if (mode === 'wait') {
+        next.longPress = setTimeout(() => startSelection(next), LONG_PRESS_MS);
       }
-      begun.current = next;
+      gestureRef.current = next;
     },
     onPointerMove(event: PointerEvent): void {
-      const open = begun.current;
-      if (open === null || !open.fingers.has(event.pointerId)) return;
+      const gesture = gestureRef.current;
+      if (gesture === null || !gesture.pointers.has(event.pointerId)) return;
       const px = pxOf(event);
-      open.fingers.set(event.pointerId, px);
-      const line = { bounds: open.bounds, widthPx };
-      const [one, two] = open.fingers.values();
-      if (open.pinchedFrom !== null) {
+      gesture.pointers.set(event.pointerId, px);
+      const line = { bounds: gesture.bounds, widthPx };
+      const [one, two] = gesture.pointers.values();
+      if (gesture.pinchStart !== null) {
         if (one === undefined || two === undefined) return;
-        options.onMove(pinched(open.pinchedFrom, [one, two], line, memory));
+        options.onMove(applyPinch(gesture.pinchStart, [one, two], line, extent));
         return;
       }
-      if (!open.moved && Math.abs(px - open.startPx) < DRAG_PX) return;
-      if (!open.moved) {
-        clearTimeout(open.longPress);
-        open.moved = true;
-        if (open.manner === 'wait') open.manner = 'move';
+      if (!gesture.moved && Math.abs(px - gesture.startPx) < DRAG_PX) return;
+      if (!gesture.moved) {
+        clearTimeout(gesture.longPress);
+        gesture.moved = true;
+        if (gesture.mode === 'wait') gesture.mode = 'move';
         // Capture the pointer so that the drag continues outside the element.
         event.currentTarget.setPointerCapture(event.pointerId);
       }
-      if (open.manner === 'mark') setBrush({ startPx: open.startPx, endPx: px });
+      if (gesture.mode === 'mark') setBrush({ startPx: gesture.startPx, endPx: px });
       else {
-        options.onMove(pulled(open.startPx, px, line, memory));
+        options.onMove(applyDrag(gesture.startPx, px, line, extent));
       }
     },
     onPointerUp(event: PointerEvent): void {
-      const open = begun.current;
-      if (open === null || !open.fingers.has(event.pointerId)) return;
+      const gesture = gestureRef.current;
+      if (gesture === null || !gesture.pointers.has(event.pointerId)) return;
       const px = pxOf(event);
       end();
-      if (!open.moved) {
-        if (event.button === 0) options.onPressed(px);
-      } else if (open.manner === 'move') options.onSettled();
-      else if (Math.abs(px - open.startPx) >= DRAG_PX) {
-        options.onMarked({ startPx: open.startPx, endPx: px });
+      if (!gesture.moved) {
+        if (event.button === 0) options.onClick(px);
+      } else if (gesture.mode === 'move') options.onMoveEnd();
+      else if (Math.abs(px - gesture.startPx) >= DRAG_PX) {
+        options.onSelect({ startPx: gesture.startPx, endPx: px });
       }
     },
     /** Fires when the browser takes over the touch to scroll the page. */
     onPointerCancel(): void {
-      const open = begun.current;
+      const gesture = gestureRef.current;
       end();
-      if (open?.moved === true && open.manner === 'move') options.onSettled();
+      if (gesture?.moved === true && gesture.mode === 'move') options.onMoveEnd();
     },
     /** A long press starts a selection, so it must not open the context menu. */
     onContextMenu(event: { preventDefault(): void }): void {
-      if (begun.current !== null) event.preventDefault();
+      if (gestureRef.current !== null) event.preventDefault();
     },
   };
   return { brush, cancel: end, handlers };

@@ -4,31 +4,31 @@ import type { Alert } from '~wire/alerts.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
-import type { Trails } from '~wire/series.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { clusterAlertsQuery } from '../../api/alerts.ts';
 import {
-  type AskedRange,
-  type Listed,
+  type QueryRange,
+  type PagedList,
   rangeChangesQuery,
   rangeEventsQuery,
-  rangeTrailsQuery,
+  rangeStatusHistoryQuery,
 } from '../../api/history-queries.ts';
-import { keepShown } from '../../api/keep-shown.ts';
-import { useSeldom } from '../../ui/useSeldom.ts';
+import { keepPreviousForCluster } from '../../api/keep-shown.ts';
+import { useThrottledValue } from '../../ui/useSeldom.ts';
 import type { FetchRange } from './fetch-range.ts';
-import type { RecordAndPresent } from './moments.ts';
-import { joinedTrails } from './review/joined-trails.ts';
+import type { EventSources } from './moments.ts';
+import { joinStatusHistory } from './review/joined-trails.ts';
 
 /**
  * The loaded history of a time range. If the response was truncated, entries before `cutAtMs` may be missing.
  * `unreadable` counts the changes and events that the proxy could not parse. `pending` and `failure` apply if
  * any of the requests is loading or has failed.
  */
-export type Recorded = {
-  trails: Trails | null;
+export type LoadedHistory = {
+  trails: StatusHistory | null;
   /** Whether the range extends to now and continues with live data. */
   live: boolean;
-  told: RecordAndPresent;
+  sources: EventSources;
   cutAtMs: number | null;
   unreadable: number;
   pending: boolean;
@@ -36,31 +36,34 @@ export type Recorded = {
 };
 
 const NO_ALERTS: readonly Alert[] = [];
-const NOBODY: ClusterView['snapshot']['members'] = [];
+const NO_MEMBERS: ClusterView['snapshot']['members'] = [];
 
 /** Loads the history, and keeps the previous data while a new range is loading. */
-export function useRecord(
+export function useTimelineHistory(
   cluster: string,
-  { over, tail }: FetchRange,
+  { closed, tail }: FetchRange,
   view: ClusterView,
   nowMs: number,
-): Recorded {
-  const grown = useSeldom(tailOf(view), nowMs, AGAIN_MS);
-  const older = usePart(cluster, over && { ...over, tail: null });
-  const newer = usePart(cluster, tail && { ...tail, toMs: null, tail: grown });
-  const trails = useMemo(() => joinedTrails([older.trails, newer.trails], 0), [older.trails, newer.trails]);
+): LoadedHistory {
+  const tailKey = useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS);
+  const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
+  const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: tailKey });
+  const trails = useMemo(
+    () => joinStatusHistory([older.trails, newer.trails], 0),
+    [older.trails, newer.trails],
+  );
   const { changes, events } = view;
   const { operations, warnings, actions } = view.snapshot;
   // Only warnings need the members. The array changes on every poll, which would invalidate the memo below.
-  const members = warnings.length === 0 ? NOBODY : view.snapshot.members;
+  const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
   const reachesNow = tail !== null;
   const { data: alerts = NO_ALERTS } = useQuery(clusterAlertsQuery(cluster));
-  const told = useMemo(
-    (): RecordAndPresent => ({
+  const sources = useMemo(
+    (): EventSources => ({
       changes: [...(newer.changes?.items ?? []), ...(older.changes?.items ?? [])],
       occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
       alerts,
-      present: reachesNow
+      live: reachesNow
         ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
         : null,
     }),
@@ -86,7 +89,7 @@ export function useRecord(
   return {
     trails,
     live: newer.trails !== undefined,
-    told,
+    sources,
     cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
     unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
     pending: older.pending || newer.pending,
@@ -94,25 +97,29 @@ export function useRecord(
   };
 }
 
-type Part = {
-  trails: Trails | undefined;
-  changes: Listed<RecordedChange> | undefined;
-  events: Listed<Occurrence> | undefined;
+type HistoryPart = {
+  trails: StatusHistory | undefined;
+  changes: PagedList<RecordedChange> | undefined;
+  events: PagedList<Occurrence> | undefined;
   pending: boolean;
   failure: Error | null;
 };
 
-const NOWHERE: AskedRange = { fromMs: 0, toMs: 0, tail: null };
+const EMPTY_RANGE: QueryRange = { fromMs: 0, toMs: 0, tail: null };
 
 /** A null range disables the queries. */
-function usePart(cluster: string, asked: AskedRange | null): Part {
-  const enabled = asked !== null;
-  const range = asked ?? NOWHERE;
-  const keep = keepShown(cluster);
-  const trails = useQuery({ ...rangeTrailsQuery(cluster, range), enabled, placeholderData: keep });
-  const changes = useQuery({ ...rangeChangesQuery(cluster, range), enabled, placeholderData: keep });
-  const events = useQuery({ ...rangeEventsQuery(cluster, range), enabled, placeholderData: keep });
-  const answers = [trails, changes, events];
+function useHistoryPart(cluster: string, requested: QueryRange | null): HistoryPart {
+  const enabled = requested !== null;
+  const range = requested ?? EMPTY_RANGE;
+  const placeholder = keepPreviousForCluster(cluster);
+  const trails = useQuery({
+    ...rangeStatusHistoryQuery(cluster, range),
+    enabled,
+    placeholderData: placeholder,
+  });
+  const changes = useQuery({ ...rangeChangesQuery(cluster, range), enabled, placeholderData: placeholder });
+  const events = useQuery({ ...rangeEventsQuery(cluster, range), enabled, placeholderData: placeholder });
+  const queries = [trails, changes, events];
   if (!enabled) {
     return { trails: undefined, changes: undefined, events: undefined, pending: false, failure: null };
   }
@@ -120,20 +127,20 @@ function usePart(cluster: string, asked: AskedRange | null): Part {
     trails: trails.data,
     changes: changes.data,
     events: events.data,
-    pending: answers.some(({ isPending, isPlaceholderData }) => isPending || isPlaceholderData),
-    failure: answers.find(({ error }) => error !== null)?.error ?? null,
+    pending: queries.some(({ isPending, isPlaceholderData }) => isPending || isPlaceholderData),
+    failure: queries.find(({ error }) => error !== null)?.error ?? null,
   };
 }
 
 /** If the newer list is truncated, it does not connect to the older one, so its cutoff applies. */
-const cutOf = (older: Listed<unknown> | undefined, newer: Listed<unknown> | undefined): number | null =>
+const cutOf = (older: PagedList<unknown> | undefined, newer: PagedList<unknown> | undefined): number | null =>
   newer?.cutAtMs ?? older?.cutAtMs ?? null;
 
 /** Minimum interval between refetches of the live tail. The event stream delivers updates in between. */
-const AGAIN_MS = 10_000;
+const REFETCH_INTERVAL_MS = 10_000;
 
 /** Returns a key that changes whenever there may be new history to fetch. */
-function tailOf({ changes, events, snapshot }: ClusterView): string {
+function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
   const operations = snapshot.operations.map(({ id, status_code: code }) => `${id} ${code}`);
   const warnings = snapshot.warnings.map(({ uuid }) => uuid);
   const actions = snapshot.actions?.map(({ id, state }) => `${id} ${state}`);

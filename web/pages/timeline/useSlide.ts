@@ -1,16 +1,23 @@
 import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Bounds } from '../../lib/stretches.ts';
 import type { Period } from '../../url/period.ts';
-import { type Drawn, type Line, drawnExactly, drawnWidely, outgrown, slideOf } from './slide.ts';
+import {
+  type RenderedScale,
+  type TimelineScale,
+  withoutOverscan,
+  withOverscan,
+  needsRerender,
+  slideOf,
+} from './slide.ts';
 
 /** Movements smaller than this fraction of the visible range are ignored. */
-const NO_STEP = 1 / 2000;
+const MOVE_TOLERANCE = 1 / 2000;
 
-const same = (a: Bounds, b: Bounds): boolean =>
-  Math.max(Math.abs(a.fromMs - b.fromMs), Math.abs(a.toMs - b.toMs)) <= (b.toMs - b.fromMs) * NO_STEP;
+const isSameRange = (a: Bounds, b: Bounds): boolean =>
+  Math.max(Math.abs(a.fromMs - b.fromMs), Math.abs(a.toMs - b.toMs)) <= (b.toMs - b.fromMs) * MOVE_TOLERANCE;
 
-export type Sliding = {
-  drawn: Drawn;
+export type SlideState = {
+  drawn: RenderedScale;
   /** The visible range at the last render. */
   bounds: Bounds;
   moving: boolean;
@@ -18,11 +25,11 @@ export type Sliding = {
   visible(): Bounds;
   move(bounds: Bounds): void;
   /** Commits the visible range to the URL, which fetches any missing data. */
-  settle(): void;
+  commit(): void;
 };
 
 /** Attribute that marks the descendants to transform. */
-export const SLID = 'data-slid';
+export const SLIDE_ATTRIBUTE = 'data-slid';
 
 /**
  * Pans and zooms the timeline with CSS transforms, and re-renders only when the rendered range no longer
@@ -31,28 +38,28 @@ export const SLID = 'data-slid';
 export function useSlide(
   element: RefObject<HTMLElement | null>,
   period: Period,
-  settled: Bounds,
+  committed: Bounds,
   widthPx: number,
   setPeriod: (period: Period) => void,
-): Sliding {
+): SlideState {
   const key = JSON.stringify(period);
   const [moved, setMoved] = useState<{ key: string; bounds: Bounds } | null>(null);
   const latest = useRef<{ key: string; bounds: Bounds } | null>(null);
   // The period in the URL has changed, so discard the local range.
   if (moved !== null && moved.key !== key) setMoved(null);
   const moving = moved !== null && moved.key === key;
-  const bounds = moving ? moved.bounds : settled;
+  const bounds = moving ? moved.bounds : committed;
   const drawn = useMemo(() => {
-    const line: Line = { bounds, widthPx };
-    return moving ? drawnWidely(line) : drawnExactly(line);
+    const line: TimelineScale = { bounds, widthPx };
+    return moving ? withOverscan(line) : withoutOverscan(line);
   }, [bounds, widthPx, moving]);
 
   const visible = (): Bounds => (moving && latest.current?.key === key ? latest.current.bounds : bounds);
   const slide = (): void => {
     const { movePx, scale } = slideOf(drawn, { bounds: visible(), widthPx });
     const transform = movePx === 0 && scale === 1 ? '' : `translateX(${movePx}px) scaleX(${scale})`;
-    for (const slid of element.current?.querySelectorAll<HTMLElement>(`[${SLID}]`) ?? [])
-      slid.style.transform = transform;
+    for (const layer of element.current?.querySelectorAll<HTMLElement>(`[${SLIDE_ATTRIBUTE}]`) ?? [])
+      layer.style.transform = transform;
   };
   // The range may have moved again since this render started.
   useLayoutEffect(slide);
@@ -64,12 +71,12 @@ export function useSlide(
     visible,
     move(next) {
       latest.current = { key, bounds: next };
-      if (!moving || outgrown(drawn, { bounds: next, widthPx })) setMoved({ key, bounds: next });
+      if (!moving || needsRerender(drawn, { bounds: next, widthPx })) setMoved({ key, bounds: next });
       else slide();
     },
-    settle() {
+    commit() {
       const { fromMs, toMs } = visible();
-      if (same({ fromMs, toMs }, settled)) setMoved(null);
+      if (isSameRange({ fromMs, toMs }, committed)) setMoved(null);
       else setPeriod({ kind: 'between', fromMs: Math.round(fromMs), toMs: Math.round(toMs) });
     },
   };

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { type Ticks, timeTicks } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
-import type { Line } from './slide.ts';
+import type { TimelineScale } from './slide.ts';
 
 /** Wide enough for a time with seconds. */
 export const TICK_LABEL_PX = 88;
 
-export function useTicks({ bounds, widthPx }: Line): Ticks {
+export function useTicks({ bounds, widthPx }: TimelineScale): Ticks {
   const zone = useZone();
   return useMemo(
     () => timeTicks(bounds, Math.max(2, Math.floor(widthPx / TICK_LABEL_PX)), zone),

@@ -1,8 +1,8 @@
 /** Converts warnings to timeline events that span from when they were raised until they cleared. */
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Warning } from '~wire/warning.ts';
-import { type Happening, happening } from './happening.ts';
-import { memberWarnedOf } from '~domain/warning.ts';
+import { type TimelineEvent, createTimelineEvent } from './happening.ts';
+import { memberOfWarning } from '~domain/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 type WarningOccurrence = Extract<Occurrence, { kind: 'warning' }>;
@@ -13,36 +13,36 @@ type WarningOccurrence = Extract<Occurrence, { kind: 'warning' }>;
  */
 export function warningSpans(
   occurrences: readonly Occurrence[],
-  present: readonly Warning[],
+  live: readonly Warning[],
   members: readonly Member[],
-): Happening[] {
-  const told = occurrences
+): TimelineEvent[] {
+  const recorded = occurrences
     .flatMap((occurrence): WarningOccurrence[] => (occurrence.kind === 'warning' ? [occurrence] : []))
     .toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
-  const open = new Map<string, Happening>();
-  const spans: Happening[] = [];
-  for (const { phase, atMs, member, warning } of told) {
-    const begun = open.get(warning.uuid);
-    if (phase === 'began' && begun === undefined) {
+  const open = new Map<string, TimelineEvent>();
+  const spans: TimelineEvent[] = [];
+  for (const { phase, atMs, member, warning } of recorded) {
+    const started = open.get(warning.uuid);
+    if (phase === 'began' && started === undefined) {
       const span = toSpan(warning, atMs, member);
       open.set(warning.uuid, span);
       spans.push(span);
     } else if (phase === 'ended') {
-      const span = begun ?? toSpan(warning, Math.min(warning.firstSeenAtMs ?? atMs, atMs), member);
-      if (begun === undefined) spans.push(span);
+      const span = started ?? toSpan(warning, Math.min(warning.firstSeenAtMs ?? atMs, atMs), member);
+      if (started === undefined) spans.push(span);
       span.endMs = atMs;
       open.delete(warning.uuid);
     }
   }
-  for (const warning of present) {
+  for (const warning of live) {
     if (open.has(warning.uuid) || warning.firstSeenAtMs === null) continue;
-    spans.push(toSpan(warning, warning.firstSeenAtMs, memberWarnedOf(warning, members)));
+    spans.push(toSpan(warning, warning.firstSeenAtMs, memberOfWarning(warning, members)));
   }
   return spans;
 }
 
-const toSpan = (warning: Warning, atMs: number, member: string | null): Happening =>
-  happening({
+const toSpan = (warning: Warning, atMs: number, member: string | null): TimelineEvent =>
+  createTimelineEvent({
     key: `warning-${warning.uuid}-${atMs}`,
     kind: 'warnings',
     atMs,

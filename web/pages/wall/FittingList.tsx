@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactElement, useLayoutEffect, useRef, useState } from 'react';
 import { useHydrating } from '../../ui/Suspense.tsx';
-import { FittedAnew, FittingText } from './FittingText.tsx';
-import { holdsAll, largestFitting } from './fit.ts';
+import { RefitContext, FittingText } from './FittingText.tsx';
+import { contentFits, largestFitting } from './fit.ts';
 
 type FittingListProps = {
   label?: string;
@@ -10,21 +10,21 @@ type FittingListProps = {
   /** Total number of items, if `entries` is already truncated. */
   count?: number;
   /** Index of the entry that is always shown. */
-  keep?: number;
+  pinnedIndex?: number;
   /** Appended to "and N more" if it fits. */
-  more?: string;
+  overflowSuffix?: string;
   /** Maximum font size, as a percentage of the inherited size. */
-  mostPercent?: number;
+  maxFontPercent?: number;
   style?: CSSProperties;
   className: string;
 };
 
 /** Minimum font size, used when not even one entry fits at 100%. */
-const SHRUNK_PERCENT = 20;
+const MIN_FONT_PERCENT = 20;
 
 /** Whether an entry is one of the `shown` visible entries, which always include the pinned one. */
-const isShown = (index: number, shown: number, keep: number): boolean =>
-  index === keep || index < (keep < shown ? shown : shown - 1);
+const isShown = (index: number, shown: number, pinnedIndex: number): boolean =>
+  index === pinnedIndex || index < (pinnedIndex < shown ? shown : shown - 1);
 
 /**
  * Shows as many entries as fit, at the largest possible font size, followed by a count of the hidden ones.
@@ -33,9 +33,9 @@ export function FittingList({
   label,
   entries,
   count = entries.length,
-  keep = 0,
-  more = '',
-  mostPercent = 100,
+  pinnedIndex = 0,
+  overflowSuffix = '',
+  maxFontPercent = 100,
   style,
   className,
 }: FittingListProps) {
@@ -49,31 +49,36 @@ export function FittingList({
   useLayoutEffect(() => {
     const list = ref.current;
     if (list === null || measured || hydrating) return;
-    const drawn = Array.from(list.children).filter((each) => each instanceof HTMLElement);
-    const others = drawn.pop();
+    const items = Array.from(list.children).filter((each) => each instanceof HTMLElement);
+    const overflowItem = items.pop();
     const fits = (number: number, percent: number): boolean => {
-      drawn.forEach((entry, index) => (entry.hidden = !isShown(index, number, keep)));
-      if (others !== undefined) others.hidden = number === count;
+      items.forEach((entry, index) => (entry.hidden = !isShown(index, number, pinnedIndex)));
+      if (overflowItem !== undefined) overflowItem.hidden = number === count;
       list.style.fontSize = `${percent}%`;
-      return holdsAll(list);
+      return contentFits(list);
     };
-    const most = largestFitting(1, entries.length, (number) => fits(number, 100));
-    const [least, large] = fits(most, 100) ? [100, mostPercent] : [SHRUNK_PERCENT, 100];
-    largestFitting(least, large, (percent) => fits(most, percent));
-    for (const each of [...drawn, others]) if (each !== undefined) each.hidden = false;
-    setFitted({ of: entries, shown: most });
-  }, [measured, entries, count, keep, mostPercent, hydrating]);
+    const fittingCount = largestFitting(1, entries.length, (number) => fits(number, 100));
+    const [minPercent, maxPercent] = fits(fittingCount, 100)
+      ? [100, maxFontPercent]
+      : [MIN_FONT_PERCENT, 100];
+    largestFitting(minPercent, maxPercent, (percent) => fits(fittingCount, percent));
+    for (const each of [...items, overflowItem]) if (each !== undefined) each.hidden = false;
+    setFitted({ of: entries, shown: fittingCount });
+  }, [measured, entries, count, pinnedIndex, maxFontPercent, hydrating]);
   const rest = measured || hydrating ? count - shown : count - 1;
   return (
     <ul ref={ref} aria-label={label} style={style} className={`overflow-hidden ${className}`}>
-      <FittedAnew value={fitted}>
-        {entries.filter((_, index) => isShown(index, shown, keep))}
+      <RefitContext value={fitted}>
+        {entries.filter((_, index) => isShown(index, shown, pinnedIndex))}
         {(rest > 0 || !(measured || hydrating)) && (
           <li style={{ minWidth: '2em' }} className="flex items-center text-soft">
-            <FittingText plain texts={[`and ${rest} more${more}`, `and ${rest} more`, `+${rest}`]} />
+            <FittingText
+              plain
+              texts={[`and ${rest} more${overflowSuffix}`, `and ${rest} more`, `+${rest}`]}
+            />
           </li>
         )}
-      </FittedAnew>
+      </RefitContext>
     </ul>
   );
 }

@@ -3,7 +3,7 @@ import { clip } from '../../lib/foreign.ts';
 import { fittingText } from './fit.ts';
 
 /** Changing this context's value makes every `FittingText` below the provider measure itself again. */
-export const FittedAnew = createContext<unknown>(null);
+export const RefitContext = createContext<unknown>(null);
 
 type FittingTextProps = {
   /**
@@ -17,13 +17,13 @@ type FittingTextProps = {
 };
 
 /** Longer than any line that fits on screen. */
-const LONGEST = 300;
+const MAX_LENGTH = 300;
 
 /** Shows the first text that fits on one line. If none fits, the last is truncated in the middle. */
 export function FittingText({ texts, className = '', plain = false }: FittingTextProps) {
-  use(FittedAnew);
+  use(RefitContext);
   const ref = useRef<HTMLElement>(null);
-  const clipped = texts.map((text) => clip(text, LONGEST));
+  const clipped = texts.map((text) => clip(text, MAX_LENGTH));
   // Runs on every render because the text or the available width may have changed. Editing the text node is
   // safe because React rewrites it only when `clipped[0]` changes.
   useLayoutEffect(() => {

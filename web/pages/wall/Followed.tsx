@@ -2,26 +2,26 @@ import { useQuery } from '@tanstack/react-query';
 import { useFollow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
-import { WallBoard } from './WallBoard.tsx';
+import { WallDashboard } from './WallBoard.tsx';
 import { WallCluster } from './WallCluster.tsx';
-import { useWatchedSummary } from './useWatched.ts';
+import { useSummaryWatchdog } from './useWatched.ts';
 import type { WallSummary } from './wall-summary.ts';
 
 /** Subscribes to a cluster and shows its dashboard once the stream delivers data. */
-export function Followed({ summary }: { summary: WallSummary }) {
+export function LiveCluster({ summary }: { summary: WallSummary }) {
   useFollow(summary.key);
   const { data } = useQuery({ ...clusterQuery(summary.key), enabled: false });
   return data === undefined ? (
-    <Awaited summary={summary} />
+    <ClusterPlaceholder summary={summary} />
   ) : (
-    <WallBoard key={summary.key} cluster={summary.key} />
+    <WallDashboard key={summary.key} cluster={summary.key} />
   );
 }
 
 /** Shows the summary from the cluster list until the full data arrives. */
-function Awaited({ summary }: { summary: WallSummary }) {
+function ClusterPlaceholder({ summary }: { summary: WallSummary }) {
   useLevelTitle(summary.level, summary.name);
-  useWatchedSummary(summary);
+  useSummaryWatchdog(summary);
   return (
     <div className="absolute inset-0 flex text-[2.4em]">
       <WallCluster summary={summary} />
@@ -30,7 +30,7 @@ function Awaited({ summary }: { summary: WallSummary }) {
 }
 
 /** Subscribes to the next cluster in the rotation, so that its data is ready when it is shown. */
-export function FollowedAhead({ cluster }: { cluster: string }) {
+export function PreloadCluster({ cluster }: { cluster: string }) {
   useFollow(cluster);
   useQuery({ ...clusterQuery(cluster), enabled: false });
   return null;

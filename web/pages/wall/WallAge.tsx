@@ -2,19 +2,19 @@ import { type CSSProperties, useMemo } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
 import { useConnection } from '../../api/live-context.tsx';
-import type { Board } from '../../components/useBoard.ts';
+import type { ClusterDashboard } from '../../components/useBoard.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { useZone } from '../../url/display.tsx';
 
 /** The member list is overdue after this many poll intervals. */
-const ON_ITS_WAY = 1.5;
+const OVERDUE_INTERVALS = 1.5;
 
 /**
  * Shows the age of the data as text and as a bar. The bar is full while member lists arrive on time, drains
  * when one is overdue, and is empty when the data is stale. A CSS animation drains it, so it keeps moving if
  * scripts stop. Only new data restarts the animation.
  */
-export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: Board }) {
+export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: ClusterDashboard }) {
   const { snapshot } = view;
   const isOpening = useConnection().state === 'opening';
   const zone = useZone();
@@ -22,22 +22,22 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: B
   const limitMs = staleAfterMs(snapshot);
   // A timestamp in the future means that the proxy's clock was set back. The age is unknown, so treat the
   // data as stale.
-  const fromLater = observedAtMs !== null && observedAtMs - nowMs > limitMs;
-  const ageMs = observedAtMs === null || fromLater ? limitMs : Math.max(0, nowMs - observedAtMs);
-  const overdueMs = ON_ITS_WAY * snapshot.rollCallIntervalMs;
-  const draining = useMemo(
+  const isFromFuture = observedAtMs !== null && observedAtMs - nowMs > limitMs;
+  const ageMs = observedAtMs === null || isFromFuture ? limitMs : Math.max(0, nowMs - observedAtMs);
+  const overdueMs = OVERDUE_INTERVALS * snapshot.rollCallIntervalMs;
+  const drainStyle = useMemo(
     (): CSSProperties => ({
       animationDuration: `${limitMs - overdueMs}ms`,
       animationDelay: `${overdueMs - ageMs}ms`,
     }),
     // `ageMs` is omitted on purpose: the animation starts from the age on arrival and then runs on its own.
     // oxlint-disable-next-line react-hooks/exhaustive-deps
-    [observedAtMs, limitMs, overdueMs, fromLater],
+    [observedAtMs, limitMs, overdueMs, isFromFuture],
   );
   if (observedAtMs === null) return null;
-  const fresh = !stale && !fromLater && isFresh(snapshot.parts.members, snapshot, nowMs);
+  const fresh = !stale && !isFromFuture && isFresh(snapshot.parts.members, snapshot, nowMs);
   const state = fresh ? 'live · ' : stale || proxyLost ? 'not live · ' : 'probes live · member list ';
-  const age = fromLater ? 'age unknown' : `${formatDuration(ageMs)} old`;
+  const age = isFromFuture ? 'age unknown' : `${formatDuration(ageMs)} old`;
   return (
     <p
       aria-label="Data age"
@@ -45,9 +45,9 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: B
       className="relative flex shrink-0 items-center overflow-hidden bg-sunken px-[0.75em] whitespace-nowrap"
     >
       <span
-        key={`${observedAtMs} ${fromLater}`}
+        key={`${observedAtMs} ${isFromFuture}`}
         aria-hidden="true"
-        style={draining}
+        style={drainStyle}
         className="wall-drain absolute inset-0 bg-accent/30"
       />
       <span className="relative leading-none text-ink">

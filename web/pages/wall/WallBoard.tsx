@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ActionRun } from '~wire/action.ts';
-import { type Board, useBoard } from '../../components/useBoard.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import { type ClusterDashboard, useDashboard } from '../../components/useBoard.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
-import { WallFoot } from './WallFoot.tsx';
+import { WallFooter } from './WallFoot.tsx';
 import { WallMembers } from './WallMembers.tsx';
 import { WallVerdict } from './WallVerdict.tsx';
-import { useWatched } from './useWatched.ts';
+import { useWatchdog } from './useWatched.ts';
 import { progressPieces, runPieces } from '../../lib/action-run.ts';
-import type { Piece } from '../../lib/foreign.ts';
+import type { SentencePart } from '../../lib/foreign.ts';
 import { FittingText } from './FittingText.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { isDimmed } from './night.ts';
@@ -16,12 +16,12 @@ import { wallRuns } from './wall-runs.ts';
 import { useWallDisplay } from './wall-display.ts';
 
 /** A cluster's dashboard, sized to be read from across a room. It fills its container. */
-export function WallBoard({ cluster }: { cluster: string }) {
-  const board = useBoard(cluster);
+export function WallDashboard({ cluster }: { cluster: string }) {
+  const board = useDashboard(cluster);
   const { view, verdict, stale } = board;
   const { name } = view.snapshot.cluster;
   useLevelTitle(verdict.level, name);
-  useWatched(board);
+  useWatchdog(board);
   return (
     <>
       <main
@@ -30,12 +30,12 @@ export function WallBoard({ cluster }: { cluster: string }) {
         className="absolute inset-0 flex flex-col"
       >
         <p role="status" className="sr-only">
-          {`Cluster ${name}: ${LEVEL_LOOKS[verdict.level].word}`}
+          {`Cluster ${name}: ${LEVEL_STYLES[verdict.level].label}`}
         </p>
         <WallVerdict board={board} />
         <WallActions runs={wallRuns(view.snapshot.actions ?? [], board.nowMs)} />
         <WallMembers board={board} />
-        <WallFoot board={board} />
+        <WallFooter board={board} />
         {stale && <div aria-hidden="true" className="wall-hatched pointer-events-none absolute inset-0" />}
       </main>
       <WallNight board={board} />
@@ -43,7 +43,7 @@ export function WallBoard({ cluster }: { cluster: string }) {
   );
 }
 
-const textOf = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('');
+const textOf = (pieces: readonly SentencePart[]): string => pieces.map(({ text }) => text).join('');
 
 /** One line with the first action, its progress and the number of other actions. */
 function WallActions({ runs }: { runs: readonly ActionRun[] }) {
@@ -66,7 +66,7 @@ function WallActions({ runs }: { runs: readonly ActionRun[] }) {
 }
 
 /** Dims the whole screen during the configured night hours. */
-function WallNight({ board: { view, verdict, nowMs } }: { board: Board }) {
+function WallNight({ board: { view, verdict, nowMs } }: { board: ClusterDashboard }) {
   const { night, zone } = useWallDisplay();
   const { data } = useQuery({ ...clustersQuery(), enabled: false });
   const levels = [verdict.level, ...(data?.clusters ?? []).map(({ level }) => level)];

@@ -2,33 +2,35 @@ import type { ClusterView } from '~wire/delta.ts';
 import { useZone } from '../../url/display.tsx';
 import { FittingText } from './FittingText.tsx';
 import { STEADY_MS } from './marks.ts';
-import { subjectsOf, timeOf, recentChanges } from './recent-changes.ts';
+import { subjectsOf, formatChangeTime, recentChanges } from './recent-changes.ts';
 
-const CHANGES = 3;
+const MAX_LINES = 3;
 
 type WallChangesProps = { view: Pick<ClusterView, 'changes' | 'flapping'>; nowMs: number };
 
 /** Lists the most recent changes, with older ones dimmed. Current problems are highlighted elsewhere. */
 export function WallChanges({ view, nowMs }: WallChangesProps) {
   const zone = useZone();
-  const told = recentChanges(view, nowMs, CHANGES);
+  const lines = recentChanges(view, nowMs, MAX_LINES);
   return (
     <ol aria-label="Recent changes" style={{ flex: '1 1 17em' }} className="wall-changes min-w-0">
-      {told.length === 0 && <li className="text-soft">No changes yet.</li>}
-      {told.map((each) => {
-        const { key, atMs, words, member } = each;
+      {lines.length === 0 && <li className="text-soft">No changes yet.</li>}
+      {lines.map((each) => {
+        const { key, atMs, text, member } = each;
         return (
           <li
             key={key}
             className={`flex gap-[0.3em] py-[0.12em] ${nowMs - atMs > STEADY_MS ? 'text-soft' : ''}`}
           >
-            <span className="shrink-0 whitespace-nowrap text-soft">{timeOf(atMs, zone, nowMs)}</span>{' '}
+            <span className="shrink-0 whitespace-nowrap text-soft">
+              {formatChangeTime(atMs, zone, nowMs)}
+            </span>{' '}
             {member !== null && (
               <FittingText texts={subjectsOf(each)} className="max-w-[40%] shrink-0 font-semibold" />
             )}{' '}
             {/* Truncating the middle could make the previous state read as the new one, so fall back to
                 the first clause. */}
-            <FittingText texts={[words, ...words.split(', ', 1)]} />
+            <FittingText texts={[text, ...text.split(', ', 1)]} />
           </li>
         );
       })}

@@ -3,11 +3,11 @@ import { keepUnits } from '../../lib/keep-units.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { useWallDisplay } from './wall-display.ts';
-import { type WallSummary, levelLook } from './wall-summary.ts';
+import { type WallSummary, levelAppearance } from './wall-summary.ts';
 
 /** A compact cluster card with the name, status icon, status label (if it fits) and verdict sentence. */
 export function WallCluster({ summary }: { summary: WallSummary }) {
-  const look = levelLook(summary);
+  const look = levelAppearance(summary);
   const { unitPx, unit = `${unitPx}px` } = useWallDisplay();
   return (
     <section

@@ -1,7 +1,7 @@
 import { useNow } from '../../api/live-context.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { WallRotation } from './WallRotation.tsx';
-import { WallTogether } from './WallTogether.tsx';
+import { WallSplitView } from './WallTogether.tsx';
 import { useSummaries } from './useSummaries.ts';
 import { useWallDisplay } from './wall-display.ts';
 
@@ -16,5 +16,5 @@ export function WallClusters() {
     // Pause the rotation when the data is stale, so that the screen stays on the last cluster shown.
     return <WallRotation clusters={clusters} periodMs={rotateMs} nowMs={Math.min(nowMs, untilMs)} />;
   }
-  return <WallTogether worst={worst} others={others} />;
+  return <WallSplitView worst={worst} others={others} />;
 }

@@ -1,11 +1,11 @@
 import { useEffect, useMemo } from 'react';
 import { Link, Outlet, useParams, useSearchParams } from 'react-router';
-import { takeDisplayToken } from '../../api/display-token.ts';
+import { captureDisplayToken } from '../../api/display-token.ts';
 import { useConnection, useStream, useViewer } from '../../api/live-context.tsx';
-import { useStayKnown } from '../../api/stay-known.ts';
+import { useRenewSession } from '../../api/stay-known.ts';
 import { Shortcuts } from '../../components/Shortcuts.tsx';
 import { ClusterProvider } from '../../components/useCluster.tsx';
-import { OtherDisplay } from '../../url/display.tsx';
+import { DisplayOverride } from '../../url/display.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { type SettingProblem, parseWallSettings } from '../../url/wall-settings.ts';
 import { WallSound } from './WallSound.tsx';
@@ -19,15 +19,15 @@ export { WallFailed } from './WallFailed.tsx';
 /** Full-screen layout without controls, configured by URL parameters. Keyboard shortcuts still work. */
 export function WallFrame() {
   useStream();
-  useStayKnown();
+  useRenewSession();
   useEffect(() => {
     // Opening a link that differs only in its token changes the hash without loading the page, so reload
     // explicitly.
-    const enter = (): void => {
-      if (takeDisplayToken()) location.reload();
+    const onHashChange = (): void => {
+      if (captureDisplayToken()) location.reload();
     };
-    window.addEventListener('hashchange', enter);
-    return () => window.removeEventListener('hashchange', enter);
+    window.addEventListener('hashchange', onHashChange);
+    return () => window.removeEventListener('hashchange', onHashChange);
   }, []);
   const [params] = useSearchParams();
   const { settings, problems } = useMemo(() => parseWallSettings(params), [params]);
@@ -42,7 +42,7 @@ export function WallFrame() {
     };
   }, [contrast]);
   return (
-    <OtherDisplay display={settings}>
+    <DisplayOverride display={settings}>
       <WallScreen
         settings={settings}
         notes={
@@ -55,16 +55,16 @@ export function WallFrame() {
         <WallUpdate />
         <Outlet />
       </WallScreen>
-      <WayBack />
+      <ExitLink />
       <ClusterProvider>
         <Shortcuts />
       </ClusterProvider>
-    </OtherDisplay>
+    </DisplayOverride>
   );
 }
 
 /** More errors would leave no room for the dashboard. The rest appear once these are fixed. */
-const MOST = 4;
+const MAX_PROBLEMS = 4;
 
 /**
  * Lists invalid URL parameters. The list stays visible until they are fixed, so that it is noticed during
@@ -72,17 +72,17 @@ const MOST = 4;
  */
 function SettingProblems({ problems }: { problems: readonly SettingProblem[] }) {
   if (problems.length === 0) return null;
-  const rest = problems.length - MOST;
+  const rest = problems.length - MAX_PROBLEMS;
   return (
     <ul
       role="alert"
       aria-label="Invalid settings"
       className="wall-note border-b-2 border-attention wrap-anywhere"
     >
-      {problems.slice(0, MOST).map(({ name, value, remedy }) => (
+      {problems.slice(0, MAX_PROBLEMS).map(({ name, value, remedy }) => (
         <li key={name}>
           <strong className="font-semibold text-attention">
-            <bdi>{shortened(name)}</bdi>=<bdi>{shortened(value)}</bdi>
+            <bdi>{truncate(name)}</bdi>=<bdi>{truncate(value)}</bdi>
           </strong>{' '}
           is not valid: {remedy}.
         </li>
@@ -92,21 +92,22 @@ function SettingProblems({ problems }: { problems: readonly SettingProblem[] }) 
   );
 }
 
-const LONGEST = 24;
-const shortened = (value: string): string => (value.length > LONGEST ? `${value.slice(0, LONGEST)}…` : value);
+const MAX_VALUE_LENGTH = 24;
+const truncate = (value: string): string =>
+  value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value;
 
 /**
  * An exit link for users who opened the wall from the menu, visible while the pointer is active. It is hidden
  * for display links, which can only open walls.
  */
-function WayBack() {
+function ExitLink() {
   const idle = useIdle();
   const paths = usePaths();
   const { cluster } = useParams();
   const viewer = useViewer();
   // Until the stream is live, it is unknown whether the viewer uses a display link.
-  const known = useConnection().state === 'live';
-  if (idle || !known || viewer?.by === 'display') return null;
+  const viewerKnown = useConnection().state === 'live';
+  if (idle || !viewerKnown || viewer?.by === 'display') return null;
   return (
     <nav className="fixed top-3 left-1/2 z-20 -translate-x-1/2 rounded-md border border-edge bg-surface text-lg text-ink">
       <Link to={cluster === undefined ? paths.home : paths.cluster(cluster)} className="block px-5 py-2.5">

@@ -1,11 +1,11 @@
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { FittingList } from './FittingList.tsx';
 import { FittingText } from './FittingText.tsx';
-import { type WallMember, troubleWords } from './wall-members.ts';
+import { type WallMember, problemLabels } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
 
 /** More than fit on any screen. */
-const MOST = 100;
+const MAX_ENTRIES = 100;
 
 /** Rows grow to two lines if there is room. */
 const ROWS = {
@@ -14,31 +14,31 @@ const ROWS = {
   gap: '0.2em',
 } as const;
 
-type WallNamedProps = { members: readonly WallMember[]; domain: string };
+type WallProblemListProps = { members: readonly WallMember[]; domain: string };
 
 /**
  * Lists as many members with problems as fit, worst first. Entries use two lines if there is room for all of
  * them to do so.
  */
-export function WallNamed({ members, domain }: WallNamedProps) {
+export function WallProblemList({ members, domain }: WallProblemListProps) {
   const past = members.every(({ worse }) => worse.past);
   return (
     <FittingList
       label="Members with problems"
       count={members.length}
-      more={past ? ' had problems' : ' affected'}
+      overflowSuffix={past ? ' had problems' : ' affected'}
       style={ROWS}
       className="grid flex-1"
-      entries={members.slice(0, MOST).map((member) => (
+      entries={members.slice(0, MAX_ENTRIES).map((member) => (
         <li
           key={member.name}
           style={{ containerType: 'size' }}
-          className={`${lookOf(member)} flex items-center gap-[0.5em] rounded-sm border-l-[0.25em] px-[0.5em]`}
+          className={`${entryClasses(member)} flex items-center gap-[0.5em] rounded-sm border-l-[0.25em] px-[0.5em]`}
         >
           <StatusShape {...member.worse} className="size-[0.9em]" />
           <span className="wall-entry flex min-w-0 flex-1 gap-[0.5em]">
             <FittingText texts={[shortName(member.name, domain)]} className="font-semibold" />
-            <FittingText texts={[...troubleWords(member), '']} className="flex-1 text-soft" />
+            <FittingText texts={[...problemLabels(member), '']} className="flex-1 text-soft" />
           </span>
         </li>
       ))}
@@ -46,7 +46,7 @@ export function WallNamed({ members, domain }: WallNamedProps) {
   );
 }
 
-function lookOf({ worse: { shape, past } }: WallMember): string {
+function entryClasses({ worse: { shape, past } }: WallMember): string {
   if (past) return 'border-l-edge bg-surface';
   return `${TONES[shape]} ${shape === 'offline' ? 'loud' : 'tint-tone [--tint:14%]'} border-l-(--glow)`;
 }

@@ -6,7 +6,7 @@ import type { WallSettings } from '../../url/wall-settings.ts';
 import { shiftAt } from './pixel-shift.ts';
 import { useIdle } from './useIdle.ts';
 import { useWakeLock } from './useWakeLock.ts';
-import { WallDisplayContext, readablePx, unmeasured } from './wall-display.ts';
+import { WallDisplayContext, readablePx, estimateDisplay } from './wall-display.ts';
 
 type WallScreenProps = { settings: WallSettings; notes: ReactNode; children: ReactNode };
 
@@ -18,26 +18,26 @@ type WallScreenProps = { settings: WallSettings; notes: ReactNode; children: Rea
 export function WallScreen({ settings, notes, children }: WallScreenProps) {
   useWakeLock();
   const idle = useIdle();
-  const { ref: glassRef, size: glass } = useSize();
-  const { ref: roomRef, size: room } = useSize();
-  const fonts = useFonts();
-  const [rendered] = useState(useHydrating());
+  const { ref: screenRef, size: screenSize } = useSize();
+  const { ref: roomRef, size: area } = useSize();
+  const fonts = useFontLoadCount();
+  const [serverRendered] = useState(useHydrating());
   // Descendants measure themselves again whenever this object changes.
   const display = useMemo(
     () =>
-      room !== null && glass !== null
-        ? { ...settings, room, unitPx: readablePx(glass, settings), fonts }
-        : rendered
-          ? unmeasured(settings)
+      area !== null && screenSize !== null
+        ? { ...settings, area, unitPx: readablePx(screenSize, settings), fonts }
+        : serverRendered
+          ? estimateDisplay(settings)
           : null,
-    [settings, room, glass, fonts, rendered],
+    [settings, area, screenSize, fonts, serverRendered],
   );
   const nowMs = useNow();
   const { xPx, yPx } = settings.shift ? shiftAt(nowMs) : { xPx: 0, yPx: 0 };
   return (
     <div className={`fixed inset-0 overflow-hidden bg-page ${idle ? 'cursor-none' : ''}`}>
       <div
-        ref={glassRef}
+        ref={screenRef}
         data-shifted={`${xPx} ${yPx}`}
         style={{ transform: `translate(${xPx}px, ${yPx}px)` }}
         className="absolute inset-0 flex flex-col"
@@ -56,7 +56,7 @@ export function WallScreen({ settings, notes, children }: WallScreenProps) {
 }
 
 /** Counts font loads. Each load invalidates earlier text measurements. */
-function useFonts(): number {
+function useFontLoadCount(): number {
   const [fonts, setFonts] = useState(0);
   useEffect(() => {
     const count = (): void => setFonts((before) => before + 1);

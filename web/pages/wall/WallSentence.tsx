@@ -1,5 +1,5 @@
 import { splitAtNames } from '../../lib/foreign.ts';
-import { turnedWords } from '../../lib/turned-words.ts';
+import { findRtlTokens } from '../../lib/turned-words.ts';
 
 /** Matches the end of a name such as "prod-node-4", which some browsers break before the digit. */
 const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;
@@ -9,7 +9,7 @@ const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;
  * surrounding text.
  */
 export function WallSentence({ text }: { text: string }) {
-  return splitAtNames(text, turnedWords(text)).map((piece, index) =>
+  return splitAtNames(text, findRtlTokens(text)).map((piece, index) =>
     piece.name ? <bdi key={index}>{piece.text}</bdi> : <Plain key={index} text={piece.text} />,
   );
 }

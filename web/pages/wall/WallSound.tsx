@@ -5,7 +5,7 @@ import { LEVEL_RANK } from '~domain/assess.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { pageSummary } from '../../lib/page-verdict.ts';
-import { type Chimes, createChimes } from './chime.ts';
+import { type ChimePlayer, createChimePlayer } from './chime.ts';
 import { type ChimeState, chimeFor } from './chime-for.ts';
 
 const GESTURES = ['keydown', 'pointerdown'] as const;
@@ -23,37 +23,37 @@ export function WallSound() {
     .map((summary) => pageSummary(summary, data?.nowMs ?? nowMs, nowMs, proxyLost).level)
     .toSorted((a, b) => LEVEL_RANK[b] - LEVEL_RANK[a]);
 
-  const chimes = useRef<Chimes | null>(null);
-  const heard = useRef<ChimeState | null>(null);
-  const [silent, setSilent] = useState(false);
+  const chimes = useRef<ChimePlayer | null>(null);
+  const chimeState = useRef<ChimeState | null>(null);
+  const [blocked, setBlocked] = useState(false);
   useEffect(() => {
-    const made = createChimes();
-    chimes.current = made;
-    const listening = new AbortController();
+    const player = createChimePlayer();
+    chimes.current = player;
+    const controller = new AbortController();
     const wake = async (): Promise<void> => {
       // This promise stays pending while the autoplay policy blocks audio, so callers do not await it.
-      await made.wake();
-      setSilent(!made.canSound());
+      await player.resume();
+      setBlocked(!player.canPlay());
     };
-    setSilent(!made.canSound());
+    setBlocked(!player.canPlay());
     void wake();
     for (const gesture of GESTURES) {
-      document.addEventListener(gesture, () => void wake(), { signal: listening.signal });
+      document.addEventListener(gesture, () => void wake(), { signal: controller.signal });
     }
     return () => {
-      listening.abort();
+      controller.abort();
       chimes.current = null;
-      made.close();
+      player.close();
     };
   }, []);
   useEffect(() => {
     if (worst === undefined) return;
-    const step = chimeFor(heard.current, worst, nowMs);
-    heard.current = step.heard;
+    const step = chimeFor(chimeState.current, worst, nowMs);
+    chimeState.current = step.state;
     if (step.chime !== null) chimes.current?.play(step.chime);
   }, [worst, nowMs]);
 
-  if (!silent) return null;
+  if (!blocked) return null;
   return (
     <p role="status" className="wall-note border-b border-line text-soft">
       The browser has blocked sound. Press a key or click to enable it.

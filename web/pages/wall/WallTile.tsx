@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react';
-import { StatusShape, TONES, ourShape } from '../../components/StatusShape.tsx';
+import { StatusShape, TONES, probeShape } from '../../components/StatusShape.tsx';
 import { FittingText } from './FittingText.tsx';
-import { type MemberGrid, SMALL } from './wall-grid.ts';
-import { type MemberShape, type WallMember, troubleWords } from './wall-members.ts';
+import { type MemberGrid, SECONDARY_EM } from './wall-grid.ts';
+import { type MemberShape, type WallMember, problemLabels } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
-import { NUMBER_KINDS, type NumberKind, type WallNumber } from './wall-numbers.ts';
+import { WALL_METRIC_KINDS, type WallMetricKind, type WallMetric } from './wall-numbers.ts';
 
 type WallTileProps = {
   member: WallMember;
   grid: MemberGrid;
   /** The metrics that at least one member reports. */
-  kinds: readonly NumberKind[];
+  kinds: readonly WallMetricKind[];
   domain: string;
 };
 
-const FORMS = {
+const LAYOUT_CLASSES = {
   heat: 'items-center justify-center',
   line: 'items-center gap-[0.35em] rounded-sm px-[0.5em] leading-[1.15]',
   pair: 'flex-col justify-center rounded-md px-[0.5em] leading-[1.15]',
@@ -24,23 +24,23 @@ const FORMS = {
 /** Renders a member in the grid's layout. Only members with problems get a background color. */
 export function WallTile({
   member,
-  grid: { form, numbers, perRow, tells, fontPx, unitPx },
+  grid: { form, metricCount, perRow, showsProblem, fontPx, unitPx },
   kinds,
   domain,
 }: WallTileProps) {
-  const { name, status, seen, seenState, mark, trouble, worse } = member;
-  const late = mark === null ? '' : '; changed recently';
-  const witness = seenState === 'unknown' ? seen : `probe: ${seen}`;
+  const { name, status, probeLabel, probeState, mark, severity, worse } = member;
+  const changeNote = mark === null ? '' : '; changed recently';
+  const probeText = probeState === 'unknown' ? probeLabel : `probe: ${probeLabel}`;
   const texts = [shortName(name, domain)];
-  const words = trouble > 0 ? [...troubleWords(member), ''] : [status];
+  const labels = severity > 0 ? [...problemLabels(member), ''] : [status];
   return (
     <li
       // The key restarts the highlight animation when the member changes again.
       key={mark?.changedAtMs}
       // Outlines a member that has just developed a problem.
-      data-mark={trouble > 0 && mark?.kind === 'fresh' ? 'fresh' : undefined}
-      aria-label={`${name}: ${status}; ${witness}${late}`}
-      className={`flex min-w-0 overflow-hidden whitespace-nowrap ${FORMS[form]} ${lookOf(worse, form === 'heat')}`}
+      data-mark={severity > 0 && mark?.kind === 'fresh' ? 'fresh' : undefined}
+      aria-label={`${name}: ${status}; ${probeText}${changeNote}`}
+      className={`flex min-w-0 overflow-hidden whitespace-nowrap ${LAYOUT_CLASSES[form]} ${tileClasses(worse, form === 'heat')}`}
     >
       {form === 'heat' && (
         <StatusShape {...worse} className={worse.shape === 'online' ? 'size-[0.8em]' : 'size-[1.3em]'} />
@@ -48,9 +48,12 @@ export function WallTile({
       {form === 'line' && (
         <>
           <StatusShape {...worse} className="size-[0.7em]" />
-          <span style={tells && trouble > 0 ? { fontSize: `${unitPx / fontPx}em` } : {}} className="min-w-0">
+          <span
+            style={showsProblem && severity > 0 ? { fontSize: `${unitPx / fontPx}em` } : {}}
+            className="min-w-0"
+          >
             <FittingText texts={texts} className={worse.shape === 'online' ? '' : 'font-semibold'} />
-            {tells && trouble > 0 && <FittingText texts={words} />}
+            {showsProblem && severity > 0 && <FittingText texts={labels} />}
           </span>
         </>
       )}
@@ -61,17 +64,19 @@ export function WallTile({
         </p>
       )}
       {form === 'pair' && (
-        <Small em={SMALL.pair}>
-          <FittingText texts={words} />
+        <Small em={SECONDARY_EM.pair}>
+          <FittingText texts={labels} />
         </Small>
       )}
-      {form === 'tile' && <Witnesses member={member} beside={perRow === NUMBER_KINDS.length} />}
-      {numbers > 0 && <Numbers numbers={member.numbers} kinds={kinds.slice(0, numbers)} perRow={perRow} />}
+      {form === 'tile' && <StatusAndProbe member={member} sideBySide={perRow === WALL_METRIC_KINDS.length} />}
+      {metricCount > 0 && (
+        <TileMetrics metrics={member.metrics} kinds={kinds.slice(0, metricCount)} perRow={perRow} />
+      )}
     </li>
   );
 }
 
-function lookOf({ shape, past }: MemberShape, heat: boolean): string {
+function tileClasses({ shape, past }: MemberShape, heat: boolean): string {
   // Stale data gets a muted style, so that it never stands out more than it did when live.
   if (past) return 'border border-edge border-dashed bg-surface';
   if (shape === 'online') return heat ? 'bg-surface' : 'border border-line bg-surface';
@@ -80,7 +85,7 @@ function lookOf({ shape, past }: MemberShape, heat: boolean): string {
 }
 
 /** `em` is relative to the font size of the member name. */
-function Small({ em = SMALL.tile, children }: { em?: number; children: ReactNode }) {
+function Small({ em = SECONDARY_EM.tile, children }: { em?: number; children: ReactNode }) {
   return (
     <p style={{ fontSize: `${em}em` }} className="flex items-baseline gap-[0.45em]">
       {children}
@@ -88,22 +93,22 @@ function Small({ em = SMALL.tile, children }: { em?: number; children: ReactNode
   );
 }
 
-type WitnessesProps = { member: WallMember; beside: boolean };
+type StatusAndProbeProps = { member: WallMember; sideBySide: boolean };
 
 /** Shows the reported status and the probe result as separate values, side by side or stacked. */
-function Witnesses({ member, beside }: WitnessesProps) {
-  const { status, word, answer, seen, seenState, slow, leader } = member;
+function StatusAndProbe({ member, sideBySide }: StatusAndProbeProps) {
+  const { status, shortStatus, probeDetail, probeLabel, probeState, slow, leader } = member;
   return (
-    <div className={`flex gap-[0.3em] ${beside ? 'justify-between' : 'flex-col'}`}>
+    <div className={`flex gap-[0.3em] ${sideBySide ? 'justify-between' : 'flex-col'}`}>
       <Small>
-        <FittingText texts={[status, word]} />
+        <FittingText texts={[status, shortStatus]} />
       </Small>
       <Small>
         <StatusShape
-          shape={ourShape({ state: seenState, word: seen, slow })}
+          shape={probeShape({ state: probeState, word: probeLabel, slow })}
           className="size-[0.6em] self-center"
         />
-        <FittingText texts={[answer, seen]} className="text-soft" />
+        <FittingText texts={[probeDetail, probeLabel]} className="text-soft" />
         {leader && <span className="ml-auto text-soft">leader</span>}
       </Small>
     </div>
@@ -111,24 +116,24 @@ function Witnesses({ member, beside }: WitnessesProps) {
 }
 
 /** Matches the threshold at which the verdict reports a resource as nearly full. */
-const NEARLY_ALL = 0.9;
+const NEARLY_FULL = 0.9;
 
-type NumbersProps = { numbers: readonly WallNumber[]; kinds: readonly NumberKind[]; perRow: number };
+type TileMetricsProps = { metrics: readonly WallMetric[]; kinds: readonly WallMetricKind[]; perRow: number };
 
 /** Shows each metric in a fixed position, with a utilization bar. */
-function Numbers({ numbers, kinds, perRow }: NumbersProps) {
+function TileMetrics({ metrics, kinds, perRow }: TileMetricsProps) {
   return (
     <div
       style={{
-        fontSize: `${SMALL.tile}em`,
+        fontSize: `${SECONDARY_EM.tile}em`,
         gap: '0.25em 0.7em',
         gridTemplateColumns: `repeat(${perRow}, minmax(0, 1fr))`,
       }}
       className="grid"
     >
       {kinds.map((kind) => {
-        const { value = '–', part = null } = numbers.find((each) => each.kind === kind) ?? {};
-        const full = part !== null && part >= NEARLY_ALL;
+        const { value = '–', utilization = null } = metrics.find((each) => each.kind === kind) ?? {};
+        const full = utilization !== null && utilization >= NEARLY_FULL;
         return (
           <p key={kind} className="flex flex-col">
             <span className="flex justify-between gap-[0.3em]">
@@ -140,9 +145,9 @@ function Numbers({ numbers, kinds, perRow }: NumbersProps) {
               aria-hidden="true"
               className={`h-[0.16em] ${kind === 'running' ? '' : 'overflow-hidden bg-line forced-color-adjust-none'}`}
             >
-              {part !== null && (
+              {utilization !== null && (
                 <span
-                  style={{ width: `${Math.min(1, part) * 100}%` }}
+                  style={{ width: `${Math.min(1, utilization) * 100}%` }}
                   className={`block h-full ${full ? 'bg-attention-glow' : 'bg-faint'}`}
                 />
               )}

@@ -1,51 +1,51 @@
 import { FittingList } from './FittingList.tsx';
-import { Followed } from './Followed.tsx';
+import { LiveCluster } from './Followed.tsx';
 import { WallCluster } from './WallCluster.tsx';
-import { isUpright, useWallDisplay } from './wall-display.ts';
+import { isPortrait, useWallDisplay } from './wall-display.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { type WallSummary, besideBoard, countLooks } from './wall-summary.ts';
+import { type WallSummary, sidebarSummary, countByStatus } from './wall-summary.ts';
 
-type WallTogetherProps = { worst: WallSummary; others: readonly WallSummary[] };
+type WallSplitViewProps = { worst: WallSummary; others: readonly WallSummary[] };
 
 /** More than fit in the sidebar. Additional clusters are only counted. */
-const MOST_NAMED = 12;
+const MAX_LISTED = 12;
 
 /** Shows the dashboard of the worst cluster, with the other clusters in a sidebar. */
-export function WallTogether({ worst, others }: WallTogetherProps) {
-  const upright = isUpright(useWallDisplay());
+export function WallSplitView({ worst, others }: WallSplitViewProps) {
+  const portrait = isPortrait(useWallDisplay());
   return (
-    <div className={`absolute inset-0 flex ${upright ? 'flex-col' : ''}`}>
+    <div className={`absolute inset-0 flex ${portrait ? 'flex-col' : ''}`}>
       <div className="relative min-h-0 min-w-0 flex-1">
-        <Followed summary={worst} />
+        <LiveCluster summary={worst} />
       </div>
       {others.length > 0 && (
         <aside
           aria-label="Other clusters"
-          style={{ flexBasis: upright ? '28%' : '30%', padding: '0.4em' }}
+          style={{ flexBasis: portrait ? '28%' : '30%', padding: '0.4em' }}
           className="flex min-h-0 min-w-0 shrink-0 flex-col gap-[0.4em] bg-sunken"
         >
           <FittingList
-            more=", none worse"
-            mostPercent={220}
+            overflowSuffix=", none worse"
+            maxFontPercent={220}
             className="flex min-h-0 flex-1 flex-col gap-[0.4em]"
             count={others.length}
-            entries={others.slice(0, MOST_NAMED).map((summary) => (
+            entries={others.slice(0, MAX_LISTED).map((summary) => (
               <li key={summary.key} className="flex shrink-0 grow">
-                <WallCluster summary={besideBoard(summary)} />
+                <WallCluster summary={sidebarSummary(summary)} />
               </li>
             ))}
           />
-          {others.length > MOST_NAMED && <Counts clusters={[worst, ...others]} />}
+          {others.length > MAX_LISTED && <StatusCounts clusters={[worst, ...others]} />}
         </aside>
       )}
     </div>
   );
 }
 
-function Counts({ clusters }: { clusters: readonly WallSummary[] }) {
+function StatusCounts({ clusters }: { clusters: readonly WallSummary[] }) {
   return (
     <ul aria-label="All clusters" className="flex shrink-0 flex-wrap gap-x-[0.8em]">
-      {countLooks(clusters).map(({ count, word, shape, past }) => (
+      {countByStatus(clusters).map(({ count, word, shape, past }) => (
         <li key={word} className="flex items-center gap-[0.3em] whitespace-nowrap">
           <StatusShape shape={shape} past={past} className="size-[0.8em]" />
           <span>

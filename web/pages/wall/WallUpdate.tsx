@@ -2,7 +2,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { useConnection, useNow, useUpdates } from '../../api/live-context.tsx';
 import { cachedView, clustersQuery } from '../../api/queries.ts';
-import { isTime } from './calm.ts';
+import { shouldReload } from './calm.ts';
 
 /**
  * Defers the reload for a new build until no cluster has changed recently, so that viewers do not miss a
@@ -15,18 +15,18 @@ export function WallUpdate() {
   const nowMs = useNow();
   const live = useConnection().state !== 'lost';
   const { data } = useQuery({ ...clustersQuery(), enabled: false });
-  const turned = useRef({ levels: '', atMs: -Infinity });
+  const lastLevelChange = useRef({ levels: '', atMs: -Infinity });
   useEffect(() => {
     const clusters = data?.clusters ?? [];
     const levels = clusters.map(({ key, level }) => `${key} ${level}`).join('\n');
-    const { levels: before } = turned.current;
+    const { levels: before } = lastLevelChange.current;
     // For clusters whose dashboard has not been shown, level changes are the only available sign of activity.
-    if (levels !== before) turned.current = { levels, atMs: before === '' ? -Infinity : nowMs };
+    if (levels !== before) lastLevelChange.current = { levels, atMs: before === '' ? -Infinity : nowMs };
     const sinceMs = updates.waitingSinceMs();
     if (sinceMs === null || !live) return;
     const changes = clusters.map(({ key }) => cachedView(client, key)?.changes[0]?.atMs ?? -Infinity);
-    const changedAtMs = Math.max(turned.current.atMs, ...changes);
-    if (isTime({ nowMs, changedAtMs, sinceMs })) updates.take();
+    const changedAtMs = Math.max(lastLevelChange.current.atMs, ...changes);
+    if (shouldReload({ nowMs, changedAtMs, sinceMs })) updates.apply();
   }, [updates, client, live, nowMs, data]);
   return null;
 }

@@ -3,7 +3,7 @@ import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
 import { assess } from '~domain/assess.ts';
 import {
-  type SceneDiffers,
+  type SnapshotOverrides,
   MINUTE,
   NOW_MS,
   failed,
@@ -11,7 +11,7 @@ import {
   online,
   silent,
   snapshotOf,
-  threeWell,
+  threeHealthy,
   vitals,
 } from '~domain/testing/scenes.ts';
 import { VerdictBand } from '../overview/VerdictBand.tsx';
@@ -27,7 +27,7 @@ const fullSince = (agoMs: number, witnessed = true) => ({
 const textOf = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '');
 
 /** Renders the verdict for a snapshot on both the wall and the overview. */
-function saidOf(scene: SceneDiffers) {
+function saidOf(scene: SnapshotOverrides) {
   const snapshot = snapshotOf(scene);
   const verdict = assess(snapshot, NOW_MS);
   const view = { seq: 1, snapshot, changes: [], events: [], flapping: [] };
@@ -41,15 +41,18 @@ function saidOf(scene: SceneDiffers) {
   return { wall: textOf(wall), overview: textOf(overview) };
 }
 
-it.each<[string, SceneDiffers, string]>([
+it.each<[string, SnapshotOverrides, string]>([
   [
     'a full pool was there before the outage',
-    { members: [...threeWell().slice(0, 1), offline('node-2', MINUTE), full], began: fullSince(10 * MINUTE) },
+    {
+      members: [...threeHealthy().slice(0, 1), offline('node-2', MINUTE), full],
+      began: fullSince(10 * MINUTE),
+    },
     'Degradedsince 03:02:07 UTC',
   ],
   [
     'nobody saw it begin',
-    { members: [...threeWell().slice(0, 2), full], began: fullSince(MINUTE, false) },
+    { members: [...threeHealthy().slice(0, 2), full], began: fullSince(MINUTE, false) },
     'Degradedsince before 03:11:07 UTC',
   ],
   [
@@ -67,7 +70,7 @@ it.each<[string, SceneDiffers, string]>([
 });
 
 it('names what there is one more of', () => {
-  const { wall } = saidOf({ members: [...threeWell().slice(0, 1), offline('node-2', MINUTE), full] });
+  const { wall } = saidOf({ members: [...threeHealthy().slice(0, 1), offline('node-2', MINUTE), full] });
   expect(wall).toContain('node-2 has been offline');
   expect(wall).toContain('Storage pool local is 97% full on node-3.');
 });

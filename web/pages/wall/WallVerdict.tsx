@@ -1,17 +1,17 @@
 import { useLayoutEffect, useRef } from 'react';
-import { type Dated, levelSince } from '~domain/assess.ts';
+import { type ReasonStart, levelSince } from '~domain/assess.ts';
 import { SinceWhen } from '../../components/Moment.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import type { Board } from '../../components/useBoard.ts';
-import { LEVEL_LOOKS } from '../../lib/levels.ts';
+import type { ClusterDashboard } from '../../components/useBoard.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
-import { holdsAll, largestFitting } from './fit.ts';
+import { contentFits, largestFitting } from './fit.ts';
 import { useWallDisplay } from './wall-display.ts';
 
-const GROUNDS = {
+const BACKGROUNDS = {
   ok: 'tint-tone [--tint:6%]',
   degraded: 'tint-tone [--tint:14%]',
   critical: 'loud',
@@ -22,86 +22,88 @@ const GROUNDS = {
  * Font sizes of the sentence, as a percentage of the smallest readable size. It shrinks below `min` only to
  * avoid clipping.
  */
-const SENTENCE = { shrunk: 20, least: 115, most: 400 } as const;
+const SENTENCE_SIZE = { fallback: 20, min: 115, max: 400 } as const;
 
 /** Estimates used before the first measurement, as pairs of maximum sentence length and font size. */
-const UNMEASURED = [
+const ESTIMATED_SIZES = [
   [42, 400],
   [95, 290],
   [180, 200],
-  [Infinity, SENTENCE.least],
+  [Infinity, SENTENCE_SIZE.min],
 ] as const;
 
 /** The banner grows beyond this height only if the text needs it. */
-const USUAL = '27cqh';
+const DEFAULT_HEIGHT = '27cqh';
 const PAD = 'min(0.7em, 5cqw)';
 
 /**
  * Returns the start of the current status, as on the overview page. For stale data without one, uses the time
  * of the last member list.
  */
-function sinceOf({ view, verdict, stale }: Board): Dated {
+function sinceOf({ view, verdict, stale }: ClusterDashboard): ReasonStart {
   const since = levelSince(verdict);
   return since.sinceMs === null && stale ? { sinceMs: view.snapshot.parts.members.observedAtMs } : since;
 }
 
 /** Returns the headline and the line below it, which is null if it would repeat the headline. */
-function wordsOf({ verdict, view }: Board): { sentence: string; below: string | null } {
+function verdictText({ verdict, view }: ClusterDashboard): { sentence: string; below: string | null } {
   const { quorum } = verdict;
   const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
   // If there is exactly one other problem, spell it out, because a wall has no details to expand.
   const isEvacuating = verdict.reasons.some(({ code }) => code === 'evacuating');
-  const names = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
+  const showBoth = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
   return {
     // The demo label goes first, where it is never clipped.
     sentence: keepUnits(
-      (view.snapshot.cluster.demo ? 'DEMO: ' : '') + (names ? worst.text : verdict.sentence),
+      (view.snapshot.cluster.demo ? 'DEMO: ' : '') + (showBoth ? worst.text : verdict.sentence),
     ),
-    below: names ? other.text : quorum.sentence === verdict.sentence ? null : quorum.sentence,
+    below: showBoth ? other.text : quorum.sentence === verdict.sentence ? null : quorum.sentence,
   };
 }
 
 /** Shows the verdict at the largest font size that fits. */
-export function WallVerdict({ board }: { board: Board }) {
+export function WallVerdict({ board }: { board: ClusterDashboard }) {
   const { verdict, view, stale, nowMs } = board;
-  const look = LEVEL_LOOKS[verdict.level];
+  const look = LEVEL_STYLES[verdict.level];
   const since = sinceOf(board);
-  const { sentence, below } = wordsOf(board);
+  const { sentence, below } = verdictText(board);
   const display = useWallDisplay();
   const hydrating = useHydrating();
-  const guess = UNMEASURED.find(([letters]) => sentence.length <= letters)?.[1];
-  const band = useRef<HTMLElement>(null);
+  const guess = ESTIMATED_SIZES.find(([maxLength]) => sentence.length <= maxLength)?.[1];
+  const banner = useRef<HTMLElement>(null);
   const title = useRef<HTMLHeadingElement>(null);
   const line = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => {
-    const { current: box } = band;
+    const { current: box } = banner;
     const { current: heading } = title;
     if (box === null || heading === null) return;
     const fits = (percent: number): boolean => {
       heading.style.fontSize = `${percent}%`;
-      return holdsAll(box);
+      return contentFits(box);
     };
     // Try the default height first, then let the banner grow. If the sentence still does not fit, hide the
     // line below it before shrinking the font.
     if (line.current !== null) line.current.hidden = false;
-    box.style.maxHeight = USUAL;
-    const usual = fits(SENTENCE.least);
-    if (!usual) box.style.maxHeight = '';
-    if (!usual && !fits(SENTENCE.least) && line.current !== null) line.current.hidden = true;
-    const [least, most] = usual ? [SENTENCE.least, SENTENCE.most] : [SENTENCE.shrunk, SENTENCE.least];
-    largestFitting(least, most, fits);
+    box.style.maxHeight = DEFAULT_HEIGHT;
+    const fitsDefault = fits(SENTENCE_SIZE.min);
+    if (!fitsDefault) box.style.maxHeight = '';
+    if (!fitsDefault && !fits(SENTENCE_SIZE.min) && line.current !== null) line.current.hidden = true;
+    const [min, max] = fitsDefault
+      ? [SENTENCE_SIZE.min, SENTENCE_SIZE.max]
+      : [SENTENCE_SIZE.fallback, SENTENCE_SIZE.min];
+    largestFitting(min, max, fits);
   }, [sentence, below, since.sinceMs, stale, display, hydrating]);
   return (
     <section
-      ref={band}
+      ref={banner}
       aria-label="Verdict"
       style={{
-        minHeight: USUAL,
+        minHeight: DEFAULT_HEIGHT,
         justifyContent: 'safe center',
         padding: PAD,
         paddingLeft: `calc(${PAD} + 0.5em)`,
       }}
-      className={`flex flex-col gap-[0.35em] overflow-hidden ${TONES[look.shape]} ${GROUNDS[verdict.level]} border-l-[0.5em] border-l-(--glow)`}
+      className={`flex flex-col gap-[0.35em] overflow-hidden ${TONES[look.shape]} ${BACKGROUNDS[verdict.level]} border-l-[0.5em] border-l-(--glow)`}
     >
       <p
         style={{ fontSize: 'min(1em, 5.2cqw)', columnGap: '0.5em' }}
@@ -109,7 +111,7 @@ export function WallVerdict({ board }: { board: Board }) {
       >
         <StatusShape shape={look.shape} className="size-[1.25em]" />
         <span className="text-[1.3em] font-semibold text-tone">
-          {stale ? 'No fresh data' : LEVEL_LOOKS[verdict.level].word}
+          {stale ? 'No fresh data' : LEVEL_STYLES[verdict.level].label}
         </span>
         <span className={`wall-since ${stale ? 'text-[1.2em] font-semibold text-ink' : 'text-soft'}`}>
           <SinceWhen of={since} nowMs={nowMs} />

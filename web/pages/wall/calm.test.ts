@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isTime } from './calm.ts';
+import { shouldReload } from './calm.ts';
 
 const MINUTE_MS = 60_000;
 const nowMs = Date.UTC(2026, 10, 25);
@@ -12,5 +12,5 @@ it.each([
   ['there is no end of changes', 0, 15, true],
 ])('%s', (_, changedMin, waitedMin, expected) => {
   const changedAtMs = changedMin === null ? -Infinity : nowMs - changedMin * MINUTE_MS;
-  expect(isTime({ nowMs, changedAtMs, sinceMs: nowMs - waitedMin * MINUTE_MS })).toBe(expected);
+  expect(shouldReload({ nowMs, changedAtMs, sinceMs: nowMs - waitedMin * MINUTE_MS })).toBe(expected);
 });

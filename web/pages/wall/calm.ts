@@ -1,11 +1,11 @@
 /** Decides when a wall may reload to pick up a new build. */
 
 /** Required time without changes, so that viewers do not miss the end of an incident. */
-const CALM_MS = 2 * 60_000;
+const QUIET_PERIOD_MS = 2 * 60_000;
 /** Upper limit on how long the page may run a different build than the proxy. */
-const AT_LATEST_MS = 15 * 60_000;
+const MAX_DELAY_MS = 15 * 60_000;
 
-type Moment = {
+type ReloadTiming = {
   nowMs: number;
   /** Time of the last known change, or -Infinity if there is none. */
   changedAtMs: number;
@@ -13,5 +13,5 @@ type Moment = {
   sinceMs: number;
 };
 
-export const isTime = ({ nowMs, changedAtMs, sinceMs }: Moment): boolean =>
-  nowMs - changedAtMs >= CALM_MS || nowMs - sinceMs >= AT_LATEST_MS;
+export const shouldReload = ({ nowMs, changedAtMs, sinceMs }: ReloadTiming): boolean =>
+  nowMs - changedAtMs >= QUIET_PERIOD_MS || nowMs - sinceMs >= MAX_DELAY_MS;

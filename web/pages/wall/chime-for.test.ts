@@ -7,7 +7,7 @@ function hear(...levels: readonly (readonly [second: number, level: Level])[]) {
   let heard: ChimeState | null = null;
   return levels.map(([second, level]) => {
     const step = chimeFor(heard, level, second * 1000);
-    heard = step.heard;
+    heard = step.state;
     return step.chime;
   });
 }

@@ -10,21 +10,21 @@ const TONES: Readonly<Record<Chime, readonly [number, number]>> = {
   blind: [330, 330],
 };
 const TONE_S = 0.35;
-const BETWEEN_S = 0.4;
+const TONE_INTERVAL_S = 0.4;
 /** Gain, from 0 to 1. */
 const VOLUME = 0.12;
 const FADE_S = 0.05;
 
-export type Chimes = {
+export type ChimePlayer = {
   /** False while the browser's autoplay policy blocks audio, until the first key press or click. */
-  canSound(): boolean;
+  canPlay(): boolean;
   /** Tries to resume audio. Call it after a user gesture. */
-  wake(): Promise<void>;
+  resume(): Promise<void>;
   play(chime: Chime): void;
   close(): void;
 };
 
-export function createChimes(): Chimes {
+export function createChimePlayer(): ChimePlayer {
   const context = new AudioContext();
   const tone = (hertz: number, atS: number): void => {
     const oscillator = new OscillatorNode(context, { type: 'sine', frequency: hertz });
@@ -38,13 +38,13 @@ export function createChimes(): Chimes {
     oscillator.addEventListener('ended', () => gain.disconnect(), { once: true });
   };
   return {
-    canSound: () => context.state === 'running',
-    wake: () => context.resume(),
+    canPlay: () => context.state === 'running',
+    resume: () => context.resume(),
     play(chime) {
       if (context.state !== 'running') return;
       const [first, second] = TONES[chime];
       tone(first, context.currentTime);
-      tone(second, context.currentTime + BETWEEN_S);
+      tone(second, context.currentTime + TONE_INTERVAL_S);
     },
     close: () => void context.close(),
   };

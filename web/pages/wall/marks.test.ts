@@ -110,7 +110,7 @@ describe('the last changes', () => {
       NOW_MS,
       3,
     );
-    expect(told.map(({ member, words }) => [member, words])).toEqual([
+    expect(told.map(({ member, text }) => [member, text])).toEqual([
       ['node-1', 'took over as leader from node-2'],
       ['node-3', 'flapped 4x in 10 min'],
       ['node-2', 'Offline → Online'],
@@ -128,7 +128,7 @@ describe('the last changes', () => {
       }),
     );
     const view = { changes: moves, flapping: [flapping(null, 3)] };
-    expect(recentChanges(view, NOW_MS, 3).map(({ words }) => words)).toEqual([
+    expect(recentChanges(view, NOW_MS, 3).map(({ text }) => text)).toEqual([
       'Leader changed 3x in 10 min, latest: node-1',
     ]);
   });
@@ -142,7 +142,7 @@ describe('the last changes', () => {
     const older = change(9 * MINUTE, { member: 'node-2', ...back });
     const tell = (flappers: Flapping[]) =>
       recentChanges({ changes: [...changes, older], flapping: flappers }, NOW_MS, 3).map(
-        ({ member, others, atLeast, words }) => [member, others, atLeast, words],
+        ({ member, others, atLeast, text }) => [member, others, atLeast, text],
       );
     const all = names.map((name, index) => flapping(name, 3 + index));
     expect(tell(all)).toEqual([

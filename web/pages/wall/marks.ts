@@ -12,10 +12,10 @@ const FRESH_MS = 60_000;
 export const STEADY_MS = 10 * 60_000;
 
 /** `changedAtMs` is the time of the latest change. `flapping` is null unless the member is flapping. */
-export type Mark = { kind: 'fresh' | 'recent'; changedAtMs: number; flapping: Flapping | null };
+export type ChangeMark = { kind: 'fresh' | 'recent'; changedAtMs: number; flapping: Flapping | null };
 
 /** The kinds of change that are relevant to a member's tile. */
-const SEEN: ReadonlySet<ChangeKind> = new Set<ChangeKind>([
+const TILE_CHANGE_KINDS: ReadonlySet<ChangeKind> = new Set<ChangeKind>([
   'member-added',
   'member-renamed',
   'status',
@@ -34,8 +34,8 @@ export function marksOf(
   flapping: readonly Flapping[],
   nowMs: number,
   members: readonly Pick<Member, 'server_name' | 'statusSince' | 'probe'>[] = [],
-): ReadonlyMap<string, Mark> {
-  const marks = new Map<string, Mark>();
+): ReadonlyMap<string, ChangeMark> {
+  const marks = new Map<string, ChangeMark>();
   const add = (member: string, changedAtMs: number, flaps: Flapping | null = null): void => {
     const agoMs = nowMs - changedAtMs;
     if (agoMs > STEADY_MS) return;
@@ -43,7 +43,7 @@ export function marksOf(
   };
   for (const each of flapping) if (each.member !== null) add(each.member, each.lastAtMs, each);
   for (const { atMs, kind, member } of changes) {
-    if (member !== null && !marks.has(member) && SEEN.has(kind)) add(member, atMs);
+    if (member !== null && !marks.has(member) && TILE_CHANGE_KINDS.has(kind)) add(member, atMs);
   }
   if (changes.length < MAX_CHANGES) return marks;
   for (const { server_name, statusSince, probe } of members) {

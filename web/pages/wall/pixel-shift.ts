@@ -4,7 +4,7 @@
  * Maximum shift in each direction. It must be smaller than the margin between any text and the screen edge.
  */
 export const SHIFT_PX = 4;
-const EVERY_MS = 60_000;
+const INTERVAL_MS = 60_000;
 const SIDE = 2 * SHIFT_PX + 1;
 
 /**
@@ -12,10 +12,10 @@ const SIDE = 2 * SHIFT_PX + 1;
  * equally often.
  */
 export function shiftAt(nowMs: number): { xPx: number; yPx: number } {
-  const step = Math.floor(nowMs / EVERY_MS) % (2 * SIDE * SIDE);
+  const step = Math.floor(nowMs / INTERVAL_MS) % (2 * SIDE * SIDE);
   // Walk the path forward, then in reverse.
-  const place = step < SIDE * SIDE ? step : 2 * SIDE * SIDE - 1 - step;
-  const row = Math.floor(place / SIDE);
-  const column = row % 2 === 0 ? place % SIDE : SIDE - 1 - (place % SIDE);
+  const position = step < SIDE * SIDE ? step : 2 * SIDE * SIDE - 1 - step;
+  const row = Math.floor(position / SIDE);
+  const column = row % 2 === 0 ? position % SIDE : SIDE - 1 - (position % SIDE);
   return { xPx: column - SHIFT_PX, yPx: row - SHIFT_PX };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '~wire/change.ts';
 import { NOW_MS, SECOND } from '~domain/testing/scenes.ts';
-import { subjectsOf, timeOf, recentChanges } from './recent-changes.ts';
+import { subjectsOf, formatChangeTime, recentChanges } from './recent-changes.ts';
 
 const turned = (id: number, member: string, atMs = NOW_MS): RecordedChange => ({
   id,
@@ -15,14 +15,14 @@ const turned = (id: number, member: string, atMs = NOW_MS): RecordedChange => ({
 });
 const lines = (changes: RecordedChange[]) => recentChanges({ changes, flapping: [] }, NOW_MS, 3);
 const tell = (changes: RecordedChange[]) =>
-  lines(changes).map((told) => `${subjectsOf(told)[0]} ${told.words}`);
+  lines(changes).map((told) => `${subjectsOf(told)[0]} ${told.text}`);
 const many = (count: number) =>
   Array.from({ length: count }, (_, index) => turned(count - index, `node-${index}`));
 
 describe('the last changes', () => {
   it('have the time, and the day where it is over', () => {
-    expect(timeOf(Date.UTC(2026, 10, 23, 3, 12, 7), 'utc', NOW_MS)).toBe('03:12:07');
-    expect(timeOf(Date.UTC(2026, 10, 22, 3, 12, 7), 'utc', NOW_MS)).toBe('22 Nov 2026 03:12:07');
+    expect(formatChangeTime(Date.UTC(2026, 10, 23, 3, 12, 7), 'utc', NOW_MS)).toBe('03:12:07');
+    expect(formatChangeTime(Date.UTC(2026, 10, 22, 3, 12, 7), 'utc', NOW_MS)).toBe('22 Nov 2026 03:12:07');
   });
 
   it('are one line where many members did the same at once', () => {

@@ -19,14 +19,14 @@ export type RecentChange = {
   member: string | null;
   others: number;
   atLeast: boolean;
-  words: string;
+  text: string;
 };
 
 /** Identical changes to several members within this window (about two polls) are grouped into one line. */
-const TOGETHER_MS = 5000;
+const GROUP_WINDOW_MS = 5000;
 
 /** If more members than this are flapping, they share one line. */
-const FLAPPING_APART = 2;
+const MAX_FLAPPING_LINES = 2;
 
 /**
  * A line under construction. `others` collects the members found with the same change. If `otherCount` is not
@@ -36,16 +36,16 @@ type Line = {
   key: string;
   atMs: number;
   member: string | null;
-  words: string;
+  text: string;
   others: Set<string>;
-  known: number | null;
+  otherCount: number | null;
 };
 
 /** Returns up to `limit` lines, newest first. */
 export function recentChanges(
   { changes, flapping }: Pick<ClusterView, 'changes' | 'flapping'>,
   nowMs: number,
-  most: number,
+  limit: number,
 ): RecentChange[] {
   const flappers = new Map(flapping.map((each) => [each.member, each]));
   const lines = new Map<string, Line>();
@@ -54,19 +54,19 @@ export function recentChanges(
     if (change.kind === 'verdict') continue;
     const line = flappingLine(change, flappers) ?? singleLine(change);
     const { member } = change;
-    const alike = line.known === null ? alikeAmong(lines.values(), line) : undefined;
-    if (alike !== undefined && member !== null) alike.others.add(member);
-    else if (!lines.has(line.key) && lines.size < most) lines.set(line.key, line);
+    const match = line.otherCount === null ? findMatchingLine(lines.values(), line) : undefined;
+    if (match !== undefined && member !== null) match.others.add(member);
+    else if (!lines.has(line.key) && lines.size < limit) lines.set(line.key, line);
   }
   // If the list is truncated, groups near the cutoff may be incomplete.
   const cutMs = changes.length >= MAX_CHANGES ? (changes.at(-1)?.atMs ?? nowMs) : -Infinity;
-  return [...lines.values()].map(({ key, atMs, member, words, others, known }) => ({
+  return [...lines.values()].map(({ key, atMs, member, text, others, otherCount }) => ({
     key,
     atMs,
     member,
-    words,
-    others: known ?? others.size,
-    atLeast: known === null && atMs - cutMs <= TOGETHER_MS,
+    text,
+    others: otherCount ?? others.size,
+    atLeast: otherCount === null && atMs - cutMs <= GROUP_WINDOW_MS,
   }));
 }
 
@@ -74,19 +74,19 @@ const singleLine = (change: RecordedChange): Line => ({
   key: String(change.id),
   atMs: change.atMs,
   member: change.member,
-  words: describeChange(change),
+  text: describeChange(change),
   others: new Set(),
-  known: null,
+  otherCount: null,
 });
 
 /** Finds the line of another member that had the same change at about the same time. */
-const alikeAmong = (lines: Iterable<Line>, { member, words, atMs }: Line): Line | undefined =>
+const findMatchingLine = (lines: Iterable<Line>, { member, text, atMs }: Line): Line | undefined =>
   [...lines].find(
     (each) =>
-      each.words === words &&
+      each.text === text &&
       each.member !== null &&
       each.member !== member &&
-      each.atMs - atMs <= TOGETHER_MS,
+      each.atMs - atMs <= GROUP_WINDOW_MS,
   );
 
 /** Returns the collapsed line for a change that is part of flapping, or null for any other change. */
@@ -96,25 +96,25 @@ function flappingLine(
 ): Line | null {
   const leader = flappers.get(null);
   if (kind === 'leader' && leader !== undefined) {
-    const words = `Leader changed ${flapCount(leader)}, latest: ${member ?? 'none'}`;
-    return { key: 'leadership', atMs, member: null, words, others: new Set(), known: 0 };
+    const text = `Leader changed ${flapCount(leader)}, latest: ${member ?? 'none'}`;
+    return { key: 'leadership', atMs, member: null, text, others: new Set(), otherCount: 0 };
   }
   const own = member === null ? undefined : flappers.get(member);
   if (own === undefined || (kind !== 'status' && kind !== 'answering')) return null;
   const members = [...flappers.values()].filter((each) => each.member !== null);
-  const together = members.length > FLAPPING_APART ? members : [own];
+  const group = members.length > MAX_FLAPPING_LINES ? members : [own];
   return {
-    key: together.length > 1 ? 'flapping' : `flapping ${member}`,
+    key: group.length > 1 ? 'flapping' : `flapping ${member}`,
     atMs,
     member,
-    words: `flapped ${flapCount(...together)}`,
+    text: `flapped ${flapCount(...group)}`,
     others: new Set(),
-    known: together.length - 1,
+    otherCount: group.length - 1,
   };
 }
 
 /** Formats a time as `03:12:07`, with the date unless it is today. The zone is shown next to the clock. */
-export const timeOf = (atMs: number, zone: Zone, nowMs: number): string =>
+export const formatChangeTime = (atMs: number, zone: Zone, nowMs: number): string =>
   [formatDay(atMs, zone, nowMs), formatClock(atMs, zone)].filter((part) => part !== null).join(' ');
 
 /** Returns labels for the affected members, from longest to shortest. */

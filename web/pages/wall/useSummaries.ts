@@ -2,7 +2,7 @@ import { useSuspenseQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
-import { type WallSummary, lastsUntilMs, wallSummaries } from './wall-summary.ts';
+import { type WallSummary, staleAtMs, wallSummaries } from './wall-summary.ts';
 
 /**
  * Returns the cluster summaries, sorted by last reported level (worst first), and the time at which the list
@@ -13,7 +13,7 @@ export function useSummaries(): { clusters: readonly WallSummary[]; untilMs: num
   const proxyLost = useConnection().state === 'lost';
   const { data } = useSuspenseQuery(clustersQuery());
   return useMemo(
-    () => ({ clusters: wallSummaries(data, nowMs, proxyLost), untilMs: lastsUntilMs(data) }),
+    () => ({ clusters: wallSummaries(data, nowMs, proxyLost), untilMs: staleAtMs(data) }),
     [data, nowMs, proxyLost],
   );
 }

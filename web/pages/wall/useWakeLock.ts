@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 
 /** Delay after a rejected request, for example on low battery. */
-const AGAIN_AFTER_MS = 60_000;
+const RETRY_DELAY_MS = 60_000;
 
 /**
  * Keeps the screen on with the Screen Wake Lock API, which requires HTTPS or localhost. The browser can
@@ -10,36 +10,42 @@ const AGAIN_AFTER_MS = 60_000;
 export function useWakeLock(): void {
   useEffect(() => {
     if (!('wakeLock' in navigator)) return undefined;
-    let held: WakeLockSentinel | null = null;
-    let asking = false;
+    let activeLock: WakeLockSentinel | null = null;
+    let requesting = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const ended = new AbortController();
+    const controller = new AbortController();
 
-    const ask = async (): Promise<void> => {
+    const requestLock = async (): Promise<void> => {
       clearTimeout(timer);
-      if (asking || held !== null || ended.signal.aborted || document.visibilityState !== 'visible') return;
-      asking = true;
+      if (
+        requesting ||
+        activeLock !== null ||
+        controller.signal.aborted ||
+        document.visibilityState !== 'visible'
+      )
+        return;
+      requesting = true;
       try {
         const lock = await navigator.wakeLock.request('screen');
-        if (ended.signal.aborted) return void lock.release();
-        held = lock;
+        if (controller.signal.aborted) return void lock.release();
+        activeLock = lock;
         lock.addEventListener('release', () => {
-          held = null;
-          void ask();
+          activeLock = null;
+          void requestLock();
         });
       } catch {
-        timer = setTimeout(() => void ask(), AGAIN_AFTER_MS);
+        timer = setTimeout(() => void requestLock(), RETRY_DELAY_MS);
       } finally {
-        asking = false;
+        requesting = false;
       }
     };
 
-    void ask();
-    document.addEventListener('visibilitychange', () => void ask(), { signal: ended.signal });
+    void requestLock();
+    document.addEventListener('visibilitychange', () => void requestLock(), { signal: controller.signal });
     return () => {
-      ended.abort();
+      controller.abort();
       clearTimeout(timer);
-      void held?.release();
+      void activeLock?.release();
     };
   }, []);
 }

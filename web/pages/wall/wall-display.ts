@@ -7,35 +7,35 @@ import { WALL_DEFAULTS, type WallSettings } from '../../url/wall-settings.ts';
  * dashboard sizes are multiples of it. `unit` is the same size as a CSS length. `fonts` counts font loads, to
  * trigger new measurements.
  */
-export type WallDisplay = WallSettings & { room: Size; unitPx: number; unit?: string; fonts?: number };
+export type WallDisplay = WallSettings & { area: Size; unitPx: number; unit?: string; fonts?: number };
 
 /** Describes the screen being rendered: either the real wall or the preview on the setup page. */
 export const WallDisplayContext = createContext<WallDisplay>({
   ...WALL_DEFAULTS,
-  room: { widthPx: 0, heightPx: 0 },
+  area: { widthPx: 0, heightPx: 0 },
   unitPx: 0,
 });
 
 export const useWallDisplay = (): WallDisplay => use(WallDisplayContext);
 
-export const isUpright = ({ room }: WallDisplay): boolean => room.heightPx > room.widthPx;
+export const isPortrait = ({ area }: WallDisplay): boolean => area.heightPx > area.widthPx;
 
 /** The smallest font size that is readable from five meters, as a fraction of the screen height. */
-const READABLE = 1 / 45;
+const READABLE_FRACTION = 1 / 45;
 
 /**
  * Assumed until the screen is measured. The unit is in `vh`, so the layout fits any screen with this aspect
  * ratio.
  */
-const USUAL_SCREEN: Size = { widthPx: 1920, heightPx: 1080 };
+const DEFAULT_SCREEN: Size = { widthPx: 1920, heightPx: 1080 };
 
-export const unmeasured = (settings: WallSettings): WallDisplay => ({
+export const estimateDisplay = (settings: WallSettings): WallDisplay => ({
   ...settings,
-  room: USUAL_SCREEN,
-  unitPx: readablePx(USUAL_SCREEN, settings),
-  unit: `calc(100vh * ${READABLE * settings.scale})`,
+  area: DEFAULT_SCREEN,
+  unitPx: readablePx(DEFAULT_SCREEN, settings),
+  unit: `calc(100vh * ${READABLE_FRACTION * settings.scale})`,
 });
 
 /** Returns the smallest readable font size for a screen. */
 export const readablePx = ({ heightPx }: Size, { scale }: WallSettings): number =>
-  Math.ceil(heightPx * READABLE * scale);
+  Math.ceil(heightPx * READABLE_FRACTION * scale);

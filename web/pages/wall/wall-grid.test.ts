@@ -19,7 +19,7 @@ describe('the members', () => {
         fc.integer({ min: 8, max: 120 }),
         fc.integer({ min: 0, max: 4 }),
         (count, nameEm, area, unitPx, numbers) => {
-          const { columns, rows, fontPx, gapPx, widthEm, heightEm, form, least } = memberGrid(
+          const { columns, rows, fontPx, gapPx, widthEm, heightEm, form, minFontUnits } = memberGrid(
             count,
             nameEm,
             area,
@@ -29,7 +29,8 @@ describe('the members', () => {
           expect(columns * rows).toBeGreaterThanOrEqual(count);
           expect(columns * (fontPx * widthEm + gapPx) - gapPx).toBeLessThanOrEqual(area.widthPx + 1e-6);
           expect(rows * (fontPx * heightEm + gapPx) - gapPx).toBeLessThanOrEqual(area.heightPx + 1e-6);
-          if (form === 'tile' || form === 'pair') expect(fontPx).toBeGreaterThanOrEqual(unitPx * least);
+          if (form === 'tile' || form === 'pair')
+            expect(fontPx).toBeGreaterThanOrEqual(unitPx * minFontUnits);
         },
       ),
     );
@@ -42,13 +43,15 @@ describe('the members', () => {
   });
 
   it('have as many numbers as can be read, and none rather than a few', () => {
-    expect([1, 3, 12, 16].map((count) => gridFor(count).numbers)).toEqual([4, 4, 4, 0]);
-    expect(gridFor(12, WIDE, 0).numbers).toBe(0);
+    expect([1, 3, 12, 16].map((count) => gridFor(count).metricCount)).toEqual([4, 4, 4, 0]);
+    expect(gridFor(12, WIDE, 0).metricCount).toBe(0);
     expect(gridFor(12, WIDE, 0).fontPx).toBeGreaterThan(gridFor(12).fontPx);
   });
 
   it('say what is wrong where they stand, or beside all others', () => {
-    expect([1, 12, 24, 60, 200, 1000].filter((count) => gridFor(count).tells)).toEqual([1, 12, 24, 60]);
+    expect([1, 12, 24, 60, 200, 1000].filter((count) => gridFor(count).showsProblem)).toEqual([
+      1, 12, 24, 60,
+    ]);
   });
 
   it('are the larger the fewer there are, in each form', () => {

@@ -6,56 +6,69 @@ import type { Size } from '../../ui/useSize.ts';
  * and reported status, and a `line` only the name. `heat` shows only an icon, and members with problems are
  * listed separately.
  */
-type Form = {
+type CellLayout = {
   form: 'tile' | 'pair' | 'line' | 'heat';
   /**
    * Maximum number of metrics, in total and per row. If all fit in one row, the status and probe result also
    * share a row.
    */
-  numbers: number;
+  metricCount: number;
   perRow: number;
   /** Whether a cell has room to describe the member's problem. */
-  tells: boolean;
+  showsProblem: boolean;
   /** Minimum cell width, padding around the name and cell height, relative to the name's font size. */
   widthEm: number;
-  besideEm: number;
+  paddingEm: number;
   heightEm: number;
   /**
    * Minimum font size and cell height, as multiples of `unitPx`. The height leaves room for a problem label
    * of one unit.
    */
-  least: number;
-  leastHigh?: number;
+  minFontUnits: number;
+  minHeightUnits?: number;
 };
 
 /** Relative font size of the lines below the name. These lines must also be readable. */
-export const SMALL = { tile: 0.78, pair: 0.9 } as const;
+export const SECONDARY_EM = { tile: 0.78, pair: 0.9 } as const;
 
-const TILE = { form: 'tile', tells: true, besideEm: 2.6, least: 1 / SMALL.tile } as const;
-const PLAIN = { numbers: 0, perRow: 0 } as const;
-const LINE = { form: 'line', ...PLAIN, widthEm: 4, besideEm: 2.4 } as const;
+const TILE = {
+  form: 'tile',
+  showsProblem: true,
+  paddingEm: 2.6,
+  minFontUnits: 1 / SECONDARY_EM.tile,
+} as const;
+const PLAIN = { metricCount: 0, perRow: 0 } as const;
+const LINE = { form: 'line', ...PLAIN, widthEm: 4, paddingEm: 2.4 } as const;
 /** Ordered from most to least detailed. */
-const FORMS: readonly Form[] = [
-  { ...TILE, numbers: 4, perRow: 2, widthEm: 10.6, heightEm: 6.8 },
-  { ...TILE, numbers: 4, perRow: 4, widthEm: 20, heightEm: 4.4 },
-  { ...TILE, numbers: 3, perRow: 3, widthEm: 13.8, heightEm: 5.5 },
-  { ...TILE, numbers: 0, perRow: 0, widthEm: 10.6, heightEm: 4.1 },
-  { form: 'pair', ...PLAIN, tells: true, widthEm: 9.6, besideEm: 2.6, heightEm: 2.45, least: 1 / SMALL.pair },
-  { ...LINE, tells: true, widthEm: 7.6, heightEm: 1.75, least: 1, leastHigh: 2.6 },
+const LAYOUTS: readonly CellLayout[] = [
+  { ...TILE, metricCount: 4, perRow: 2, widthEm: 10.6, heightEm: 6.8 },
+  { ...TILE, metricCount: 4, perRow: 4, widthEm: 20, heightEm: 4.4 },
+  { ...TILE, metricCount: 3, perRow: 3, widthEm: 13.8, heightEm: 5.5 },
+  { ...TILE, metricCount: 0, perRow: 0, widthEm: 10.6, heightEm: 4.1 },
+  {
+    form: 'pair',
+    ...PLAIN,
+    showsProblem: true,
+    widthEm: 9.6,
+    paddingEm: 2.6,
+    heightEm: 2.45,
+    minFontUnits: 1 / SECONDARY_EM.pair,
+  },
+  { ...LINE, showsProblem: true, widthEm: 7.6, heightEm: 1.75, minFontUnits: 1, minHeightUnits: 2.6 },
   // Members with problems are listed separately, so this layout can use a smaller font.
-  { ...LINE, tells: false, heightEm: 1.75, least: 0.66 },
+  { ...LINE, showsProblem: false, heightEm: 1.75, minFontUnits: 0.66 },
 ];
-const HEAT: Form = {
+const HEAT: CellLayout = {
   form: 'heat',
   ...PLAIN,
-  tells: false,
+  showsProblem: false,
   widthEm: 1.8,
-  besideEm: 0,
+  paddingEm: 0,
   heightEm: 1.8,
-  least: 0,
+  minFontUnits: 0,
 };
 
-export type MemberGrid = Form & {
+export type MemberGrid = CellLayout & {
   columns: number;
   rows: number;
   fontPx: number;
@@ -64,13 +77,13 @@ export type MemberGrid = Form & {
 };
 
 /** Maximum font size, as a multiple of `unitPx`. */
-const LARGEST = 3.2;
+const MAX_FONT_UNITS = 3.2;
 /** Score penalty for empty cells. Full rows look better than a slightly larger font. */
-const GAPS_COST = 0.5;
+const EMPTY_CELL_PENALTY = 0.5;
 /** Longer names are truncated instead of shrinking the whole grid. */
-const LONGEST_NAME_EM = 17;
+const MAX_NAME_EM = 17;
 /** A screen narrower than this many units is assumed to be viewed from closer up. */
-const NARROW = 45;
+const NARROW_UNITS = 45;
 
 /** `nameEm` is the width of the longest name, and `metricCount` is the number of metrics per member. */
 export function memberGrid(
@@ -78,20 +91,20 @@ export function memberGrid(
   nameEm: number,
   area: Size,
   unitPx: number,
-  numbers: number,
+  metricCount: number,
 ): MemberGrid {
-  const nearer = Math.min(1, area.widthPx / unitPx / NARROW);
-  for (const form of FORMS) {
-    if (form.numbers > 0 && numbers === 0) continue;
-    const grid = largest(form, count, nameEm, area, unitPx);
-    if (grid.fontPx >= unitPx * form.least * (form.tells ? 1 : nearer)) return grid;
+  const distanceFactor = Math.min(1, area.widthPx / unitPx / NARROW_UNITS);
+  for (const form of LAYOUTS) {
+    if (form.metricCount > 0 && metricCount === 0) continue;
+    const grid = bestGrid(form, count, nameEm, area, unitPx);
+    if (grid.fontPx >= unitPx * form.minFontUnits * (form.showsProblem ? 1 : distanceFactor)) return grid;
   }
-  return largest(HEAT, count, 0, area, unitPx);
+  return bestGrid(HEAT, count, 0, area, unitPx);
 }
 
 /** Finds the column count that gives the largest font, after the penalty for empty cells. */
-function largest(form: Form, count: number, nameEm: number, area: Size, unitPx: number): MemberGrid {
-  const widthEm = Math.max(form.widthEm, Math.min(nameEm, LONGEST_NAME_EM) + form.besideEm);
+function bestGrid(form: CellLayout, count: number, nameEm: number, area: Size, unitPx: number): MemberGrid {
+  const widthEm = Math.max(form.widthEm, Math.min(nameEm, MAX_NAME_EM) + form.paddingEm);
   const gapEm = count <= 12 ? 0.4 : count <= 60 ? 0.28 : 0.14;
   const gapPx = form === HEAT ? 2 : Math.max(2, Math.round(unitPx * gapEm));
   let best: MemberGrid = { ...form, columns: 1, rows: count, fontPx: 0, gapPx, unitPx };
@@ -100,9 +113,9 @@ function largest(form: Form, count: number, nameEm: number, area: Size, unitPx: 
     const rows = Math.ceil(count / columns);
     const widthPx = (area.widthPx + gapPx) / columns - gapPx;
     const heightPx = (area.heightPx + gapPx) / rows - gapPx;
-    if (heightPx < unitPx * (form.leastHigh ?? 0)) continue;
-    const fontPx = Math.min(widthPx / widthEm, heightPx / form.heightEm, unitPx * LARGEST);
-    const score = fontPx * (1 - GAPS_COST * (1 - count / (columns * rows)));
+    if (heightPx < unitPx * (form.minHeightUnits ?? 0)) continue;
+    const fontPx = Math.min(widthPx / widthEm, heightPx / form.heightEm, unitPx * MAX_FONT_UNITS);
+    const score = fontPx * (1 - EMPTY_CELL_PENALTY * (1 - count / (columns * rows)));
     if (score > bestScore) [best, bestScore] = [{ ...form, columns, rows, fontPx, gapPx, unitPx }, score];
   }
   return best;

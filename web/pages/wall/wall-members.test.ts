@@ -14,7 +14,7 @@ import {
   wrong,
 } from '~domain/testing/scenes.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { toWallMembers, troubleWords, troubled } from './wall-members.ts';
+import { toWallMembers, problemLabels, membersWithProblems } from './wall-members.ts';
 
 const well = online('a', ['database-leader', 'database']);
 const quiet = online('b', undefined, { probe: silent({ forMs: 12 * SECOND }) });
@@ -35,7 +35,9 @@ const onWall = (
 
 describe('a member on the wall', () => {
   it('is told by both witnesses in few words', () => {
-    expect(onWall(all).map(({ name, status, seen, leader }) => [name, status, seen, leader])).toEqual([
+    expect(
+      onWall(all).map(({ name, status, probeLabel, leader }) => [name, status, probeLabel, leader]),
+    ).toEqual([
       ['a', 'Online', '2.4 ms', true],
       ['b', 'Online', 'unreachable', false],
       ['c', 'Online', 'bad response', false],
@@ -46,7 +48,7 @@ describe('a member on the wall', () => {
 
   it('says what its machine has to do, as far as that is known and not old', () => {
     const numbers = (member: Member) =>
-      onWall([member])[0]?.numbers.map(({ kind, value, part }) => [kind, value, part]);
+      onWall([member])[0]?.metrics.map(({ kind, value, utilization }) => [kind, value, utilization]);
     const busy = online('a', undefined, { vitals: vitals({ fullestPool: null, cpuThreads: 4 }) });
     expect(numbers(busy)).toEqual([
       ['load', '0.50', 0.125],
@@ -59,20 +61,20 @@ describe('a member on the wall', () => {
   });
 
   it('has words for its trouble that need less room', () => {
-    expect(onWall(all).map(troubleWords)).toEqual([
+    expect(onWall(all).map(problemLabels)).toEqual([
       ['2.4 ms'],
       ['unreachable', 'silent'],
       ['bad response', 'wrong'],
       ['Offline 4 min', 'Offline'],
       ['Evacuated 2 min', 'Evacuated'],
     ]);
-    expect(onWall([well])[0]?.answer).toBe('latency 2.4 ms');
+    expect(onWall([well])[0]?.probeDetail).toBe('latency 2.4 ms');
   });
 
   it('says what we see where the word of LXD would hide it', () => {
     const dead = evacuated('a', 2 * MINUTE, { probe: silent() });
     const alive = offline('b', 4 * MINUTE, { probe: answering() });
-    expect(onWall([well, dead, alive]).map((each) => [troubleWords(each)[1], each.worse.shape])).toEqual([
+    expect(onWall([well, dead, alive]).map((each) => [problemLabels(each)[1], each.worse.shape])).toEqual([
       [undefined, 'online'],
       ['Evacuated, unreachable', 'offline'],
       ['Offline, reachable', 'offline'],
@@ -92,15 +94,15 @@ describe('a member on the wall', () => {
   it('stands out where the verdict calls its pool full, and says how full', () => {
     const fullestPool = { name: 'local', usedBytes: 97, totalBytes: 100 };
     const member = online('a', undefined, { vitals: vitals({ fullestPool }) });
-    const [full] = troubled(onWall([member, well], { full: new Set(['a']) }));
+    const [full] = membersWithProblems(onWall([member, well], { full: new Set(['a']) }));
     expect(full).toMatchObject({ name: 'a', worse: { shape: 'attention', past: false } });
-    expect(full && troubleWords(full)).toEqual(['disk 97%']);
-    expect(troubled(onWall([member]))).toEqual([]);
+    expect(full && problemLabels(full)).toEqual(['disk 97%']);
+    expect(membersWithProblems(onWall([member]))).toEqual([]);
   });
 
   it('is named among those in trouble, the worst first', () => {
-    expect(troubled(onWall(all)).map(({ name }) => name)).toEqual(['d', 'c', 'b', 'e']);
-    expect(troubled(onWall([well]))).toEqual([]);
+    expect(membersWithProblems(onWall(all)).map(({ name }) => name)).toEqual(['d', 'c', 'b', 'e']);
+    expect(membersWithProblems(onWall([well]))).toEqual([]);
   });
 });
 
@@ -129,36 +131,40 @@ describe('a member on a wall whose data are old', () => {
   });
 
   it('is named with what was wrong when it was seen last, the worst first', () => {
-    expect(troubled(onWall(all.map(gone), old)).map((each) => [each.name, troubleWords(each)])).toEqual([
+    expect(
+      membersWithProblems(onWall(all.map(gone), old)).map((each) => [each.name, problemLabels(each)]),
+    ).toEqual([
       ['d', ['was Offline', 'was Offline']],
       ['c', ['was Online, had a bad response', 'had a bad response', 'was wrong']],
       ['b', ['was Online, was unreachable', 'was unreachable', 'was silent']],
       ['e', ['was Evacuated', 'was Evacuated']],
     ]);
-    expect(troubled(onWall([gone(well)], old))).toEqual([]);
+    expect(membersWithProblems(onWall([gone(well)], old))).toEqual([]);
   });
 
   it('is not told apart by a silence that began with that of all others', () => {
     const cut = [well, down].map((member) => ({ ...member, probe: silent({ forMs: 30 * SECOND }) }));
     expect(drawnAs(cut, old)).toEqual(['was unknown', 'was offline']);
-    expect(onWall(cut, old).map(({ seen }) => seen)).toEqual(['unreachable', 'unreachable']);
+    expect(onWall(cut, old).map(({ probeLabel }) => probeLabel)).toEqual(['unreachable', 'unreachable']);
     const before = [well, quiet].map((member, index) => ({
       ...member,
       probe: silent({ forMs: index === 0 ? 30 * SECOND : 5 * MINUTE }),
     }));
-    expect(troubled(onWall(before, old)).map(({ name }) => name)).toEqual(['b']);
+    expect(membersWithProblems(onWall(before, old)).map(({ name }) => name)).toEqual(['b']);
   });
 
   it('is as we see it where our probes still tell it from others', () => {
     const noList = { parts: { members: failed('timeout', MINUTE) } };
     expect(drawnAs(all, noList)).toEqual(['was unknown', 'offline', 'attention', 'offline', 'was evacuated']);
-    expect(troubled(onWall(all, noList)).map((each) => [each.name, troubleWords(each)[0]])).toEqual([
+    expect(
+      membersWithProblems(onWall(all, noList)).map((each) => [each.name, problemLabels(each)[0]]),
+    ).toEqual([
       ['d', 'was Offline'],
       ['c', 'was Online, bad response'],
       ['b', 'was Online, unreachable'],
       ['e', 'was Evacuated'],
     ]);
     const back = offline('f', 4 * MINUTE, { probe: answering() });
-    expect(onWall([well, back], noList).map(troubleWords)[1]?.[0]).toBe('was Offline, reachable');
+    expect(onWall([well, back], noList).map(problemLabels)[1]?.[0]).toBe('was Offline, reachable');
   });
 });

@@ -5,23 +5,23 @@ import { isDownForMaintenance, isEvacuationIncomplete } from '~domain/maintenanc
 import { isLeader } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member, Probe } from '~wire/snapshot.ts';
 import {
-  type OurWord,
-  type Shape,
+  type ProbeStatus,
+  type StatusShapeKind,
   formatLatency,
-  lxdWord,
-  ourWord,
+  reportedStatusOf,
+  probeStatusOf,
   shapeOf,
-  trouble,
-  troubleOf,
+  memberSeverity,
+  severityOf,
 } from '~domain/witness.ts';
-import type { Mark } from './marks.ts';
-import { type WallNumber, numbersOf } from './wall-numbers.ts';
+import type { ChangeMark } from './marks.ts';
+import { type WallMetric, wallMetrics } from './wall-numbers.ts';
 
 /**
  * A status icon. `past` marks stale data, which is drawn without color. A stale Online status is drawn as
  * unknown.
  */
-export type MemberShape = { shape: Shape; past: boolean };
+export type MemberShape = { shape: StatusShapeKind; past: boolean };
 
 export type WallMember = {
   name: string;
@@ -32,27 +32,27 @@ export type WallMember = {
   /** The reported status, with its duration unless it is Online. Stale data reads "was ...". */
   status: string;
   /** The status without its duration. */
-  word: string;
+  shortStatus: string;
   /** Short and long labels for the latest probe result. */
-  seen: string;
-  answer: string;
-  seenState: OurWord['state'];
+  probeLabel: string;
+  probeDetail: string;
+  probeState: ProbeStatus['state'];
   /** Whether the latency is high compared with this member's baseline. */
   slow: boolean;
   /** The current probe failure, or the last known one if the data is stale. */
-  unrest: Unrest;
+  probeProblem: ProbeProblem;
   leader: boolean;
   /** Excludes unknown and stale metrics. */
-  numbers: WallNumber[];
+  metrics: WallMetric[];
   /** Whether the verdict reports the member's memory or storage as full. */
   isFull: boolean;
   /** Null if the member has not changed recently. */
-  mark: Mark | null;
+  mark: ChangeMark | null;
   /** Higher is worse. Zero means no problem in the latest data. */
-  trouble: number;
+  severity: number;
 };
 
-const OURS: Readonly<Record<Exclude<OurWord['state'], 'answering'>, string>> = {
+const PROBE_LABELS: Readonly<Record<Exclude<ProbeStatus['state'], 'answering'>, string>> = {
   silent: 'unreachable',
   wrong: 'bad response',
   pending: 'not probed yet',
@@ -60,97 +60,97 @@ const OURS: Readonly<Record<Exclude<OurWord['state'], 'answering'>, string>> = {
 };
 
 /** Labels for a stale probe result. */
-const SAW: Readonly<Record<NonNullable<Unrest>, string>> = {
+const STALE_PROBE_LABELS: Readonly<Record<NonNullable<ProbeProblem>, string>> = {
   silent: 'was unreachable',
   wrong: 'had a bad response',
 };
 
 /** A flapping member needs attention regardless of its current status. */
-const FLAPPING_TROUBLE = 35;
-const FULL_TROUBLE = 25;
+const FLAPPING_SEVERITY = 35;
+const FULL_SEVERITY = 25;
 
 /** `stale` is true when the verdict is unknown. No member may then appear to be live. */
-type WallMoment = {
+type WallContext = {
   snapshot: ClusterSnapshot;
   nowMs: number;
   stale: boolean;
-  marks: ReadonlyMap<string, Mark>;
+  marks: ReadonlyMap<string, ChangeMark>;
   /** Names of the members whose storage or memory the verdict reports as full. */
   full: ReadonlySet<string>;
 };
 
-export function toWallMembers(members: readonly Member[], sight: WallMoment): WallMember[] {
-  const saw = lastUnrest(sight.snapshot);
-  return members.map((member) => toWallMember(member, sight, saw));
+export function toWallMembers(members: readonly Member[], context: WallContext): WallMember[] {
+  const lastProblemOf = lastProbeProblem(context.snapshot);
+  return members.map((member) => toWallMember(member, context, lastProblemOf));
 }
 
 function toWallMember(
   member: Member,
-  { snapshot, nowMs, stale, marks, full }: WallMoment,
-  saw: ReturnType<typeof lastUnrest>,
+  { snapshot, nowMs, stale, marks, full }: WallContext,
+  lastProblemOf: ReturnType<typeof lastProbeProblem>,
 ): WallMember {
   const { probe } = member;
-  const lxd = lxdWord(member, snapshot, nowMs);
-  const ours = ourWord(probe, snapshot, nowMs);
-  const { state } = ours;
+  const lxd = reportedStatusOf(member, snapshot, nowMs);
+  const probeStatus = probeStatusOf(probe, snapshot, nowMs);
+  const { state } = probeStatus;
   const mark = marks.get(member.server_name) ?? null;
   const flaps = (mark?.flapping ?? null) !== null;
   const isFull = full.has(member.server_name);
-  const unrest = lxd.stale ? saw(probe) : unrestOf(state);
+  const probeProblem = lxd.stale ? lastProblemOf(probe) : probeProblemOf(state);
   const shape = lxd.stale ? shapeOf(member.status) : lxd.shape;
   // A probe failure can be current even when the member list is stale.
-  const past = lxd.stale && (stale || unrestOf(state) === null);
-  const seen = seenWord(member, state, unrest);
+  const past = lxd.stale && (stale || probeProblemOf(state) === null);
+  const probeLabel = formatProbe(member, state, probeProblem);
   const worse =
-    isEvacuationIncomplete(member) && unrest === null
+    isEvacuationIncomplete(member) && probeProblem === null
       ? 'attention'
       : worseOf(
           shape,
-          isDownForMaintenance(member) && !lxd.stale ? null : unrest,
-          flaps || isFull || ours.slow === true,
+          isDownForMaintenance(member) && !lxd.stale ? null : probeProblem,
+          flaps || isFull || probeStatus.slow === true,
         );
   return {
     name: member.server_name,
-    lxd: drawn(shape, lxd.stale),
-    worse: drawn(worse, past),
-    status: lxd.stale ? `was ${member.status}` : statusWords(member, lxd.word, mark, nowMs),
-    word: lxd.stale ? `was ${member.status}` : lxd.word,
-    seen,
-    answer:
+    lxd: toMemberShape(shape, lxd.stale),
+    worse: toMemberShape(worse, past),
+    status: lxd.stale ? `was ${member.status}` : formatStatus(member, lxd.word, mark, nowMs),
+    shortStatus: lxd.stale ? `was ${member.status}` : lxd.word,
+    probeLabel,
+    probeDetail:
       state === 'answering' && probe.latencyMs !== null
         ? `latency ${formatLatency(probe.latencyMs)}${probe.slow ? ', slow' : ''}`
-        : seen,
-    seenState: state,
-    slow: ours.slow === true,
-    unrest,
+        : probeLabel,
+    probeState: state,
+    slow: probeStatus.slow === true,
+    probeProblem,
     leader: isLeader(member.roles),
-    numbers: numbersOf(member.vitals, snapshot.rings, nowMs),
+    metrics: wallMetrics(member.vitals, snapshot.rings, nowMs),
     isFull,
     mark,
-    trouble: Math.max(
-      lxd.stale ? troubleOf(shape, unrest ?? 'answering') : trouble(member, snapshot, nowMs),
-      flaps ? FLAPPING_TROUBLE : 0,
-      isFull ? FULL_TROUBLE : 0,
+    severity: Math.max(
+      lxd.stale ? severityOf(shape, probeProblem ?? 'answering') : memberSeverity(member, snapshot, nowMs),
+      flaps ? FLAPPING_SEVERITY : 0,
+      isFull ? FULL_SEVERITY : 0,
     ),
   };
 }
 
-const drawn = (shape: Shape, past: boolean): MemberShape => ({
+const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
   shape: past && shape === 'online' ? 'unknown' : shape,
   past,
 });
 
 /** `hasWarning` is true if the member is flapping, full or slow. */
-function worseOf(shape: Shape, unrest: Unrest, restless: boolean): Shape {
-  if (unrest === 'silent') return 'offline';
-  if (unrest === 'wrong' && shape !== 'offline') return 'attention';
-  return shape === 'online' && restless ? 'attention' : shape;
+function worseOf(shape: StatusShapeKind, probeProblem: ProbeProblem, hasWarning: boolean): StatusShapeKind {
+  if (probeProblem === 'silent') return 'offline';
+  if (probeProblem === 'wrong' && shape !== 'offline') return 'attention';
+  return shape === 'online' && hasWarning ? 'attention' : shape;
 }
 
-function statusWords(
+function formatStatus(
   { status, statusSince }: Member,
   word: string,
-  mark: Mark | null,
+  mark: ChangeMark | null,
   nowMs: number,
 ): string {
   const flapping = mark?.flapping ?? null;
@@ -158,58 +158,69 @@ function statusWords(
   return shapeOf(status) === 'online' ? word : `${word} ${formatDuration(nowMs - statusSince.atMs)}`;
 }
 
-function seenWord({ probe }: Member, state: OurWord['state'], unrest: Unrest): string {
+function formatProbe({ probe }: Member, state: ProbeStatus['state'], probeProblem: ProbeProblem): string {
   if (state === 'answering') return `${probe.slow ? 'slow: ' : ''}${formatLatency(probe.latencyMs)}`;
-  return state === 'unknown' && unrest !== null ? SAW[unrest] : OURS[state];
+  return state === 'unknown' && probeProblem !== null
+    ? STALE_PROBE_LABELS[probeProblem]
+    : PROBE_LABELS[state];
 }
 
 /** Returns labels for the member's current or last known problem, from longest to shortest. */
-export function troubleWords({
+export function problemLabels({
   lxd,
   worse,
   status,
-  word,
-  seen,
-  seenState,
-  unrest,
+  shortStatus,
+  probeLabel,
+  probeState,
+  probeProblem,
   mark,
   isFull,
-  numbers,
+  metrics,
 }: WallMember): string[] {
   const flapping = mark?.flapping ?? null;
   if (flapping !== null) return [`flapped ${flapCount(flapping)}`, `flapped ${flapping.times}x`];
   if (lxd.shape === 'online' || lxd.shape === 'unknown') {
-    if (isFull && unrest === null) return [fullest(numbers)];
-    const before = lxd.past ? [`${status}, ${seen}`] : [];
-    return unrest === null ? [seen] : [...before, seen, worse.past ? `was ${unrest}` : unrest];
+    if (isFull && probeProblem === null) return [fullest(metrics)];
+    const before = lxd.past ? [`${status}, ${probeLabel}`] : [];
+    return probeProblem === null
+      ? [probeLabel]
+      : [...before, probeLabel, worse.past ? `was ${probeProblem}` : probeProblem];
   }
-  const besides = unexpected(lxd.shape, seenState, unrest, seen);
-  return besides === null ? [status, word] : [`${status}, ${besides}`, `${word}, ${besides}`, word];
+  const probeNote = unexpectedProbeLabel(lxd.shape, probeState, probeProblem, probeLabel);
+  return probeNote === null
+    ? [status, shortStatus]
+    : [`${status}, ${probeNote}`, `${shortStatus}, ${probeNote}`, shortStatus];
 }
 
 /** Returns a label such as `disk 97%`. */
-function fullest(numbers: readonly WallNumber[]): string {
-  const [most] = numbers
+function fullest(metrics: readonly WallMetric[]): string {
+  const [highest] = metrics
     .filter(({ kind }) => kind === 'mem' || kind === 'disk')
-    .toSorted((a, b) => (b.part ?? 0) - (a.part ?? 0));
-  return most === undefined ? 'full' : `${most.kind} ${most.value}`;
+    .toSorted((a, b) => (b.utilization ?? 0) - (a.utilization ?? 0));
+  return highest === undefined ? 'full' : `${highest.kind} ${highest.value}`;
 }
 
 /** Returns the probe result if the reported status does not already imply it, otherwise null. */
-function unexpected(shape: Shape, seenState: OurWord['state'], unrest: Unrest, seen: string): string | null {
-  if (unrest === 'wrong') return seen;
-  if (shape === 'offline') return seenState === 'answering' ? 'reachable' : null;
-  return unrest === 'silent' ? seen : null;
+function unexpectedProbeLabel(
+  shape: StatusShapeKind,
+  probeState: ProbeStatus['state'],
+  probeProblem: ProbeProblem,
+  probeLabel: string,
+): string | null {
+  if (probeProblem === 'wrong') return probeLabel;
+  if (shape === 'offline') return probeState === 'answering' ? 'reachable' : null;
+  return probeProblem === 'silent' ? probeLabel : null;
 }
 
 /** Returns the members with problems, worst first. */
-export const troubled = (members: readonly WallMember[]): WallMember[] =>
-  members.filter((member) => member.trouble > 0).toSorted((a, b) => b.trouble - a.trouble);
+export const membersWithProblems = (members: readonly WallMember[]): WallMember[] =>
+  members.filter((member) => member.severity > 0).toSorted((a, b) => b.severity - a.severity);
 
 /** Null means that the probe found no problem. */
-type Unrest = 'silent' | 'wrong' | null;
+type ProbeProblem = 'silent' | 'wrong' | null;
 
-const unrestOf = (state: Probe['state'] | 'unknown'): Unrest =>
+const probeProblemOf = (state: Probe['state'] | 'unknown'): ProbeProblem =>
   state === 'silent' || state === 'wrong' ? state : null;
 
 /**
@@ -217,8 +228,8 @@ const unrestOf = (state: Probe['state'] | 'unknown'): Unrest =>
  * probably lost its connection to the cluster, so only failures that started before the last member list
  * count.
  */
-function lastUnrest(snapshot: ClusterSnapshot): (probe: Probe) => Unrest {
-  const someAnswered = snapshot.members.some(({ probe }) => probe.state === 'answering');
+function lastProbeProblem(snapshot: ClusterSnapshot): (probe: Probe) => ProbeProblem {
+  const anyReachable = snapshot.members.some(({ probe }) => probe.state === 'answering');
   const listedAtMs = snapshot.parts.members.observedAtMs ?? -Infinity;
-  return ({ state, since }) => (someAnswered || since.atMs <= listedAtMs ? unrestOf(state) : null);
+  return ({ state, since }) => (anyReachable || since.atMs <= listedAtMs ? probeProblemOf(state) : null);
 }

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { LISTED_BEAT_MS as BEAT_MS, LISTED_MS as NOW_MS, summaryOf } from './testing/summaries.ts';
 import {
   type WallSummary,
-  besideBoard,
-  countLooks,
-  lastsUntilMs,
-  levelLook,
+  sidebarSummary,
+  countByStatus,
+  staleAtMs,
+  levelAppearance,
   wallSummaries,
 } from './wall-summary.ts';
 
@@ -22,14 +22,15 @@ const list = {
 const ORDER = ['delta', 'omega', 'gamma', 'beta', 'alpha'];
 const at = (agoMs: number, proxyLost = false) => wallSummaries(list, NOW_MS + agoMs, proxyLost);
 
-const sentencesOf = (clusters: readonly WallSummary[]) => clusters.map((each) => besideBoard(each).sentence);
+const sentencesOf = (clusters: readonly WallSummary[]) =>
+  clusters.map((each) => sidebarSummary(each).sentence);
 
 describe('clusters on a wall', () => {
   it('are in the order of their trouble', () => {
     expect(at(0).map(({ name }) => name)).toEqual(ORDER);
     expect(
       at(0)
-        .map(levelLook)
+        .map(levelAppearance)
         .map(({ word, past }) => [word, past]),
     ).toEqual([
       ['Critical', false],
@@ -40,7 +41,7 @@ describe('clusters on a wall', () => {
     ]);
     expect(sentencesOf(at(0))[0]).toBe('delta is critical.');
     const counts = (clusters: readonly WallSummary[]) =>
-      countLooks(clusters).map(({ count, word }) => `${count} ${word}`);
+      countByStatus(clusters).map(({ count, word }) => `${count} ${word}`);
     expect(counts(at(0))).toEqual(['1 Critical', '1 Unknown', '2 Degraded', '1 OK']);
     expect(counts(at(3 * BEAT_MS + 1, true))).toEqual(['1 was Critical', '2 Unknown', '2 was Degraded']);
   });
@@ -48,7 +49,7 @@ describe('clusters on a wall', () => {
   it('keep their places once the list is old, as what was', () => {
     const old = at(3 * BEAT_MS + 1, true);
     expect(old.map(({ name, level }) => [name, level])).toEqual(ORDER.map((name) => [name, 'unknown']));
-    expect(old.map(levelLook)).toEqual([
+    expect(old.map(levelAppearance)).toEqual([
       { shape: 'offline', past: true, word: 'was Critical' },
       { shape: 'unknown', past: false, word: 'Unknown' },
       { shape: 'attention', past: true, word: 'was Degraded' },
@@ -66,7 +67,7 @@ describe('clusters on a wall', () => {
   });
 
   it('are the present for three beats', () => {
-    expect(lastsUntilMs(list)).toBe(NOW_MS + 3 * BEAT_MS);
-    expect(lastsUntilMs({ nowMs: NOW_MS, clusters: [] })).toBe(NOW_MS);
+    expect(staleAtMs(list)).toBe(NOW_MS + 3 * BEAT_MS);
+    expect(staleAtMs({ nowMs: NOW_MS, clusters: [] })).toBe(NOW_MS);
   });
 });

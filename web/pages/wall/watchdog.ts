@@ -5,37 +5,37 @@
  */
 
 /** Describes one render of a dashboard. Timestamps use the proxy's clock. */
-export type Drawn = {
+export type WallHeartbeat = {
   cluster: string;
   observedAtMs: number;
   /** Whether the dashboard presents the data as live. */
   fresh: boolean;
-  limitMs: number;
+  staleAfterMs: number;
   /** `observedAtMs`, formatted in advance so that the overlay can show it after scripts stop. */
   since: string;
 };
 
 export type Watchdog = {
   /** Call this on the animation frame after a dashboard renders. */
-  drawn(what: Drawn): void;
+  heartbeat(heartbeat: WallHeartbeat): void;
 };
 
 /**
  * Added to the staleness limit (three poll intervals), so that an on-time frame never triggers the overlay.
  */
 const SLACK_MS = 1000;
-const LOOK_EVERY_MS = 500;
+const CHECK_INTERVAL_MS = 500;
 /** If the overlay stays up for this long, reload the page to try to recover. */
 const RECOVER_AFTER_MS = 15_000;
 
 /**
  * A cluster's latest data timestamp, and when that data was first rendered according to the watchdog's clock.
  */
-type Newest = { observedAtMs: number; newAtMs: number };
+type LatestData = { observedAtMs: number; newAtMs: number };
 
 /** Times of the last heartbeat and of each cluster's last new data, on the watchdog's clock. */
-export type Watched = {
-  limitMs: number;
+export type WatchdogState = {
+  staleAfterMs: number;
   drawnAtMs: number;
   fresh: boolean;
   /** When the most recently rendered cluster last had new data. */
@@ -43,23 +43,23 @@ export type Watched = {
   /**
    * Tracked per cluster, so that rotating back to a cluster with unchanged data does not count as an update.
    */
-  newest: ReadonlyMap<string, Newest>;
+  newest: ReadonlyMap<string, LatestData>;
 };
 
-export function afterDrawing(
-  before: Watched | null,
-  { cluster, observedAtMs, fresh, limitMs }: Drawn,
+export function applyHeartbeat(
+  before: WatchdogState | null,
+  { cluster, observedAtMs, fresh, staleAfterMs }: WallHeartbeat,
   atMs: number,
-): Watched {
-  const known = before?.newest.get(cluster);
-  const newAtMs = known?.observedAtMs === observedAtMs ? known.newAtMs : atMs;
+): WatchdogState {
+  const previous = before?.newest.get(cluster);
+  const newAtMs = previous?.observedAtMs === observedAtMs ? previous.newAtMs : atMs;
   const newest = new Map(before?.newest).set(cluster, { observedAtMs, newAtMs });
-  return { limitMs, drawnAtMs: atMs, fresh, newAtMs, newest };
+  return { staleAfterMs, drawnAtMs: atMs, fresh, newAtMs, newest };
 }
 
 /** Whether rendering has stopped, or data presented as live has not changed for too long. */
-export function isBroken({ limitMs, drawnAtMs, newAtMs, fresh }: Watched, atMs: number): boolean {
-  return atMs - drawnAtMs > limitMs + SLACK_MS || (fresh && atMs - newAtMs > limitMs + SLACK_MS);
+export function isStalled({ staleAfterMs, drawnAtMs, newAtMs, fresh }: WatchdogState, atMs: number): boolean {
+  return atMs - drawnAtMs > staleAfterMs + SLACK_MS || (fresh && atMs - newAtMs > staleAfterMs + SLACK_MS);
 }
 
 type WatchdogDeps = {
@@ -68,76 +68,76 @@ type WatchdogDeps = {
   /** Returns false after the user navigates away from the wall. */
   isWall(): boolean;
   /** Browsers do not render hidden tabs. */
-  isInSight(): boolean;
+  isVisible(): boolean;
   /** Called when the overlay has been up for `RECOVER_AFTER_MS`. */
   recover(): void;
 };
 
 /** The watchdog starts on the first heartbeat and stops when the user leaves the wall. */
-export function createWatchdog({ now, isWall, isInSight, recover }: WatchdogDeps): Watchdog {
-  let watched: Watched | null = null;
-  let cover: HTMLElement | null = null;
+export function createWatchdog({ now, isWall, isVisible, recover }: WatchdogDeps): Watchdog {
+  let state: WatchdogState | null = null;
+  let overlay: HTMLElement | null = null;
   let since: HTMLElement | null = null;
   let timer: ReturnType<typeof setInterval> | undefined;
   let coveredAtMs: number | null = null;
 
-  const end = (): void => {
+  const stop = (): void => {
     clearInterval(timer);
-    cover?.remove();
-    watched = null;
-    cover = null;
+    overlay?.remove();
+    state = null;
+    overlay = null;
     coveredAtMs = null;
   };
 
-  const look = (): void => {
-    if (!isWall()) return end();
-    if (watched === null || cover === null) return;
+  const check = (): void => {
+    if (!isWall()) return stop();
+    if (state === null || overlay === null) return;
     const atMs = now();
-    if (!isBroken(watched, atMs)) {
+    if (!isStalled(state, atMs)) {
       coveredAtMs = null;
-      delete cover.dataset['covers'];
-      cover.setAttribute('aria-hidden', 'true');
+      delete overlay.dataset['covers'];
+      overlay.setAttribute('aria-hidden', 'true');
       return;
     }
     coveredAtMs ??= atMs;
-    cover.dataset['covers'] = '';
+    overlay.dataset['covers'] = '';
     // Expose the alert to screen readers only while it is visible.
-    cover.removeAttribute('aria-hidden');
+    overlay.removeAttribute('aria-hidden');
     // Background tabs do not render, so they must not trigger a reload.
-    if (!isInSight()) coveredAtMs = atMs;
+    if (!isVisible()) coveredAtMs = atMs;
     if (atMs - coveredAtMs < RECOVER_AFTER_MS) return;
     coveredAtMs = atMs;
     recover();
   };
 
-  const begin = (): void => {
-    cover = document.createElement('div');
-    cover.dataset['watchdog'] = '';
-    cover.className = 'wall-watchdog wall-hatched';
-    cover.setAttribute('role', 'alert');
-    cover.setAttribute('aria-hidden', 'true');
-    const note = cover.appendChild(document.createElement('p'));
+  const start = (): void => {
+    overlay = document.createElement('div');
+    overlay.dataset['watchdog'] = '';
+    overlay.className = 'wall-watchdog wall-hatched';
+    overlay.setAttribute('role', 'alert');
+    overlay.setAttribute('aria-hidden', 'true');
+    const note = overlay.appendChild(document.createElement('p'));
     note.append('No fresh data since ');
     since = note.appendChild(document.createElement('strong'));
     const small = note.appendChild(document.createElement('small'));
     small.append('This screen has stopped updating.');
-    document.body.append(cover);
-    timer = setInterval(look, LOOK_EVERY_MS);
+    document.body.append(overlay);
+    timer = setInterval(check, CHECK_INTERVAL_MS);
   };
 
   return {
-    drawn(what) {
+    heartbeat(heartbeat) {
       if (!isWall()) return;
-      if (cover === null) begin();
-      if (cover === null || since === null) return;
-      watched = afterDrawing(watched, what, now());
-      since.textContent = what.since;
+      if (overlay === null) start();
+      if (overlay === null || since === null) return;
+      state = applyHeartbeat(state, heartbeat, now());
+      since.textContent = heartbeat.since;
       // The animation shows the overlay after this delay. Alternating its name restarts it without replacing
       // the element.
-      cover.style.animationDelay = `${what.limitMs + SLACK_MS}ms`;
-      if (isBroken(watched, now())) return;
-      cover.style.animationName =
-        cover.style.animationName === 'wall-frozen' ? 'wall-frozen-again' : 'wall-frozen';
+      overlay.style.animationDelay = `${heartbeat.staleAfterMs + SLACK_MS}ms`;
+      if (isStalled(state, now())) return;
+      overlay.style.animationName =
+        overlay.style.animationName === 'wall-frozen' ? 'wall-frozen-again' : 'wall-frozen';
     },
   };
 }

@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import { type CryptoKey, type JWK, SignJWT, UnsecuredJWT, exportJWK, generateKeyPair } from 'jose';
 
-export type Bent = {
+export type ProviderOverrides = {
   /** Overrides for the discovery document. */
   metadata: Record<string, unknown>;
   /** Overrides for the ID token's claims. */
@@ -15,7 +15,7 @@ export type Bent = {
 
 export type HostileProvider = {
   issuer: string;
-  bent: Bent;
+  bent: ProviderOverrides;
   /** The nonce to put in tokens. A real provider takes it from the authorization request. */
   nonce: string;
   /** The requests received. */
@@ -25,7 +25,13 @@ export type HostileProvider = {
   close(): Promise<void>;
 };
 
-const straight = (): Bent => ({ metadata: {}, claims: {}, signedBy: 'its key', answers: {}, userinfo: {} });
+const straight = (): ProviderOverrides => ({
+  metadata: {},
+  claims: {},
+  signedBy: 'its key',
+  answers: {},
+  userinfo: {},
+});
 
 type Key = { privateKey: CryptoKey; jwk: JWK };
 let made = 0;

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 const MAGIC = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 
 /** Builds the response to a raw upgrade request. */
-export function upgradeAnswer(request: string): string {
+export function upgradeResponse(request: string): string {
   const key = /sec-websocket-key: (\S+)/i.exec(request)?.[1] ?? '';
   const accept = createHash('sha1')
     .update(key + MAGIC)

@@ -8,7 +8,14 @@ import {
   stateOf,
 } from '../../../domain/placement/testing/state.ts';
 import type { PlacementInstance } from '../../../domain/placement/types.ts';
-import { NOW_MS, evacuated, offline, online, snapshotOf, threeWell } from '../../../domain/testing/scenes.ts';
+import {
+  NOW_MS,
+  evacuated,
+  offline,
+  online,
+  snapshotOf,
+  threeHealthy,
+} from '../../../domain/testing/scenes.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Operation } from '../../../wire/operation.ts';
@@ -32,7 +39,7 @@ type Scene = Partial<Omit<Context, 'server'>> & {
 
 function assessIn(
   action: Action,
-  { server = 'LXD 5.21', members = threeWell(), instances = [], ...rest }: Scene = {},
+  { server = 'LXD 5.21', members = threeHealthy(), instances = [], ...rest }: Scene = {},
 ) {
   const apiExtensions = new Set(server === 'LXD 6.9' ? ['clustering_evacuation_force'] : []);
   return assess(action, {
@@ -150,7 +157,7 @@ describe('an evacuation', () => {
   });
 
   it('counts the standby that takes over the vote on LXD 6.9', () => {
-    const members = [...threeWell(), online('node-4', ['database-standby'])];
+    const members = [...threeHealthy(), online('node-4', ['database-standby'])];
     expect(previewIn(EVACUATE, { server: 'LXD 6.9', members }).risks).toEqual({});
   });
 
@@ -180,7 +187,7 @@ it.each<[Action, Member[], string]>([
   [EVACUATE, [online('node-1'), offline('node-3')], 'is down'],
   [EVACUATE, [online('node-1'), evacuated('node-3')], 'already evacuated'],
   [EVACUATE, [online('node-1')], 'no member node-3'],
-  [RESTORE, threeWell(), 'not evacuated'],
+  [RESTORE, threeHealthy(), 'not evacuated'],
   [
     RESTORE,
     [online('node-1'), evacuated('node-3', undefined, { probe: offline('node-3').probe })],

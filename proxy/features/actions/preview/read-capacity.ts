@@ -4,7 +4,7 @@ import { isReadingFresh } from '../../../domain/freshness.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
 import { memoryNeededBy } from '../../../domain/placement/memory.ts';
 import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
-import { createTurns } from '../../../lxd/turns.ts';
+import { createSemaphore } from '../../../lxd/turns.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { at } from '../requests.ts';
@@ -25,10 +25,10 @@ const Resources = z.object({
 const InstanceState = z.object({ memory: z.object({ usage: z.number().positive() }) });
 
 function limitConcurrency(read: Read): Read {
-  const turns = createTurns(MAX_CONCURRENT_READS);
+  const turns = createSemaphore(MAX_CONCURRENT_READS);
   return async (path, schema) => {
-    await turns.enter();
-    return read(path, schema).finally(() => turns.leave());
+    await turns.acquire();
+    return read(path, schema).finally(() => turns.release());
   };
 }
 

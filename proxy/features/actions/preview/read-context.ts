@@ -6,8 +6,8 @@ import { instanceLabel } from '../../../domain/instance.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
 import type { PlacementInstance, PlacementState } from '../../../domain/placement/types.ts';
 import { IDENTITIES_EXTENSION } from '../../../lxd/read/grant.ts';
-import { OperationAnswer } from '../../../lxd/read/operations.ts';
-import { answerOf, listOf, stringMap, text } from '../../../lxd/read/read.ts';
+import { OperationSchema } from '../../../lxd/read/operations.ts';
+import { responseListOf, listOf, stringMap, text } from '../../../lxd/read/read.ts';
 import type { ServerInfo } from '../../../lxd/read/roll-call.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
@@ -16,7 +16,7 @@ import { at } from '../requests.ts';
 import type { Context, Visibility } from './findings.ts';
 import { type Read, readMembers, withMemoryUsage } from './read-capacity.ts';
 
-const Instances = answerOf(
+const Instances = responseListOf(
   z.object({
     name: z.string(),
     project: text('default'),
@@ -30,13 +30,15 @@ const Instances = answerOf(
     expanded_devices: z.nullish(z.record(z.string(), stringMap)).transform((devices) => devices ?? {}),
   }),
 );
-const Pools = answerOf(z.object({ name: z.string(), driver: text() }));
-const Networks = answerOf(z.object({ name: z.string(), type: text(), managed: z.boolean() }));
-const Configured = answerOf(z.object({ name: z.string(), project: text('default'), config: stringMap }));
-const Volumes = answerOf(
+const Pools = responseListOf(z.object({ name: z.string(), driver: text() }));
+const Networks = responseListOf(z.object({ name: z.string(), type: text(), managed: z.boolean() }));
+const Configured = responseListOf(
+  z.object({ name: z.string(), project: text('default'), config: stringMap }),
+);
+const Volumes = responseListOf(
   z.object({ name: z.string(), project: text('default'), type: text(), location: text() }),
 );
-const Operations = z.nullable(z.record(z.string(), listOf(OperationAnswer)));
+const Operations = z.nullable(z.record(z.string(), listOf(OperationSchema)));
 const ServerConfig = z.object({ config: z.nullish(z.record(z.string(), z.unknown())) });
 const Identity = z.object({
   type: z.string(),

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemFiles } from '../../../config/files.ts';
 import { type ConfigResult, parseConfig } from '../../../config/parse-config.ts';
-import { examine } from '../doctor.ts';
+import { runChecks } from '../doctor.ts';
 import type { Check, Finding, Level } from '../finding.ts';
 import type { Lookup } from '../name.ts';
-import type { Waiting } from '../tools.ts';
+import type { DoctorTimeouts } from '../tools.ts';
 
 const PID = 4711;
 
-export type Ward = {
+export type TestInstallation = {
   dir: string;
   path(name: string): string;
   /** The default mode is 0600. */
@@ -19,29 +19,29 @@ export type Ward = {
   /** Parses the current `rollcall.yaml`. */
   settings(): ConfigResult;
   /** Pass short timeouts for steps that are expected to hang. */
-  examine(waiting?: Partial<Waiting>, lookup?: Lookup): Promise<Finding[]>;
+  examine(timeouts?: Partial<DoctorTimeouts>, lookup?: Lookup): Promise<Finding[]>;
   dispose(): Promise<void>;
 };
 
 /** Long enough that a slow test machine never hits it. */
 const LONG_MS = 100_000;
-const PATIENT: Waiting = {
-  allMs: LONG_MS,
-  nameMs: LONG_MS,
+const LONG_TIMEOUTS: DoctorTimeouts = {
+  totalMs: LONG_MS,
+  dnsMs: LONG_MS,
   tcpMs: LONG_MS,
   tlsMs: LONG_MS,
-  answerMs: LONG_MS,
+  responseMs: LONG_MS,
   clockMs: LONG_MS,
-  betweenMs: 0,
+  sampleIntervalMs: 0,
   listMs: LONG_MS,
   providerMs: LONG_MS,
 };
 
-const nobody: Lookup = async (host) => {
+const failingLookup: Lookup = async (host) => {
   throw Object.assign(new Error(host), { code: 'ENOTFOUND' });
 };
 
-export async function openWard(): Promise<Ward> {
+export async function createInstallation(): Promise<TestInstallation> {
   const dir = await mkdtemp(join(tmpdir(), 'rollcall-doctor-'));
   const path = (name: string): string => join(dir, name);
   const settings = (): ConfigResult =>
@@ -51,14 +51,14 @@ export async function openWard(): Promise<Ward> {
     path,
     settings,
     write: (name, text, mode = 0o600) => writeFile(path(name), text, { mode }),
-    examine: (waiting, lookup = nobody) =>
-      examine({
+    examine: (timeouts, lookup = failingLookup) =>
+      runChecks({
         settings: settings(),
         settingsFile: path('rollcall.yaml'),
         pid: PID,
         now: Date.now,
         lookup,
-        waiting: { ...PATIENT, ...waiting },
+        timeouts: { ...LONG_TIMEOUTS, ...timeouts },
       }),
     dispose: () => rm(dir, { recursive: true }),
   };
@@ -72,15 +72,15 @@ type Reachable = {
 };
 
 /** Writes a configuration with one cluster, and its certificate files. */
-export async function admit(
-  ward: Ward,
+export async function configureCluster(
+  installation: TestInstallation,
   { restricted, serverCertPem, endpoints }: Reachable,
   more = '',
 ): Promise<void> {
-  await ward.write('client.crt', restricted.certPem);
-  await ward.write('client.key', restricted.keyPem);
-  await ward.write('cluster.crt', serverCertPem);
-  await ward.write('rollcall.yaml', `${more}clusters:\n${clusterLines('prod', endpoints)}`);
+  await installation.write('client.crt', restricted.certPem);
+  await installation.write('client.key', restricted.keyPem);
+  await installation.write('cluster.crt', serverCertPem);
+  await installation.write('rollcall.yaml', `${more}clusters:\n${clusterLines('prod', endpoints)}`);
 }
 
 export const clusterLines = (
@@ -98,13 +98,13 @@ export const clusterLines = (
   ].join('\n');
 
 /** Formats the findings of the given checks as `ok prod https://...: message`. */
-export const said = (findings: readonly Finding[], ...checks: Check[]): string[] =>
+export const messagesOf = (findings: readonly Finding[], ...checks: Check[]): string[] =>
   findings
     .filter(({ check }) => checks.includes(check))
     .map(({ finding, subject, what }) => `${finding} ${subject}: ${what}`);
 
 /** Formats the findings with the given levels as `problem tls prod https://...`. */
-export const grave = (findings: readonly Finding[], ...levels: Level[]): string[] =>
+export const findingsAtLevel = (findings: readonly Finding[], ...levels: Level[]): string[] =>
   findings
     .filter(({ finding }) => levels.includes(finding))
     .map(({ finding, check, subject }) => `${finding} ${check} ${subject}`);

@@ -1,28 +1,28 @@
-import type { Place } from '../place.ts';
+import type { EnrollFileSystem } from '../place.ts';
 
 /** An in-memory file system. Writes to the paths in `full` fail with ENOSPC. */
-export type MemoryPlace = Place & { files: Map<string, string>; full: Set<string> };
+export type MemoryFileSystem = EnrollFileSystem & { files: Map<string, string>; full: Set<string> };
 
 const fail = (code: string): never => {
   throw Object.assign(new Error(code), { code });
 };
 
-export function memoryPlace(files: Record<string, string> = {}): MemoryPlace {
-  const held = new Map(Object.entries(files));
+export function memoryFileSystem(files: Record<string, string> = {}): MemoryFileSystem {
+  const contents = new Map(Object.entries(files));
   const full = new Set<string>();
   const write = (path: string, text: string): void => {
     if (full.has(path)) fail('ENOSPC');
-    held.set(path, text);
+    contents.set(path, text);
   };
   return {
-    files: held,
+    files: contents,
     full,
-    read: (path) => held.get(path) ?? null,
+    read: (path) => contents.get(path) ?? null,
     create(path, text) {
-      if (held.has(path)) fail('EEXIST');
+      if (contents.has(path)) fail('EEXIST');
       write(path, text);
     },
     replace: write,
-    remove: (path) => void held.delete(path),
+    remove: (path) => void contents.delete(path),
   };
 }

@@ -8,8 +8,8 @@ type Redaction = (metadata: unknown) => object | null;
 
 /** Responses from endpoints that are not listed are forwarded unchanged. */
 export const REDACTIONS: Partial<Record<Resource['kind'], Redaction>> = {
-  server: keptOfServer,
-  operations: keptOfOperations,
+  server: redactServer,
+  operations: redactOperations,
   operation: redactOperation,
 };
 
@@ -17,7 +17,7 @@ export const REDACTIONS: Partial<Record<Resource['kind'], Redaction>> = {
  * The allowed fields of `GET /1.0`. All others are dropped, including the server's `config` and fields added
  * by newer servers.
  */
-const KEPT_OF_SERVER = [
+const ALLOWED_SERVER_FIELDS = [
   'api_extensions',
   'api_status',
   'api_version',
@@ -58,13 +58,13 @@ export function redactBody(body: Buffer, redaction: Redaction): Buffer | null {
 }
 
 /** Returns an empty `config`, as LXD does for untrusted clients. */
-function keptOfServer(metadata: unknown): object | null {
+function redactServer(metadata: unknown): object | null {
   const fields = Fields.safeParse(metadata);
   if (!fields.success) return null;
-  const kept = KEPT_OF_SERVER.flatMap((key) =>
+  const allowed = ALLOWED_SERVER_FIELDS.flatMap((key) =>
     key in fields.data ? [[key, fields.data[key]] as const] : [],
   );
-  return { ...Object.fromEntries(kept), config: {} };
+  return { ...Object.fromEntries(allowed), config: {} };
 }
 
 const Lists = z.record(z.string(), z.array(z.unknown())).nullable();
@@ -74,10 +74,10 @@ const OPERATION_PATH = new RegExp(`^/1\\.0/operations/${UUID.source.slice(1)}`);
 /**
  * The metadata maps lowercase statuses to lists of operations or operation paths. Other items are dropped.
  */
-function keptOfOperations(metadata: unknown): object | null {
+function redactOperations(metadata: unknown): object | null {
   const lists = Lists.safeParse(metadata);
   if (!lists.success) return null;
-  const keep = (item: unknown): unknown[] => {
+  const redactItem = (item: unknown): unknown[] => {
     if (typeof item === 'string') return OPERATION_PATH.test(item) ? [item] : [];
     const operation = redactOperation(item);
     return operation === null ? [] : [operation];
@@ -85,6 +85,6 @@ function keptOfOperations(metadata: unknown): object | null {
   return Object.fromEntries(
     Object.entries(lists.data ?? {})
       .filter(([status]) => STATUS.test(status))
-      .map(([status, items]) => [status, items.flatMap(keep)]),
+      .map(([status, items]) => [status, items.flatMap(redactItem)]),
   );
 }

@@ -55,7 +55,15 @@ const Lifecycle = z.object({
  * Context keys that contain only names or types. Source: doc/events.md of LXD 5.0, plus later additions in
  * LXD and Incus.
  */
-const KEPT_CONTEXT = ['location', 'new_name', 'old_name', 'snapshot', 'storage-pool', 'target', 'type'];
+const ALLOWED_CONTEXT_KEYS = [
+  'location',
+  'new_name',
+  'old_name',
+  'snapshot',
+  'storage-pool',
+  'target',
+  'type',
+];
 /** Excludes URLs, because `target` can be the server that an image was sent to. */
 const PLAIN_NAME = /^[\p{L}\p{N}._-]{1,255}$/u;
 
@@ -77,14 +85,14 @@ function redactLifecycle(raw: unknown): RedactedLifecycle | null {
   const parsed = Lifecycle.safeParse(raw);
   if (!parsed.success) return null;
   const { action, source, context, requestor, name: subject, project } = parsed.data;
-  const kept = KEPT_CONTEXT.flatMap((key) => {
+  const allowed = ALLOWED_CONTEXT_KEYS.flatMap((key) => {
     const value = context?.[key];
     return typeof value === 'string' && PLAIN_NAME.test(value) ? [[key, value] as const] : [];
   });
   return {
     action,
     source: toApiPath(source) ?? '',
-    ...(kept.length > 0 && { context: Object.fromEntries(kept) }),
+    ...(allowed.length > 0 && { context: Object.fromEntries(allowed) }),
     ...(requestor !== undefined && { requestor }),
     ...(subject !== undefined && { name: subject }),
     ...(project !== undefined && { project }),

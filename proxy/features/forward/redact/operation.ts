@@ -94,14 +94,14 @@ const pathsIn = (raw: readonly unknown[]): string[] =>
   raw.slice(0, MAX_PATHS).flatMap((path) => (typeof path === 'string' ? (toApiPath(path) ?? []) : []));
 
 function progressIn(metadata: Record<string, unknown>): Progress | null {
-  const kept: Progress = {};
+  const progress: Progress = {};
   for (const [key, value] of Object.entries(metadata)) {
     if (key === 'progress') {
       const parts = partsOf(value);
-      if (parts !== null) kept[key] = parts;
-    } else if (PROGRESS_KEY.test(key) && typeof value === 'string') kept[key] = clip(value, MAX_PROGRESS);
+      if (parts !== null) progress[key] = parts;
+    } else if (PROGRESS_KEY.test(key) && typeof value === 'string') progress[key] = clip(value, MAX_PROGRESS);
   }
-  return Object.keys(kept).length === 0 ? null : kept;
+  return Object.keys(progress).length === 0 ? null : progress;
 }
 
 const Parts = z.record(z.string(), z.unknown());

@@ -15,7 +15,7 @@ const API_PATH = /^\/1\.0(?:\/[^?#\\\u0000-\u0020\u007f]*)?$/;
 /**
  * Parameters that identify a resource. Others may be credentials, such as `secret` in an image export URL.
  */
-const MEANING = ['project', 'target'];
+const IDENTIFYING_PARAMS = ['project', 'target'];
 
 /** Removes all but the identifying parameters from a path under `/1.0`. Returns null for any other path. */
 export function toApiPath(raw: string): string | null {
@@ -25,11 +25,11 @@ export function toApiPath(raw: string): string | null {
   if (!API_PATH.test(path)) return null;
   if (mark < 0) return path;
   const given = new URLSearchParams(raw.slice(mark + 1));
-  const kept = new URLSearchParams();
-  for (const key of MEANING) {
+  const allowed = new URLSearchParams();
+  for (const key of IDENTIFYING_PARAMS) {
     const value = given.get(key);
-    if (value !== null && value.length <= MAX_NAME) kept.set(key, value);
+    if (value !== null && value.length <= MAX_NAME) allowed.set(key, value);
   }
-  const whole = `${path}?${kept.toString()}`;
-  return kept.size === 0 || whole.length > MAX_PATH ? path : whole;
+  const whole = `${path}?${allowed.toString()}`;
+  return allowed.size === 0 || whole.length > MAX_PATH ? path : whole;
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
 import { commandFor } from '../../../lib/cli.ts';
 import { CommandLine } from '../../CommandLine.tsx';
-import { useBoard } from '../../useBoard.ts';
+import { useDashboard } from '../../useBoard.ts';
 import { isMaintenance } from '../offers/maintenance-history.ts';
 import type { Offer } from '../offers/offer.ts';
 import { ConfirmationInput } from './ConfirmationInput.tsx';
@@ -35,7 +35,7 @@ export function ActionForm({
   onStarted,
   onCancel,
 }: ActionFormProps & { edit?: EditState }) {
-  const { view, nowMs } = useBoard(cluster);
+  const { view, nowMs } = useDashboard(cluster);
   const etag = edit?.etag ?? null;
   const [input, setInput] = useState(() => ({
     etag,
@@ -43,7 +43,7 @@ export function ActionForm({
     values: initialValues(offer.fields),
   }));
   const values = input.etag === etag ? input.values : rebaseValues(input.values, input.fields, offer.fields);
-  const action = offer.unable === null ? toAction(offer, values) : null;
+  const action = offer.disabledReason === null ? toAction(offer, values) : null;
   const debounce = offer.fields.some(({ type }) => type === 'text' || type === 'config');
   const form = useActionForm({ cluster, action, debounce, etag, onStarted });
   const { preview, previewError } = form;
@@ -52,10 +52,10 @@ export function ActionForm({
   const [opensComplete] = useState(action !== null);
   const [unsupported, setUnsupported] = useState<readonly string[] | null>(opensComplete ? null : []);
   if (preview !== undefined && preview.fixed !== unsupported) setUnsupported(preview.fixed);
-  const showsFields = offer.unable === null && (unsupported !== null || previewError !== null);
+  const showsFields = offer.disabledReason === null && (unsupported !== null || previewError !== null);
   const fields = showsFields ? offer.fields.filter(({ name }) => unsupported?.includes(name) !== true) : [];
 
-  const refusal = offer.unable ?? preview?.refusal ?? null;
+  const refusal = offer.disabledReason ?? preview?.refusal ?? null;
   const command =
     action === null || refusal !== null ? undefined : commandFor(action, view.snapshot.cluster.product);
   const isLoading = action !== null && preview === undefined && previewError === null;
@@ -65,7 +65,7 @@ export function ActionForm({
   return (
     <FormLayout
       wide={hasTable}
-      submitLabel={offer.submitLabel ?? offer.word}
+      submitLabel={offer.submitLabel ?? offer.label}
       destructive={preview?.effects.some(({ weight }) => weight === 'loss') === true}
       canSubmit={form.canStart}
       onSubmit={form.start}
@@ -110,7 +110,7 @@ export function ActionForm({
           onChange={(changed) => setInput({ etag, fields: offer.fields, values: changed })}
         />
       )}
-      {offer.given.kind === 'add-member' && <UnusedTokens cluster={cluster} nowMs={nowMs} />}
+      {offer.preset.kind === 'add-member' && <UnusedTokens cluster={cluster} nowMs={nowMs} />}
       {isLoading && (
         <p role="status" className="text-soft">
           Loading preview…
@@ -124,7 +124,7 @@ export function ActionForm({
           nowMs={nowMs}
         />
       )}
-      {command !== undefined && <CommandLine what="Equivalent command" command={command} />}
+      {command !== undefined && <CommandLine description="Equivalent command" command={command} />}
     </FormLayout>
   );
 }

@@ -1,4 +1,4 @@
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import type { Confirmation } from './confirmation.ts';
 
 type ConfirmationInputProps = {
@@ -13,7 +13,7 @@ export function ConfirmationInput({ toType, value, readOnly, onChange }: Confirm
     return (
       <label className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1 max-sm:w-full">
         <span>
-          Type <Foreign text={toType} className="font-semibold" /> to confirm
+          Type <UntrustedText text={toType} className="font-semibold" /> to confirm
         </span>
         <input
           value={value.typed}

@@ -4,8 +4,8 @@ import { Action } from '~wire/action.ts';
 import { currentSettingsQuery } from '../../../api/cluster-actions.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Failure } from '../../../ui/Failure.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
-import { useBoard } from '../../useBoard.ts';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { useDashboard } from '../../useBoard.ts';
 import { ActionForm, type ActionFormProps } from './ActionForm.tsx';
 import { FormLayout } from './FormLayout.tsx';
 import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';
@@ -14,17 +14,17 @@ import { editFields } from './edit-fields.ts';
 /** Loads the settings of a member or group from the server, then shows the form for them. */
 export function EditForm(props: ActionFormProps) {
   const { cluster, offer, onCancel } = props;
-  const { snapshot } = useBoard(cluster).view;
+  const { snapshot } = useDashboard(cluster).view;
   const { data, error, isLoading, isFetching, refetch } = useQuery({
-    ...currentSettingsQuery(cluster, z.parse(Action, offer.given)),
-    enabled: offer.unable === null,
+    ...currentSettingsQuery(cluster, z.parse(Action, offer.preset)),
+    enabled: offer.disabledReason === null,
   });
 
   if (data === undefined || data.current === null) {
-    const refusal = offer.unable ?? data?.refusal ?? null;
+    const refusal = offer.disabledReason ?? data?.refusal ?? null;
     return (
       <FormLayout
-        submitLabel={offer.submitLabel ?? offer.word}
+        submitLabel={offer.submitLabel ?? offer.label}
         canSubmit={false}
         onCancel={onCancel}
         notices={
@@ -46,8 +46,8 @@ export function EditForm(props: ActionFormProps) {
   const fields = editFields(data.current, snapshot).filter(({ name }) => !data.fixed.includes(name));
   const conflictNotice = (
     <Notice shape="attention" title="Your changes were not saved.">
-      <Foreign text={offer.name} /> was modified after you opened this dialog. Reload the current values,
-      review them and save again. Your changes stay in the form.
+      <UntrustedText text={offer.name} /> was modified after you opened this dialog. Reload the current
+      values, review them and save again. Your changes stay in the form.
       <Button disabled={isFetching} onClick={() => void refetch()} className="mt-2 block bg-surface">
         Reload current values
       </Button>

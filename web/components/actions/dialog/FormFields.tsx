@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from 'react';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import type { Field, FieldOption } from '../offers/offer.ts';
 import { type FieldValue, type FormValues, asNames } from './form-values.ts';
 
@@ -105,7 +105,7 @@ function FormField({ field, value, onChange }: FormFieldProps) {
                 onChange(checked ? [...selected, name] : selected.filter((each) => each !== name))
               }
             >
-              <Foreign text={name} className="one-line" />
+              <UntrustedText text={name} className="one-line" />
             </Checkbox>
           ))}
         </FieldGroup>
@@ -167,7 +167,7 @@ function RadioCard({ name, option, checked, onSelect }: RadioCardProps) {
       />
       <span className="flex min-w-0 flex-col gap-x-2.5 md:flex-row md:flex-wrap md:items-baseline">
         <span id={`${id}-label`} className="font-medium">
-          <Foreign text={option.label} />
+          <UntrustedText text={option.label} />
         </span>
         {option.description !== undefined && (
           <span id={`${id}-description`} className="text-sm text-soft">

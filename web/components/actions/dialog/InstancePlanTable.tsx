@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '~wire/instance-plan.ts';
 import { formatCount } from '../../../lib/units.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { OutcomeLabel } from './OutcomeLabel.tsx';
 
 const INITIAL_ROWS = 50;
@@ -117,11 +117,11 @@ function PlanRow({ plan }: { plan: InstancePlan }) {
   return (
     <tr className="border-t border-line align-top max-md:grid max-md:grid-cols-[minmax(0,1fr)_fit-content(60%)] max-md:gap-x-3 max-md:px-5 max-md:py-2">
       <th scope="row" className={`${CELL} font-medium md:pl-5`}>
-        <Foreign text={plan.name} />
+        <UntrustedText text={plan.name} />
       </th>
       <td className={`${CELL} text-soft max-md:row-start-2 max-md:text-sm`}>
         <span className="md:hidden">Project </span>
-        <Foreign text={plan.project} />
+        <UntrustedText text={plan.project} />
       </td>
       <td className={`${CELL} max-md:text-right`}>
         <OutcomeLabel outcome={plan.outcome} />
@@ -141,12 +141,12 @@ function PlanRow({ plan }: { plan: InstancePlan }) {
             <span aria-hidden="true" className="md:hidden">
               →{' '}
             </span>
-            <Foreign text={target} />
+            <UntrustedText text={target} />
           </>
         )}
       </td>
       <td className={`${CELL} text-soft max-md:col-span-2 max-md:mt-0.5 max-md:text-sm md:pr-5`}>
-        <Foreign text={plan.reason} whole />
+        <UntrustedText text={plan.reason} full />
       </td>
     </tr>
   );

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ProxyFailure } from '../../../api/client.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { StatusShape, TONES } from '../../StatusShape.tsx';
 
@@ -30,6 +30,6 @@ export const ErrorNotice = ({ error, title }: { error: Error | null; title: stri
   error !== null && (
     <Notice shape="offline" title={title}>
       <LongText text={error.message} label="Error" />
-      {error instanceof ProxyFailure && <Foreign text={error.remedy} after=" " whole />}
+      {error instanceof ProxyFailure && <UntrustedText text={error.remedy} prefix=" " full />}
     </Notice>
   );

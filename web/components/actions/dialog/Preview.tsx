@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
-import { Moment } from '../../Moment.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { Timestamp } from '../../Moment.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 import { InstancePlanTable } from './InstancePlanTable.tsx';
 
@@ -33,7 +33,7 @@ export function Preview({ preview, isOutdated, worsened, nowMs }: PreviewProps) 
       <div className="flex items-baseline justify-between gap-3">
         <h3 className="font-medium">Preview</h3>
         <p className="text-sm text-faint">
-          As of <Moment atMs={observedAtMs} nowMs={nowMs} />
+          As of <Timestamp atMs={observedAtMs} nowMs={nowMs} />
         </p>
       </div>
       {effects.length > 0 && (
@@ -58,7 +58,7 @@ function Effect({ effect: { weight, text } }: { effect: ActionPreview['effects']
       )}
       <p className="min-w-0 break-words">
         {weight !== 'plain' && <span className="sr-only">{WEIGHTS[weight].prefix}</span>}
-        <Foreign text={text} whole />
+        <UntrustedText text={text} full />
       </p>
     </li>
   );

@@ -1,13 +1,13 @@
 import type { ActionStarted } from '~wire/action.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { CommandLine } from '../../CommandLine.tsx';
-import { useBoard } from '../../useBoard.ts';
+import { useDashboard } from '../../useBoard.ts';
 import { Notice } from './Notice.tsx';
 
 /** Replaces the form when the action failed immediately or created a join token. */
 export function StartResult({ cluster, run }: { cluster: string; run: ActionStarted }) {
-  const { product } = useBoard(cluster).view.snapshot.cluster;
+  const { product } = useDashboard(cluster).view.snapshot.cluster;
   const { joinToken, message, state } = run;
   return (
     <div data-modal="tall" className="flex min-h-0 flex-col gap-4 overflow-y-auto px-5 py-4">
@@ -17,7 +17,7 @@ export function StartResult({ cluster, run }: { cluster: string; run: ActionStar
           title={state === 'failed' ? 'The action failed.' : 'The join token was not received.'}
         >
           {state !== 'failed' && 'Revoke it under Operations and create a new one. '}
-          <Foreign text={message} whole />
+          <UntrustedText text={message} full />
         </Notice>
       ) : (
         <>
@@ -28,10 +28,10 @@ export function StartResult({ cluster, run }: { cluster: string; run: ActionStar
             {joinToken}
           </output>
           <p>
-            <CopyButton text={joinToken} label="Copy the token" word="Copy the token" />
+            <CopyButton text={joinToken} label="Copy the token" caption="Copy the token" />
           </p>
           <CommandLine
-            what="Run this on the new machine and paste the token when prompted"
+            description="Run this on the new machine and paste the token when prompted"
             command={product === 'incus' ? 'sudo incus admin init' : 'sudo lxd init'}
           />
         </>

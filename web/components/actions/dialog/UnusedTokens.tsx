@@ -2,8 +2,8 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { joinTokensQuery, startAction } from '../../../api/cluster-actions.ts';
 import { newId } from '../../../lib/new-id.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
-import { Moment } from '../../Moment.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { Timestamp } from '../../Moment.tsx';
 
 export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const { data, refetch } = useQuery(joinTokensQuery(cluster));
@@ -22,10 +22,10 @@ export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: numbe
       <ul>
         {tokens.map(({ operation, member, expiresAtMs }) => (
           <li key={operation} className="flex flex-wrap items-baseline gap-x-3">
-            <Foreign text={member} className="min-w-0" />
+            <UntrustedText text={member} className="min-w-0" />
             {expiresAtMs !== null && (
               <span className="text-sm text-soft">
-                expires <Moment atMs={expiresAtMs} nowMs={nowMs} />
+                expires <Timestamp atMs={expiresAtMs} nowMs={nowMs} />
               </span>
             )}
             <Button
@@ -42,7 +42,7 @@ export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: numbe
       </ul>
       {error !== null && (
         <p role="alert">
-          <Foreign text={error} whole />
+          <UntrustedText text={error} full />
         </p>
       )}
     </section>

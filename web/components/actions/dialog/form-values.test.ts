@@ -10,10 +10,10 @@ const snapshot = snapshotOf({
 });
 
 const editOf = (overrides: Partial<CurrentSettings> = {}): Offer => ({
-  word: 'Edit',
+  label: 'Edit',
   name: 'node-3',
-  unable: null,
-  given: { kind: 'edit-member', member: 'node-3' },
+  disabledReason: null,
+  preset: { kind: 'edit-member', member: 'node-3' },
   fields: editFields(
     {
       etag: 'a',
@@ -34,11 +34,11 @@ it('sends only the changed fields of an edit', () => {
   const values = initialValues(edit.fields);
   expect(toAction(edit, values)).toBeNull();
   expect(toAction(edit, { ...values, description: 'Rack 7' })).toEqual({
-    ...edit.given,
+    ...edit.preset,
     description: 'Rack 7',
   });
   expect(toAction(edit, { ...values, config: 'a=1\nc=x=y' })).toEqual({
-    ...edit.given,
+    ...edit.preset,
     config: { b: null, c: 'x=y' },
   });
 });
@@ -64,7 +64,7 @@ it('preserves both the user’s changes and a concurrent edit after a reload', (
   });
   const mine = { ...initialValues(before.fields), failure_domain: 'mine', groups: ['gpu'], config: 'a=9' };
   expect(toAction(after, rebaseValues(mine, before.fields, after.fields))).toEqual({
-    ...after.given,
+    ...after.preset,
     failure_domain: 'mine',
     groups: ['gpu', 'ssd'],
     config: { a: '9', b: null },

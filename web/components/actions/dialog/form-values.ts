@@ -7,8 +7,8 @@ import { diffConfig, patchConfig } from './config-lines.ts';
 export type FieldValue = Field['initial'];
 export type FormValues = Readonly<Record<string, FieldValue>>;
 
-export const isEdit = ({ given }: Offer): boolean =>
-  given.kind === 'edit-member' || given.kind === 'edit-group';
+export const isEdit = ({ preset }: Offer): boolean =>
+  preset.kind === 'edit-member' || preset.kind === 'edit-group';
 
 export const initialValues = (fields: readonly Field[]): FormValues =>
   Object.fromEntries(fields.map(({ name, initial }) => [name, initial]));
@@ -31,7 +31,7 @@ export function toAction(offer: Offer, values: FormValues): Action | null {
     name,
     type === 'config' ? diffConfig(initial, String(values[name])) : values[name],
   ]);
-  const parsed = z.safeParse(Action, { ...offer.given, ...Object.fromEntries(entries) });
+  const parsed = z.safeParse(Action, { ...offer.preset, ...Object.fromEntries(entries) });
   return parsed.success ? parsed.data : null;
 }
 

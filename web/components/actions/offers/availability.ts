@@ -2,7 +2,7 @@
 import { describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
 import { runningMaintenance } from '~domain/maintenance.ts';
 import { isFinal } from '~domain/operation.ts';
-import { lxdWord, ourWord } from '~domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';
 import type { OfferContext } from './offer.ts';
@@ -26,10 +26,14 @@ export function whyMemberBusy(member: Member, snapshot: ClusterSnapshot): string
 }
 
 /** For actions that the member's own daemon performs, such as an evacuation. */
-export function whyNotItself(member: Member, snapshot: ClusterSnapshot, nowMs: number): string | null {
-  const { shape, word } = lxdWord(member, snapshot, nowMs);
+export function whyMemberUnreachable(
+  member: Member,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): string | null {
+  const { shape, word } = reportedStatusOf(member, snapshot, nowMs);
   const requirement = 'This action runs on the member itself.';
-  if (ourWord(member.probe, snapshot, nowMs).state === 'silent')
+  if (probeStatusOf(member.probe, snapshot, nowMs).state === 'silent')
     return `${member.server_name} is not responding. ${requirement}`;
   if (shape === 'online' || shape === 'evacuated') return null;
   return `The status of ${member.server_name} is ${word}. ${requirement}`;

@@ -6,23 +6,23 @@ import { whyClusterReadOnly } from './availability.ts';
 import type { Offer, OfferContext } from './offer.ts';
 
 export function clusterOffers(context: OfferContext): Offer[] {
-  const unable = whyClusterReadOnly(context);
+  const disabledReason = whyClusterReadOnly(context);
   const members = context.snapshot.members.map(({ server_name }) => server_name);
   return [
     {
-      word: 'Add a member',
+      label: 'Add a member',
       name: '',
       submitLabel: 'Create join token',
-      unable,
-      given: { kind: 'add-member' },
+      disabledReason,
+      preset: { kind: 'add-member' },
       fields: [{ type: 'text', name: 'member', label: 'Name', initial: '' }],
     },
     {
-      word: 'Create a group',
+      label: 'Create a group',
       name: '',
       submitLabel: 'Create group',
-      unable,
-      given: { kind: 'create-group' },
+      disabledReason,
+      preset: { kind: 'create-group' },
       fields: [
         { type: 'text', name: 'group', label: 'Name', initial: '' },
         { type: 'text', name: 'description', label: 'Description', initial: '' },
@@ -33,36 +33,36 @@ export function clusterOffers(context: OfferContext): Offer[] {
 }
 
 export function groupOffers({ name }: ClusterGroup, context: OfferContext): Offer[] {
-  const unable = whyClusterReadOnly(context);
+  const disabledReason = whyClusterReadOnly(context);
   return [
     {
-      word: 'Edit',
+      label: 'Edit',
       name,
       submitLabel: 'Save',
-      unable,
-      given: { kind: 'edit-group', group: name },
+      disabledReason,
+      preset: { kind: 'edit-group', group: name },
       fields: [],
     },
-    { word: 'Remove', name, unable, given: { kind: 'remove-group', group: name }, fields: [] },
+    { label: 'Remove', name, disabledReason, preset: { kind: 'remove-group', group: name }, fields: [] },
   ];
 }
 
 /** An unused token is an operation too, and canceling that operation revokes the token. */
 export const cancelOffer = (operation: Operation): Offer => ({
   ...(operation.class === 'token'
-    ? { word: 'Revoke', name: 'the token' }
-    : { word: 'Cancel', name: operation.description, submitLabel: 'Cancel operation' }),
-  unable: null,
-  given: { kind: 'cancel-operation', operation: operation.id },
+    ? { label: 'Revoke', name: 'the token' }
+    : { label: 'Cancel', name: operation.description, submitLabel: 'Cancel operation' }),
+  disabledReason: null,
+  preset: { kind: 'cancel-operation', operation: operation.id },
   fields: [],
 });
 
 export function warningOffers({ uuid, type, status }: Warning): Offer[] {
-  const offer = (word: string, kind: 'acknowledge-warning' | 'delete-warning'): Offer => ({
-    word,
+  const offer = (label: string, kind: 'acknowledge-warning' | 'delete-warning'): Offer => ({
+    label,
     name: type,
-    unable: null,
-    given: { kind, warning: uuid },
+    disabledReason: null,
+    preset: { kind, warning: uuid },
     fields: [],
   });
   return [

@@ -17,11 +17,11 @@ const FORCE: Field = {
 };
 
 const STATE_CHANGES = [
-  { word: 'Start', change: 'start', statuses: ['Stopped'], fields: [] },
-  { word: 'Stop', change: 'stop', statuses: [...RUNNING, 'Frozen', 'Error'], fields: [FORCE] },
-  { word: 'Restart', change: 'restart', statuses: RUNNING, fields: [FORCE] },
-  { word: 'Freeze', change: 'freeze', statuses: RUNNING, fields: [] },
-  { word: 'Unfreeze', change: 'unfreeze', statuses: ['Frozen'], fields: [] },
+  { label: 'Start', change: 'start', statuses: ['Stopped'], fields: [] },
+  { label: 'Stop', change: 'stop', statuses: [...RUNNING, 'Frozen', 'Error'], fields: [FORCE] },
+  { label: 'Restart', change: 'restart', statuses: RUNNING, fields: [FORCE] },
+  { label: 'Freeze', change: 'freeze', statuses: RUNNING, fields: [] },
+  { label: 'Unfreeze', change: 'unfreeze', statuses: ['Frozen'], fields: [] },
 ];
 
 /** Each offer covers the selected instances whose status allows it. `others` disambiguates names in the title. */
@@ -31,9 +31,9 @@ export function instanceOffers(
   others: readonly Instance[] = selected,
 ): Offer[] {
   const offer = (
-    word: string,
+    label: string,
     affected: readonly Instance[],
-    given: Offer['given'],
+    preset: Offer['preset'],
     fields: readonly Field[],
   ): Offer[] => {
     const [first] = affected;
@@ -41,10 +41,10 @@ export function instanceOffers(
     const tooMany = affected.length > MAX_INSTANCES ? `Select at most ${MAX_INSTANCES} instances.` : null;
     return [
       {
-        word,
+        label,
         name: affected.length === 1 ? instanceLabel(first, others) : `${affected.length} instances`,
-        unable: whyClusterReadOnly(context) ?? tooMany,
-        given: { ...given, instances: affected.map(({ project, name }) => ({ project, name })) },
+        disabledReason: whyClusterReadOnly(context) ?? tooMany,
+        preset: { ...preset, instances: affected.map(({ project, name }) => ({ project, name })) },
         fields,
       },
     ];
@@ -54,9 +54,9 @@ export function instanceOffers(
     .map(({ server_name }) => ({ value: server_name, label: server_name }));
   const target: Field = { type: 'choice', name: 'to', label: 'Target', initial: '', options: targets };
   return [
-    ...STATE_CHANGES.flatMap(({ word, change, statuses, fields }) =>
+    ...STATE_CHANGES.flatMap(({ label, change, statuses, fields }) =>
       offer(
-        word,
+        label,
         selected.filter(({ status }) => statuses.includes(status)),
         { kind: 'change-instances', change, force: false },
         fields,

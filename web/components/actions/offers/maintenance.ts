@@ -1,7 +1,7 @@
 /** Evacuate, restore, and the recovery from a failed evacuation. */
 import { isEvacuationIncomplete } from '~domain/maintenance.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { whyClusterReadOnly, whyMemberBusy, whyNotItself } from './availability.ts';
+import { whyClusterReadOnly, whyMemberBusy, whyMemberUnreachable } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
 import type { Field, FieldOption, Offer, OfferContext } from './offer.ts';
 
@@ -23,24 +23,24 @@ const modeField = (initial: EvacuationMode): Field => ({
 const whyUnavailable = (member: Member, context: OfferContext): string | null =>
   whyClusterReadOnly(context) ??
   whyMemberBusy(member, context.snapshot) ??
-  whyNotItself(member, context.snapshot, context.nowMs);
+  whyMemberUnreachable(member, context.snapshot, context.nowMs);
 
 export function evacuateOrRestoreOffer(member: Member, context: OfferContext): Offer {
   const { server_name: name, status } = member;
-  const unable = whyUnavailable(member, context);
+  const disabledReason = whyUnavailable(member, context);
   if (status !== 'Evacuated' && status !== 'Restoring')
     return {
-      word: 'Evacuate',
+      label: 'Evacuate',
       name,
-      unable,
-      given: { kind: 'evacuate', member: name },
+      disabledReason,
+      preset: { kind: 'evacuate', member: name },
       fields: [modeField('auto')],
     };
   return {
-    word: 'Restore',
+    label: 'Restore',
     name,
-    unable,
-    given: { kind: 'restore', member: name },
+    disabledReason,
+    preset: { kind: 'restore', member: name },
     fields: [{ type: 'checkbox', name: 'moveBack', label: 'Move its instances back', initial: true }],
   };
 }
@@ -54,21 +54,21 @@ export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
   const last = lastMaintenance(name, context.snapshot);
   const hasFailed = last !== null && last.unsuccessful && last.kind !== 'restore';
   if (!hasFailed && !isEvacuationIncomplete(member)) return [];
-  const unable = whyUnavailable(member, context);
+  const disabledReason = whyUnavailable(member, context);
   const lastAction = last?.run?.action;
   return [
     {
-      word: 'Retry evacuation',
+      label: 'Retry evacuation',
       name: `of ${name}`,
-      unable,
-      given: { kind: 'evacuate', member: name, retry: true },
+      disabledReason,
+      preset: { kind: 'evacuate', member: name, retry: true },
       fields: [modeField(lastAction?.kind === 'evacuate' ? lastAction.mode : 'auto')],
     },
     {
-      word: 'Move instances back',
+      label: 'Move instances back',
       name: `to ${name}`,
-      unable,
-      given: isEvacuated
+      disabledReason,
+      preset: isEvacuated
         ? { kind: 'restore', member: name, moveBack: true }
         : { kind: 'move-back', member: name },
       fields: [],

@@ -7,30 +7,31 @@ import type { Offer, OfferContext } from './offer.ts';
 export function memberOffers(member: Member, context: OfferContext): Offer[] {
   const { server_name: name, status } = member;
   const { snapshot } = context;
-  const unable = whyClusterReadOnly(context) ?? whyMemberBusy(member, snapshot);
+  const disabledReason = whyClusterReadOnly(context) ?? whyMemberBusy(member, snapshot);
   return [
     evacuateOrRestoreOffer(member, context),
     ...recoveryOffers(member, context),
     {
-      word: 'Edit',
+      label: 'Edit',
       name,
       submitLabel: 'Save',
-      unable,
-      given: { kind: 'edit-member', member: name },
+      disabledReason,
+      preset: { kind: 'edit-member', member: name },
       fields: [],
     },
     {
-      word: 'Rename',
+      label: 'Rename',
       name,
-      unable,
-      given: { kind: 'rename-member', member: name },
+      disabledReason,
+      preset: { kind: 'rename-member', member: name },
       fields: [{ type: 'text', name: 'to', label: 'New name', initial: '' }],
     },
     {
-      word: 'Remove',
+      label: 'Remove',
       name,
-      unable: unable ?? (snapshot.members.length === 1 ? `${name} is the only member.` : null),
-      given: { kind: 'remove-member', member: name },
+      disabledReason:
+        disabledReason ?? (snapshot.members.length === 1 ? `${name} is the only member.` : null),
+      preset: { kind: 'remove-member', member: name },
       fields: [
         {
           type: 'checkbox',

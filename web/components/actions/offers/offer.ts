@@ -16,15 +16,15 @@ export type Field = { name: string; label: string } & (
 /** An action before the user has filled in its form. Plain data, because the palette compares offers as JSON. */
 export type Offer = {
   /** The label of the menu item or button: `Evacuate`. */
-  word: string;
+  label: string;
   /** Follows `label` in the dialog title: `node-3`. */
   name: string;
   /** Defaults to `label`. */
   submitLabel?: string;
   /** Why the action is unavailable, or null. */
-  unable: string | null;
+  disabledReason: string | null;
   /** The properties of the action that the form does not set. */
-  given: { kind: ActionKind } & Readonly<Record<string, unknown>>;
+  preset: { kind: ActionKind } & Readonly<Record<string, unknown>>;
   /** Empty for edits, whose fields are built from the server's current settings. */
   fields: readonly Field[];
 };

@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import { useParams } from 'react-router';
 import { memberOfAction } from '~domain/action.ts';
-import { lxdWord } from '~domain/witness.ts';
+import { reportedStatusOf } from '~domain/witness.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
-import { useBoard } from '../../useBoard.ts';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { useDashboard } from '../../useBoard.ts';
 import { ActionButton } from '../ActionButton.tsx';
 import { lastMaintenance } from '../offers/maintenance-history.ts';
 import { recoveryOffers } from '../offers/maintenance.ts';
-import { useMayAct } from '../useMayAct.ts';
+import { useCanAct } from '../useMayAct.ts';
 import { type PlacementGroup, groupPlacements, powerOffRisk } from './placements.ts';
 
 const INITIAL_NAMES = 8;
@@ -17,8 +17,8 @@ const INITIAL_NAMES = 8;
 /** The error of an unsuccessful run, the state that it left, and the ways to recover. */
 export function RunFailure({ run }: { run: ActionRun }) {
   const { cluster = '' } = useParams();
-  const { view, verdict, nowMs } = useBoard(cluster);
-  const mayAct = useMayAct(cluster);
+  const { view, verdict, nowMs } = useDashboard(cluster);
+  const mayAct = useCanAct(cluster);
   const { snapshot } = view;
   const { action, message, progress, placements = [] } = run;
   const name = memberOfAction(action);
@@ -33,20 +33,21 @@ export function RunFailure({ run }: { run: ActionRun }) {
         {risk !== null && (
           <p className="text-attention">
             <strong className="font-semibold">
-              Do not power off <Foreign text={name} />.
+              Do not power off <UntrustedText text={name} />.
             </strong>{' '}
             {risk}
           </p>
         )}
         <p className="text-soft">
-          {message !== null && <Foreign text={/[.!?]$/.test(message) ? message : `${message}.`} whole />}{' '}
+          {message !== null && <UntrustedText text={/[.!?]$/.test(message) ? message : `${message}.`} full />}{' '}
           {placements.length === 0 &&
             progress !== null &&
             progress.total > 0 &&
             `${progress.done} of ${progress.total} instances were done. `}
           {member !== undefined && (
             <>
-              <Foreign text={name} /> is now <Foreign text={lxdWord(member, snapshot, nowMs).word} />.
+              <UntrustedText text={name} /> is now{' '}
+              <UntrustedText text={reportedStatusOf(member, snapshot, nowMs).word} />.
             </>
           )}
         </p>
@@ -64,7 +65,7 @@ export function RunFailure({ run }: { run: ActionRun }) {
       {offers.length > 0 && (
         <div className="flex flex-wrap gap-2">
           {offers.map((offer) => (
-            <ActionButton key={offer.word} offer={offer} look="plain" />
+            <ActionButton key={offer.label} offer={offer} look="plain" />
           ))}
         </div>
       )}
@@ -78,11 +79,11 @@ function PlacementRow({ group: { location, status, labels } }: { group: Placemen
   return (
     <>
       <dt className="text-soft">
-        <Foreign text={status} /> on <Foreign text={location} />
+        <UntrustedText text={status} /> on <UntrustedText text={location} />
       </dt>
       <dd>
         {shown.map((label, index) => (
-          <Foreign key={label} text={label} after={index === 0 ? '' : ', '} />
+          <UntrustedText key={label} text={label} prefix={index === 0 ? '' : ', '} />
         ))}{' '}
         {shown.length < labels.length && (
           <Button look="link" onClick={() => setShowsAll(true)} className="underline underline-offset-3">

@@ -1,8 +1,8 @@
 import type { ActionRun } from '~wire/action.ts';
 import { progressPieces, runPieces } from '../../../lib/action-run.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
-import { Moment } from '../../Moment.tsx';
+import { Timestamp } from '../../Moment.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 
 const SHAPES = { running: null, done: 'online', failed: 'offline', unknown: 'unknown' } as const;
@@ -17,7 +17,7 @@ export function RunSummary({ run, nowMs }: { run: ActionRun; nowMs: number }) {
         <span className="min-w-0 break-words">
           {[...runPieces(run), ...progressPieces(run)].map((piece, index) =>
             piece.name ? (
-              <Foreign key={index} text={piece.text} className="inline-block max-w-full font-medium" />
+              <UntrustedText key={index} text={piece.text} className="inline-block max-w-full font-medium" />
             ) : (
               piece.text
             ),
@@ -28,7 +28,7 @@ export function RunSummary({ run, nowMs }: { run: ActionRun; nowMs: number }) {
         )}
         <span className="text-sm text-faint">
           {endedAtMs === null ? 'since ' : 'ended at '}
-          <Moment atMs={endedAtMs ?? startedAtMs} nowMs={nowMs} />
+          <Timestamp atMs={endedAtMs ?? startedAtMs} nowMs={nowMs} />
         </span>
       </p>
     </div>

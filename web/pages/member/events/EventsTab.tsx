@@ -2,7 +2,7 @@ import { Link } from 'react-router';
 import { ActivityFeed } from '../../../components/ActivityFeed.tsx';
 import { OperationList } from '../../../components/OperationList.tsx';
 import { RecordedSince } from '../../../components/RecordedSince.tsx';
-import { RingNote } from '../../../components/RingNote.tsx';
+import { PollStatusNote } from '../../../components/RingNote.tsx';
 import { WarningList } from '../../../components/WarningList.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
@@ -18,7 +18,7 @@ export function EventsTab() {
   const operations = operationsOn(snapshot.operations, name);
   const warnings = warningsOn(snapshot.warnings, snapshot.members, name);
   const note = (topic: 'operations' | 'warnings' | 'events') => (
-    <RingNote
+    <PollStatusNote
       topic={topic}
       part={rings[topic]}
       cluster={identity}
@@ -41,7 +41,7 @@ export function EventsTab() {
           <RecordedSince snapshot={snapshot} nowMs={nowMs} />
           {' · '}
           <Link
-            to={reviewPaths.allOf(cluster, name, at)}
+            to={reviewPaths.memberHistory(cluster, name, at)}
             className="underline decoration-edge underline-offset-3 hover:text-accent"
           >
             View all on the timeline
@@ -49,7 +49,7 @@ export function EventsTab() {
         </p>
       </Panel>
       <div className="flex min-w-0 flex-col gap-4">
-        <Panel title="Operations" count={counted(operations)}>
+        <Panel title="Operations" count={countLabel(operations)}>
           {operations.length > 0 ? (
             <OperationList operations={operations} cluster={cluster} nowMs={nowMs} member={name} />
           ) : (
@@ -57,7 +57,7 @@ export function EventsTab() {
           )}
           {note('operations')}
         </Panel>
-        <Panel title="Warnings" count={counted(warnings)}>
+        <Panel title="Warnings" count={countLabel(warnings)}>
           {warnings.length > 0 ? (
             <WarningList
               warnings={warnings}
@@ -76,4 +76,4 @@ export function EventsTab() {
   );
 }
 
-const counted = (items: readonly unknown[]): string => (items.length === 0 ? '' : String(items.length));
+const countLabel = (items: readonly unknown[]): string => (items.length === 0 ? '' : String(items.length));

@@ -2,7 +2,7 @@
 import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';
 import type { Warning } from '~wire/warning.ts';
-import { memberWarnedOf } from '~domain/warning.ts';
+import { memberOfWarning } from '~domain/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 const memberPath = (name: string): string => `/1.0/cluster/members/${encodeURIComponent(name)}`;
@@ -17,7 +17,7 @@ export const warningsOn = (
   members: readonly Member[],
   name: string,
 ): Warning[] =>
-  warnings.filter((warning) => warning.location === name || memberWarnedOf(warning, members) === name);
+  warnings.filter((warning) => warning.location === name || memberOfWarning(warning, members) === name);
 
 /** Returns the member's changes, including leadership transfers to and from it. */
 export const changesOf = (changes: readonly RecordedChange[], name: string): RecordedChange[] =>

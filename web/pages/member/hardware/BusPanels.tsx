@@ -3,14 +3,15 @@ import { type ReactNode, useState } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
 import { formatCount, formatMegabits } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
-import { Absent } from './Absent.tsx';
-import { Lines, Words } from '../Words.tsx';
-import { joined, productOf } from '../hardware-words.ts';
+import { EmptyHardwarePanel } from './Absent.tsx';
+import { CellLines, CellText } from '../Words.tsx';
+import { joinParts, productOf } from '../hardware-words.ts';
 
 export function UsbPanel({ usb }: { usb: Hardware['usb'] }) {
-  if (usb === null || usb.devices.length === 0) return <Absent title="USB devices" told={usb !== null} />;
+  if (usb === null || usb.devices.length === 0)
+    return <EmptyHardwarePanel title="USB devices" reported={usb !== null} />;
   return (
-    <Folded title="USB devices" count={usb.devices.length}>
+    <CollapsiblePanel title="USB devices" count={usb.devices.length}>
       <DataTable
         label="USB devices"
         rows={usb.devices}
@@ -20,69 +21,79 @@ export function UsbPanel({ usb }: { usb: Hardware['usb'] }) {
             head: 'Address',
             cell: (device) => `${device.bus_address ?? '?'}:${device.device_address ?? '?'}`,
           },
-          { head: 'Device', cell: (device) => <Words text={productOf(device)} /> },
-          { head: 'IDs', cell: (device) => <Words text={joined(device.vendor_id, device.product_id)} /> },
+          { head: 'Device', cell: (device) => <CellText text={productOf(device)} /> },
+          {
+            head: 'IDs',
+            cell: (device) => <CellText text={joinParts(device.vendor_id, device.product_id)} />,
+          },
           {
             head: 'Speed',
             numeric: true,
-            cell: ({ speed }) => <Words text={speed && formatMegabits(speed)} />,
+            cell: ({ speed }) => <CellText text={speed && formatMegabits(speed)} />,
           },
           {
             head: 'Interfaces',
             cell: ({ interfaces }) => (
-              <Words
+              <CellText
                 text={interfaces
-                  .map((each) => joined(each.class, each.subclass, each.driver && `(${each.driver})`))
-                  .filter((words) => words !== null)
+                  .map((each) => joinParts(each.class, each.subclass, each.driver && `(${each.driver})`))
+                  .filter((label) => label !== null)
                   .join(', ')}
               />
             ),
           },
         ]}
       />
-    </Folded>
+    </CollapsiblePanel>
   );
 }
 
 export function PciPanel({ pci }: { pci: Hardware['pci'] }) {
-  if (pci === null || pci.devices.length === 0) return <Absent title="PCI devices" told={pci !== null} />;
+  if (pci === null || pci.devices.length === 0)
+    return <EmptyHardwarePanel title="PCI devices" reported={pci !== null} />;
   return (
-    <Folded title="PCI devices" count={pci.devices.length}>
+    <CollapsiblePanel title="PCI devices" count={pci.devices.length}>
       <DataTable
         label="PCI devices"
         rows={pci.devices}
         keyOf={({ pci_address }, index) => `${pci_address} ${index}`}
         columns={[
-          { head: 'Address', cell: (device) => <Words text={joined(device.pci_address)} /> },
+          { head: 'Address', cell: (device) => <CellText text={joinParts(device.pci_address)} /> },
           {
             head: 'Device',
             cell: (device) => (
-              <Lines
-                text={joined(device.vpd?.product_name) ?? productOf(device)}
-                less={[joined(device.vpd?.product_name) && productOf(device), entriesOf(device)]}
+              <CellLines
+                text={joinParts(device.vpd?.product_name) ?? productOf(device)}
+                details={[joinParts(device.vpd?.product_name) && productOf(device), formatVpd(device)]}
               />
             ),
           },
-          { head: 'IDs', cell: (device) => <Words text={joined(device.vendor_id, device.product_id)} /> },
-          { head: 'Driver', cell: (device) => <Words text={joined(device.driver, device.driver_version)} /> },
+          {
+            head: 'IDs',
+            cell: (device) => <CellText text={joinParts(device.vendor_id, device.product_id)} />,
+          },
+          {
+            head: 'Driver',
+            cell: (device) => <CellText text={joinParts(device.driver, device.driver_version)} />,
+          },
           { head: 'IOMMU group', numeric: true, cell: ({ iommu_group }) => iommu_group ?? '–' },
           { head: 'NUMA node', numeric: true, cell: ({ numa_node }) => numa_node ?? '–' },
         ]}
       />
-    </Folded>
+    </CollapsiblePanel>
   );
 }
 
 type PciDevice = NonNullable<Hardware['pci']>['devices'][number];
 
 /** Formats the device's vital product data (VPD), such as `PN 71-11, SN 1234`. */
-const entriesOf = ({ vpd }: PciDevice): string =>
+const formatVpd = ({ vpd }: PciDevice): string =>
   Object.entries(vpd?.entries ?? {})
     .map(([key, value]) => `${key} ${value}`)
     .join(', ');
 
 /** Renders its children only while expanded. */
-function Folded({ title, count, children }: { title: string; count: number; children: ReactNode }) {
+function CollapsiblePanel({ title, count, children }: { title: string; count: number; children: ReactNode }) {
   const [open, setOpen] = useState(false);
   return (
     <details

@@ -1,13 +1,13 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { formatBytes, formatCount, formatMegahertz } from '../../../lib/units.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
-import { Absent } from './Absent.tsx';
-import { type Socket, clocksOf, countSocket, flagsOf, joined } from '../hardware-words.ts';
+import { EmptyHardwarePanel } from './Absent.tsx';
+import { type Socket, frequencyRangeOf, countSocket, flagsOf, joinParts } from '../hardware-words.ts';
 
 export function CpuPanel({ cpu }: { cpu: Hardware['cpu'] }) {
-  if (cpu === null || cpu.sockets.length === 0) return <Absent title="Processors" />;
+  if (cpu === null || cpu.sockets.length === 0) return <EmptyHardwarePanel title="Processors" />;
   const flags = flagsOf(cpu);
   const total = cpu.total === null ? '' : `${formatCount(cpu.total)} logical CPUs, `;
   return (
@@ -19,7 +19,7 @@ export function CpuPanel({ cpu }: { cpu: Hardware['cpu'] }) {
         <details className="border-t border-line px-5 py-2.5">
           <summary className="text-soft hover:text-ink">{flags.length} CPU flags</summary>
           <p className="pt-2 text-sm text-soft">
-            <Foreign text={flags.join(' ')} whole />
+            <UntrustedText text={flags.join(' ')} full />
           </p>
         </details>
       )}
@@ -34,7 +34,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
       <FactList>
         <TextFact
           label={socket.socket === null ? 'Socket' : `Socket ${socket.socket}`}
-          text={joined(socket.name) ?? joined(socket.vendor)}
+          text={joinParts(socket.name) ?? joinParts(socket.vendor)}
         />
         <Fact label="Cores">
           {formatCount(cores)}, {formatCount(threads)} threads
@@ -55,7 +55,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
           )}
         </Fact>
         <Fact label="Frequency">
-          <Clock socket={socket} />
+          <Frequency socket={socket} />
         </Fact>
         <Fact label="Caches">
           {socket.cache.length === 0 ? (
@@ -64,7 +64,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
             <ul className="flex flex-wrap gap-x-4">
               {socket.cache.map(({ level, type, size }, index) => (
                 <li key={index}>
-                  <Foreign text={joined(level === null ? null : `L${level}`, type) ?? 'cache'} />{' '}
+                  <UntrustedText text={joinParts(level === null ? null : `L${level}`, type) ?? 'cache'} />{' '}
                   {size === null ? '' : formatBytes(size)}
                 </li>
               ))}
@@ -77,17 +77,17 @@ function SocketFacts({ socket }: { socket: Socket }) {
 }
 
 /** Shows the current core frequency and its limits. */
-function Clock({ socket }: { socket: Socket }) {
-  const clocks = clocksOf(socket);
+function Frequency({ socket }: { socket: Socket }) {
+  const clocks = frequencyRangeOf(socket);
   const { frequency, frequency_minimum: minimum, frequency_turbo: turbo } = socket;
   const now =
     clocks === null
       ? frequency === null || frequency === 0
         ? null
         : formatMegahertz(frequency)
-      : clocks.least === clocks.most
-        ? formatMegahertz(clocks.most)
-        : `${formatMegahertz(clocks.least)} to ${formatMegahertz(clocks.most)}`;
+      : clocks.min === clocks.max
+        ? formatMegahertz(clocks.max)
+        : `${formatMegahertz(clocks.min)} to ${formatMegahertz(clocks.max)}`;
   const bounds = [
     minimum === null || minimum === 0 ? null : `min ${formatMegahertz(minimum)}`,
     turbo === null || turbo === 0 ? null : `turbo ${formatMegahertz(turbo)}`,

@@ -2,15 +2,16 @@ import type { ReactNode } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
 import { formatBytes, formatCount } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { Absent } from './Absent.tsx';
-import { nodeOf } from './NetworkPanel.tsx';
-import { Lines, Words } from '../Words.tsx';
-import { type Disk, diskKind, joined, placeOf } from '../hardware-words.ts';
+import { EmptyHardwarePanel } from './Absent.tsx';
+import { formatNumaNode } from './NetworkPanel.tsx';
+import { CellLines, CellText } from '../Words.tsx';
+import { type Disk, diskKind, joinParts, busAddressOf } from '../hardware-words.ts';
 
 export function DiskPanel({ storage, tools }: { storage: Hardware['storage']; tools?: ReactNode }) {
-  if (storage === null || storage.disks.length === 0) return <Absent title="Disks" told={storage !== null} />;
+  if (storage === null || storage.disks.length === 0)
+    return <EmptyHardwarePanel title="Disks" reported={storage !== null} />;
   const total = storage.disks.reduce((sum, { size }) => sum + (size ?? 0), 0);
   return (
     <Panel
@@ -25,31 +26,33 @@ export function DiskPanel({ storage, tools }: { storage: Hardware['storage']; to
         columns={[
           {
             head: 'Disk',
-            cell: ({ id, device }) => <Lines text={joined(id)} less={[device && `device ${device}`]} />,
+            cell: ({ id, device }) => (
+              <CellLines text={joinParts(id)} details={[device && `device ${device}`]} />
+            ),
           },
           {
             head: 'Model',
             cell: (disk) => (
-              <Lines
-                text={joined(disk.model)}
-                less={[
-                  joined(
+              <CellLines
+                text={joinParts(disk.model)}
+                details={[
+                  joinParts(
                     disk.serial && `serial ${disk.serial}`,
                     disk.firmware_version && `firmware ${disk.firmware_version}`,
                   ),
-                  disk.device_id.includes(disk.wwn) ? null : joined(disk.wwn),
+                  disk.device_id.includes(disk.wwn) ? null : joinParts(disk.wwn),
                 ]}
               />
             ),
           },
-          { head: 'Type', cell: (disk) => <Words text={diskKind(disk)} /> },
+          { head: 'Type', cell: (disk) => <CellText text={diskKind(disk)} /> },
           {
             head: 'Size',
             numeric: true,
             cell: ({ size, block_size }) => (
-              <Lines
+              <CellLines
                 text={size && formatBytes(size)}
-                less={[block_size && `block size ${formatBytes(block_size)}`]}
+                details={[block_size && `block size ${formatBytes(block_size)}`]}
               />
             ),
           },
@@ -57,9 +60,9 @@ export function DiskPanel({ storage, tools }: { storage: Hardware['storage']; to
           {
             head: 'Location',
             cell: (disk) => (
-              <Lines
-                text={joined(disk.device_path) ?? placeOf(disk)}
-                less={[joined(disk.device_id), nodeOf(disk)]}
+              <CellLines
+                text={joinParts(disk.device_path) ?? busAddressOf(disk)}
+                details={[joinParts(disk.device_id), formatNumaNode(disk)]}
               />
             ),
           },
@@ -81,7 +84,7 @@ function Partitions({ disk }: { disk: Disk }) {
         <ul>
           {disk.partitions.map(({ id, size, read_only }, index) => (
             <li key={index} className="whitespace-nowrap">
-              <Foreign text={id} />{' '}
+              <UntrustedText text={id} />{' '}
               <span className="text-soft">{size === null ? '' : formatBytes(size)}</span>
               {read_only === true && <span className="text-faint"> read-only</span>}
             </li>

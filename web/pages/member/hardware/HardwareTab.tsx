@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { hardwareQuery } from '../../../api/member-queries.ts';
-import { Moment } from '../../../components/Moment.tsx';
-import { AnswerNote } from '../AnswerNote.tsx';
-import { loadAhead } from '../../../api/load-ahead.ts';
+import { Timestamp } from '../../../components/Moment.tsx';
+import { MemberQueryNote } from '../AnswerNote.tsx';
+import { prefetchLoader } from '../../../api/load-ahead.ts';
 import { useMember } from '../member-scene.tsx';
 import { CpuPanel } from './CpuPanel.tsx';
 import { DiskPanel } from './DiskPanel.tsx';
@@ -12,19 +12,19 @@ import { NetworkPanel } from './NetworkPanel.tsx';
 import { PciPanel, UsbPanel } from './BusPanels.tsx';
 import { SystemPanel } from './SystemPanel.tsx';
 
-export const loadHardware = loadAhead(({ queryClient, cluster, member, at }) => [
+export const loadHardware = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
 ]);
 
 export function HardwareTab() {
   const { cluster, member, at, nowMs } = useMember();
-  const answer = useQuery(hardwareQuery(cluster, member.server_name, at));
-  const { part, value } = answer.data ?? { part: undefined, value: null };
+  const query = useQuery(hardwareQuery(cluster, member.server_name, at));
+  const { part, value } = query.data ?? { part: undefined, value: null };
   return (
     <>
       {(part === undefined || part.status !== 'ok') && (
-        <AnswerNote
-          answer={answer}
+        <MemberQueryNote
+          query={query}
           part={part}
           topic="resources"
           className="rounded-md border border-line bg-surface px-5 py-3 text-soft"
@@ -44,8 +44,8 @@ export function HardwareTab() {
           <PciPanel pci={value.pci} />
           {part?.status === 'ok' && part.observedAtMs !== null && (
             <p className="px-1 text-sm text-faint">
-              Updated at <Moment atMs={part.observedAtMs} nowMs={nowMs} />. Hardware rarely changes, so it is
-              polled infrequently.
+              Updated at <Timestamp atMs={part.observedAtMs} nowMs={nowMs} />. Hardware rarely changes, so it
+              is polled infrequently.
             </p>
           )}
         </>

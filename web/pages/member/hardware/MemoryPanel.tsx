@@ -7,12 +7,12 @@ import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
-import { Absent } from './Absent.tsx';
+import { EmptyHardwarePanel } from './Absent.tsx';
 
 /** Shows memory and huge pages, in total and per NUMA node. Used memory excludes the page cache. */
 export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs: number | null }) {
   const { view, nowMs } = useMember();
-  if (memory === null || memory.total === null) return <Absent title="Memory" />;
+  if (memory === null || memory.total === null) return <EmptyHardwarePanel title="Memory" />;
   const { total, used, nodes } = memory;
   return (
     <Panel title="Memory" count={formatBytes(total)}>

@@ -3,9 +3,9 @@ import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatCount, formatMegabits } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { Lines, Words } from '../Words.tsx';
-import { idsOf, joined, placeOf, productOf } from '../hardware-words.ts';
-import { Absent } from './Absent.tsx';
+import { CellLines, CellText } from '../Words.tsx';
+import { idsOf, joinParts, busAddressOf, productOf } from '../hardware-words.ts';
+import { EmptyHardwarePanel } from './Absent.tsx';
 
 type Card = NonNullable<Hardware['network']>['cards'][number];
 type Port = Card['ports'][number];
@@ -13,7 +13,7 @@ type Port = Card['ports'][number];
 /** Shows one row per port, and one row for each card without ports. */
 export function NetworkPanel({ network }: { network: Hardware['network'] }) {
   if (network === null || network.cards.length === 0) {
-    return <Absent title="Network cards" told={network !== null} />;
+    return <EmptyHardwarePanel title="Network cards" reported={network !== null} />;
   }
   const rows = network.cards.flatMap((card): { card: Card; port: Port | null }[] =>
     card.ports.length === 0 ? [{ card, port: null }] : card.ports.map((port) => ({ card, port })),
@@ -27,39 +27,42 @@ export function NetworkPanel({ network }: { network: Hardware['network'] }) {
         columns={[
           {
             head: 'Port',
-            cell: ({ port }) => <Lines text={joined(port?.id)} less={[joined(port?.address)]} />,
+            cell: ({ port }) => <CellLines text={joinParts(port?.id)} details={[joinParts(port?.address)]} />,
           },
-          { head: 'Link', cell: ({ port }) => <Link port={port} /> },
+          { head: 'Link', cell: ({ port }) => <LinkState port={port} /> },
           {
             head: 'Speed',
             cell: ({ port }) => (
-              <Lines text={speedOf(port)} less={[joined(...(port?.supported_modes ?? []))]} />
+              <CellLines text={speedOf(port)} details={[joinParts(...(port?.supported_modes ?? []))]} />
             ),
           },
           {
             head: 'Type',
             cell: ({ port }) => (
-              <Lines
-                text={joined(port?.port_type, port?.protocol)}
-                less={[
-                  joined(port?.transceiver_type && `${port.transceiver_type} transceiver`),
-                  joined(...(port?.supported_ports ?? [])),
-                  port?.infiniband && joined(...Object.values(port.infiniband)),
+              <CellLines
+                text={joinParts(port?.port_type, port?.protocol)}
+                details={[
+                  joinParts(port?.transceiver_type && `${port.transceiver_type} transceiver`),
+                  joinParts(...(port?.supported_ports ?? [])),
+                  port?.infiniband && joinParts(...Object.values(port.infiniband)),
                 ]}
               />
             ),
           },
-          { head: 'Card', cell: ({ card }) => <Lines text={productOf(card)} less={[idsOf(card)]} /> },
+          { head: 'Card', cell: ({ card }) => <CellLines text={productOf(card)} details={[idsOf(card)]} /> },
           {
             head: 'Driver',
             cell: ({ card }) => (
-              <Lines
-                text={joined(card.driver, card.driver_version)}
-                less={[card.firmware_version && `firmware ${card.firmware_version}`]}
+              <CellLines
+                text={joinParts(card.driver, card.driver_version)}
+                details={[card.firmware_version && `firmware ${card.firmware_version}`]}
               />
             ),
           },
-          { head: 'Address', cell: ({ card }) => <Lines text={placeOf(card)} less={[nodeOf(card)]} /> },
+          {
+            head: 'Address',
+            cell: ({ card }) => <CellLines text={busAddressOf(card)} details={[formatNumaNode(card)]} />,
+          },
           { head: 'Virtual functions', cell: ({ card }) => <VirtualFunctions sriov={card.sriov} /> },
         ]}
       />
@@ -67,11 +70,11 @@ export function NetworkPanel({ network }: { network: Hardware['network'] }) {
   );
 }
 
-export const nodeOf = ({ numa_node }: { numa_node: number | null }): string | null =>
+export const formatNumaNode = ({ numa_node }: { numa_node: number | null }): string | null =>
   numa_node === null ? null : `NUMA node ${numa_node}`;
 
-function Link({ port }: { port: Port | null }) {
-  if (port === null || port.link_detected === null) return <Words text={null} />;
+function LinkState({ port }: { port: Port | null }) {
+  if (port === null || port.link_detected === null) return <CellText text={null} />;
   const [shape, word] = port.link_detected ? (['online', 'up'] as const) : (['offline', 'down'] as const);
   return (
     <span className="flex items-center gap-2">
@@ -87,11 +90,11 @@ function speedOf(port: Port | null): string | null {
     return null;
   }
   const fixed = port.auto_negotiation === false ? 'auto-negotiation off' : null;
-  return joined(formatMegabits(port.link_speed), port.link_duplex, fixed);
+  return joinParts(formatMegabits(port.link_speed), port.link_duplex, fixed);
 }
 
 export function VirtualFunctions({ sriov }: { sriov: Card['sriov'] }) {
-  if (sriov === null || sriov.maximum_vfs === null) return <Words text={null} />;
+  if (sriov === null || sriov.maximum_vfs === null) return <CellText text={null} />;
   return (
     <>
       {formatCount(sriov.current_vfs ?? 0)} of {formatCount(sriov.maximum_vfs)}

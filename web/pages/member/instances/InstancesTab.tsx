@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { productName } from '~domain/witness.ts';
-import { loadAhead } from '../../../api/load-ahead.ts';
+import { prefetchLoader } from '../../../api/load-ahead.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { InstanceList } from '../../../components/instances/InstanceList.tsx';
 import { INSTANCE_COLUMNS } from '../../../url/instances.ts';
 import { useMember } from '../member-scene.tsx';
 
-export const loadInstances = loadAhead(({ queryClient, cluster, member, at }) => [
+export const loadInstances = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
 ]);
 
@@ -17,11 +17,11 @@ export function InstancesTab() {
   const identity = view.snapshot.cluster;
   return (
     <InstanceList
-      answer={useQuery(instancesQuery(cluster, member.server_name, at))}
+      query={useQuery(instancesQuery(cluster, member.server_name, at))}
       cluster={identity}
       nowMs={nowMs}
       columns={COLUMNS}
-      none="There are no instances on this member."
+      emptyMessage="There are no instances on this member."
       note={
         member.status === 'Offline' && (
           <p className="border-b border-line px-5 py-2.5 text-sm text-soft">

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 
 /** Servers have hundreds of API extensions, so the list is rendered only when expanded. */
 export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {
@@ -14,7 +14,7 @@ export function ApiExtensions({ extensions }: { extensions: readonly string[] })
 
 function ExtensionList({ extensions }: { extensions: readonly string[] }) {
   const [text, setText] = useState('');
-  const found = extensions.filter((name) => name.includes(text.trim().toLowerCase())).toSorted();
+  const matches = extensions.filter((name) => name.includes(text.trim().toLowerCase())).toSorted();
   return (
     <div className="flex flex-col gap-2 px-5 pb-3">
       <input
@@ -27,7 +27,7 @@ function ExtensionList({ extensions }: { extensions: readonly string[] }) {
         autoComplete="off"
         className="h-7 w-56 max-w-full rounded-sm border border-control bg-surface px-2 placeholder:text-faint"
       />
-      {found.length === 0 ? (
+      {matches.length === 0 ? (
         <p className="text-soft">No matching extensions.</p>
       ) : (
         <ul
@@ -35,9 +35,9 @@ function ExtensionList({ extensions }: { extensions: readonly string[] }) {
           aria-label="API extensions"
           className="max-h-64 columns-[15rem] gap-4 overflow-y-auto text-sm"
         >
-          {found.map((name) => (
+          {matches.map((name) => (
             <li key={name}>
-              <Foreign text={name} />
+              <UntrustedText text={name} />
             </li>
           ))}
         </ul>

@@ -1,7 +1,7 @@
 import { Suspense, lazy, useState } from 'react';
-import { RingNote } from '../../../components/RingNote.tsx';
+import { PollStatusNote } from '../../../components/RingNote.tsx';
 import { formatInstant } from '../../../lib/instant.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { useZone } from '../../../url/display.tsx';
 import { useMember } from '../member-scene.tsx';
 import { ChartTable } from './ChartTable.tsx';
@@ -27,27 +27,27 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
   const timeMs = at === null ? undefined : timesMs[at];
   const when = timeMs === undefined ? 'latest' : formatInstant(timeMs, zone, nowMs);
   const readings = readingOf(chart, at);
-  const drawn = hasValues(chart);
+  const hasData = hasValues(chart);
   return (
     <figure aria-label={chart.title} className="flex min-w-0 flex-col gap-1">
       <figcaption className="flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1">
         <h3 className="font-semibold">{chart.title}</h3>
         {chart.note !== null && <span className="text-sm text-faint">{chart.note}</span>}
-        {drawn && <TableSwitch on={asTable} onChange={setAsTable} what={chart.title} />}
+        {hasData && <TableSwitch on={asTable} onChange={setAsTable} subject={chart.title} />}
       </figcaption>
-      {!drawn && <Nothing chart={chart} />}
-      {drawn && asTable && <ChartTable chart={chart} timesMs={timesMs} />}
-      {drawn && !asTable && (
+      {!hasData && <EmptyChart chart={chart} />}
+      {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} />}
+      {hasData && !asTable && (
         <>
           <p aria-hidden="true" className="flex min-h-[1.125rem] flex-wrap gap-x-4 text-sm text-soft">
             <span className="text-faint">{when}</span>
-            {chart.lines.map(({ label, colour, dash }, index) => (
+            {chart.lines.map(({ label, color, dash }, index) => (
               <span key={label} className="flex min-w-0 items-center gap-1.5">
                 <span
                   className={`w-3.5 shrink-0 border-t-2 ${dash === undefined ? '' : 'border-dashed'}`}
-                  style={{ borderColor: `var(${colour})` }}
+                  style={{ borderColor: `var(${color})` }}
                 />
-                <Foreign text={label} className="one-line max-w-40" />
+                <UntrustedText text={label} className="one-line max-w-40" />
                 <span className="text-ink">{readings[index]?.text}</span>
               </span>
             ))}
@@ -84,10 +84,10 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
 }
 
 const TOPICS = { load: 'state', memory: 'resources', storage: 'pools' } as const;
-const WHATS = { load: 'load', memory: 'memory', storage: 'storage pools' } as const;
+const SUBJECTS = { load: 'load', memory: 'memory', storage: 'storage pools' } as const;
 
 /** Explains why a chart has no data. */
-function Nothing({ chart: { key } }: { chart: MemberChart }) {
+function EmptyChart({ chart: { key } }: { chart: MemberChart }) {
   const { view, nowMs } = useMember();
   const { rings, cluster } = view.snapshot;
   if (key === 'latency')
@@ -95,11 +95,11 @@ function Nothing({ chart: { key } }: { chart: MemberChart }) {
   const part = rings[TOPICS[key]];
   if (part.status === 'ok') return <p className="py-2 text-soft">No data for this time range.</p>;
   return (
-    <RingNote
+    <PollStatusNote
       topic={TOPICS[key]}
       part={part}
       cluster={cluster}
-      what={WHATS[key]}
+      subject={SUBJECTS[key]}
       nowMs={nowMs}
       className="py-2 text-soft"
     />

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { Moment } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Moment.tsx';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { useMember } from '../member-scene.tsx';
 import { type MemberChart, valueAt } from './member-charts.ts';
@@ -12,10 +12,10 @@ export function ChartTable({ chart, timesMs }: { chart: MemberChart; timesMs: re
       label={`${chart.title}, newest first`}
       rows={steps}
       keyOf={({ atMs }) => String(atMs)}
-      first={60}
+      initialRows={60}
       className="h-48 rounded-sm border border-line text-sm"
       columns={[
-        { head: 'Time', cell: ({ atMs }) => <Moment atMs={atMs} nowMs={nowMs} /> },
+        { head: 'Time', cell: ({ atMs }) => <Timestamp atMs={atMs} nowMs={nowMs} /> },
         ...chart.lines.map(({ label, values }) => ({
           head: label,
           numeric: true,

@@ -3,12 +3,12 @@ import { useMemo, useState } from 'react';
 import { seriesQuery } from '../../../api/member-queries.ts';
 import { ParamLinks } from '../../../components/ParamLinks.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { CHART_RANGE, CHART_RANGES, CHART_RANGE_WORDS } from '../../../url/chart-range.ts';
+import { CHART_RANGE, CHART_RANGES, CHART_RANGE_LABELS } from '../../../url/chart-range.ts';
 import { useParam } from '../../../url/param.ts';
-import { AnswerNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../AnswerNote.tsx';
 import { useMember } from '../member-scene.tsx';
 import { ChartFigure } from './ChartFigure.tsx';
-import { begun, chartsOf, timesOf } from './member-charts.ts';
+import { trimLeadingGap, chartsOf, timesOf } from './member-charts.ts';
 
 const RANGE_TITLES = {
   hour: 'Last hour, 10 s resolution',
@@ -18,18 +18,21 @@ const RANGE_TITLES = {
 } as const;
 const CHOICES = CHART_RANGES.map((value) => ({
   value,
-  word: CHART_RANGE_WORDS[value],
+  text: CHART_RANGE_LABELS[value],
   title: RANGE_TITLES[value],
 }));
 
 /** Shows the member's metrics in charts that share one crosshair. */
 export function ChartsPanel() {
-  const { cluster, member, at: moment, view } = useMember();
+  const { cluster, member, at: selectedTime, view } = useMember();
   const [range] = useParam(CHART_RANGE);
-  const answer = useQuery(seriesQuery(cluster, member.server_name, range, moment));
+  const query = useQuery(seriesQuery(cluster, member.server_name, range, selectedTime));
   const [at, setAt] = useState<number | null>(null);
   const { cpuThreads, memory } = member.vitals;
-  const series = useMemo(() => (answer.data === undefined ? undefined : begun(answer.data)), [answer.data]);
+  const series = useMemo(
+    () => (query.data === undefined ? undefined : trimLeadingGap(query.data)),
+    [query.data],
+  );
   const { rings } = view.snapshot;
   const [state, resources, pools] = [rings.state.everyMs, rings.resources.everyMs, rings.pools.everyMs];
   const memoryTotalBytes = memory?.totalBytes ?? null;
@@ -47,7 +50,7 @@ export function ChartsPanel() {
       tools={<ParamLinks label="Chart time range" param={CHART_RANGE} choices={CHOICES} />}
     >
       {series === undefined ? (
-        <AnswerNote answer={answer} part={undefined} topic="state" />
+        <MemberQueryNote query={query} part={undefined} topic="state" />
       ) : (
         <div className="grid gap-x-8 gap-y-5 px-5 py-4 md:grid-cols-2">
           {charts.map((chart) => (

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { assess } from '~domain/assess.ts';
 import { listFailing, one, two } from '~domain/testing/reasons.ts';
 import {
-  type SceneDiffers,
+  type SnapshotOverrides,
   MINUTE,
   NOW_MS,
   SECOND,
@@ -19,10 +19,10 @@ import {
 } from '~domain/testing/scenes.ts';
 import type { At } from '../../../url/at.tsx';
 import { MemberContext } from '../member-scene.tsx';
-import { Commands, WhileDown } from './Commands.tsx';
+import { Commands, MemberDownHelp } from './Commands.tsx';
 
 /** Returns the commands shown on the page of node-3. */
-function offered({ at = 'live', ...scene }: SceneDiffers & { at?: At }): string[] {
+function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }): string[] {
   const snapshot = snapshotOf(scene);
   const member = snapshot.members.find(({ server_name }) => server_name === 'node-3');
   if (member === undefined) throw new Error('node-3 is no member');
@@ -33,7 +33,7 @@ function offered({ at = 'live', ...scene }: SceneDiffers & { at?: At }): string[
     <QueryClientProvider client={new QueryClient()}>
       <MemoryRouter>
         <MemberContext value={{ ...board, cluster: 'prod', member, at }}>
-          <WhileDown />
+          <MemberDownHelp />
           <Commands />
         </MemberContext>
       </MemoryRouter>
@@ -54,7 +54,7 @@ const outOfReach = {
 const away = offline('node-3', MINUTE);
 const third = (member: ReturnType<typeof online>) => ({ members: [one, two, member] });
 
-it.each<[string, SceneDiffers & { at?: At }, string[]]>([
+it.each<[string, SnapshotOverrides & { at?: At }, string[]]>([
   ['well', third(online('node-3')), [EVACUATE, LIST]],
   ['in maintenance', third(evacuated('node-3')), [RESTORE, LIST]],
   ['Offline', third(away), [...MENDING, LIST]],

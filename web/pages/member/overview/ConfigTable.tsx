@@ -1,6 +1,6 @@
 import { clip } from '../../../lib/foreign.ts';
 import { compareNatural } from '../../../lib/natural.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 
@@ -22,7 +22,7 @@ export function ConfigTable({ config }: { config: Readonly<Record<string, string
             {entries.map(([key, value]) => (
               <tr key={key} className="border-b border-line align-top last:border-b-0">
                 <th scope="row" className="w-2/5 px-5 py-1.5 text-left font-normal text-soft">
-                  <Foreign text={key} />
+                  <UntrustedText text={key} />
                 </th>
                 <td className="py-1.5 pr-5">
                   <LongText text={value} label={`Value of ${clip(key, 80)}`} />

@@ -1,11 +1,11 @@
 import { databaseRole } from '~domain/roles.ts';
 import { Sentence } from '../../../components/Sentence.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { ifItGoes } from './if-it-goes.ts';
+import { describeLossImpact } from './if-it-goes.ts';
 import { useMember } from '../member-scene.tsx';
 
-const MEANING = {
+const ROLE_DESCRIPTIONS = {
   leader: 'Leads the cluster database: all writes go through it. It is a voter too.',
   voter: 'Holds a copy of the cluster database and votes: a majority of the voters must be up.',
   'stand-by': 'Holds a copy of the cluster database without a vote, ready to become a voter.',
@@ -20,12 +20,16 @@ export function DatabaseRole() {
     <Panel title="Cluster database" count={role}>
       <div className="flex flex-col gap-2 px-5 py-3">
         <p className="font-medium text-pretty">
-          <Sentence text={ifItGoes(member, verdict.quorum)} members={[member.server_name]} unlinked />
+          <Sentence
+            text={describeLossImpact(member, verdict.quorum)}
+            members={[member.server_name]}
+            unlinked
+          />
         </p>
-        <p className="text-soft">{MEANING[role]}</p>
+        <p className="text-soft">{ROLE_DESCRIPTIONS[role]}</p>
         {member.roles.length > 0 && (
           <p className="text-sm text-soft">
-            Reported roles: <Foreign text={member.roles.join(', ')} />
+            Reported roles: <UntrustedText text={member.roles.join(', ')} />
           </p>
         )}
       </div>

@@ -1,5 +1,5 @@
-import { RingNote } from '../../../components/RingNote.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { PollStatusNote } from '../../../components/RingNote.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
@@ -19,7 +19,7 @@ export function MemberFacts() {
         <TextFact label="Version" text={member.probe.version} />
         <TextFact label="Architecture" text={member.architecture} />
         <Fact label="Failure domain">
-          <Foreign text={member.failure_domain} whole />
+          <UntrustedText text={member.failure_domain} full />
           <span className="text-soft">
             {others === 0
               ? ', no other members'
@@ -30,19 +30,19 @@ export function MemberFacts() {
           <ul>
             {member.groups.map((name) => (
               <li key={name}>
-                <Foreign text={name} whole />
+                <UntrustedText text={name} full />
                 <GroupDescription
                   text={snapshot.groups.find((group) => group.name === name)?.description ?? ''}
                 />
               </li>
             ))}
           </ul>
-          <RingNote
+          <PollStatusNote
             topic="groups"
             part={snapshot.parts.groups}
             cluster={snapshot.cluster}
             nowMs={nowMs}
-            what="group descriptions"
+            subject="group descriptions"
           />
         </Fact>
       </FactList>
@@ -55,7 +55,7 @@ function GroupDescription({ text }: { text: string }) {
   return (
     <span className="text-soft">
       {': '}
-      <Foreign text={text} whole />
+      <UntrustedText text={text} full />
     </span>
   );
 }

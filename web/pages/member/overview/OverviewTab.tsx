@@ -1,37 +1,37 @@
-import { detailQuery, seriesQuery, trailsQuery } from '../../../api/member-queries.ts';
+import { detailQuery, seriesQuery, statusHistoryQuery } from '../../../api/member-queries.ts';
 import { CHART_RANGE } from '../../../url/chart-range.ts';
-import { loadAhead } from '../../../api/load-ahead.ts';
+import { prefetchLoader } from '../../../api/load-ahead.ts';
 import { useMember } from '../member-scene.tsx';
 import { ChartsPanel } from './ChartsPanel.tsx';
-import { Commands, WhileDown } from './Commands.tsx';
+import { Commands, MemberDownHelp } from './Commands.tsx';
 import { ConfigTable } from './ConfigTable.tsx';
 import { DatabaseRole } from './DatabaseRole.tsx';
 import { MemberFacts } from './MemberFacts.tsx';
 import { RibbonPanel } from './RibbonPanel.tsx';
 import { SoftwareFacts } from './SoftwareFacts.tsx';
-import { UseFacts } from './UseFacts.tsx';
-import { Witnesses } from './Witnesses.tsx';
+import { UsageFacts } from './UseFacts.tsx';
+import { StatusSources } from './Witnesses.tsx';
 
-export const loadOverview = loadAhead(({ queryClient, cluster, member, at, params }) => [
+export const loadOverview = prefetchLoader(({ queryClient, cluster, member, at, params }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
   queryClient.prefetchQuery(seriesQuery(cluster, member, CHART_RANGE.read(params), at)),
-  queryClient.prefetchQuery(trailsQuery(cluster, member, at)),
+  queryClient.prefetchQuery(statusHistoryQuery(cluster, member, at)),
 ]);
 
 export function OverviewTab() {
   const { member } = useMember();
   return (
     <>
-      <WhileDown />
+      <MemberDownHelp />
       <div className="grid gap-4 md:grid-cols-2 xl:grid-cols-3">
-        <Witnesses />
+        <StatusSources />
         <DatabaseRole />
       </div>
       <RibbonPanel />
       <ChartsPanel />
       <div className="grid items-start gap-4 md:grid-cols-2 xl:grid-cols-3">
         <div className="flex min-w-0 flex-col gap-4">
-          <UseFacts />
+          <UsageFacts />
           <Commands />
         </div>
         <div className="flex min-w-0 flex-col gap-4">

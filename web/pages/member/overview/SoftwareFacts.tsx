@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ServerFacts } from '~wire/detail.ts';
-import { ourWord } from '~domain/witness.ts';
+import { probeStatusOf } from '~domain/witness.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
-import { Moment } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Moment.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { AnswerNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../AnswerNote.tsx';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 import { ApiExtensions } from './ApiExtensions.tsx';
@@ -14,15 +14,15 @@ import { ApiExtensions } from './ApiExtensions.tsx';
 /** Shows the server environment that the member reports. */
 export function SoftwareFacts() {
   const { cluster, member, at } = useMember();
-  const answer = useQuery(detailQuery(cluster, member.server_name, at));
-  const server = answer.data?.server;
+  const query = useQuery(detailQuery(cluster, member.server_name, at));
+  const server = query.data?.server;
   return (
     <Panel title="Server" count={server?.value === null ? '' : 'reported by the server'}>
       {server === undefined ? (
-        <AnswerNote answer={answer} part={undefined} topic="state" />
+        <MemberQueryNote query={query} part={undefined} topic="state" />
       ) : (
         <>
-          <Silence told={server.value !== null} />
+          <StaleNotice hasData={server.value !== null} />
           {server.value !== null && <Facts facts={server.value} />}
         </>
       )}
@@ -31,21 +31,21 @@ export function SoftwareFacts() {
 }
 
 /** The probe fetches the server details, so they become stale as soon as the member stops responding. */
-function Silence({ told }: { told: boolean }) {
+function StaleNotice({ hasData }: { hasData: boolean }) {
   const { member, view, nowMs } = useMember();
-  const { state, word } = ourWord(member.probe, view.snapshot, nowMs);
+  const { state, word } = probeStatusOf(member.probe, view.snapshot, nowMs);
   if (state === 'answering') return null;
-  const why = state === 'pending' ? 'Not reported yet.' : `No current data: ${word}.`;
+  const reason = state === 'pending' ? 'Not reported yet.' : `No current data: ${word}.`;
   return (
     <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
-      {why}
-      {told && ' This is the last known state.'}
+      {reason}
+      {hasData && ' This is the last known state.'}
     </p>
   );
 }
 
-const join = (parts: readonly (string | null)[], between = ' '): string =>
-  parts.filter((part) => part !== null && part !== '').join(between);
+const join = (parts: readonly (string | null)[], separator = ' '): string =>
+  parts.filter((part) => part !== null && part !== '').join(separator);
 
 function Facts({ facts }: { facts: ServerFacts }) {
   const lts = facts.server_lts === true ? 'LTS' : facts.server_lts === false ? 'non-LTS' : null;
@@ -88,7 +88,7 @@ function Drivers({ drivers }: { drivers: ServerFacts['storage_supported_drivers'
     <ul className="flex flex-wrap gap-x-3">
       {drivers.map(({ Name, Version, Remote }) => (
         <li key={Name}>
-          <Foreign text={join([Name, Version])} />
+          <UntrustedText text={join([Name, Version])} />
           {Remote && <span className="text-faint"> remote</span>}
         </li>
       ))}
@@ -106,14 +106,14 @@ function Certificate({ fingerprint }: { fingerprint: string }) {
         <Unknown />
       ) : (
         <span className="flex flex-wrap items-center gap-x-3 gap-y-1">
-          <Foreign text={fingerprint} className="min-w-0 font-mono text-xs break-all" />
+          <UntrustedText text={fingerprint} className="min-w-0 font-mono text-xs break-all" />
           <CopyButton text={fingerprint} label="Copy fingerprint" />
         </span>
       )}
       {serverNotAfterMs !== null && (
         <span className="block text-soft">
           {serverNotAfterMs < nowMs ? 'expired ' : 'valid until '}
-          <Moment atMs={serverNotAfterMs} nowMs={nowMs} />
+          <Timestamp atMs={serverNotAfterMs} nowMs={nowMs} />
         </span>
       )}
     </Fact>
@@ -135,7 +135,7 @@ function Features({ label, features }: { label: string; features: Readonly<Recor
           {names.map((name) => (
             <li key={name} className={features[name] === 'true' ? '' : 'text-faint'}>
               {features[name] === 'true' ? '' : 'no '}
-              <Foreign text={name} />
+              <UntrustedText text={name} />
             </li>
           ))}
         </ul>

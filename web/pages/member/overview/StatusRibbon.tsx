@@ -1,18 +1,18 @@
 import { useMemo, useState } from 'react';
 import { formatDuration } from '~domain/duration.ts';
-import type { Span, Trails } from '~wire/series.ts';
+import type { StatusSpan, StatusHistory } from '~wire/series.ts';
 import { Leadership } from '../../../components/lanes/Leadership.tsx';
 import { MemberLane } from '../../../components/lanes/MemberLane.tsx';
 import { BrushMark } from '../../../components/lanes/Overlays.tsx';
 import { TrackTextures } from '../../../components/lanes/Track.tsx';
-import { lanesOf, oursOf, oursWord } from '../../../components/lanes/member-lanes.ts';
+import { lanesOf, probeStateOf, laneProbeLabel } from '../../../components/lanes/member-lanes.ts';
 import { formatInstant } from '../../../lib/instant.ts';
 import {
   type Bounds,
-  type Stretch,
+  type ValueInterval,
   endedAt,
   indexAt,
-  stretchesOf,
+  toIntervals,
   toMs,
   toPx,
   within,
@@ -23,9 +23,9 @@ import { useZone } from '../../../url/display.tsx';
 
 type StatusRibbonProps = {
   name: string;
-  trails: Trails;
+  trails: StatusHistory;
   /** Intervals of combined reported status and probe state, oldest first, up to the current time. */
-  spans: readonly Stretch<Span>[];
+  spans: readonly ValueInterval<StatusSpan>[];
   /** The time of the latest data. */
   knownUntilMs: number;
   bounds: Bounds;
@@ -33,13 +33,13 @@ type StatusRibbonProps = {
 };
 
 const ROW_PX = 44;
-const WITNESSES = { status: true, ours: true };
-const NOTHING: readonly never[] = [];
+const SOURCES = { status: true, ours: true };
+const NO_EVENTS: readonly never[] = [];
 
 /** Describes the reported status and probe state of one interval. */
-export function spanWords(span: Span, product: string): string {
-  const theirs = span.status === null ? `${product}: no data` : `${product} reported ${span.status}`;
-  return `${theirs}; ${oursWord(oursOf(span))}`;
+export function describeSpan(span: StatusSpan, product: string): string {
+  const reported = span.status === null ? `${product}: no data` : `${product} reported ${span.status}`;
+  return `${reported}; ${laneProbeLabel(probeStateOf(span))}`;
 }
 
 /** Shows one member's timeline lane. Hovering or using the arrow keys shows the details of an interval. */
@@ -47,15 +47,15 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
   const zone = useZone();
   const at = useAt();
   const { ref, size } = useSize();
-  const [chosen, setChosen] = useState<number | null>(null);
+  const [selected, setSelected] = useState<number | null>(null);
   const lane = useMemo(() => lanesOf(trails.members)(name), [trails, name]);
   const last = spans.length - 1;
-  const index = chosen === null ? last : Math.min(chosen, last);
+  const index = selected === null ? last : Math.min(selected, last);
   const span = spans[index];
   if (span === undefined) return null;
   const line = { bounds, widthPx: size?.widthPx ?? 0 };
   const leaders = endedAt(
-    stretchesOf(trails.leaders, ({ member }) => member),
+    toIntervals(trails.leaders, ({ member }) => member),
     null,
     knownUntilMs,
     bounds.toMs,
@@ -63,8 +63,8 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
   const time = (atMs: number): string => formatInstant(atMs, zone, bounds.toMs);
   const edge = at === 'live' ? 'now' : 'then';
   const end = span.toMs < bounds.toMs ? time(span.toMs) : edge;
-  const led = within(leaders, span).some(({ value }) => value === name) ? '; leader' : '';
-  const reading = `${time(span.fromMs)} to ${end}, ${formatDuration(span.toMs - span.fromMs)}: ${spanWords(span.value, product)}${led}`;
+  const leaderSuffix = within(leaders, span).some(({ value }) => value === name) ? '; leader' : '';
+  const reading = `${time(span.fromMs)} to ${end}, ${formatDuration(span.toMs - span.fromMs)}: ${describeSpan(span.value, product)}${leaderSuffix}`;
   return (
     <div className="flex flex-col gap-2 px-5 py-3">
       <div
@@ -73,10 +73,10 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
         onPointerMove={(event) => {
           const { left, width } = event.currentTarget.getBoundingClientRect();
           const atMs = toMs(event.clientX - left, bounds, width);
-          const found = indexAt(spans, Math.min(Math.max(atMs, bounds.fromMs), bounds.toMs - 1));
-          if (found >= 0) setChosen(found);
+          const hoveredIndex = indexAt(spans, Math.min(Math.max(atMs, bounds.fromMs), bounds.toMs - 1));
+          if (hoveredIndex >= 0) setSelected(hoveredIndex);
         }}
-        onPointerLeave={() => setChosen(null)}
+        onPointerLeave={() => setSelected(null)}
         className="relative cursor-crosshair rounded-sm bg-sunken outline-offset-2 outline-accent has-focus-visible:outline-2"
       >
         {/* Exposes the intervals to keyboard and screen reader users. */}
@@ -86,8 +86,8 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
           max={last}
           value={index}
           aria-valuetext={reading}
-          onChange={({ target }) => setChosen(Number(target.value))}
-          onBlur={() => setChosen(null)}
+          onChange={({ target }) => setSelected(Number(target.value))}
+          onBlur={() => setSelected(null)}
           className="sr-only"
         />
         <TrackTextures />
@@ -97,12 +97,12 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
           endMs={bounds.toMs}
           lxdMs={knownUntilMs}
           oursMs={knownUntilMs}
-          happenings={NOTHING}
-          shown={WITNESSES}
+          events={NO_EVENTS}
+          shown={SOURCES}
           rowPx={ROW_PX}
         />
         <Leadership {...line} leaders={leaders} rows={[{ name }]} rowPx={ROW_PX} topPx={0} />
-        {chosen !== null && (
+        {selected !== null && (
           <BrushMark
             fromPx={toPx(span.fromMs, bounds, line.widthPx)}
             toPx={toPx(span.toMs, bounds, line.widthPx)}

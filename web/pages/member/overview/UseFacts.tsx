@@ -3,19 +3,19 @@ import type { ReactNode } from 'react';
 import type { MemberState } from '~wire/detail.ts';
 import { share } from '~domain/vitals.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
-import { Moment } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Moment.tsx';
 import { DatedValue } from '../../../components/DatedValue.tsx';
 import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '../../../lib/units.ts';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { AnswerNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../AnswerNote.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 
-export function UseFacts() {
+export function UsageFacts() {
   const { cluster, member, at } = useMember();
-  const answer = useQuery(detailQuery(cluster, member.server_name, at));
-  const state = answer.data?.state;
+  const query = useQuery(detailQuery(cluster, member.server_name, at));
+  const state = query.data?.state;
   return (
     <Panel title="Load and memory">
       <FactList>
@@ -24,8 +24,8 @@ export function UseFacts() {
           <StateFacts sysinfo={state.value.sysinfo} atMs={state.part.observedAtMs} />
         )}
       </FactList>
-      <AnswerNote
-        answer={answer}
+      <MemberQueryNote
+        query={query}
         part={state?.part}
         topic="state"
         className="border-t border-line px-5 py-2.5 text-sm text-soft"
@@ -38,19 +38,19 @@ export function UseFacts() {
 function MemoryUsed() {
   const { member, view, nowMs } = useMember();
   const { memory, cpuThreads, resourcesAtMs } = member.vitals;
-  const read = (children: ReactNode) => (
+  const dated = (children: ReactNode) => (
     <DatedValue atMs={resourcesAtMs} ring={view.snapshot.rings.resources} nowMs={nowMs}>
       {children}
     </DatedValue>
   );
   return (
     <>
-      <Fact label="Logical CPUs">{cpuThreads === null ? <Unknown /> : read(formatCount(cpuThreads))}</Fact>
+      <Fact label="Logical CPUs">{cpuThreads === null ? <Unknown /> : dated(formatCount(cpuThreads))}</Fact>
       <Fact label="Memory used">
         {memory === null || memory.usedBytes === null ? (
           <Unknown />
         ) : (
-          read(
+          dated(
             <>
               {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
               {formatShare(share(memory.usedBytes, memory.totalBytes))}
@@ -69,18 +69,18 @@ type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 /** Shows the metrics that require the `cluster_member_state` API extension. */
 function StateFacts({ sysinfo, atMs }: StateFactsProps) {
   const { view, nowMs } = useMember();
-  const read = (children: ReactNode) => (
+  const dated = (children: ReactNode) => (
     <DatedValue atMs={atMs} ring={view.snapshot.rings.state} nowMs={nowMs}>
       {children}
     </DatedValue>
   );
-  const readOf = <T,>(value: T | null, words: (value: T) => ReactNode) =>
-    value === null ? <Unknown /> : read(words(value));
+  const datedOrUnknown = <T,>(value: T | null, format: (value: T) => ReactNode) =>
+    value === null ? <Unknown /> : dated(format(value));
   const { total_ram, total_swap, free_swap } = sysinfo;
   return (
     <>
       <Fact label="Memory free">
-        {readOf(sysinfo.free_ram, (free) => (
+        {datedOrUnknown(sysinfo.free_ram, (free) => (
           <>
             {formatBytes(free)}
             {total_ram !== null && ` of ${formatBytes(total_ram)}`}
@@ -88,19 +88,19 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
           </>
         ))}
       </Fact>
-      <Fact label="Memory shared">{readOf(sysinfo.shared_ram, formatBytes)}</Fact>
-      <Fact label="Buffers">{readOf(sysinfo.buffered_ram, formatBytes)}</Fact>
+      <Fact label="Memory shared">{datedOrUnknown(sysinfo.shared_ram, formatBytes)}</Fact>
+      <Fact label="Buffers">{datedOrUnknown(sysinfo.buffered_ram, formatBytes)}</Fact>
       <Fact label="Swap used">
         {total_swap === 0
-          ? read('no swap')
-          : readOf(free_swap, (free) =>
+          ? dated('no swap')
+          : datedOrUnknown(free_swap, (free) =>
               total_swap === null
                 ? `${formatBytes(free)} free`
                 : `${formatBytes(total_swap - free)} of ${formatBytes(total_swap)}`,
             )}
       </Fact>
       <Fact label="Load">
-        {readOf(sysinfo.load_averages, ([one, five, fifteen]) => (
+        {datedOrUnknown(sysinfo.load_averages, ([one, five, fifteen]) => (
           <>
             {formatLoad(one)} · {formatLoad(five)} · {formatLoad(fifteen)}{' '}
             <span className="text-faint">over 1, 5 and 15 min</span>
@@ -108,16 +108,16 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
         ))}
       </Fact>
       <Fact label="Processes">
-        {readOf(sysinfo.processes, (processes) => (
+        {datedOrUnknown(sysinfo.processes, (processes) => (
           <>
             {formatCount(processes)} <span className="text-faint">threads included</span>
           </>
         ))}
       </Fact>
-      <Fact label="Host uptime">{readOf(sysinfo.uptime, formatUptime)}</Fact>
+      <Fact label="Host uptime">{datedOrUnknown(sysinfo.uptime, formatUptime)}</Fact>
       {atMs !== null && (
         <Fact label="Updated at">
-          <Moment atMs={atMs} nowMs={nowMs} />
+          <Timestamp atMs={atMs} nowMs={nowMs} />
         </Fact>
       )}
     </>

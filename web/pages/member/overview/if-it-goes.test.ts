@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { assess } from '~domain/assess.ts';
 import { NOW_MS, failed, memberRow, offline, online, silent, snapshotOf } from '~domain/testing/scenes.ts';
-import { ifItGoes } from './if-it-goes.ts';
+import { describeLossImpact } from './if-it-goes.ts';
 
 const five = memberRow(5, (name, number) =>
   online(name, number === 1 ? ['database-leader', 'database'] : ['database']),
@@ -10,7 +10,7 @@ const say = (members: typeof five, index: number, parts = {}): string => {
   const snapshot = snapshotOf({ members, parts });
   const member = members[index];
   if (member === undefined) throw new Error('member not found in the fixture');
-  return ifItGoes(member, assess(snapshot, NOW_MS).quorum);
+  return describeLossImpact(member, assess(snapshot, NOW_MS).quorum);
 };
 
 it('counts what is left', () => {

@@ -3,17 +3,17 @@ import type { Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
 
 /** Describes how losing the member would affect the cluster database, with voter counts if they are known. */
-export function ifItGoes(member: Member, quorum: Quorum): string {
+export function describeLossImpact(member: Member, quorum: Quorum): string {
   const { state, voters, present, needed, headroom } = quorum;
   const ifItStops = `If ${member.server_name} stops`;
   const ofVoters = `of ${voters} ${voters === 1 ? 'voter' : 'voters'}`;
   const missing =
     member.status === 'Offline' || member.probe.state === 'silent' || member.probe.state === 'wrong';
   if (!isVoter(member.roles)) {
-    const kept = state === 'holds' ? ` with ${present} ${ofVoters}` : '';
+    const voterSuffix = state === 'holds' ? ` with ${present} ${ofVoters}` : '';
     return missing
-      ? `The cluster database keeps running${kept}.`
-      : `${ifItStops}, the cluster database keeps running${kept}.`;
+      ? `The cluster database keeps running${voterSuffix}.`
+      : `${ifItStops}, the cluster database keeps running${voterSuffix}.`;
   }
   if (state === 'lost')
     return `Quorum is lost, ${present} ${ofVoters} up. Bring the other voters back online.`;
@@ -21,10 +21,10 @@ export function ifItGoes(member: Member, quorum: Quorum): string {
   if (missing) {
     return `The cluster database already runs without it: ${present} ${ofVoters} up, ${needed} needed.`;
   }
-  const left = `${present - 1} ${ofVoters}`;
-  if (headroom === 0) return `${ifItStops}, the cluster database stops: ${left}, ${needed} needed.`;
+  const remaining = `${present - 1} ${ofVoters}`;
+  if (headroom === 0) return `${ifItStops}, the cluster database stops: ${remaining}, ${needed} needed.`;
   const election = isLeader(member.roles) ? 'another leader is elected and ' : '';
   const more = headroom - 1;
   const then = more === 0 ? 'cannot lose another' : `can lose ${more} more`;
-  return `${ifItStops}, ${election}the database keeps quorum: ${left}, ${needed} needed. After that, it ${then}.`;
+  return `${ifItStops}, ${election}the database keeps quorum: ${remaining}, ${needed} needed. After that, it ${then}.`;
 }

@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Series } from '~wire/series.ts';
 import { GIB, NOW_MS } from '~domain/testing/scenes.ts';
-import { begun, bridged, chartsOf, hasValues, readingOf, timesOf, valueAt } from './member-charts.ts';
+import {
+  trimLeadingGap,
+  bridgeGaps,
+  chartsOf,
+  hasValues,
+  readingOf,
+  timesOf,
+  valueAt,
+} from './member-charts.ts';
 
 const series = (differs: Partial<Series> = {}): Series => ({
   nowMs: NOW_MS,
@@ -46,7 +54,7 @@ describe('a series of a proxy that has only begun to watch', () => {
     ['hardly anything', 5, 60],
     ['nothing', 0, 60],
   ])('that knows %s', (_what, known, steps) => {
-    const cut = begun(hour(known));
+    const cut = trimLeadingGap(hour(known));
     expect(cut.fromMs).toBe((360 - steps) * 10_000);
     expect(
       [cut.load, cut.latencyMaxMs, cut.memoryFreeBytes, cut.pools['local']].map((each) => each?.length),
@@ -61,7 +69,7 @@ it('dates each step by its beginning', () => {
 
 describe('a line', () => {
   it('goes on over steps between readings, and not over longer silence', () => {
-    expect(bridged([1, null, null, 2, null, null, null, 3, null], 2)).toEqual([
+    expect(bridgeGaps([1, null, null, 2, null, null, null, 3, null], 2)).toEqual([
       1,
       undefined,
       undefined,
@@ -72,12 +80,12 @@ describe('a line', () => {
       3,
       undefined,
     ]);
-    expect(bridged([null, null, 1], 2)).toEqual([null, null, 1]);
+    expect(bridgeGaps([null, null, 1], 2)).toEqual([null, null, 1]);
   });
 
   it('stands after its last reading until that is old', () => {
-    expect(bridged([1, null, null], 2)).toEqual([1, undefined, undefined]);
-    expect(bridged([1, null, null], 1)).toEqual([1, null, null]);
+    expect(bridgeGaps([1, null, null], 2)).toEqual([1, undefined, undefined]);
+    expect(bridgeGaps([1, null, null], 1)).toEqual([1, null, null]);
   });
 
   it('has a value wherever it goes on', () => {
@@ -133,7 +141,7 @@ it('draws the fullest pools, and says that there are more', () => {
   );
   const { lines, note } = chart('storage', series({ pools }));
   expect(lines.map(({ label }) => label)).toEqual(['p1', 'p3', 'p4', 'p2']);
-  expect(new Set(lines.map(({ colour }) => colour)).size).toBe(4);
+  expect(new Set(lines.map(({ color }) => color)).size).toBe(4);
   expect(note).toBe('the 4 fullest of 5 pools');
   expect(chart('storage').note).toBeNull();
 });

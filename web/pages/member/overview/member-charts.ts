@@ -1,5 +1,5 @@
 /** Builds the chart definitions for a member from its time series. */
-import { MISSED_BEATS } from '~domain/freshness.ts';
+import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { Series } from '~wire/series.ts';
 import { formatLatency } from '~domain/witness.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../../lib/units.ts';
@@ -23,31 +23,31 @@ export type MemberChart = {
  * Capacities for the reference lines (null if unknown), and the poll interval of each metric, which can be
  * longer than a step.
  */
-export type Scale = {
+export type MemberChartScale = {
   cpuThreads: number | null;
   memoryTotalBytes: number | null;
   everyMs: { state: number; resources: number; pools: number };
 };
 
 /** Limited by the number of distinguishable line styles. */
-const MOST_POOLS = 4;
-const CALM_MS = 5;
+const MAX_POOLS = 4;
+const MIN_LATENCY_SCALE_MS = 5;
 const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + power));
-const LIMIT = { colour: '--color-faint', dash: [5, 4] } as const;
-const POOL_LOOKS = [
-  { colour: '--color-chart-1' },
-  { colour: '--color-chart-2', dash: [9, 3] },
-  { colour: '--color-chart-3', dash: [3, 2] },
-  { colour: '--color-chart-4', dash: [9, 3, 2, 3] },
+const LIMIT = { color: '--color-faint', dash: [5, 4] } as const;
+const POOL_STYLES = [
+  { color: '--color-chart-1' },
+  { color: '--color-chart-2', dash: [9, 3] },
+  { color: '--color-chart-3', dash: [3, 2] },
+  { color: '--color-chart-4', dash: [9, 3, 2, 3] },
 ] as const;
 
-const FEWEST_STEPS = 60;
+const MIN_STEPS = 60;
 
 /** Removes the leading steps without data, which occur when recording started recently. */
-export function begun(series: Series): Series {
+export function trimLeadingGap(series: Series): Series {
   const columns = columnsOf(series);
   const first = Math.min(...columns.map((values) => firstKnown(values)));
-  const from = Math.max(0, Math.min(first, series.load.length - FEWEST_STEPS));
+  const from = Math.max(0, Math.min(first, series.load.length - MIN_STEPS));
   const cut = (values: (number | null)[]): (number | null)[] => values.slice(from);
   return {
     ...series,
@@ -84,23 +84,27 @@ export const timesOf = ({ fromMs, stepMs, load }: Series): number[] =>
  * Replaces runs of up to `maxGap` nulls with undefined, which the chart draws across. Leading nulls are not
  * replaced.
  */
-export function bridged(values: readonly (number | null)[], most: number): ChartValue[] {
+export function bridgeGaps(values: readonly (number | null)[], maxGap: number): ChartValue[] {
   const bridges: ChartValue[] = [...values];
   let lastAt = -1;
   for (const [index, value] of values.entries()) {
     if (value === null) continue;
     const missing = index - lastAt - 1;
-    if (lastAt >= 0 && missing > 0 && missing <= most) bridges.fill(undefined, lastAt + 1, index);
+    if (lastAt >= 0 && missing > 0 && missing <= maxGap) bridges.fill(undefined, lastAt + 1, index);
     lastAt = index;
   }
-  if (lastAt >= 0 && values.length - 1 - lastAt <= most) bridges.fill(undefined, lastAt + 1);
+  if (lastAt >= 0 && values.length - 1 - lastAt <= maxGap) bridges.fill(undefined, lastAt + 1);
   return bridges;
 }
 
 /** Returns the charts in display order, including those without data. */
-export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs }: Scale): MemberChart[] {
+export function chartsOf(
+  series: Series,
+  { cpuThreads, memoryTotalBytes, everyMs }: MemberChartScale,
+): MemberChart[] {
   // Bridge gaps until the previous sample would be considered stale.
-  const most = (every: number): number => Math.ceil((MISSED_BEATS * every) / series.stepMs) - 1;
+  const maxGap = (intervalMs: number): number =>
+    Math.ceil((MAX_MISSED_POLLS * intervalMs) / series.stepMs) - 1;
   const limit = (label: string, value: number | null): ChartLine[] =>
     value === null ? [] : [{ label, values: series.load.map(() => value), ...LIMIT }];
   return [
@@ -110,8 +114,8 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
       lines: [
         {
           label: '1 min average',
-          values: bridged(series.load, most(everyMs.state)),
-          colour: '--color-chart-1',
+          values: bridgeGaps(series.load, maxGap(everyMs.state)),
+          color: '--color-chart-1',
           filled: true,
         },
         ...limit('logical CPUs', cpuThreads),
@@ -126,8 +130,8 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
       lines: [
         {
           label: 'used',
-          values: bridged(series.memoryUsedBytes, most(everyMs.resources)),
-          colour: '--color-chart-1',
+          values: bridgeGaps(series.memoryUsedBytes, maxGap(everyMs.resources)),
+          color: '--color-chart-1',
           filled: true,
         },
         // LXD 5.0 does not report free memory.
@@ -135,8 +139,8 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
           ? [
               {
                 label: 'free',
-                values: bridged(series.memoryFreeBytes, most(everyMs.state)),
-                colour: '--color-chart-2',
+                values: bridgeGaps(series.memoryFreeBytes, maxGap(everyMs.state)),
+                color: '--color-chart-2',
                 dash: [9, 3],
               },
             ]
@@ -148,15 +152,15 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
       format: formatBytes,
       note: null,
     },
-    storageChart(series, most(everyMs.pools)),
+    storageChart(series, maxGap(everyMs.pools)),
     {
       key: 'latency',
       title: 'Latency',
       lines: [
-        { label: 'mean', values: series.latencyMs, colour: '--color-chart-1', filled: true },
-        { label: 'max', values: series.latencyMaxMs, colour: '--color-chart-2', dash: [3, 2] },
+        { label: 'mean', values: series.latencyMs, color: '--color-chart-1', filled: true },
+        { label: 'max', values: series.latencyMaxMs, color: '--color-chart-2', dash: [3, 2] },
       ],
-      atLeast: CALM_MS,
+      atLeast: MIN_LATENCY_SCALE_MS,
       format: formatLatency,
       note: null,
     },
@@ -164,30 +168,30 @@ export function chartsOf(series: Series, { cpuThreads, memoryTotalBytes, everyMs
 }
 
 /** Charts the fullest pools, ranked by their latest value. */
-function storageChart({ pools }: Series, most: number): MemberChart {
+function storageChart({ pools }: Series, maxGap: number): MemberChart {
   const lastOf = (values: readonly (number | null)[]): number =>
     values.findLast((value) => value !== null) ?? -1;
   const fullest = Object.entries(pools).toSorted(([, a], [, b]) => lastOf(b) - lastOf(a));
-  const left = fullest.length - MOST_POOLS;
+  const omitted = fullest.length - MAX_POOLS;
   return {
     key: 'storage',
     title: 'Storage used',
-    lines: fullest.slice(0, MOST_POOLS).map(([label, values], index) => ({
+    lines: fullest.slice(0, MAX_POOLS).map(([label, values], index) => ({
       label,
-      values: bridged(values, most),
-      colour: '--color-chart-1',
-      ...POOL_LOOKS[index],
+      values: bridgeGaps(values, maxGap),
+      color: '--color-chart-1',
+      ...POOL_STYLES[index],
     })),
     atLeast: 1,
     format: formatShare,
-    note: left > 0 ? `the ${MOST_POOLS} fullest of ${fullest.length} pools` : null,
+    note: omitted > 0 ? `the ${MAX_POOLS} fullest of ${fullest.length} pools` : null,
   };
 }
 
 /** Whether the chart has any data other than reference lines. */
 export const hasValues = ({ lines }: MemberChart): boolean =>
   lines.some(
-    ({ values, colour }) => colour !== LIMIT.colour && values.some((value) => typeof value === 'number'),
+    ({ values, color }) => color !== LIMIT.color && values.some((value) => typeof value === 'number'),
   );
 
 /**

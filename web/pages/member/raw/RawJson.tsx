@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 
 type RawJsonProps = {
   title: string;
@@ -13,8 +13,8 @@ type RawJsonProps = {
 };
 
 /** A collapsible JSON view. The value is serialized only while expanded. */
-export function RawJson({ title, note, value, open: openAtFirst = false }: RawJsonProps) {
-  const [open, setOpen] = useState(openAtFirst);
+export function RawJson({ title, note, value, open: initiallyOpen = false }: RawJsonProps) {
+  const [open, setOpen] = useState(initiallyOpen);
   return (
     <details
       open={open}
@@ -24,7 +24,7 @@ export function RawJson({ title, note, value, open: openAtFirst = false }: RawJs
       <summary className="px-5 py-2.5">
         <h2 className="inline font-semibold">{title}</h2>
         <span className="ml-2 text-sm text-faint">
-          <Foreign text={note} />
+          <UntrustedText text={note} />
         </span>
       </summary>
       {open && <Json title={title} value={value} />}
@@ -40,7 +40,7 @@ function Json({ title, value }: { title: string; value: unknown }) {
   return (
     <div className="relative border-t border-line">
       <div className="absolute top-2 right-4">
-        <CopyButton text={text} label={`Copy: ${title}`} word="Copy" />
+        <CopyButton text={text} label={`Copy: ${title}`} caption="Copy" />
       </div>
       <pre
         tabIndex={0}

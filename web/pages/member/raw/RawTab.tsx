@@ -1,17 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
-import { Moment } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Moment.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { memberApiPaths } from '../../../url/member-paths.ts';
 import { apiPaths } from '../../../url/paths.ts';
-import { loadAhead } from '../../../api/load-ahead.ts';
+import { prefetchLoader } from '../../../api/load-ahead.ts';
 import { useMember } from '../member-scene.tsx';
 import { RawJson } from './RawJson.tsx';
 
-export const loadRaw = loadAhead(({ queryClient, cluster, member, at }) => [
+export const loadRaw = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
@@ -30,20 +30,20 @@ export function RawTab() {
         {at !== 'live' && (
           <p className="border-b border-line px-5 py-3 text-soft">
             Raw cluster responses are not stored. This is the data that Rollcall had recorded as of{' '}
-            <Moment atMs={at} nowMs={nowMs} />.
+            <Timestamp atMs={at} nowMs={nowMs} />.
           </p>
         )}
         <ul className="flex flex-col gap-1.5 px-5 py-3">
           {at === 'live' && (
             <>
-              <Address path={memberApiPaths.lxdMember(cluster, name)}>Member (cluster API)</Address>
-              <Address path={memberApiPaths.lxdState(cluster, name)}>State (cluster API)</Address>
-              <Address path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Address>
+              <Endpoint path={memberApiPaths.lxdMember(cluster, name)}>Member (cluster API)</Endpoint>
+              <Endpoint path={memberApiPaths.lxdState(cluster, name)}>State (cluster API)</Endpoint>
+              <Endpoint path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Endpoint>
             </>
           )}
-          <Address path={memberApiPaths.member(cluster, name, at)}>
+          <Endpoint path={memberApiPaths.member(cluster, name, at)}>
             {at === 'live' ? 'Member (Rollcall API)' : 'Member (Rollcall history)'}
-          </Address>
+          </Endpoint>
         </ul>
       </Panel>
       <RawJson
@@ -63,14 +63,14 @@ export function RawTab() {
   );
 }
 
-function Address({ path, children }: { path: string; children: ReactNode }) {
+function Endpoint({ path, children }: { path: string; children: ReactNode }) {
   return (
     <li className="flex flex-wrap items-center gap-x-4 gap-y-1">
       <a href={path} className="text-accent underline underline-offset-3">
         {children}
       </a>
       <span className="min-w-0 flex-1 text-sm text-faint">
-        <Foreign text={path} whole />
+        <UntrustedText text={path} full />
       </span>
       <CopyButton text={new URL(path, location.href).href} label="Copy URL" />
     </li>

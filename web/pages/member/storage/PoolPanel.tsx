@@ -3,25 +3,25 @@ import type { MemberDetail, MemberPool } from '~wire/detail.ts';
 import type { PoolTotal } from '~wire/snapshot.ts';
 import { isNearlyFull } from '~domain/reasons/room.ts';
 import { share } from '~domain/vitals.ts';
-import { Moment } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Moment.tsx';
 import { DatedValue } from '../../../components/DatedValue.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { AnswerNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../AnswerNote.tsx';
 import { Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-scene.tsx';
 
-export function PoolPanel({ answer }: { answer: UseQueryResult<MemberDetail> }) {
+export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();
-  const { part, value } = answer.data?.pools ?? { part: undefined, value: null };
+  const { part, value } = query.data?.pools ?? { part: undefined, value: null };
   const { observedAtMs } = part ?? { observedAtMs: null };
   const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
   return (
     <Panel title="Storage pools" count={value === null ? '' : formatCount(value.length)}>
-      <AnswerNote answer={answer} part={part} topic="pools" />
+      <MemberQueryNote query={query} part={part} topic="pools" />
       {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
         <ul>
@@ -32,7 +32,7 @@ export function PoolPanel({ answer }: { answer: UseQueryResult<MemberDetail> }) 
       )}
       {part?.status === 'ok' && observedAtMs !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
-          Updated at <Moment atMs={observedAtMs} nowMs={nowMs} />
+          Updated at <Timestamp atMs={observedAtMs} nowMs={nowMs} />
         </p>
       )}
     </Panel>
@@ -48,20 +48,20 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
     <li className="grid gap-x-8 gap-y-2 border-t border-line px-5 py-3 first:border-t-0 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
       <div className="min-w-0">
         <h3 className="flex flex-wrap items-baseline gap-x-2.5 font-semibold">
-          <Foreign text={name} />
+          <UntrustedText text={name} />
           {pool !== null && (
             <span className="font-normal text-soft">
-              <Foreign text={pool.driver} />
+              <UntrustedText text={pool.driver} />
             </span>
           )}
           {pool !== null && <PoolStatus status={pool.status} />}
         </h3>
         {pool !== null && pool.description !== '' && (
           <p className="text-soft">
-            <Foreign text={pool.description} />
+            <UntrustedText text={pool.description} />
           </p>
         )}
-        <p className="text-sm text-faint">{placeWords(shared, total)}</p>
+        <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
       </div>
       <DatedValue atMs={atMs} ring={view.snapshot.rings.pools} nowMs={nowMs}>
         <Usage title="Space" usage={space} format={formatBytes} />
@@ -74,7 +74,7 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
 }
 
 /** Describes whether the pool is shared or local and, if local, its cluster-wide usage. */
-function placeWords(shared: boolean | null, total: PoolTotal | undefined): string {
+function describePoolScope(shared: boolean | null, total: PoolTotal | undefined): string {
   if (shared === null) return 'It is not known whether this pool is shared.';
   if (shared) return 'Shared remote storage. All members report the same usage.';
   if (total === undefined || total.members < 2) return 'Local to this member.';
@@ -88,7 +88,7 @@ function PoolStatus({ status }: { status: string }) {
   return (
     <span className="flex items-center gap-1.5 self-center text-sm">
       <StatusShape shape="attention" className="size-3" />
-      <Foreign text={status} />
+      <UntrustedText text={status} />
     </span>
   );
 }

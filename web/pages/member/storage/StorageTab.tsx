@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
-import { loadAhead } from '../../../api/load-ahead.ts';
+import { prefetchLoader } from '../../../api/load-ahead.ts';
 import { usePaths } from '../../../url/paths.ts';
-import { AnswerNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../AnswerNote.tsx';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
 import { useMember } from '../member-scene.tsx';
 import { PoolPanel } from './PoolPanel.tsx';
 
-export const loadStorage = loadAhead(({ queryClient, cluster, member, at }) => [
+export const loadStorage = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
 ]);
@@ -21,8 +21,8 @@ export function StorageTab() {
   const { part, value } = hardware.data ?? { part: undefined, value: null };
   return (
     <>
-      <PoolPanel answer={useQuery(detailQuery(cluster, name, at))} />
-      {part?.status !== 'ok' && <AnswerNote answer={hardware} part={part} topic="resources" />}
+      <PoolPanel query={useQuery(detailQuery(cluster, name, at))} />
+      {part?.status !== 'ok' && <MemberQueryNote query={hardware} part={part} topic="resources" />}
       {value !== null && (
         <DiskPanel
           storage={value.storage}

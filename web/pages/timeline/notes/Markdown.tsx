@@ -9,7 +9,7 @@ export function Markdown({ text }: { text: string }) {
   const tokens = useMemo(() => tokensOf(text), [text]);
   return (
     <div dir="auto" className="flex flex-col gap-2 text-pretty">
-      {tokens === null ? <p className="whitespace-pre-wrap">{text}</p> : <Inside tokens={tokens} />}
+      {tokens === null ? <p className="whitespace-pre-wrap">{text}</p> : <TokenList tokens={tokens} />}
     </div>
   );
 }
@@ -23,7 +23,7 @@ function tokensOf(text: string): readonly Token[] | null {
   }
 }
 
-const Inside = ({ tokens }: { tokens: readonly Token[] }): ReactNode =>
+const TokenList = ({ tokens }: { tokens: readonly Token[] }): ReactNode =>
   tokens.map((token, index) => (
     <Fragment key={index}>{isKnown(token) ? elementOf(token) : token.raw}</Fragment>
   ));
@@ -49,21 +49,21 @@ function elementOf(token: MarkedToken): ReactNode {
     case 'strong':
     case 'em':
     case 'list_item': {
-      const [Element, look] = ELEMENTS[token.type];
+      const [Element, className] = ELEMENTS[token.type];
       return (
-        <Element className={look}>
-          <Inside tokens={token.tokens} />
+        <Element className={className}>
+          <TokenList tokens={token.tokens} />
         </Element>
       );
     }
     case 'list':
       return token.ordered ? (
         <ol start={token.start === '' ? 1 : token.start} className="list-decimal pl-6">
-          <Inside tokens={token.items} />
+          <TokenList tokens={token.items} />
         </ol>
       ) : (
         <ul className="list-disc pl-5">
-          <Inside tokens={token.items} />
+          <TokenList tokens={token.items} />
         </ul>
       );
     case 'code':
@@ -80,7 +80,7 @@ function elementOf(token: MarkedToken): ReactNode {
     case 'codespan':
       return <code className="rounded-sm bg-hover px-1 font-mono text-sm">{token.text}</code>;
     case 'text':
-      return token.tokens === undefined ? token.text : <Inside tokens={token.tokens} />;
+      return token.tokens === undefined ? token.text : <TokenList tokens={token.tokens} />;
     case 'escape':
       return token.text;
     case 'space':
@@ -92,7 +92,7 @@ function elementOf(token: MarkedToken): ReactNode {
     case 'link':
       return (
         <WebLink link={token}>
-          <Inside tokens={token.tokens} />
+          <TokenList tokens={token.tokens} />
         </WebLink>
       );
     // Render images as links, so that the page makes no third-party requests.

@@ -4,50 +4,50 @@ import { Choice } from '../../../ui/Choice.tsx';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
 import { useDraft } from './draft.ts';
-import { PIN_KINDS, type Pin, type Pins } from './pins.ts';
+import { PIN_KINDS, type NotePin, type NotePinOptions } from './pins.ts';
 
 type NoteEditorProps = {
   /** Storage key of the draft, which survives navigation and reloads. */
-  draft: string;
+  draftKey: string;
   label: string;
   initial: string;
-  pins: Pins;
+  pins: NotePinOptions;
   saving: boolean;
   /** Error message from the last save attempt, or null. */
-  problem: string | null;
+  error: string | null;
   nowMs: number;
-  onSave(text: string, pin: Pin): Promise<boolean>;
+  onSave(text: string, pin: NotePin): Promise<boolean>;
   onCancel(): void;
 };
 
-const PIN_WORDS = {
+const PIN_LABELS = {
   kept: 'Unchanged',
   selection: 'Selection',
   moment: 'Selected time',
   view: 'Visible range',
 } as const;
-const FORMS = ['write', 'preview'] as const;
-const FORM_WORDS = { write: 'Write', preview: 'Preview' } as const;
+const MODES = ['write', 'preview'] as const;
+const MODE_LABELS = { write: 'Write', preview: 'Preview' } as const;
 
 export function NoteEditor(props: NoteEditorProps) {
-  const { label, initial, pins, saving, problem, nowMs, onSave, onCancel } = props;
-  const [text, keep] = useDraft(props.draft, initial);
+  const { label, initial, pins, saving, error, nowMs, onSave, onCancel } = props;
+  const [text, setDraft] = useDraft(props.draftKey, initial);
   const kinds = PIN_KINDS.filter((kind) => pins.has(kind));
-  const [wanted, setWanted] = useState([...pins.keys()][0] ?? 'view');
-  const kind = pins.has(wanted) ? wanted : 'view';
+  const [preferredKind, setPreferredKind] = useState([...pins.keys()][0] ?? 'view');
+  const kind = pins.has(preferredKind) ? preferredKind : 'view';
   const pin = pins.get(kind);
-  const [form, setForm] = useState<(typeof FORMS)[number]>('write');
+  const [mode, setMode] = useState<(typeof MODES)[number]>('write');
   const field = useRef<HTMLTextAreaElement>(null);
-  const rest = useId();
+  const counterId = useId();
   useEffect(() => field.current?.focus(), []);
 
-  const left = MAX_NOTE_LENGTH - text.length;
-  const ready = text.trim() !== '' && left >= 0 && !saving && pin !== undefined;
+  const remaining = MAX_NOTE_LENGTH - text.length;
+  const ready = text.trim() !== '' && remaining >= 0 && !saving && pin !== undefined;
   const save = async (): Promise<void> => {
-    if (ready && (await onSave(text, pin))) keep(null);
+    if (ready && (await onSave(text, pin))) setDraft(null);
   };
   const cancel = (): void => {
-    keep(null);
+    setDraft(null);
     onCancel();
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -71,17 +71,17 @@ export function NoteEditor(props: NoteEditorProps) {
       <div className="flex flex-wrap items-center gap-2">
         <Choice
           label="Pinned to"
-          of={kinds}
-          words={PIN_WORDS}
-          chosen={kind}
-          onChoose={(choice) => setWanted(choice)}
+          options={kinds}
+          labels={PIN_LABELS}
+          selected={kind}
+          onSelect={(choice) => setPreferredKind(choice)}
         />
         <Choice
           label="Editor mode"
-          of={FORMS}
-          words={FORM_WORDS}
-          chosen={form}
-          onChoose={(choice) => setForm(choice)}
+          options={MODES}
+          labels={MODE_LABELS}
+          selected={mode}
+          onSelect={(choice) => setMode(choice)}
           className="ml-auto"
         />
       </div>
@@ -90,15 +90,15 @@ export function NoteEditor(props: NoteEditorProps) {
           <PinnedTo pin={pin} nowMs={nowMs} />
         </p>
       )}
-      {form === 'write' ? (
+      {mode === 'write' ? (
         <textarea
           ref={field}
           aria-label="Note text (Markdown)"
-          aria-describedby={rest}
+          aria-describedby={counterId}
           rows={6}
           value={text}
           dir="auto"
-          onChange={(event) => keep(event.target.value)}
+          onChange={(event) => setDraft(event.target.value)}
           placeholder="Describe the incident and any actions taken. Markdown: **bold**, `code`, - lists, links."
           className="w-full resize-y rounded-sm border border-control bg-surface px-2 py-1.5 placeholder:text-faint"
         />
@@ -122,11 +122,11 @@ export function NoteEditor(props: NoteEditorProps) {
         >
           Cancel
         </button>
-        <span id={rest} className="text-sm text-faint">
-          {left < 1000 && `${left} characters left`}
+        <span id={counterId} className="text-sm text-faint">
+          {remaining < 1000 && `${remaining} characters left`}
         </span>
         <span role="alert" className="text-sm">
-          {problem}
+          {error}
         </span>
       </div>
     </form>

@@ -7,48 +7,48 @@ import { useViewer } from '../../../api/live-context.tsx';
 import { RelativeTime } from '../../../components/RelativeTime.tsx';
 import type { Bounds } from '../../../lib/stretches.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { Markdown } from './Markdown.tsx';
 import { NoteEditor } from './NoteEditor.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
 import { Revisions } from './Revisions.tsx';
 import { readDraft } from './draft.ts';
-import { type Pin, pinsOf } from './pins.ts';
+import { type NotePin, pinsOf } from './pins.ts';
 
 type NoteItemProps = {
   cluster: string;
   note: Note;
-  choosable: { chosenMs: number | null; selection: Bounds | null; bounds: Bounds };
+  pinTargets: { selectedMs: number | null; selection: Bounds | null; bounds: Bounds };
   nowMs: number;
   /** Called with the note in its deleted state. */
   onRemoved(note: Note): void;
 };
 
-const act = 'text-sm text-soft hover:text-ink hover:underline';
+const actionClass = 'text-sm text-soft hover:text-ink hover:underline';
 
-export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteItemProps) {
+export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteItemProps) {
   const draft = `${cluster} ${note.id}`;
   /** The revision being edited, or null when the editor is closed. */
-  const [basedOn, setBasedOn] = useState(() => (readDraft(draft) === null ? null : note.revision));
+  const [baseRevision, setBaseRevision] = useState(() => (readDraft(draft) === null ? null : note.revision));
   const [history, setHistory] = useState(false);
-  const mayWrite = useViewer()?.role !== 'viewer';
+  const canWrite = useViewer()?.role !== 'viewer';
   const editing = useMutation(editNote(cluster));
   const deleting = useMutation(deleteNote(cluster));
   const { id, revision, deleted, author, editedAtMs, text } = note;
-  const theirs = basedOn !== null && basedOn < revision;
+  const hasConflict = baseRevision !== null && baseRevision < revision;
 
-  const leave = (): void => {
+  const closeEditor = (): void => {
     editing.reset();
-    setBasedOn(null);
+    setBaseRevision(null);
   };
-  const save = async (written: string, pin: Pin): Promise<boolean> => {
-    const edit = { ...pin, text: written, revision: basedOn ?? revision };
+  const save = async (newText: string, pin: NotePin): Promise<boolean> => {
+    const edit = { ...pin, text: newText, revision: baseRevision ?? revision };
     const saved = await editing.mutateAsync({ id, edit }).catch(() => null);
-    if (saved !== null) leave();
+    if (saved !== null) closeEditor();
     return saved !== null;
   };
-  const { bounds } = choosable;
+  const { bounds } = pinTargets;
   const pinned = { fromMs: note.fromMs, toMs: note.toMs ?? note.fromMs };
   return (
     <li className="flex flex-col gap-1.5 border-t border-line px-5 py-3 first:border-t-0">
@@ -60,47 +60,53 @@ export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteIte
         >
           <PinnedTo pin={note} nowMs={nowMs} />
         </Link>
-        {author !== null && <Foreign text={author} />}
+        {author !== null && <UntrustedText text={author} />}
         <span className="text-faint">
           {deleted ? 'deleted' : revision === 1 ? 'created' : 'edited'}{' '}
           {/* `nowMs` advances in steps of several seconds. Clamp it so that a new edit does not appear to
               be in the future. */}
-          <RelativeTime atMs={editedAtMs} nowMs={Math.max(nowMs, editedAtMs)} stop={false} />
+          <RelativeTime atMs={editedAtMs} nowMs={Math.max(nowMs, editedAtMs)} focusable={false} />
         </span>
       </p>
-      {basedOn === null ? (
+      {baseRevision === null ? (
         <div className={deleted ? 'text-faint line-through' : undefined}>
           <Markdown text={text} />
         </div>
       ) : (
         <>
-          {theirs && <Theirs note={note} onKeepMine={() => setBasedOn(revision)} onTakeTheirs={leave} />}
+          {hasConflict && (
+            <EditConflict
+              note={note}
+              onKeepMine={() => setBaseRevision(revision)}
+              onTakeTheirs={closeEditor}
+            />
+          )}
           <NoteEditor
-            draft={draft}
+            draftKey={draft}
             label="Edit note"
             initial={text}
-            pins={pinsOf({ kept: note, ...choosable })}
+            pins={pinsOf({ current: note, ...pinTargets })}
             saving={editing.isPending}
-            problem={editing.error === null || theirs ? null : editing.error.message}
+            error={editing.error === null || hasConflict ? null : editing.error.message}
             nowMs={nowMs}
             onSave={save}
-            onCancel={leave}
+            onCancel={closeEditor}
           />
         </>
       )}
-      {basedOn === null && (
+      {baseRevision === null && (
         <p className="flex flex-wrap gap-x-4">
-          {mayWrite && (
-            <button type="button" onClick={() => setBasedOn(revision)} className={act}>
+          {canWrite && (
+            <button type="button" onClick={() => setBaseRevision(revision)} className={actionClass}>
               {deleted ? 'Restore' : 'Edit'}
             </button>
           )}
-          {mayWrite && !deleted && (
+          {canWrite && !deleted && (
             <button
               type="button"
               disabled={deleting.isPending}
               onClick={() => deleting.mutate({ id, revision }, { onSuccess: onRemoved })}
-              className={act}
+              className={actionClass}
             >
               Delete
             </button>
@@ -110,7 +116,7 @@ export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteIte
               type="button"
               aria-expanded={history}
               onClick={() => setHistory(!history)}
-              className={act}
+              className={actionClass}
             >
               {history ? 'Hide earlier versions' : `Earlier versions (${revision - 1})`}
             </button>
@@ -127,18 +133,19 @@ export function NoteItem({ cluster, note, choosable, nowMs, onRemoved }: NoteIte
   );
 }
 
-type TheirsProps = { note: Note; onKeepMine(): void; onTakeTheirs(): void };
+type EditConflictProps = { note: Note; onKeepMine(): void; onTakeTheirs(): void };
 
 /** Shown on an edit conflict, so that the user can compare both versions before discarding one. */
-function Theirs({ note: { text, deleted, author }, onKeepMine, onTakeTheirs }: TheirsProps) {
-  const who = author ?? 'Another user';
+function EditConflict({ note: { text, deleted, author }, onKeepMine, onTakeTheirs }: EditConflictProps) {
+  const authorName = author ?? 'Another user';
   return (
     <div
       role="alert"
       className="flex flex-col gap-2 rounded-sm border border-accent bg-accent-tint px-3 py-2"
     >
       <p className="font-medium">
-        <Foreign text={who} /> {deleted ? 'deleted' : 'changed'} this note while you were editing it
+        <UntrustedText text={authorName} /> {deleted ? 'deleted' : 'changed'} this note while you were editing
+        it
         {deleted ? '.' : '. Current version:'}
       </p>
       {!deleted && <Markdown text={text} />}

@@ -2,7 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { addNote, editNote } from '../../../api/actions.ts';
 import { useViewer } from '../../../api/live-context.tsx';
-import { keepShown } from '../../../api/keep-shown.ts';
+import { keepPreviousForCluster } from '../../../api/keep-shown.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import type { Note } from '~wire/history.ts';
 import type { Bounds } from '../../../lib/stretches.ts';
@@ -18,25 +18,25 @@ type NotesPanelProps = {
   cluster: string;
   bounds: Bounds;
   selection: Bounds | null;
-  chosenMs: number | null;
+  selectedMs: number | null;
   nowMs: number;
 };
 
 /** Lists the notes in the visible time range. */
-export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: NotesPanelProps) {
+export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: NotesPanelProps) {
   const draft = `${cluster} new`;
   const [writing, setWriting] = useState(() => readDraft(draft) !== null);
   const [withDeleted, setWithDeleted] = useState(false);
   const query = useQuery({
     ...notesQuery(cluster, notesRangeOf(bounds), withDeleted),
     // Keep the previous notes while the new range loads, so that an open editor stays mounted.
-    placeholderData: keepShown(cluster),
+    placeholderData: keepPreviousForCluster(cluster),
   });
-  const mayWrite = useViewer()?.role !== 'viewer';
+  const canWrite = useViewer()?.role !== 'viewer';
   const adding = useMutation(addNote(cluster));
   const [removed, setRemoved] = useState<Note | null>(null);
   const notes = notesWithin(query.data ?? [], bounds);
-  const choosable = { chosenMs, selection, bounds };
+  const pinTargets = { selectedMs, selection, bounds };
   return (
     <Panel
       title="Notes"
@@ -48,8 +48,8 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
           </Button>
           <Button
             look="tool"
-            disabled={writing || !mayWrite}
-            title={mayWrite ? undefined : 'Only operators can add notes'}
+            disabled={writing || !canWrite}
+            title={canWrite ? undefined : 'Only operators can add notes'}
             onClick={() => setWriting(true)}
           >
             Add note
@@ -61,12 +61,12 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
         {writing && (
           <div className="border-b border-line px-5 py-3">
             <NoteEditor
-              draft={draft}
+              draftKey={draft}
               label="New note"
               initial=""
-              pins={pinsOf(choosable)}
+              pins={pinsOf(pinTargets)}
               saving={adding.isPending}
-              problem={adding.error === null ? null : adding.error.message}
+              error={adding.error === null ? null : adding.error.message}
               nowMs={nowMs}
               onSave={async (text, pin) => {
                 const added = await adding.mutateAsync({ text, ...pin }).catch(() => null);
@@ -80,7 +80,9 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
             />
           </div>
         )}
-        {removed !== null && <Removed cluster={cluster} note={removed} onDone={() => setRemoved(null)} />}
+        {removed !== null && (
+          <DeletedNotice cluster={cluster} note={removed} onDone={() => setRemoved(null)} />
+        )}
         {query.error !== null && query.data === undefined && (
           <p role="alert" className="px-5 py-3">
             Could not load notes: {query.error.message}
@@ -89,7 +91,7 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
         {notes.length === 0 && !writing && query.data !== undefined && (
           <p className="px-5 py-3 text-soft">
             No notes in this time range.{' '}
-            {mayWrite
+            {canWrite
               ? 'Notes are pinned to a time or range and are visible to all users.'
               : 'Operators can add notes, which are visible to all users.'}
           </p>
@@ -101,7 +103,7 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
                 key={note.id}
                 cluster={cluster}
                 note={note}
-                choosable={choosable}
+                pinTargets={pinTargets}
                 nowMs={nowMs}
                 onRemoved={setRemoved}
               />
@@ -113,10 +115,10 @@ export function NotesPanel({ cluster, bounds, selection, chosenMs, nowMs }: Note
   );
 }
 
-type RemovedProps = { cluster: string; note: Note; onDone(): void };
+type DeletedNoticeProps = { cluster: string; note: Note; onDone(): void };
 
 /** Offers to undo a deletion. `note` is the deleted revision. */
-function Removed({ cluster, note, onDone }: RemovedProps) {
+function DeletedNotice({ cluster, note, onDone }: DeletedNoticeProps) {
   const restoring = useMutation(editNote(cluster));
   const { id, revision, fromMs, toMs, text } = note;
   return (

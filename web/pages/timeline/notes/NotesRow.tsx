@@ -7,7 +7,7 @@ import { notesRangeOf, notesWithin } from './notes-range.ts';
 type NotesRowProps = {
   cluster: string;
   /** The range in the URL. Notes are fetched for this range, so a pan in progress sends no requests. */
-  settled: Bounds;
+  committedBounds: Bounds;
   bounds: Bounds;
   widthPx: number;
 };
@@ -17,8 +17,8 @@ const MIDDLE_PX = HEAD_ROW_PX / 2;
 /**
  * Draws a flag at the start of each note, and a bar if the note covers a range. `NotesPanel` shows the text.
  */
-export function NotesRow({ cluster, settled, bounds, widthPx }: NotesRowProps) {
-  const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(settled), false));
+export function NotesRow({ cluster, committedBounds, bounds, widthPx }: NotesRowProps) {
+  const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(committedBounds), false));
   return (
     <svg aria-hidden="true" width={widthPx} height={HEAD_ROW_PX} className="absolute inset-0">
       {notesWithin(notes, bounds).map(({ id, fromMs, toMs }) => {

@@ -1,14 +1,14 @@
-import { Moment } from '../../../components/Moment.tsx';
-import type { Pin } from './pins.ts';
+import { Timestamp } from '../../../components/Moment.tsx';
+import type { NotePin } from './pins.ts';
 
-export function PinnedTo({ pin: { fromMs, toMs }, nowMs }: { pin: Pin; nowMs: number }) {
+export function PinnedTo({ pin: { fromMs, toMs }, nowMs }: { pin: NotePin; nowMs: number }) {
   return (
     <>
-      <Moment atMs={fromMs} nowMs={nowMs} />
+      <Timestamp atMs={fromMs} nowMs={nowMs} />
       {toMs !== null && (
         <>
           {' '}
-          to <Moment atMs={toMs} nowMs={nowMs} />
+          to <Timestamp atMs={toMs} nowMs={nowMs} />
         </>
       )}
     </>

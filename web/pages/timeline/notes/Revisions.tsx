@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { revisionsQuery } from '../../../api/notes.ts';
-import { Moment } from '../../../components/Moment.tsx';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { Timestamp } from '../../../components/Moment.tsx';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
 
@@ -18,8 +18,8 @@ export function Revisions({ cluster, id, nowMs }: RevisionsProps) {
       {data.slice(1).map((revision) => (
         <li key={revision.revision} className="text-soft">
           <p className="flex flex-wrap gap-x-3 text-sm text-faint">
-            <Moment atMs={revision.editedAtMs} nowMs={nowMs} />
-            {revision.author !== null && <Foreign text={revision.author} />}
+            <Timestamp atMs={revision.editedAtMs} nowMs={nowMs} />
+            {revision.author !== null && <UntrustedText text={revision.author} />}
             {revision.deleted ? (
               'deleted'
             ) : (

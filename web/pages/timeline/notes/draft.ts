@@ -12,7 +12,7 @@ export function readDraft(name: string): string | null {
   }
 }
 
-function keepDraft(name: string, text: string | null): void {
+function saveDraft(name: string, text: string | null): void {
   try {
     if (text === null) sessionStorage.removeItem(keyOf(name));
     else sessionStorage.setItem(keyOf(name), text);
@@ -31,7 +31,7 @@ export function useDraft(name: string, initial: string): [text: string, keep: (t
     text,
     (next) => {
       setText(next ?? '');
-      keepDraft(name, next);
+      saveDraft(name, next);
     },
   ];
 }

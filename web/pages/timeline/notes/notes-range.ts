@@ -3,13 +3,13 @@ import type { Bounds } from '../../../lib/stretches.ts';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 
 /** The longest range that the proxy accepts. */
-const LONGEST_MS = 400 * DAY_MS;
+const MAX_RANGE_MS = 400 * DAY_MS;
 
 /** Rounds the range to whole hours or days, so that the query key stays stable as time advances. */
 export function notesRangeOf({ fromMs, toMs }: Bounds): Bounds {
   const gridMs = toMs - fromMs < DAY_MS ? HOUR_MS : DAY_MS;
   const endMs = Math.ceil(toMs / gridMs) * gridMs;
-  return { fromMs: Math.max(Math.floor(fromMs / gridMs) * gridMs, endMs - LONGEST_MS), toMs: endMs };
+  return { fromMs: Math.max(Math.floor(fromMs / gridMs) * gridMs, endMs - MAX_RANGE_MS), toMs: endMs };
 }
 
 /** Returns the notes that overlap `bounds`, in their original order. */

@@ -2,24 +2,27 @@ import type { Note } from '~wire/history.ts';
 import type { Bounds } from '../../../lib/stretches.ts';
 
 /** The time range that a note refers to. `toMs` is null for a single point in time. */
-export type Pin = Pick<Note, 'fromMs' | 'toMs'>;
+export type NotePin = Pick<Note, 'fromMs' | 'toMs'>;
 
 export const PIN_KINDS = ['kept', 'moment', 'selection', 'view'] as const;
 /** `kept` is the existing pin of the note being edited. */
 export type PinKind = (typeof PIN_KINDS)[number];
 
-export type Pins = ReadonlyMap<PinKind, Pin>;
+export type NotePinOptions = ReadonlyMap<PinKind, NotePin>;
 
-type Choosable = { kept?: Pin; chosenMs: number | null; selection: Bounds | null; bounds: Bounds };
+type PinTargets = { current?: NotePin; selectedMs: number | null; selection: Bounds | null; bounds: Bounds };
 
-const whole = ({ fromMs, toMs }: Bounds): Pin => ({ fromMs: Math.round(fromMs), toMs: Math.round(toMs) });
+const roundBounds = ({ fromMs, toMs }: Bounds): NotePin => ({
+  fromMs: Math.round(fromMs),
+  toMs: Math.round(toMs),
+});
 
 /** Returns the available pins, most likely choice first. */
-export function pinsOf({ kept, chosenMs, selection, bounds }: Choosable): Pins {
-  const pins = new Map<PinKind, Pin>();
-  if (kept !== undefined) pins.set('kept', { fromMs: kept.fromMs, toMs: kept.toMs });
-  if (selection !== null) pins.set('selection', whole(selection));
-  if (chosenMs !== null) pins.set('moment', { fromMs: chosenMs, toMs: null });
-  pins.set('view', whole(bounds));
+export function pinsOf({ current, selectedMs, selection, bounds }: PinTargets): NotePinOptions {
+  const pins = new Map<PinKind, NotePin>();
+  if (current !== undefined) pins.set('kept', { fromMs: current.fromMs, toMs: current.toMs });
+  if (selection !== null) pins.set('selection', roundBounds(selection));
+  if (selectedMs !== null) pins.set('moment', { fromMs: selectedMs, toMs: null });
+  pins.set('view', roundBounds(bounds));
   return pins;
 }

@@ -1,9 +1,9 @@
 import { type ClusterAvailability, availability, formatShare } from '~domain/availability.ts';
-import { formatMeasured } from '~domain/duration.ts';
-import type { Trails } from '~wire/series.ts';
+import { formatPreciseDuration } from '~domain/duration.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { Suspense, lazy, useMemo } from 'react';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { LEVEL_LOOKS } from '../../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../../lib/levels.ts';
 import type { Bounds } from '../../../lib/stretches.ts';
 import { Choice } from '../../../ui/Choice.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -13,11 +13,11 @@ import { AvailabilityTable } from './AvailabilityTable.tsx';
 
 const Calendar = lazy(async () => ({ default: (await import('./Calendar.tsx')).Calendar }));
 
-const FORM_WORDS = { table: 'Range', calendar: 'By day' } as const;
+const VIEW_LABELS = { table: 'Range', calendar: 'By day' } as const;
 
 type AvailabilityPanelProps = {
   cluster: string;
-  trails: Trails;
+  trails: StatusHistory;
   range: Bounds;
   product: string;
   nowMs: number;
@@ -27,26 +27,26 @@ type AvailabilityPanelProps = {
 export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: AvailabilityPanelProps) {
   const [form, setForm] = useParam(AVAILABILITY_FORM);
   const [sort, setSort] = useParam(AVAILABILITY_SORT);
-  const found = useMemo(() => availability(trails, range.fromMs, range.toMs), [trails, range]);
+  const stats = useMemo(() => availability(trails, range.fromMs, range.toMs), [trails, range]);
   return (
     <Panel
       title="Availability"
       tools={
         <Choice
           label="Availability view"
-          of={AVAILABILITY_FORMS}
-          words={FORM_WORDS}
-          chosen={form}
-          onChoose={setForm}
+          options={AVAILABILITY_FORMS}
+          labels={VIEW_LABELS}
+          selected={form}
+          onSelect={setForm}
           className="ml-auto"
         />
       }
     >
       {form === 'table' ? (
         <>
-          <ClusterLine found={found.cluster} />
+          <ClusterAvailabilityLine stats={stats.cluster} />
           <AvailabilityTable
-            members={found.members}
+            members={stats.members}
             product={product}
             sort={sort}
             onSort={(column) => setSort(AVAILABILITY_SORT.next(sort, column))}
@@ -64,8 +64,8 @@ export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: Av
 const LEVELS = ['degraded', 'critical', 'unknown'] as const;
 
 /** Shows cluster-wide availability, based on the verdict. */
-export function ClusterLine({ found }: { found: ClusterAvailability }) {
-  const { levels, unrecordedMs, availableShare, recordedShare } = found;
+export function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
+  const { levels, unrecordedMs, availableShare, recordedShare } = stats;
   if (availableShare === null) return null;
   return (
     <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
@@ -78,8 +78,8 @@ export function ClusterLine({ found }: { found: ClusterAvailability }) {
       )}
       {LEVELS.filter((level) => levels[level] > 0).map((level) => (
         <span key={level} className="flex items-center gap-1.5 text-soft">
-          <StatusShape shape={LEVEL_LOOKS[level].shape} className="size-3" />
-          {LEVEL_LOOKS[level].word} {formatMeasured(levels[level])}
+          <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />
+          {LEVEL_STYLES[level].label} {formatPreciseDuration(levels[level])}
         </span>
       ))}
     </p>

@@ -6,7 +6,13 @@ import type { Sort } from '../../../lib/rows.ts';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
 import { AVAILABILITY_COLUMNS, type AvailabilityColumn } from '../../../url/review.ts';
-import { NONE, availabilityRows, lasting, missedMs, unknownWords } from './availability-rows.ts';
+import {
+  EMPTY_CELL,
+  availabilityRows,
+  formatDurationCell,
+  downtimeMs,
+  formatNoData,
+} from './availability-rows.ts';
 
 type AvailabilityTableProps = {
   members: readonly MemberAvailability[];
@@ -23,12 +29,12 @@ export function AvailabilityTable({ members, product, sort, onSort }: Availabili
       rows={useMemo(() => availabilityRows(members, sort), [members, sort])}
       keyOf={nameOf}
       columns={AVAILABILITY_COLUMNS}
-      looks={useMemo(() => looksOf(product), [product])}
+      columnDefs={useMemo(() => createColumns(product), [product])}
       head="name"
       sort={sort}
       onSort={onSort}
-      guessPx={guessPx}
-      headed
+      estimateHeightPx={guessPx}
+      alwaysShowHeader
       className="flex-1"
     />
   );
@@ -37,9 +43,11 @@ export function AvailabilityTable({ members, product, sort, onSort }: Availabili
 const nameOf = ({ member }: MemberAvailability): string => member;
 const guessPx = (_row: MemberAvailability, stacked: boolean): number => (stacked ? 63 : 35);
 
-function looksOf(product: string): Readonly<Record<AvailabilityColumn, TableColumn<MemberAvailability>>> {
+function createColumns(
+  product: string,
+): Readonly<Record<AvailabilityColumn, TableColumn<MemberAvailability>>> {
   /** On narrow screens, each cell includes its column label and empty cells are hidden. */
-  const told = (label: string, textOf: (row: MemberAvailability) => string) => ({
+  const textColumn = (label: string, textOf: (row: MemberAvailability) => string) => ({
     label,
     track: 'minmax(5.5rem,1fr)',
     narrow: 'text-soft max-md:col-span-3 max-md:text-sm max-md:has-[[data-none]]:hidden',
@@ -48,7 +56,7 @@ function looksOf(product: string): Readonly<Record<AvailabilityColumn, TableColu
       return (
         <>
           <span className="mr-1.5 text-faint md:hidden">{label}</span>
-          <span data-none={text === NONE || undefined}>{text}</span>
+          <span data-none={text === EMPTY_CELL || undefined}>{text}</span>
         </>
       );
     },
@@ -71,16 +79,16 @@ function looksOf(product: string): Readonly<Record<AvailabilityColumn, TableColu
         </span>
       ),
     },
-    silent: told('Unreachable', (row) => lasting(missedMs(row))),
-    unknown: told('No data', unknownWords),
-    online: told(`${product}: Online`, ({ onlineShare }) => formatShare(onlineShare)),
-    offline: told(`${product}: Offline`, ({ lxd }) => lasting(lxd.offline)),
-    evacuated: told('Evacuated', ({ lxd }) => lasting(lxd.evacuated)),
+    silent: textColumn('Unreachable', (row) => formatDurationCell(downtimeMs(row))),
+    unknown: textColumn('No data', formatNoData),
+    online: textColumn(`${product}: Online`, ({ onlineShare }) => formatShare(onlineShare)),
+    offline: textColumn(`${product}: Offline`, ({ lxd }) => formatDurationCell(lxd.offline)),
+    evacuated: textColumn('Evacuated', ({ lxd }) => formatDurationCell(lxd.evacuated)),
   };
 }
 
 /** Minimum segment width, so that short outages stay visible. */
-const LEAST_PERCENT = 1.5;
+const MIN_SEGMENT_PERCENT = 1.5;
 
 /**
  * A stacked bar of probe results. It is hidden from screen readers because the adjacent cells have the same
@@ -88,7 +96,7 @@ const LEAST_PERCENT = 1.5;
  */
 function Bar({ row: { ours, presentMs } }: { row: MemberAvailability }) {
   const part = (ms: number): number =>
-    ms === 0 ? 0 : Math.max(LEAST_PERCENT, (ms / Math.max(1, presentMs)) * 100);
+    ms === 0 ? 0 : Math.max(MIN_SEGMENT_PERCENT, (ms / Math.max(1, presentMs)) * 100);
   return (
     <span
       aria-hidden="true"

@@ -1,22 +1,22 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { type PointerEvent, useMemo, useRef, useState } from 'react';
 import { Link, useNavigate } from 'react-router';
-import { type Availability, byDay } from '~domain/availability.ts';
-import type { Shape } from '~domain/witness.ts';
-import { rangeTrailsQuery } from '../../../api/history-queries.ts';
+import { type Availability, availabilityByDay } from '~domain/availability.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
+import { rangeStatusHistoryQuery } from '../../../api/history-queries.ts';
 import { compareNatural } from '../../../lib/natural.ts';
-import type { Piece } from '../../../lib/stretches.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
-import { useRowsInSight } from '../../../ui/useRowsInSight.ts';
+import type { PixelSegment } from '../../../lib/stretches.ts';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { useVirtualRows } from '../../../ui/useRowsInSight.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useZone } from '../../../url/display.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { Track } from '../../../components/lanes/Track.tsx';
 import { StatusEntry } from '../Legend.tsx';
 import { statusBands } from '../../../components/lanes/bands.ts';
-import { type DayPlace, stepDay } from './calendar-keys.ts';
-import { clusterDayShape, clusterDayWords, memberDayShape, memberDayWords } from './day-words.ts';
-import { dayWords, lastDays, monthsOf } from './days.ts';
+import { type CalendarPosition, stepDay } from './calendar-keys.ts';
+import { clusterDayShape, clusterDayLabel, memberDayShape, memberDayLabel } from './day-words.ts';
+import { formatCalendarDay, lastDays, monthsOf } from './days.ts';
 
 const ROW_PX = 26;
 const MONTHS_PX = 18;
@@ -25,9 +25,9 @@ const LABEL_PX = { wide: 168, narrow: 96 } as const;
 const NARROW_PX = 640;
 const DAYS = { wide: 90, narrow: 30 } as const;
 
-const guessPx = (): number => ROW_PX;
+const estimateHeightPx = (): number => ROW_PX;
 
-const MARKS: readonly (readonly [Shape, string])[] = [
+const LEGEND: readonly (readonly [StatusShapeKind, string])[] = [
   ['online', 'reachable for all recorded time'],
   ['attention', 'unreachable under 1% of the day'],
   ['offline', 'unreachable 1% or more'],
@@ -37,7 +37,7 @@ const MARKS: readonly (readonly [Shape, string])[] = [
 type CalendarProps = { cluster: string; product: string; nowMs: number };
 
 /** `name` is null for the cluster row. */
-type Row = { name: string | null; shapes: readonly (Shape | null)[] };
+type Row = { name: string | null; shapes: readonly (StatusShapeKind | null)[] };
 
 /** Shows daily availability for each member. Days follow the selected time zone. */
 export function Calendar({ cluster, product, nowMs }: CalendarProps) {
@@ -45,32 +45,32 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   const navigate = useNavigate();
   const scroller = useRef<HTMLDivElement>(null);
   const { ref, size } = useSize();
-  const [place, setPlace] = useState<DayPlace | null>(null);
+  const [position, setPosition] = useState<CalendarPosition | null>(null);
   const narrow = size !== null && size.widthPx < NARROW_PX;
   const labelPx = narrow ? LABEL_PX.narrow : LABEL_PX.wide;
   const widthPx = Math.max(1, (size?.widthPx ?? 0) - labelPx - 20);
   const all = useDays(cluster, useLastDays(DAYS.wide, nowMs));
   const days = useMemo(() => (narrow ? all.slice(-DAYS.narrow) : all), [all, narrow]);
   const rows = useMemo(() => rowsOf(days), [days]);
-  const lanes = useRowsInSight({ count: rows.length, scroller, keyOf: String, guessPx });
+  const lanes = useVirtualRows({ count: rows.length, scroller, keyOf: String, estimateHeightPx });
 
-  const placeOf = (event: PointerEvent): DayPlace | null => {
+  const positionOf = (event: PointerEvent): CalendarPosition | null => {
     const box = event.currentTarget.getBoundingClientRect();
     const day = Math.floor(((event.clientX - box.left - labelPx) / widthPx) * days.length);
     const row = Math.floor((event.clientY - box.top) / ROW_PX);
     return day < 0 || day >= days.length || row < 0 || row >= rows.length ? null : { row, day };
   };
-  const chosen = place === null ? undefined : days[place.day];
+  const activeDay = position === null ? undefined : days[position.day];
   const dayPath = (day: Availability): string =>
     reviewPaths.timelineOf(cluster, { fromMs: day.fromMs, toMs: Math.min(day.toMs, nowMs) });
   const onKey = (key: string): boolean => {
-    if (key === 'Enter' && chosen !== undefined) {
-      void navigate(dayPath(chosen));
+    if (key === 'Enter' && activeDay !== undefined) {
+      void navigate(dayPath(activeDay));
       return true;
     }
-    const next = stepDay(key, place, { days: days.length, rows: rows.length });
+    const next = stepDay(key, position, { days: days.length, rows: rows.length });
     if (next === undefined) return false;
-    setPlace(next);
+    setPosition(next);
     if (next !== null) lanes.scrollTo(next.row, MONTHS_PX);
     return true;
   };
@@ -83,13 +83,18 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
         aria-label="Day"
         className="flex min-h-10 flex-wrap items-center gap-x-3 border-b border-line px-5 py-1.5 text-sm"
       >
-        {place === null || chosen === undefined ? (
+        {position === null || activeDay === undefined ? (
           <span className="text-faint">
-            {dayWords(days[0]?.fromMs ?? nowMs, zone)} to today. Hover over a day or use the arrow keys for
-            details.
+            {formatCalendarDay(days[0]?.fromMs ?? nowMs, zone)} to today. Hover over a day or use the arrow
+            keys for details.
           </span>
         ) : (
-          <DayTold day={chosen} name={rows[place.row]?.name ?? null} product={product} to={dayPath(chosen)} />
+          <DayDetails
+            day={activeDay}
+            name={rows[position.row]?.name ?? null}
+            product={product}
+            to={dayPath(activeDay)}
+          />
         )}
       </p>
       <div
@@ -99,8 +104,8 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
         aria-label="Days: use the left and right arrows to move between days, up and down to move between members, and Enter to open a day"
         tabIndex={0}
         onKeyDown={(event) => {
-          const ours = event.target === event.currentTarget;
-          if (ours && !event.ctrlKey && !event.metaKey && !event.altKey && onKey(event.key))
+          const isOwnEvent = event.target === event.currentTarget;
+          if (isOwnEvent && !event.ctrlKey && !event.metaKey && !event.altKey && onKey(event.key))
             event.preventDefault();
         }}
         className="max-h-[70dvh] min-h-0 flex-1 overflow-x-hidden overflow-y-auto py-2 outline-offset-[-2px]"
@@ -119,9 +124,9 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
           ref={ref}
           style={{ height: lanes.heightPx }}
           className="relative cursor-pointer select-none"
-          onPointerMove={(event) => setPlace(placeOf(event))}
-          onPointerDown={(event) => setPlace(placeOf(event))}
-          onDoubleClick={() => chosen !== undefined && void navigate(dayPath(chosen))}
+          onPointerMove={(event) => setPosition(positionOf(event))}
+          onPointerDown={(event) => setPosition(positionOf(event))}
+          onDoubleClick={() => activeDay !== undefined && void navigate(dayPath(activeDay))}
         >
           {lanes.rows.map(({ index, topPx }) => {
             const row = rows[index];
@@ -130,14 +135,19 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
               <div
                 key={row.name ?? ''}
                 style={{ top: topPx, height: ROW_PX }}
-                className={`absolute inset-x-0 flex items-center ${place?.row === index ? 'bg-hover' : ''}`}
+                className={`absolute inset-x-0 flex items-center ${position?.row === index ? 'bg-hover' : ''}`}
               >
                 <span style={{ width: labelPx }} className="one-line shrink-0 pr-3 pl-5 text-sm">
-                  {row.name === null ? 'Cluster' : <Foreign text={row.name} />}
+                  {row.name === null ? 'Cluster' : <UntrustedText text={row.name} />}
                 </span>
                 <svg aria-hidden="true" width={widthPx} height={ROW_PX} className="shrink-0">
-                  {place?.row === index && (
-                    <rect x={place.day * cellPx} width={cellPx} height={ROW_PX} className="fill-accent/25" />
+                  {position?.row === index && (
+                    <rect
+                      x={position.day * cellPx}
+                      width={cellPx}
+                      height={ROW_PX}
+                      className="fill-accent/25"
+                    />
                   )}
                   <Track pieces={piecesOf(row.shapes, cellPx)} bands={BANDS} />
                 </svg>
@@ -150,8 +160,8 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
         aria-label="Calendar legend"
         className="flex shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-t border-line px-5 py-2 text-sm text-soft"
       >
-        {MARKS.map(([shape, words]) => (
-          <StatusEntry key={shape} shape={shape} words={words} />
+        {LEGEND.map(([shape, label]) => (
+          <StatusEntry key={shape} shape={shape} label={label} />
         ))}
       </ul>
     </>
@@ -170,12 +180,14 @@ function useLastDays(count: number, nowMs: number): readonly number[] {
 /** Fetches the status history once, and refetches when the event stream reports new data. */
 function useDays(cluster: string, midnights: readonly number[]): readonly Availability[] {
   const fromMs = midnights[0] ?? 0;
-  const { data: trails } = useSuspenseQuery(rangeTrailsQuery(cluster, { fromMs, toMs: null, tail: '' }));
-  return useMemo(() => byDay(trails, midnights), [trails, midnights]);
+  const { data: trails } = useSuspenseQuery(
+    rangeStatusHistoryQuery(cluster, { fromMs, toMs: null, tail: '' }),
+  );
+  return useMemo(() => availabilityByDay(trails, midnights), [trails, midnights]);
 }
 
 function rowsOf(days: readonly Availability[]): Row[] {
-  const byName = new Map<string, (Shape | null)[]>();
+  const byName = new Map<string, (StatusShapeKind | null)[]>();
   for (const [index, { members }] of days.entries()) {
     for (const member of members) {
       const shapes = byName.get(member.member) ?? days.map(() => null);
@@ -191,35 +203,38 @@ function rowsOf(days: readonly Availability[]): Row[] {
 }
 
 /** Leaves a gap between days so that each cell is distinct. */
-function piecesOf(shapes: readonly (Shape | null)[], cellPx: number): Map<Shape, Piece[]> {
-  const pieces = new Map<Shape, Piece[]>();
+function piecesOf(
+  shapes: readonly (StatusShapeKind | null)[],
+  cellPx: number,
+): Map<StatusShapeKind, PixelSegment[]> {
+  const pieces = new Map<StatusShapeKind, PixelSegment[]>();
   for (const [day, shape] of shapes.entries()) {
     if (shape === null) continue;
     const [x, end] = [Math.round(day * cellPx), Math.round((day + 1) * cellPx)];
     const piece = { x, end: Math.max(x + 1, end - 2) };
-    const known = pieces.get(shape);
-    if (known === undefined) pieces.set(shape, [piece]);
-    else known.push(piece);
+    const existing = pieces.get(shape);
+    if (existing === undefined) pieces.set(shape, [piece]);
+    else existing.push(piece);
   }
   return pieces;
 }
 
-type DayToldProps = { day: Availability; name: string | null; product: string; to: string };
+type DayDetailsProps = { day: Availability; name: string | null; product: string; to: string };
 
-function DayTold({ day, name, product, to }: DayToldProps) {
+function DayDetails({ day, name, product, to }: DayDetailsProps) {
   const zone = useZone();
   const member = name === null ? undefined : day.members.find((each) => each.member === name);
-  const words =
+  const label =
     name === null
-      ? clusterDayWords(day.cluster)
+      ? clusterDayLabel(day.cluster)
       : member === undefined
         ? 'not a member'
-        : memberDayWords(member, product);
+        : memberDayLabel(member, product);
   return (
     <>
-      <span className="font-medium whitespace-nowrap">{dayWords(day.fromMs, zone)}</span>
-      <span className="one-line max-w-48">{name === null ? 'Cluster' : <Foreign text={name} />}</span>
-      <span className="text-soft">{words}</span>
+      <span className="font-medium whitespace-nowrap">{formatCalendarDay(day.fromMs, zone)}</span>
+      <span className="one-line max-w-48">{name === null ? 'Cluster' : <UntrustedText text={name} />}</span>
+      <span className="text-soft">{label}</span>
       <Link to={to} className="ml-auto text-accent hover:underline">
         Show this day
       </Link>

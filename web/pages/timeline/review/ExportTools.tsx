@@ -1,4 +1,4 @@
-import type { Line } from '~domain/summary.ts';
+import type { SummaryEntry } from '~domain/summary.ts';
 import { formatFull } from '../../../lib/instant.ts';
 import type { Bounds } from '../../../lib/stretches.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
@@ -9,13 +9,13 @@ import { summaryMarkdown } from './summary-markdown.ts';
 type ExportToolsProps = {
   cluster: string;
   name: string;
-  lines: readonly Line[];
+  lines: readonly SummaryEntry[];
   range: Bounds;
   /** Permalink to this view, with an absolute time range. */
   link: string;
 };
 
-const FORMAT_WORDS = { md: 'Markdown', csv: 'CSV', json: 'JSON' } as const;
+const FORMAT_LABELS = { md: 'Markdown', csv: 'CSV', json: 'JSON' } as const;
 const button =
   'flex h-6 items-center rounded-sm border border-line bg-surface px-1.5 text-sm text-soft hover:border-edge hover:bg-hover hover:text-ink';
 
@@ -28,10 +28,10 @@ export function ExportTools({ cluster, name, lines, range, link }: ExportToolsPr
     <>
       <CopyButton
         label="Copy summary as Markdown"
-        word="Markdown"
+        caption="Markdown"
         text={summaryMarkdown(heading, lines, link)}
       />
-      <CopyButton label="Copy link to this view" word="Link" text={link} />
+      <CopyButton label="Copy link to this view" caption="Link" text={link} />
       <span className="ml-auto flex items-center gap-2 text-sm text-faint">
         <span id="export-word">Export all as</span>
         <span role="group" aria-labelledby="export-word" className="flex gap-1">
@@ -42,7 +42,7 @@ export function ExportTools({ cluster, name, lines, range, link }: ExportToolsPr
               download
               className={button}
             >
-              {FORMAT_WORDS[format]}
+              {FORMAT_LABELS[format]}
             </a>
           ))}
         </span>

@@ -1,48 +1,48 @@
 import type { ReactNode } from 'react';
-import type { Trails } from '~wire/series.ts';
-import { sawNothing } from '~domain/recording-gap.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { isUnrecordedGap } from '~domain/recording-gap.ts';
 import { compareNatural } from '../../../lib/natural.ts';
-import { type Bounds, endedAt, stretchesOf } from '../../../lib/stretches.ts';
-import { Foreign } from '../../../ui/Foreign.tsx';
+import { type Bounds, endedAt, toIntervals } from '../../../lib/stretches.ts';
+import { UntrustedText } from '../../../ui/Foreign.tsx';
 import { Axis } from '../Axis.tsx';
 import { Gaps } from '../Gaps.tsx';
 import { Leadership } from '../../../components/lanes/Leadership.tsx';
 import { MemberLane } from '../../../components/lanes/MemberLane.tsx';
 import { Grid } from '../../../components/lanes/Overlays.tsx';
-import { Ground, TrackTextures } from '../../../components/lanes/Track.tsx';
+import { PatternScope, TrackTextures } from '../../../components/lanes/Track.tsx';
 import { VerdictRow } from '../VerdictRow.tsx';
 import { HEAD_ROW_PX } from '../geometry.ts';
-import { lanesOf, wasThere } from '../../../components/lanes/member-lanes.ts';
+import { lanesOf, wasMember } from '../../../components/lanes/member-lanes.ts';
 import { useTicks } from '../useTicks.ts';
 
 /** These two widths fill an A4 page between its margins at 96 px per inch. */
 const LABEL_PX = 110;
 const LINE_PX = 580;
-const WITNESSES = { status: true, ours: true };
+const SOURCES = { status: true, ours: true };
 
 /** Renders the lanes for printing. They are not virtualized and can span several pages. */
-export function PrintLanes({ trails, bounds }: { trails: Trails; bounds: Bounds }) {
+export function PrintLanes({ trails, bounds }: { trails: StatusHistory; bounds: Bounds }) {
   const line = { bounds, widthPx: LINE_PX };
   const { ticks, stepMs } = useTicks(line);
   const endMs = trails.toMs;
   const levels = endedAt(
-    stretchesOf(trails.levels, ({ level }) => level),
+    toIntervals(trails.levels, ({ level }) => level),
     'unknown',
     endMs,
     endMs,
   );
   const leaders = endedAt(
-    stretchesOf(trails.leaders, ({ member }) => member),
+    toIntervals(trails.leaders, ({ member }) => member),
     null,
     endMs,
     endMs,
   );
   const gaps = trails.blind
-    .filter(sawNothing)
+    .filter(isUnrecordedGap)
     .map(({ fromMs, toMs, cause }) => ({ fromMs, toMs: toMs ?? endMs, value: cause, open: false }));
   const laneOf = lanesOf(trails.members);
   return (
-    <Ground value="paper">
+    <PatternScope value="paper">
       <TrackTextures />
       <Row label="">
         <Axis {...line} ticks={ticks} stepMs={stepMs} />
@@ -53,9 +53,9 @@ export function PrintLanes({ trails, bounds }: { trails: Trails; bounds: Bounds 
       {Object.keys(trails.members)
         .toSorted(compareNatural)
         .map((name) => ({ name, member: null, lane: laneOf(name) }))
-        .filter(({ lane }) => wasThere(lane, bounds))
+        .filter(({ lane }) => wasMember(lane, bounds))
         .map((row) => (
-          <Row key={row.name} label={<Foreign text={row.name} />}>
+          <Row key={row.name} label={<UntrustedText text={row.name} />}>
             <Grid {...line} ticks={ticks} firstMs={bounds.fromMs} />
             <MemberLane
               {...line}
@@ -63,15 +63,15 @@ export function PrintLanes({ trails, bounds }: { trails: Trails; bounds: Bounds 
               endMs={endMs}
               lxdMs={endMs}
               oursMs={endMs}
-              happenings={[]}
-              shown={WITNESSES}
+              events={[]}
+              shown={SOURCES}
               rowPx={HEAD_ROW_PX}
             />
             <Leadership {...line} leaders={leaders} rows={[row]} rowPx={HEAD_ROW_PX} topPx={0} />
             <Gaps {...line} gaps={gaps} />
           </Row>
         ))}
-    </Ground>
+    </PatternScope>
   );
 }
 

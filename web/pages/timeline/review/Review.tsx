@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
-import type { Trails } from '~wire/series.ts';
-import { summarise } from '~domain/summary.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { summarize } from '~domain/summary.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import type { Bounds } from '../../../lib/stretches.ts';
 import { reviewPaths } from '../../../url/review-paths.ts';
@@ -13,11 +13,11 @@ import { AvailabilityPanel } from './AvailabilityPanel.tsx';
 import { ExportTools } from './ExportTools.tsx';
 import { PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
-import { onHost } from '../../../url/root.ts';
+import { withBasePath } from '../../../url/root.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
-export type ReviewPast = {
-  trails: Trails;
+export type ReviewHistory = {
+  trails: StatusHistory;
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   completeFromMs: number;
@@ -27,10 +27,10 @@ type ReviewProps = {
   cluster: string;
   name: string;
   product: string;
-  past: ReviewPast;
+  history: ReviewHistory;
   bounds: Bounds;
   selection: Bounds | null;
-  chosenMs: number | null;
+  selectedMs: number | null;
   nowMs: number;
 };
 
@@ -39,11 +39,15 @@ type ReviewProps = {
  * selection.
  */
 export function Review(props: ReviewProps) {
-  const { cluster, name, product, past, bounds, selection, chosenMs, nowMs } = props;
+  const { cluster, name, product, history, bounds, selection, selectedMs, nowMs } = props;
   const range = selection ?? bounds;
   const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
-  const lines = useMemo(() => summarise({ ...past, notes }, range.fromMs, range.toMs), [past, notes, range]);
-  const link = location.origin + onHost(reviewPaths.timelineOf(cluster, bounds, selection ?? undefined));
+  const lines = useMemo(
+    () => summarize({ ...history, notes }, range.fromMs, range.toMs),
+    [history, notes, range],
+  );
+  const link =
+    location.origin + withBasePath(reviewPaths.timelineOf(cluster, bounds, selection ?? undefined));
   return (
     <>
       <div className="review-beside">
@@ -51,8 +55,8 @@ export function Review(props: ReviewProps) {
           cluster={cluster}
           lines={lines}
           range={range}
-          marked={selection !== null}
-          completeFromMs={past.completeFromMs}
+          isSelection={selection !== null}
+          completeFromMs={history.completeFromMs}
           nowMs={nowMs}
         >
           <ExportTools cluster={cluster} name={name} lines={lines} range={range} link={link} />
@@ -61,13 +65,13 @@ export function Review(props: ReviewProps) {
           cluster={cluster}
           bounds={bounds}
           selection={selection}
-          chosenMs={chosenMs}
+          selectedMs={selectedMs}
           nowMs={nowMs}
         />
       </div>
       <AvailabilityPanel
         cluster={cluster}
-        trails={past.trails}
+        trails={history.trails}
         range={range}
         product={product}
         nowMs={nowMs}
@@ -75,7 +79,7 @@ export function Review(props: ReviewProps) {
       <PrintReport
         name={name}
         product={product}
-        past={past}
+        history={history}
         notes={notesWithin(notes, range)}
         lines={lines}
         range={range}

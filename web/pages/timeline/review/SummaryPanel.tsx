@@ -1,23 +1,23 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
-import { formatMeasured } from '~domain/duration.ts';
-import type { Line, LineKind } from '~domain/summary.ts';
-import type { Shape } from '~domain/witness.ts';
-import { Moment } from '../../../components/Moment.tsx';
+import { formatPreciseDuration } from '~domain/duration.ts';
+import type { SummaryEntry, SummaryLineKind } from '~domain/summary.ts';
+import type { StatusShapeKind } from '~domain/witness.ts';
+import { Timestamp } from '../../../components/Moment.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import type { Bounds } from '../../../lib/stretches.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
-import { folded } from './folded.ts';
+import { collapseLines } from './folded.ts';
 
 type SummaryPanelProps = {
   cluster: string;
-  lines: readonly Line[];
+  lines: readonly SummaryEntry[];
   range: Bounds;
   /** True if `range` is the user's selection, false if it is the visible range. */
-  marked: boolean;
+  isSelection: boolean;
   /** Changes and events before this time may be missing. */
   completeFromMs: number;
   nowMs: number;
@@ -25,7 +25,7 @@ type SummaryPanelProps = {
 };
 
 /** Status icon for each kind of line. Other kinds get a plain bullet. */
-const SHAPES: Readonly<Partial<Record<LineKind, Shape>>> = {
+const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
   critical: 'offline',
   degraded: 'attention',
   unknown: 'unknown',
@@ -40,11 +40,11 @@ const SHAPES: Readonly<Partial<Record<LineKind, Shape>>> = {
 };
 
 export function SummaryPanel(props: SummaryPanelProps) {
-  const { cluster, lines, range, marked, completeFromMs, nowMs, children } = props;
+  const { cluster, lines, range, isSelection, completeFromMs, nowMs, children } = props;
   return (
     <Panel
       title="Summary"
-      count={marked ? 'of the selection' : 'of the visible range'}
+      count={isSelection ? 'of the selection' : 'of the visible range'}
       tools={
         <Link
           to={reviewPaths.compare(cluster, range.fromMs, range.toMs)}
@@ -55,13 +55,13 @@ export function SummaryPanel(props: SummaryPanelProps) {
       }
     >
       <p className="px-5 pt-3 text-sm text-soft">
-        <Moment atMs={range.fromMs} nowMs={nowMs} /> to <Moment atMs={range.toMs} nowMs={nowMs} />,{' '}
-        {formatMeasured(range.toMs - range.fromMs)}
+        <Timestamp atMs={range.fromMs} nowMs={nowMs} /> to <Timestamp atMs={range.toMs} nowMs={nowMs} />,{' '}
+        {formatPreciseDuration(range.toMs - range.fromMs)}
       </p>
       <SummaryLines lines={lines} />
       {completeFromMs > range.fromMs && (
         <p className="px-5 pb-3 text-sm text-soft">
-          Too many events. Changes and events before <Moment atMs={completeFromMs} nowMs={nowMs} /> are not
+          Too many events. Changes and events before <Timestamp atMs={completeFromMs} nowMs={nowMs} /> are not
           included. Select a shorter range.
         </p>
       )}
@@ -73,18 +73,18 @@ export function SummaryPanel(props: SummaryPanelProps) {
 }
 
 /** Number of lines of each kind shown before the list is expanded. */
-const FIRST_LINES = 4;
+const MAX_LINES_PER_KIND = 4;
 
-export function SummaryLines({ lines }: { lines: readonly Line[] }) {
+export function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
   const [all, setAll] = useState(false);
   if (lines.length === 0) {
     return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
   }
-  const shown = folded(lines, all ? lines.length : FIRST_LINES);
+  const visible = collapseLines(lines, all ? lines.length : MAX_LINES_PER_KIND);
   return (
     <div className="px-5 py-3">
       <ul aria-label="Summary of events" className="flex flex-col gap-1.5">
-        {shown.map((each) =>
+        {visible.map((each) =>
           each.line === null ? (
             <li key={each.kind} className="pl-6 text-soft">
               and {each.more} more like this
@@ -94,7 +94,7 @@ export function SummaryLines({ lines }: { lines: readonly Line[] }) {
           ),
         )}
       </ul>
-      {shown.length < lines.length && (
+      {visible.length < lines.length && (
         <Button look="link" onClick={() => setAll(true)} className="mt-1.5 ml-6">
           Show all {lines.length} lines
         </Button>
@@ -103,7 +103,7 @@ export function SummaryLines({ lines }: { lines: readonly Line[] }) {
   );
 }
 
-function SummaryLine({ line: { kind, text, members } }: { line: Line }) {
+function SummaryLine({ line: { kind, text, members } }: { line: SummaryEntry }) {
   const shape = SHAPES[kind];
   return (
     <li className="flex gap-2.5">

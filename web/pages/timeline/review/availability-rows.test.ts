@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { MemberAvailability } from '~domain/availability.ts';
-import { availabilityRows, missedMs } from './availability-rows.ts';
+import { availabilityRows, downtimeMs } from './availability-rows.ts';
 
 const row = (
   member: string,
@@ -46,5 +46,5 @@ describe('members', () => {
   );
 
   test('missed what was silent and what was wrong', () =>
-    expect(MEMBERS.map(missedMs)).toEqual([0, 0, 600, 0, 0]));
+    expect(MEMBERS.map(downtimeMs)).toEqual([0, 0, 600, 0, 0]));
 });

@@ -1,7 +1,7 @@
 /** Keyboard navigation for the availability calendar. */
 
 /** Both indexes are zero-based. The last day is today. */
-export type DayPlace = { row: number; day: number };
+export type CalendarPosition = { row: number; day: number };
 
 const PAGE_ROWS = 10;
 const WEEK_DAYS = 7;
@@ -9,11 +9,11 @@ const WEEK_DAYS = 7;
 /** Returns the new position, null to clear the position, or undefined if the key has no binding. */
 export function stepDay(
   key: string,
-  place: DayPlace | null,
+  position: CalendarPosition | null,
   { days, rows }: { days: number; rows: number },
-): DayPlace | null | undefined {
-  const from = place ?? { row: 0, day: days };
-  const to = (row: number, day: number): DayPlace => ({
+): CalendarPosition | null | undefined {
+  const from = position ?? { row: 0, day: days };
+  const to = (row: number, day: number): CalendarPosition => ({
     row: Math.min(Math.max(row, 0), rows - 1),
     day: Math.min(Math.max(day, 0), days - 1),
   });
@@ -25,7 +25,7 @@ export function stepDay(
     case 'ArrowUp':
       return to(from.row - 1, from.day);
     case 'ArrowDown':
-      return to(from.row + (place === null ? 0 : 1), from.day);
+      return to(from.row + (position === null ? 0 : 1), from.day);
     case 'PageUp':
       return to(from.row - PAGE_ROWS, from.day);
     case 'PageDown':
@@ -39,7 +39,7 @@ export function stepDay(
     case ']':
       return to(from.row, from.day + WEEK_DAYS);
     case 'Escape':
-      return place === null ? undefined : null;
+      return position === null ? undefined : null;
     default:
       return undefined;
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { MemberAvailability } from '~domain/availability.ts';
-import { clusterDayShape, clusterDayWords, memberDayShape, memberDayWords } from './day-words.ts';
+import { clusterDayShape, clusterDayLabel, memberDayShape, memberDayLabel } from './day-words.ts';
 
 const DAY_MS = 86_400_000;
 const MINUTE_MS = 60_000;
@@ -39,7 +39,7 @@ describe('a day of a member', () => {
     [{ absent: DAY_MS }, 'not a member'],
     // With too little data, the label shows a duration instead of a percentage.
     [{ unknown: DAY_MS - MINUTE_MS }, 'reachable 1 min · no data 23 h 59 min'],
-  ])('with %j: %s', (differs, words) => expect(memberDayWords(day(differs), 'LXD')).toBe(words));
+  ])('with %j: %s', (differs, words) => expect(memberDayLabel(day(differs), 'LXD')).toBe(words));
 });
 
 describe('a day of the cluster', () => {
@@ -55,7 +55,7 @@ describe('a day of the cluster', () => {
   });
 
   test('is told in words', () => {
-    expect(clusterDayWords(found)).toBe('available 100% · Degraded 1 min');
-    expect(clusterDayWords(nothing)).toBe('no data');
+    expect(clusterDayLabel(found)).toBe('available 100% · Degraded 1 min');
+    expect(clusterDayLabel(nothing)).toBe('no data');
   });
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
-import { dayWords, lastDays, monthsOf } from './days.ts';
+import { formatCalendarDay, lastDays, monthsOf } from './days.ts';
 
 const lengthsH = (midnights: readonly number[]): number[] =>
   midnights.slice(1).map((atMs, index) => (atMs - (midnights[index] ?? 0)) / HOUR_MS);
@@ -64,7 +64,7 @@ test('days follow each other, and the last holds the moment', () => {
 test('days and months are called by the calendar of the zone', () => {
   const starts = lastDays(3, at('2026-11-01T12:00Z'), 'Europe/Berlin');
   expect(monthsOf(starts, 'Europe/Berlin')).toEqual([{ day: 2, name: 'Nov' }]);
-  expect(starts.slice(0, 3).map((startMs) => dayWords(startMs, 'Europe/Berlin'))).toEqual([
+  expect(starts.slice(0, 3).map((startMs) => formatCalendarDay(startMs, 'Europe/Berlin'))).toEqual([
     'Fri 30 Oct 2026',
     'Sat 31 Oct 2026',
     'Sun 1 Nov 2026',

@@ -21,7 +21,7 @@ export function lastDays(count: number, atMs: number, zone: Zone): number[] {
   return Array.from({ length: count + 1 }, (_, index) => startOf(last - count + 1 + index, zone));
 }
 
-const DAY_WORDS = new Intl.DateTimeFormat('en-GB', {
+const DAY_FORMAT = new Intl.DateTimeFormat('en-GB', {
   timeZone: 'UTC',
   weekday: 'short',
   day: 'numeric',
@@ -30,14 +30,14 @@ const DAY_WORDS = new Intl.DateTimeFormat('en-GB', {
 });
 
 /** Formats a date as `Wed 25 Nov 2026`. */
-export const dayWords = (startMs: number, zone: Zone): string =>
-  DAY_WORDS.format(clockOf(startMs, zone)).replace(',', '');
+export const formatCalendarDay = (startMs: number, zone: Zone): string =>
+  DAY_FORMAT.format(clockOf(startMs, zone)).replace(',', '');
 
-const MONTH = new Intl.DateTimeFormat('en-GB', { timeZone: 'UTC', month: 'short' });
+const MONTH_FORMAT = new Intl.DateTimeFormat('en-GB', { timeZone: 'UTC', month: 'short' });
 
 /** Returns the index and month name of each day that is the first of a month. */
 export const monthsOf = (startsMs: readonly number[], zone: Zone): { day: number; name: string }[] =>
   startsMs.flatMap((startMs, day) => {
     const clockMs = clockOf(startMs, zone);
-    return new Date(clockMs).getUTCDate() === 1 ? [{ day, name: MONTH.format(clockMs) }] : [];
+    return new Date(clockMs).getUTCDate() === 1 ? [{ day, name: MONTH_FORMAT.format(clockMs) }] : [];
   });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Line } from '~domain/summary.ts';
-import { folded } from './folded.ts';
+import type { SummaryEntry } from '~domain/summary.ts';
+import { collapseLines } from './folded.ts';
 
-const lines = (kind: Line['kind'], count: number): Line[] =>
+const lines = (kind: SummaryEntry['kind'], count: number): SummaryEntry[] =>
   Array.from({ length: count }, (_, index) => ({
     kind,
     text: `${kind} ${index}`,
@@ -11,8 +11,10 @@ const lines = (kind: Line['kind'], count: number): Line[] =>
     ms: null,
   }));
 
-const told = (all: readonly Line[], most: number): string[] =>
-  folded(all, most).map((each) => (each.line === null ? `${each.more} more ${each.kind}` : each.line.text));
+const told = (all: readonly SummaryEntry[], most: number): string[] =>
+  collapseLines(all, most).map((each) =>
+    each.line === null ? `${each.more} more ${each.kind}` : each.line.text,
+  );
 
 test('many of a kind are counted after the first few', () => {
   expect(told([...lines('offline', 5), ...lines('leader', 1), ...lines('silent', 4)], 2)).toEqual([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Trails } from '~wire/series.ts';
-import { joinedTrails } from './joined-trails.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { joinStatusHistory } from './joined-trails.ts';
 
-const trails = (fromMs: number, toMs: number, differs: Partial<Trails> = {}): Trails => ({
+const trails = (fromMs: number, toMs: number, differs: Partial<StatusHistory> = {}): StatusHistory => ({
   nowMs: 5000,
   fromMs,
   toMs,
@@ -34,7 +34,7 @@ describe('trails, one after the other', () => {
   });
 
   test('are one', () => {
-    expect(joinedTrails([over, tail], 6000)).toEqual({
+    expect(joinStatusHistory([over, tail], 6000)).toEqual({
       nowMs: 6000,
       fromMs: 0,
       toMs: 6000,
@@ -57,9 +57,9 @@ describe('trails, one after the other', () => {
   });
 
   test('end where they end, unless it is the present', () => {
-    expect(joinedTrails([over, undefined], 6000)?.toMs).toBe(1000);
-    expect(joinedTrails([undefined, tail], 4000)?.toMs).toBe(5000);
+    expect(joinStatusHistory([over, undefined], 6000)?.toMs).toBe(1000);
+    expect(joinStatusHistory([undefined, tail], 4000)?.toMs).toBe(5000);
   });
 
-  test('are none without any', () => expect(joinedTrails([undefined, undefined], 1)).toBe(null));
+  test('are none without any', () => expect(joinStatusHistory([undefined, undefined], 1)).toBe(null));
 });

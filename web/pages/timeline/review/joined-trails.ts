@@ -1,41 +1,44 @@
-import type { BlindSpot } from '~wire/moment.ts';
-import type { Trails } from '~wire/series.ts';
+import type { DataGap } from '~wire/moment.ts';
+import type { StatusHistory } from '~wire/series.ts';
 
 /**
  * Joins the status histories of consecutive ranges, given in chronological order. Skips missing parts and
  * returns null if all are missing. If the last part reaches the present, its final state is extended to
  * `untilMs`.
  */
-export function joinedTrails(parts: readonly (Trails | undefined)[], untilMs: number): Trails | null {
-  const known = parts.filter((part) => part !== undefined);
-  const [first] = known;
-  const last = known.at(-1);
+export function joinStatusHistory(
+  parts: readonly (StatusHistory | undefined)[],
+  untilMs: number,
+): StatusHistory | null {
+  const loaded = parts.filter((part) => part !== undefined);
+  const [first] = loaded;
+  const last = loaded.at(-1);
   if (first === undefined || last === undefined) return null;
-  const names = new Set(known.flatMap((part) => Object.keys(part.members)));
-  const reached = last.toMs >= last.nowMs ? Math.max(last.toMs, untilMs) : last.toMs;
+  const names = new Set(loaded.flatMap((part) => Object.keys(part.members)));
+  const endMs = last.toMs >= last.nowMs ? Math.max(last.toMs, untilMs) : last.toMs;
   return {
     nowMs: Math.max(last.nowMs, untilMs),
     fromMs: first.fromMs,
-    toMs: reached,
+    toMs: endMs,
     firstMs: last.firstMs,
     members: Object.fromEntries(
       [...names].map((name) => [
         name,
-        lined(known, ({ members }) => (Object.hasOwn(members, name) ? (members[name] ?? []) : [])),
+        concatIntervals(loaded, ({ members }) => (Object.hasOwn(members, name) ? (members[name] ?? []) : [])),
       ]),
     ),
-    blind: joinedSpots(known),
-    leaders: lined(known, ({ leaders }) => leaders),
-    levels: lined(known, ({ levels }) => levels),
+    blind: joinGaps(loaded),
+    leaders: concatIntervals(loaded, ({ leaders }) => leaders),
+    levels: concatIntervals(loaded, ({ levels }) => levels),
   };
 }
 
 /**
  * A part's first item can start before the part does. Clamp it, because the previous part covers that time.
  */
-const lined = <S extends { fromMs: number }>(
-  parts: readonly Trails[],
-  of: (part: Trails) => readonly S[],
+const concatIntervals = <S extends { fromMs: number }>(
+  parts: readonly StatusHistory[],
+  of: (part: StatusHistory) => readonly S[],
 ): S[] =>
   parts.flatMap((part, index) =>
     index === 0
@@ -44,19 +47,19 @@ const lined = <S extends { fromMs: number }>(
   );
 
 /** Merges data gaps that continue across a part boundary. */
-function joinedSpots(parts: readonly Trails[]): BlindSpot[] {
-  const spots: BlindSpot[] = [];
+function joinGaps(parts: readonly StatusHistory[]): DataGap[] {
+  const gaps: DataGap[] = [];
   for (const { blind, fromMs: partMs } of parts) {
-    for (const spot of blind) {
-      const before = spots.at(-1);
-      const goesOn =
+    for (const gap of blind) {
+      const before = gaps.at(-1);
+      const continues =
         before !== undefined &&
-        before.cause === spot.cause &&
-        spot.fromMs <= partMs &&
-        (before.toMs ?? partMs) >= spot.fromMs;
-      if (goesOn) spots[spots.length - 1] = { ...before, toMs: spot.toMs };
-      else spots.push(spot);
+        before.cause === gap.cause &&
+        gap.fromMs <= partMs &&
+        (before.toMs ?? partMs) >= gap.fromMs;
+      if (continues) gaps[gaps.length - 1] = { ...before, toMs: gap.toMs };
+      else gaps.push(gap);
     }
   }
-  return spots;
+  return gaps;
 }

@@ -4,20 +4,20 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Collected, collect } from '../../../../proxy/features/export/collect.ts';
+import { type ExportData, collectExportData } from '../../../../proxy/features/export/collect.ts';
 import { markdownText } from '../../../../proxy/features/export/markdown-text.ts';
 import { incidentReport } from '../../../../proxy/features/export/report.ts';
-import type { Past } from '../../../../proxy/history/history.ts';
+import type { HistoryReader } from '../../../../proxy/history/history.ts';
 import { histories, inTwoRuns } from '../../../../proxy/testing/histories.ts';
 import { record } from '../../../../proxy/testing/record.ts';
 import { availability } from '~domain/availability.ts';
-import { formatMeasured } from '~domain/duration.ts';
+import { formatPreciseDuration } from '~domain/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
-import { assessMoment, isUnwitnessed } from '~domain/recording-gap.ts';
-import { type Happenings, type LineKind, summarise } from '~domain/summary.ts';
-import { lxdWord, ourWord } from '~domain/witness.ts';
-import type { Moment } from '~wire/moment.ts';
-import type { Trails } from '~wire/series.ts';
+import { assessAtTime, isInDataGap } from '~domain/recording-gap.ts';
+import { type RangeHistory, type SummaryLineKind, summarize } from '~domain/summary.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
+import type { HistoryPoint } from '~wire/moment.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { compare } from '../../compare/compare.ts';
@@ -27,32 +27,32 @@ type Words = { status: string | null; ours: string };
  * The state that `?at=` returns for one time. `level` is null in a data gap. `members` contains only members
  * with data.
  */
-type Said = {
+type StateAtTime = {
   snapshot: ClusterSnapshot;
-  moment: Moment;
+  moment: HistoryPoint;
   verdict: Verdict;
   level: string | null;
   leader: string | null;
   members: Record<string, Words>;
 };
 /** An interval over which `?at=` returns the same state. */
-type Piece = Said & { fromMs: number; toMs: number };
+type Piece = StateAtTime & { fromMs: number; toMs: number };
 
 const known = (members: [name: string, words: Words][]): Record<string, Words> =>
   Object.fromEntries(
     members.filter(([, { status, ours }]) => status !== null || (ours !== 'unknown' && ours !== 'absent')),
   );
 
-async function saidAt(past: Past, atMs: number): Promise<Said> {
+async function saidAt(past: HistoryReader, atMs: number): Promise<StateAtTime> {
   const found = await past.view(atMs);
   if (!found.ok) throw new Error(found.error.message);
   const {
     view: { snapshot },
     moment,
   } = found.value;
-  const verdict = assessMoment(snapshot, moment);
+  const verdict = assessAtTime(snapshot, moment);
   const then = { snapshot, moment, verdict };
-  if (moment.state === 'before' || isUnwitnessed(moment)) {
+  if (moment.state === 'before' || isInDataGap(moment)) {
     return { ...then, level: null, leader: null, members: {} };
   }
   const hasList = isFresh(snapshot.parts.members, snapshot, atMs);
@@ -62,8 +62,8 @@ async function saidAt(past: Past, atMs: number): Promise<Said> {
     leader: hasList ? (snapshot.leadership?.member ?? null) : null,
     members: known(
       snapshot.members.map((member) => {
-        const { word, stale } = lxdWord(member, snapshot, atMs);
-        const { state: ours } = ourWord(member.probe, snapshot, atMs);
+        const { word, stale } = reportedStatusOf(member, snapshot, atMs);
+        const { state: ours } = probeStatusOf(member.probe, snapshot, atMs);
         return [member.server_name, { status: stale ? null : word, ours }];
       }),
     ),
@@ -72,7 +72,7 @@ async function saidAt(past: Past, atMs: number): Promise<Said> {
 
 /** The state is constant between two views, except that a data gap can start. */
 async function piecesOf(
-  past: Past,
+  past: HistoryReader,
   viewsMs: readonly number[],
   fromMs: number,
   toMs: number,
@@ -94,9 +94,9 @@ const msOf = (pieces: readonly Piece[], isSo: (piece: Piece) => boolean): number
   pieces.filter(isSo).reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
 
 function lanesAt(
-  { members, levels, leaders }: Trails,
+  { members, levels, leaders }: StatusHistory,
   atMs: number,
-): Pick<Said, 'level' | 'leader' | 'members'> {
+): Pick<StateAtTime, 'level' | 'leader' | 'members'> {
   const at = <T extends { fromMs: number }>(lane: readonly T[]): T | undefined =>
     lane.findLast(({ fromMs }) => fromMs <= atMs);
   return {
@@ -111,13 +111,13 @@ function lanesAt(
   };
 }
 
-function checkLanes(trails: Trails, pieces: readonly Piece[]): void {
+function checkLanes(trails: StatusHistory, pieces: readonly Piece[]): void {
   for (const { fromMs, level, leader, members } of pieces) {
     if (level !== null) expect(lanesAt(trails, fromMs)).toEqual({ level, leader, members });
   }
 }
 
-function checkSums(happenings: Happenings, pieces: readonly Piece[], fromMs: number, toMs: number): void {
+function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: number, toMs: number): void {
   const msAt = (level: string | null): number => msOf(pieces, (piece) => piece.level === level);
   const { cluster, members } = availability(happenings.trails, fromMs, toMs);
   expect(cluster).toMatchObject({
@@ -130,8 +130,8 @@ function checkSums(happenings: Happenings, pieces: readonly Piece[], fromMs: num
     unrecordedMs: msAt(null),
   });
 
-  const lines = summarise(happenings, fromMs, toMs);
-  const told = (kind: LineKind, member?: string): number =>
+  const lines = summarize(happenings, fromMs, toMs);
+  const told = (kind: SummaryLineKind, member?: string): number =>
     lines
       .filter((line) => line.kind === kind && (member === undefined || line.members.includes(member)))
       .reduce((sum, { ms }) => sum + (ms ?? 0), 0);
@@ -147,9 +147,9 @@ function checkSums(happenings: Happenings, pieces: readonly Piece[], fromMs: num
   }
 }
 
-type Ends = Readonly<{ start: Said; end: Said }>;
+type Ends = Readonly<{ start: StateAtTime; end: StateAtTime }>;
 
-function checkFile(found: Collected, pieces: readonly Piece[], { start, end }: Ends): void {
+function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: Ends): void {
   const [first, last] = [pieces[0], pieces.at(-1)];
   if (first === undefined || last === undefined) throw new Error('the range is empty');
   const [{ fromMs }, { toMs }] = [first, last];
@@ -165,7 +165,7 @@ function checkFile(found: Collected, pieces: readonly Piece[], { start, end }: E
     madeAtMs: toMs,
   });
   const [degraded, critical, unknown, none] = ['degraded', 'critical', 'unknown', null].map((level) =>
-    formatMeasured(msOf(pieces, (piece) => piece.level === level)),
+    formatPreciseDuration(msOf(pieces, (piece) => piece.level === level)),
   );
   const sums =
     `degraded for ${degraded}, critical for ${critical}, unknown for ${unknown}. ` +
@@ -182,21 +182,21 @@ function checkFile(found: Collected, pieces: readonly Piece[], { start, end }: E
 }
 
 /** The export's outage summary must match the worst state that `?at=` returns. */
-function checkOutage({ outage }: Collected, pieces: readonly Piece[]): void {
+function checkOutage({ outage }: ExportData, pieces: readonly Piece[]): void {
   const during = pieces.filter((piece) =>
     outage?.periods.some(({ fromMs, toMs }) => fromMs < piece.toMs && toMs > piece.fromMs),
   );
   const seen = during.filter(({ level }) => level !== null);
   const isAway = ({ ours, status }: Words): boolean =>
     ours === 'silent' || (status === 'Offline' && /pending|unknown/u.test(ours));
-  const away = ({ members }: Said): boolean => Object.values(members).some(isAway);
+  const away = ({ members }: StateAtTime): boolean => Object.values(members).some(isAway);
   if (pieces.some(({ level }) => level === 'critical')) {
     expect(new Set(seen.map(({ level }) => level))).toEqual(new Set(['critical']));
-    expect(outage?.what).not.toBe('The cluster was critical');
+    expect(outage?.headline).not.toBe('The cluster was critical');
   } else if (pieces.some(away)) {
-    expect(outage?.what).toMatch(/ (?:did not answer|was offline|answered)$/u);
+    expect(outage?.headline).toMatch(/ (?:did not answer|was offline|answered)$/u);
     expect(seen.some(away)).toBe(true);
-    if (outage?.what.startsWith('No member') === true)
+    if (outage?.headline.startsWith('No member') === true)
       expect(seen.flatMap(({ members }) => Object.values(members)).every(isAway)).toBe(true);
   }
 }
@@ -209,7 +209,7 @@ function checkComparison(pieces: readonly Piece[]): void {
   const differences = compare(a, b);
   const at = (...path: string[]) => differences.find((each) => each.path.join('/') === path.join('/'));
   if (a.verdict.level !== b.verdict.level) {
-    const said = ({ verdict: { level, sentence } }: Said): string => `${level}: ${sentence}`;
+    const said = ({ verdict: { level, sentence } }: StateAtTime): string => `${level}: ${sentence}`;
     expect(at('verdict')).toMatchObject({ before: said(a), after: said(b) });
   }
   for (const name of new Set([...Object.keys(a.members), ...Object.keys(b.members)])) {
@@ -242,7 +242,7 @@ it('is the same in every way that a range is shown', async () => {
 
       const { past, store } = await record(...runs);
       const pieces = await piecesOf(past, viewsMs, fromMs, toMs);
-      const found = await collect({ key: 'prod', past }, store, { fromMs, toMs }, lastMs);
+      const found = await collectExportData({ key: 'prod', history: past }, store, { fromMs, toMs }, lastMs);
       if (!found.ok) throw new Error(found.error.message);
       const { happenings } = found.value;
       checkLanes(happenings.trails, pieces);

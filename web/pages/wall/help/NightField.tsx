@@ -1,17 +1,17 @@
-import type { Night, SettingProblem } from '../../../url/wall-settings.ts';
-import { Check, Told, control } from './fields.tsx';
+import type { NightHours, SettingProblem } from '../../../url/wall-settings.ts';
+import { CheckboxField, FieldHint, control } from './fields.tsx';
 
-const USUAL: Night = { fromMin: 22 * 60, toMin: 7 * 60 };
+const DEFAULT_NIGHT: NightHours = { fromMin: 22 * 60, toMin: 7 * 60 };
 
 type NightFieldProps = {
-  night: Night | null;
+  night: NightHours | null;
   problem: SettingProblem | undefined;
-  onChange(night: Night | null): void;
+  onChange(night: NightHours | null): void;
 };
 
 export function NightField({ night, problem, onChange }: NightFieldProps) {
-  const change = (part: Partial<Night>): void => {
-    const next = { ...(night ?? USUAL), ...part };
+  const change = (part: Partial<NightHours>): void => {
+    const next = { ...(night ?? DEFAULT_NIGHT), ...part };
     if (next.fromMin !== next.toMin) onChange(next);
   };
   return (
@@ -19,10 +19,10 @@ export function NightField({ night, problem, onChange }: NightFieldProps) {
       <legend className="pb-1 font-semibold">
         Night mode <code className="font-normal text-faint">night</code>
       </legend>
-      <Check
+      <CheckboxField
         label="Dim the screen"
         checked={night !== null}
-        onCheck={(checked) => onChange(checked ? USUAL : null)}
+        onCheck={(checked) => onChange(checked ? DEFAULT_NIGHT : null)}
       />
       {night !== null && (
         <span className="flex flex-wrap items-center gap-2">
@@ -30,7 +30,7 @@ export function NightField({ night, problem, onChange }: NightFieldProps) {
           <Time label="to" min={night.toMin} onChange={(toMin) => change({ toMin })} />
         </span>
       )}
-      <Told
+      <FieldHint
         problem={problem}
         hint="Uses the time zone above. The screen stays bright after a change and while any status is critical or unknown."
       />

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { qrCode } from './qr.ts';
 
-const LEAST_MODULE_PX = 4;
-const LEAST_PX = 192;
+const MIN_MODULE_PX = 4;
+const MIN_SIZE_PX = 192;
 
 /** Always dark on white, regardless of theme, because some scanners cannot read inverted codes. */
 export function QrCode({ text, label }: { text: string; label: string }) {
   const code = useMemo(() => qrCode(text), [text]);
   if (code === null) return <p className="text-soft">The link is too long for a QR code.</p>;
   // Use a whole number of pixels per module, because uneven modules are hard to scan.
-  const sidePx = code.size * Math.max(LEAST_MODULE_PX, Math.ceil(LEAST_PX / code.size));
+  const sidePx = code.size * Math.max(MIN_MODULE_PX, Math.ceil(MIN_SIZE_PX / code.size));
   return (
     <svg
       role="img"

@@ -9,7 +9,7 @@ import {
   type WallPart,
   type WallSettings,
 } from '../../../url/wall-settings.ts';
-import { Check, control, Field, Name, Options, Told } from './fields.tsx';
+import { CheckboxField, control, Field, ParamName, OptionSelect, FieldHint } from './fields.tsx';
 import { NightField } from './NightField.tsx';
 
 type WallFormProps = {
@@ -21,7 +21,7 @@ type WallFormProps = {
 
 const THEMES = { dark: 'Dark', light: 'Light', system: 'System' } as const;
 const CONTRASTS = { normal: 'Normal', high: 'High' } as const;
-const PARTS: Readonly<Record<WallPart, string>> = {
+const PART_LABELS: Readonly<Record<WallPart, string>> = {
   activity: 'Recent changes',
   quorum: 'Database voters and fault tolerance',
   clock: 'Clock',
@@ -38,7 +38,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
   const zones = useMemo(() => ['utc', 'local', ...Intl.supportedValuesOf('timeZone')], []);
   const problemOf = (name: string) => problems.find((problem) => problem.name === name);
   const names = clusters.toSorted((a, b) => compareNatural(a.name, b.name));
-  const known = cluster === null || names.some(({ key }) => key === cluster);
+  const clusterExists = cluster === null || names.some(({ key }) => key === cluster);
   return (
     <form className="flex flex-col gap-5" onSubmit={(event) => event.preventDefault()}>
       <Field label="Cluster" hint="With all clusters, the one with the worst status gets the most space.">
@@ -57,7 +57,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
                 {name}
               </option>
             ))}
-            {!known && <option value={cluster}>{cluster} (not found)</option>}
+            {!clusterExists && <option value={cluster}>{cluster} (not found)</option>}
           </select>
         )}
       </Field>
@@ -91,7 +91,12 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         hint="Dark is easier on eyes and screens."
       >
         {(ids) => (
-          <Options ids={ids} words={THEMES} value={settings.theme} onChoose={(theme) => set({ theme })} />
+          <OptionSelect
+            ids={ids}
+            labels={THEMES}
+            value={settings.theme}
+            onChoose={(theme) => set({ theme })}
+          />
         )}
       </Field>
       <Field
@@ -101,9 +106,9 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         hint="Use high contrast in bright rooms."
       >
         {(ids) => (
-          <Options
+          <OptionSelect
             ids={ids}
-            words={CONTRASTS}
+            labels={CONTRASTS}
             value={settings.contrast}
             onChoose={(contrast) => set({ contrast })}
           />
@@ -141,8 +146,8 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
             <input
               {...ids}
               type="range"
-              min={SCALES.least}
-              max={SCALES.most}
+              min={SCALES.min}
+              max={SCALES.max}
               step={0.1}
               value={settings.scale}
               onChange={({ target }) => set({ scale: Number(target.value) })}
@@ -154,12 +159,12 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
       </Field>
       <fieldset className="flex flex-col gap-1">
         <legend className="pb-1 font-semibold">
-          Show <Name name="show" />
+          Show <ParamName name="show" />
         </legend>
         {WALL_PARTS.map((part) => (
-          <Check
+          <CheckboxField
             key={part}
-            label={PARTS[part]}
+            label={PART_LABELS[part]}
             checked={settings.show.includes(part)}
             onCheck={(checked) =>
               set({
@@ -168,23 +173,31 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
             }
           />
         ))}
-        <Told problem={problemOf('show')} hint="Cluster status, members and data age are always shown." />
+        <FieldHint
+          problem={problemOf('show')}
+          hint="Cluster status, members and data age are always shown."
+        />
       </fieldset>
       <NightField night={settings.night} problem={problemOf('night')} onChange={(night) => set({ night })} />
       <fieldset className="flex flex-col gap-1">
         <legend className="pb-1 font-semibold">Other</legend>
-        <Check label="Sound" name="sound" checked={settings.sound} onCheck={(sound) => set({ sound })} />
-        <Told
+        <CheckboxField
+          label="Sound"
+          name="sound"
+          checked={settings.sound}
+          onCheck={(sound) => set({ sound })}
+        />
+        <FieldHint
           problem={problemOf('sound')}
           hint="Plays a chime when the cluster status changes. Most browsers block sound until you press a key or click."
         />
-        <Check
+        <CheckboxField
           label="Shift the image by one pixel every minute"
           name="shift"
           checked={settings.shift}
           onCheck={(shift) => set({ shift })}
         />
-        <Told problem={problemOf('shift')} hint="Prevents burn-in." />
+        <FieldHint problem={problemOf('shift')} hint="Prevents burn-in." />
       </fieldset>
     </form>
   );

@@ -8,16 +8,19 @@ import { type WallChoice, parseWallLink, wallPath, withWallLink } from '../../..
 import { useSummaries } from '../useSummaries.ts';
 import { QrCode } from './QrCode.tsx';
 import { WallForm } from './WallForm.tsx';
-import { SCREENS, type Screen, WallPreview } from './WallPreview.tsx';
-import { onHost } from '../../../url/root.ts';
+import { SCREENS, type ScreenOrientation, WallPreview } from './WallPreview.tsx';
+import { withBasePath } from '../../../url/root.ts';
 
 /** Loaded lazily because only operators can create display links. */
 const DisplayLinks = lazy(async () => ({
   default: (await import('./displays/DisplayLinks.tsx')).DisplayLinks,
 }));
 
-const ON: Readonly<Record<Screen, string>> = { wide: 'Landscape', upright: 'Portrait' };
-const WAYS: readonly Screen[] = ['wide', 'upright'];
+const ORIENTATION_LABELS: Readonly<Record<ScreenOrientation, string>> = {
+  wide: 'Landscape',
+  upright: 'Portrait',
+};
+const ORIENTATIONS: readonly ScreenOrientation[] = ['wide', 'upright'];
 
 /**
  * Builds a wall link from a settings form, with a live preview. The settings are also stored in this page's
@@ -26,16 +29,16 @@ const WAYS: readonly Screen[] = ['wide', 'upright'];
 export function WallHelpPage() {
   usePageTitle('Set up a wall display');
   const [params, setParams] = useSearchParams();
-  const [on, setOn] = useState<Screen>('wide');
-  const { problems, ...inAddress } = parseWallLink(params);
+  const [orientation, setOrientation] = useState<ScreenOrientation>('wide');
+  const { problems, ...fromUrl } = parseWallLink(params);
   // The URL updates asynchronously, which is too late for controlled inputs, so keep a copy in state.
-  const [choice, setChoice] = useState<WallChoice>(inAddress);
+  const [choice, setChoice] = useState<WallChoice>(fromUrl);
   const { clusters } = useSummaries();
-  const mayMakeLinks = useViewer()?.role === 'operator';
-  const link = location.origin + onHost(wallPath(choice));
+  const canCreateLinks = useViewer()?.role === 'operator';
+  const link = location.origin + withBasePath(wallPath(choice));
   const change = (next: WallChoice): void => {
     setChoice(next);
-    setParams((now) => withWallLink(now, next), { replace: true, preventScrollReset: true });
+    setParams((current) => withWallLink(current, next), { replace: true, preventScrollReset: true });
   };
   return (
     <main className="flex flex-col gap-6 px-3 py-5 md:px-6 md:py-7">
@@ -56,10 +59,16 @@ export function WallHelpPage() {
               <h2 className="text-base font-semibold">
                 Preview <span className="font-normal text-faint">live</span>
               </h2>
-              <Choice label="Screen" of={WAYS} words={ON} chosen={on} onChoose={setOn} />
+              <Choice
+                label="Screen"
+                options={ORIENTATIONS}
+                labels={ORIENTATION_LABELS}
+                selected={orientation}
+                onSelect={setOrientation}
+              />
             </div>
-            <div style={{ maxWidth: besideLink(on) }}>
-              <WallPreview choice={choice} on={on} />
+            <div style={{ maxWidth: previewMaxWidth(orientation) }}>
+              <WallPreview choice={choice} orientation={orientation} />
             </div>
             <p className="text-sm text-soft">
               A bright outline marks a problem less than a minute old. The bar at the bottom shrinks when data
@@ -75,12 +84,12 @@ export function WallHelpPage() {
                 <bdi>{link}</bdi>
               </output>
               <div className="flex flex-wrap items-center gap-3">
-                <CopyButton text={link} label="Copy wall link" word="Copy" />
+                <CopyButton text={link} label="Copy wall link" caption="Copy" />
                 <a href={link} className="text-accent underline underline-offset-3">
                   Open wall
                 </a>
               </div>
-              {isOfThisMachine(location.hostname) && (
+              {isLoopbackHost(location.hostname) && (
                 <p className="text-sm text-soft">
                   Only this machine can open this link. To use it elsewhere, open this page using a hostname
                   that the wall screen can reach.
@@ -90,7 +99,7 @@ export function WallHelpPage() {
           </section>
         </div>
       </div>
-      {mayMakeLinks && (
+      {canCreateLinks && (
         <Suspense>
           <DisplayLinks choice={choice} clusters={clusters} />
         </Suspense>
@@ -102,10 +111,10 @@ export function WallHelpPage() {
 /**
  * Limits the preview width so that the preview, the header and the link below all fit in the viewport height.
  */
-function besideLink(on: Screen): string {
-  const { widthPx, heightPx } = SCREENS[on];
+function previewMaxWidth(orientation: ScreenOrientation): string {
+  const { widthPx, heightPx } = SCREENS[orientation];
   return `max(16rem, calc((100vh - 27.25rem) * ${widthPx / heightPx}))`;
 }
 
-const isOfThisMachine = (host: string): boolean =>
+const isLoopbackHost = (host: string): boolean =>
   /^127\.|^\[::1\]$/.test(host) || host === 'localhost' || host.endsWith('.localhost');

@@ -1,9 +1,9 @@
 import type { CSSProperties } from 'react';
-import { OtherDisplay } from '../../../url/display.tsx';
+import { DisplayOverride } from '../../../url/display.tsx';
 import type { WallChoice } from '../../../url/wall-link.ts';
 import { TitleContext } from '../../../ui/usePageTitle.ts';
 import { type Size, useSize } from '../../../ui/useSize.ts';
-import { Followed } from '../Followed.tsx';
+import { LiveCluster } from '../Followed.tsx';
 import { WallClusters } from '../WallClusters.tsx';
 import { useSummaries } from '../useSummaries.ts';
 import { WallDisplayContext, readablePx } from '../wall-display.ts';
@@ -14,18 +14,18 @@ export const SCREENS = {
   wide: { widthPx: 1920, heightPx: 1080 },
   upright: { widthPx: 1080, heightPx: 1920 },
 } as const satisfies Record<string, Size>;
-export type Screen = keyof typeof SCREENS;
+export type ScreenOrientation = keyof typeof SCREENS;
 
-type WallPreviewProps = { choice: WallChoice; on: Screen };
+type WallPreviewProps = { choice: WallChoice; orientation: ScreenOrientation };
 
 /** A scaled-down live wall. It is inert, so the keyboard, pointer and screen readers ignore it. */
-export function WallPreview({ choice: { cluster, settings }, on }: WallPreviewProps) {
+export function WallPreview({ choice: { cluster, settings }, orientation }: WallPreviewProps) {
   const { ref, size } = useSize();
-  const screen = SCREENS[on];
+  const screen = SCREENS[orientation];
   const factor = (size?.widthPx ?? 0) / screen.widthPx;
   const { theme, zone } = settings;
   const unitPx = readablePx(screen, settings);
-  const glass: CSSProperties = {
+  const screenStyle: CSSProperties = {
     width: screen.widthPx,
     height: screen.heightPx,
     fontSize: unitPx,
@@ -48,17 +48,17 @@ export function WallPreview({ choice: { cluster, settings }, on }: WallPreviewPr
     >
       {factor > 0 && (
         <div
-          style={glass}
+          style={screenStyle}
           data-contrast={settings.contrast}
           className="absolute top-0 left-0 overflow-hidden bg-page text-ink"
         >
-          <OtherDisplay display={{ theme, zone }}>
-            <WallDisplayContext value={{ ...settings, room: screen, unitPx }}>
+          <DisplayOverride display={{ theme, zone }}>
+            <WallDisplayContext value={{ ...settings, area: screen, unitPx }}>
               <TitleContext value={null}>
                 {cluster === null ? <WallClusters /> : <OneCluster cluster={cluster} />}
               </TitleContext>
             </WallDisplayContext>
-          </OtherDisplay>
+          </DisplayOverride>
         </div>
       )}
     </div>
@@ -70,6 +70,6 @@ function OneCluster({ cluster }: { cluster: string }) {
   return summary === undefined ? (
     <p className="p-[1em] text-[2.4em]">Cluster not found.</p>
   ) : (
-    <Followed summary={summary} />
+    <LiveCluster summary={summary} />
   );
 }

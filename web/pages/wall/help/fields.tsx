@@ -20,23 +20,25 @@ type FieldProps = {
  */
 export function Field({ label, name, hint, problem, children }: FieldProps) {
   const id = useId();
-  const told = `${id}-told`;
+  const hintId = `${id}-told`;
   return (
     <div className="flex flex-col items-start gap-1">
       <label htmlFor={id} className="font-semibold">
-        {label} {name !== undefined && <Name name={name} />}
+        {label} {name !== undefined && <ParamName name={name} />}
       </label>
-      {children({ id, 'aria-describedby': told, 'aria-invalid': problem !== undefined })}
-      <Told id={told} hint={hint} problem={problem} />
+      {children({ id, 'aria-describedby': hintId, 'aria-invalid': problem !== undefined })}
+      <FieldHint id={hintId} hint={hint} problem={problem} />
     </div>
   );
 }
 
-export const Name = ({ name }: { name: string }) => <code className="font-normal text-faint">{name}</code>;
+export const ParamName = ({ name }: { name: string }) => (
+  <code className="font-normal text-faint">{name}</code>
+);
 
-type ToldProps = { id?: string; hint: string; problem: SettingProblem | undefined };
+type FieldHintProps = { id?: string; hint: string; problem: SettingProblem | undefined };
 
-export function Told({ id, hint, problem }: ToldProps) {
+export function FieldHint({ id, hint, problem }: FieldHintProps) {
   return (
     <p id={id} className="text-sm text-soft">
       {hint}
@@ -49,37 +51,37 @@ export function Told({ id, hint, problem }: ToldProps) {
   );
 }
 
-type OptionsProps<T extends string> = {
+type OptionSelectProps<T extends string> = {
   ids: Ids;
-  words: Readonly<Record<T, string>>;
+  labels: Readonly<Record<T, string>>;
   value: T;
   onChoose(value: T): void;
 };
 
-export function Options<T extends string>({ ids, words, value, onChoose }: OptionsProps<T>) {
-  const known = Object.keys(words).filter((word): word is T => word in words);
+export function OptionSelect<T extends string>({ ids, labels, value, onChoose }: OptionSelectProps<T>) {
+  const values = Object.keys(labels).filter((option): option is T => option in labels);
   return (
     <select
       {...ids}
       value={value}
       onChange={({ target }) => {
-        const chosen = known.find((word) => word === target.value);
-        if (chosen !== undefined) onChoose(chosen);
+        const selected = values.find((option) => option === target.value);
+        if (selected !== undefined) onChoose(selected);
       }}
       className={control}
     >
-      {known.map((word) => (
+      {values.map((word) => (
         <option key={word} value={word}>
-          {words[word]}
+          {labels[word]}
         </option>
       ))}
     </select>
   );
 }
 
-type CheckProps = { label: string; name?: string; checked: boolean; onCheck(checked: boolean): void };
+type CheckboxFieldProps = { label: string; name?: string; checked: boolean; onCheck(checked: boolean): void };
 
-export function Check({ label, name, checked, onCheck }: CheckProps) {
+export function CheckboxField({ label, name, checked, onCheck }: CheckboxFieldProps) {
   return (
     <label className="flex min-h-7 items-center gap-2">
       <input
@@ -88,7 +90,7 @@ export function Check({ label, name, checked, onCheck }: CheckProps) {
         onChange={({ target }) => onCheck(target.checked)}
         className="size-4 accent-accent"
       />
-      {label} {name !== undefined && <Name name={name} />}
+      {label} {name !== undefined && <ParamName name={name} />}
     </label>
   );
 }

@@ -2,14 +2,14 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
 import { MAX_DISPLAY_NAME } from '~wire/display.ts';
-import { displaysQuery, makeDisplay } from '../../../../api/displays.ts';
+import { displaysQuery, createDisplay } from '../../../../api/displays.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Failure } from '../../../../ui/Failure.tsx';
-import { Foreign } from '../../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../../ui/Foreign.tsx';
 import type { WallChoice } from '../../../../url/wall-link.ts';
 import { control } from '../fields.tsx';
 import { DisplayList } from './DisplayList.tsx';
-import { MadeLink } from './MadeLink.tsx';
+import { NewDisplayLink } from './MadeLink.tsx';
 
 type DisplayLinksProps = { choice: WallChoice; clusters: readonly ClusterSummary[] };
 
@@ -18,11 +18,14 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
   const nameId = useId();
   const [name, setName] = useState('');
   const displays = useQuery(displaysQuery());
-  const making = useMutation(makeDisplay());
+  const creating = useMutation(createDisplay());
   const { cluster } = choice;
   const nameOf = (key: string): string => clusters.find((each) => each.key === key)?.name ?? key;
   const submit = (): void =>
-    making.mutate({ name, clusters: cluster === null ? 'all' : [cluster] }, { onSuccess: () => setName('') });
+    creating.mutate(
+      { name, clusters: cluster === null ? 'all' : [cluster] },
+      { onSuccess: () => setName('') },
+    );
   return (
     <section aria-labelledby={`${nameId}-title`} className="flex flex-col gap-5 border-t border-line pt-4">
       <header className="flex flex-col gap-1">
@@ -56,16 +59,22 @@ export function DisplayLinks({ choice, clusters }: DisplayLinksProps) {
             className={`${control} w-56`}
           />
         </div>
-        <Button type="submit" disabled={making.isPending || name.trim() === ''}>
+        <Button type="submit" disabled={creating.isPending || name.trim() === ''}>
           Create display link
         </Button>
         <p className="basis-full text-sm text-soft">
-          For {cluster === null ? 'all clusters' : <Foreign text={nameOf(cluster)} />}, as selected above.
+          For {cluster === null ? 'all clusters' : <UntrustedText text={nameOf(cluster)} />}, as selected
+          above.
         </p>
-        <Failure of={making.error} className="basis-full" />
+        <Failure of={creating.error} className="basis-full" />
       </form>
-      {making.data !== undefined && (
-        <MadeLink key={making.data.display.id} made={making.data} choice={choice} onDone={making.reset} />
+      {creating.data !== undefined && (
+        <NewDisplayLink
+          key={creating.data.display.id}
+          created={creating.data}
+          choice={choice}
+          onDone={creating.reset}
+        />
       )}
       {displays.isError && <p className="text-soft">{displays.error.message}</p>}
       {displays.data !== undefined && <DisplayList displays={displays.data} nameOf={nameOf} />}

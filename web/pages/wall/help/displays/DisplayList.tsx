@@ -3,7 +3,7 @@ import type { Display } from '~wire/display.ts';
 import { useNow } from '../../../../api/live-context.tsx';
 import { RelativeTime } from '../../../../components/RelativeTime.tsx';
 import { Button } from '../../../../ui/Button.tsx';
-import { Foreign } from '../../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../../ui/Foreign.tsx';
 import { revokeDisplay } from '../../../../api/displays.ts';
 import { RevokeDialog } from '../../../../components/RevokeDialog.tsx';
 
@@ -16,18 +16,18 @@ type DisplayListProps = {
 /** Lists active display links, followed by revoked ones. */
 export function DisplayList({ displays, nameOf }: DisplayListProps) {
   const [revoking, setRevoking] = useState<Display | null>(null);
-  const holding = displays.filter(({ revokedAtMs }) => revokedAtMs === null);
+  const active = displays.filter(({ revokedAtMs }) => revokedAtMs === null);
   const revoked = displays.filter(({ revokedAtMs }) => revokedAtMs !== null);
-  const rows = (those: readonly Display[]) =>
-    those.map((display) => (
+  const rows = (items: readonly Display[]) =>
+    items.map((display) => (
       <DisplayRow key={display.id} display={display} nameOf={nameOf} onRevoke={() => setRevoking(display)} />
     ));
   return (
     <div className="flex flex-col gap-3">
       {displays.length === 0 && <p className="text-soft">No display links yet.</p>}
-      {holding.length > 0 && (
+      {active.length > 0 && (
         <ul aria-label="Display links" className="border-t border-line">
-          {rows(holding)}
+          {rows(active)}
         </ul>
       )}
       {revoked.length > 0 && (
@@ -54,13 +54,13 @@ function DisplayRow({ display, nameOf, onRevoke }: DisplayRowProps) {
   const { name, clusters, madeAtMs, madeBy, lastSeenAtMs, revokedAtMs } = display;
   return (
     <li className="flex flex-wrap items-baseline gap-x-6 border-b border-line py-2">
-      <Foreign text={name} className="min-w-0 flex-1 basis-64 font-semibold break-words" />
+      <UntrustedText text={name} className="min-w-0 flex-1 basis-64 font-semibold break-words" />
       <span className="min-w-0 flex-1 basis-64 break-words text-soft">
-        {clusters === 'all' ? 'all clusters' : <Foreign text={clusters.map(nameOf).join(', ')} />}
+        {clusters === 'all' ? 'all clusters' : <UntrustedText text={clusters.map(nameOf).join(', ')} />}
       </span>
       <span className="flex-1 basis-64 text-soft">
         created <RelativeTime atMs={madeAtMs} nowMs={nowMs} />
-        <Foreign after=" by " text={madeBy} />
+        <UntrustedText prefix=" by " text={madeBy} />
       </span>
       <span className="flex-1 basis-64 text-soft">
         {revokedAtMs === null ? (
@@ -84,11 +84,11 @@ function DisplayRow({ display, nameOf, onRevoke }: DisplayRowProps) {
  * The last-seen time is stored once an hour, so it has no finer resolution. The extra 10 minutes are a
  * margin.
  */
-const HOURLY_MS = 70 * 60_000;
+const LAST_SEEN_RESOLUTION_MS = 70 * 60_000;
 
 function LastSeen({ atMs, nowMs }: { atMs: number | null; nowMs: number }) {
   if (atMs === null) return <>never opened</>;
-  if (nowMs - atMs < HOURLY_MS) return <>seen in the last hour</>;
+  if (nowMs - atMs < LAST_SEEN_RESOLUTION_MS) return <>seen in the last hour</>;
   return (
     <>
       last seen <RelativeTime atMs={atMs} nowMs={nowMs} />

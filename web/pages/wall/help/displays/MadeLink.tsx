@@ -1,22 +1,22 @@
-import type { DisplayMade } from '~wire/display.ts';
+import type { CreateDisplayResponse } from '~wire/display.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { CopyButton } from '../../../../ui/CopyButton.tsx';
-import { Foreign } from '../../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../../ui/Foreign.tsx';
 import { withDisplayToken } from '../../../../url/display-link.ts';
 import { type WallChoice, wallPath } from '../../../../url/wall-link.ts';
 import { QrCode } from '../QrCode.tsx';
-import { onHost } from '../../../../url/root.ts';
+import { withBasePath } from '../../../../url/root.ts';
 
-type MadeLinkProps = { made: DisplayMade; choice: WallChoice; onDone(): void };
+type NewDisplayLinkProps = { created: CreateDisplayResponse; choice: WallChoice; onDone(): void };
 
 /**
  * Shows a new display link, whose token is available only once. The settings follow the form, but the
  * clusters are fixed at creation.
  */
-export function MadeLink({ made: { display, token }, choice, onDone }: MadeLinkProps) {
+export function NewDisplayLink({ created: { display, token }, choice, onDone }: NewDisplayLinkProps) {
   const { name, clusters } = display;
   const cluster = clusters === 'all' ? choice.cluster : (clusters[0] ?? null);
-  const link = withDisplayToken(location.origin + onHost(wallPath({ ...choice, cluster })), token);
+  const link = withDisplayToken(location.origin + withBasePath(wallPath({ ...choice, cluster })), token);
   return (
     <div
       role="group"
@@ -26,7 +26,7 @@ export function MadeLink({ made: { display, token }, choice, onDone }: MadeLinkP
       <QrCode text={link} label={`QR code for ${name}`} />
       <div className="flex min-w-0 flex-1 basis-72 flex-col items-start gap-3">
         <h3 className="text-base font-semibold">
-          Link for <Foreign text={name} />
+          Link for <UntrustedText text={name} />
         </h3>
         <p role="alert" className="max-w-[44rem]">
           <strong className="font-semibold text-attention">Shown only once.</strong> Anyone with this link can
@@ -36,7 +36,7 @@ export function MadeLink({ made: { display, token }, choice, onDone }: MadeLinkP
           <bdi>{link}</bdi>
         </output>
         <div className="flex flex-wrap items-center gap-3">
-          <CopyButton text={link} label="Copy display link" word="Copy" />
+          <CopyButton text={link} label="Copy display link" caption="Copy" />
           <Button look="small" onClick={onDone}>
             Hide link
           </Button>
