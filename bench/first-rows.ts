@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { goUntilRows, newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
 import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
-import { type NetworkTotals, recordNetwork } from './actors/wire.ts';
+import { type NetworkTotals, recordNetwork } from './actors/network.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure, withRange } from './harness/format.ts';
 import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';

@@ -9,7 +9,7 @@ import { test as base, type BrowserContextOptions, type TestInfo } from '@playwr
 import type { Sim } from '../proxy/sim/sim.ts';
 import type { TestCluster } from './clusters/cluster.ts';
 import { startLxd } from './clusters/lxd.ts';
-import { dashboardOf, type Dashboard } from './fixtures/board.ts';
+import { dashboardOf, type Dashboard } from './fixtures/dashboard.ts';
 import {
   closeClusters,
   startClusters,
@@ -18,24 +18,24 @@ import {
   type Clusters,
   type TestProxyConfig,
 } from './fixtures/clusters.ts';
-import { collectBrowserErrors, expectNoLeakedValuesIn } from './fixtures/complaints.ts';
-import { type HistoryPlan, writeHistory } from './fixtures/past.ts';
+import { collectBrowserErrors, expectNoLeakedValuesIn } from './fixtures/browser-errors.ts';
+import { type HistoryPlan, writeHistory } from './fixtures/history.ts';
 import { createReusableProxy, type ReusableProxy, type Rollcall } from './fixtures/rollcall.ts';
 import { type SingleSignOn, startSingleSignOn } from './fixtures/single-sign-on.ts';
 import { mountSmallDisk, type SmallDisk } from './system/small-disk.ts';
 
 export { expect } from '@playwright/test';
-export { accessSettings, loginPageOf as logInPageOf, openAs } from './fixtures/access.ts';
+export { accessSettings, loginPageOf as logInPageOf, openAs } from './fixtures/login.ts';
 export { logInAtProvider } from './fixtures/single-sign-on.ts';
 export { expectAccessible } from './fixtures/accessibility.ts';
-export { checkedStep, expectNoLeakedValues as expectNoSlips } from './fixtures/complaints.ts';
+export { checkedStep, expectNoLeakedValues as expectNoSlips } from './fixtures/browser-errors.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
-export type { Dashboard as Board } from './fixtures/board.ts';
-export { startUnenrolledCluster as startStrangeCluster } from './fixtures/enrolment.ts';
+export type { Dashboard as Board } from './fixtures/dashboard.ts';
+export { startUnenrolledCluster as startStrangeCluster } from './fixtures/enrollment.ts';
 export { readClipboard as pasted } from './fixtures/clipboard.ts';
 export { awaitKeyboard, keyboardOf, pressAll } from './fixtures/keyboard.ts';
-export { type InputDevice as Hand, keysOn, mouseOn } from './fixtures/hand.ts';
+export { type InputDevice as Hand, keysOn, mouseOn } from './fixtures/input-device.ts';
 export {
   expectNoOverlap as expectApart,
   expectInside,
@@ -43,10 +43,10 @@ export {
   scrollTopOf,
 } from './fixtures/layout.ts';
 export { expectNoInjectedMarkup as expectNoMarkupOfOthers } from './fixtures/markup.ts';
-export { simulateOutage as goAndComeBack } from './fixtures/absence.ts';
+export { simulateOutage as goAndComeBack } from './fixtures/outage.ts';
 export { startOtherSite } from './fixtures/other-site.ts';
 export { colorsOf as coloursOf, hasOutline, recordText } from './fixtures/observe.ts';
-export { whyNoLxd } from './system/lxd-here.ts';
+export { whyNoLxd } from './system/lxd-available.ts';
 export { whyNoSmallDisk } from './system/small-disk.ts';
 export { recordRequests } from './fixtures/requests.ts';
 export { argumentsIn } from './fixtures/shell.ts';

@@ -3,9 +3,9 @@
  * Requires root on Linux.
  */
 import { argv, stderr } from 'node:process';
-import { captureDashboard } from './screenshots/board.ts';
+import { captureDashboard } from './screenshots/dashboard.ts';
 import { captureReview } from './screenshots/review.ts';
-import { withEnvironment } from './screenshots/scenery.ts';
+import { withEnvironment } from './screenshots/environment.ts';
 
 const SUBJECTS = new Map([
   ['board', captureDashboard],

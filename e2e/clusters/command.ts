@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { observeLxd } from '../system/lxd-truth.ts';
+import { observeLxd } from '../system/lxd-observer.ts';
 import type { TestCluster } from './cluster.ts';
 import { describeIncidentEvent, playIncident } from './incident.ts';
 import { environmentOf } from './environment.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { permissionChecks } from './checks/access.ts';
+import { permissionChecks } from './checks/permissions.ts';
 import { actionChecks } from './checks/actions.ts';
 import { certificateChecks } from './checks/certificates.ts';
 import { eventChecks } from './checks/events.ts';
@@ -12,8 +12,8 @@ import { memberChecks } from './checks/members.ts';
 import { serverChecks } from './checks/server.ts';
 import { operationChecks } from './checks/operations.ts';
 import { resourceChecks } from './checks/resources.ts';
-import { writeAccessChecks } from './checks/reality.ts';
-import { visibilityChecks } from './checks/sight.ts';
+import { writeAccessChecks } from './checks/write-access.ts';
+import { visibilityChecks } from './checks/visibility.ts';
 import { storageChecks } from './checks/storage.ts';
 import { warningChecks } from './checks/warnings.ts';
 import { workEventChecks } from './checks/work-events.ts';

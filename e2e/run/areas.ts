@@ -23,7 +23,7 @@ const WITH_A_PAST = [
 export const AREAS: readonly Area[] = [
   { changed: ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'LICENSE'], tests: [] },
   {
-    changed: ['docs/reverse-proxy/', 'e2e/reverse-proxy/', 'proxy/auth/base-path.ts', 'web/url/root.ts'],
+    changed: ['docs/reverse-proxy/', 'e2e/reverse-proxy/', 'proxy/auth/base-path.ts', 'web/url/base-path.ts'],
     tests: ['e2e/system/reverse-proxy', 'e2e/system/below-path', 'e2e/system/postgres-balanced'],
   },
   {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { IncidentEvent } from '../clusters/incident.ts';
-import { applyVariant, capture, type ScreenshotVariant, WIDE_DARK } from './camera.ts';
-import { CLUSTER } from './scenery.ts';
+import { applyVariant, capture, type ScreenshotVariant, WIDE_DARK } from './capture.ts';
+import { CLUSTER } from './environment.ts';
 
 /** The quiet period shown before the incident. */
 const QUIET_MS = 60_000;

@@ -1,7 +1,7 @@
 /** Server rendering: pages without JavaScript, and hydration. */
 import type { Page } from '@playwright/test';
-import { dashboardOf } from '../fixtures/board.ts';
-import { HEALTHY, waitUntilHealthy } from '../fixtures/well.ts';
+import { dashboardOf } from '../fixtures/dashboard.ts';
+import { HEALTHY, waitUntilHealthy } from '../fixtures/healthy.ts';
 import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } } });

@@ -1,7 +1,7 @@
 /** The overview and timeline of all clusters. */
 import { awaitKeyboard, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
-import { fakeClustersTest } from '../fixtures/made-boards.ts';
-import { fakeFleet } from '../fixtures/made-fleet.ts';
+import { fakeClustersTest } from '../fixtures/fake-clusters.ts';
+import { fakeFleet } from '../fixtures/fake-fleet.ts';
 
 fakeClustersTest(
   'a hundred clusters: the worst in full, groups by a label, and any member by its name',

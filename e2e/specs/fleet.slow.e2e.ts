@@ -1,6 +1,6 @@
 import { expect, expectAccessible } from '../fixtures.ts';
-import { fakeClustersTest as test } from '../fixtures/made-boards.ts';
-import { fakeFleet } from '../fixtures/made-fleet.ts';
+import { fakeClustersTest as test } from '../fixtures/fake-clusters.ts';
+import { fakeFleet } from '../fixtures/fake-fleet.ts';
 import { SCREENS, cutOff, expectNoOverflow, expectReadableLayout, resizeWall } from '../fixtures/wall.ts';
 
 test('a wall of a hundred clusters names the worst, counts the others and fits', async ({ page, serve }) => {

@@ -8,7 +8,7 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
-import { HEALTHY, waitUntilHealthy } from '../fixtures/well.ts';
+import { HEALTHY, waitUntilHealthy } from '../fixtures/healthy.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { waitUntilHealthy } from '../fixtures/well.ts';
+import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 

@@ -8,7 +8,7 @@ import {
   historyTest as test,
   stretchQuery,
 } from '../fixtures.ts';
-import { storeUnreadableEvent } from '../fixtures/past.ts';
+import { storeUnreadableEvent } from '../fixtures/history.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

@@ -1,6 +1,6 @@
 import type { Board } from '../fixtures.ts';
 import { coloursOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
-import { waitUntilHealthy } from '../fixtures/well.ts';
+import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
 const BEAT_MS = 1000;
 

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, awaitKeyboard, test } from '../fixtures.ts';
-import { fakeClustersTest, memberRow, offline, online } from '../fixtures/made-boards.ts';
+import { fakeClustersTest, memberRow, offline, online } from '../fixtures/fake-clusters.ts';
 import { awaitSettled, expectReadableLayout, wallOf } from '../fixtures/wall.ts';
 
 const WELL = 'All 3 members are online and reachable.';

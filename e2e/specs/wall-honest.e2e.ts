@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, keyboardOf } from '../fixtures.ts';
-import { fakeClustersTest } from '../fixtures/made-boards.ts';
+import { fakeClustersTest } from '../fixtures/fake-clusters.ts';
 import {
   BEAT_MS,
   UNREADABLE,

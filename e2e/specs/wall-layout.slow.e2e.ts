@@ -10,7 +10,7 @@ import {
   online,
   silent,
   vitals,
-} from '../fixtures/made-boards.ts';
+} from '../fixtures/fake-clusters.ts';
 import {
   ALL_SCREENS,
   LARGEST_SCREEN,

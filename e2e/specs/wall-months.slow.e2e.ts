@@ -1,6 +1,6 @@
 import { expect, test as base } from '@playwright/test';
-import { collectBrowserErrors } from '../fixtures/complaints.ts';
-import { openMonth } from '../fixtures/month/live-through.ts';
+import { collectBrowserErrors } from '../fixtures/browser-errors.ts';
+import { openMonth } from '../fixtures/month/open-month.ts';
 import { type Memory, withoutJit, memoryOf } from '../fixtures/month/memory.ts';
 import { type Month, serveMonth } from '../fixtures/month/serve-month.ts';
 import { wallOf } from '../fixtures/wall.ts';

@@ -6,7 +6,7 @@ import {
   offline,
   online,
   silent,
-} from '../fixtures/made-boards.ts';
+} from '../fixtures/fake-clusters.ts';
 import { expectInside } from '../fixtures/layout.ts';
 import {
   ALL_SCREENS,

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { expect, expectInside } from '../fixtures.ts';
-import { fakeClustersTest as test, memberRow, offline, online } from '../fixtures/made-boards.ts';
+import { fakeClustersTest as test, memberRow, offline, online } from '../fixtures/fake-clusters.ts';
 import {
   SCREENS,
   cutOff,

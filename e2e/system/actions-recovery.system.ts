@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { useActingRollcall } from '../contract/acting-rollcall.ts';
-import { read } from '../contract/answers.ts';
+import { read } from '../contract/responses.ts';
 import { eventually } from '../contract/eventually.ts';
 import { type Subject, firstOf, followers, rowOf } from '../contract/subject.ts';
 import { onCluster } from '../contract/suite.ts';

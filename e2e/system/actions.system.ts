@@ -10,9 +10,9 @@ import { type Member, startMember } from '../clusters/member.ts';
 import { joinPreseed } from '../clusters/preseed.ts';
 import type { Software } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
-import { openAs } from '../fixtures/access.ts';
+import { openAs } from '../fixtures/login.ts';
 import { openMemberAction } from '../fixtures/action-dialog.ts';
-import { type ActionsFixture, startActionsFixture } from './acting-desk.ts';
+import { type ActionsFixture, startActionsFixture } from './actions-fixture.ts';
 import { launchChromium } from './chromium.ts';
 import { commandsBelow } from './documented.ts';
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { startSimulated } from '../clusters/simulated.ts';
-import { accessSettings } from '../fixtures/access.ts';
+import { accessSettings } from '../fixtures/login.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { HOST, clientOf } from '../reverse-proxy/client.ts';
 import { DOCS, type Front, startFront, whyNot } from '../reverse-proxy/front.ts';

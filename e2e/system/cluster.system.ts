@@ -1,8 +1,8 @@
 // Runs Rollcall against a real LXD cluster while members fail and recover. The scenarios share one cluster,
 // so they run from least to most disruptive and each restores the cluster's state.
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { whyNoLxd } from './lxd-here.ts';
-import { startClusterFixture, type ClusterFixture } from './scene.ts';
+import { whyNoLxd } from './lxd-available.ts';
+import { startClusterFixture, type ClusterFixture } from './cluster-fixture.ts';
 import { healthyScenario } from './scenarios/healthy.ts';
 import { leaderScenario } from './scenarios/leader.ts';
 import { maintenanceScenario } from './scenarios/maintenance.ts';

@@ -13,9 +13,9 @@ import { eventually } from '../contract/eventually.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { followCluster } from './live-view.ts';
-import { intervalsOf } from './remembered.ts';
-import { startChurn, type Churn } from './unrest.ts';
-import { startRestartableProxy, type RestartableProxy } from './watch.ts';
+import { intervalsOf } from './history-intervals.ts';
+import { startChurn, type Churn } from './churn.ts';
+import { startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
 
 const KEY = 'prod';
 const KILLS = 12;

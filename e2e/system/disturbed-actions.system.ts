@@ -4,7 +4,7 @@ import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import type { ActionRun } from '../../proxy/wire/action.ts';
 import { useActingRollcall } from '../contract/acting-rollcall.ts';
-import { read } from '../contract/answers.ts';
+import { read } from '../contract/responses.ts';
 import { eventually } from '../contract/eventually.ts';
 import { Success } from '../contract/shapes/envelope.ts';
 import { onCluster } from '../contract/suite.ts';

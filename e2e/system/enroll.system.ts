@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { ClustersResponse } from '../../proxy/wire/api.ts';
-import { Enrollment } from '../../proxy/wire/enrolment.ts';
+import { Enrollment } from '../../proxy/wire/enrollment.ts';
 import { eventually } from '../contract/eventually.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 import { startProxy } from '../proxy-process.ts';
-import { type EnrollFixture, prodAt, useEnrollFixture } from './enrolling.ts';
+import { type EnrollFixture, prodAt, useEnrollFixture } from './enroll-fixture.ts';
 import { getJson } from './http.ts';
 
 /** Binds the port as soon as it is free. */

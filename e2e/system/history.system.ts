@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
 import { ChangesResponse } from '../../proxy/wire/history.ts';
-import type { DataGap } from '../../proxy/wire/moment.ts';
+import type { DataGap } from '../../proxy/wire/history-point.ts';
 import { StatusHistory } from '../../proxy/wire/series.ts';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
@@ -15,7 +15,7 @@ import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { followCluster, type LiveView } from './live-view.ts';
 import { mountSmallDisk, type SmallDisk, whyNoSmallDisk } from './small-disk.ts';
-import { startRestartableProxy, type RestartableProxy } from './watch.ts';
+import { startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
 
 const KEY = 'prod';
 const BEAT_MS = 500;

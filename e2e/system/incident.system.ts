@@ -7,16 +7,16 @@ import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
 import { isProbeFresh } from '../../proxy/domain/freshness.ts';
 import { ChangesResponse, EventsResponse } from '../../proxy/wire/history.ts';
-import type { DataGap } from '../../proxy/wire/moment.ts';
+import type { DataGap } from '../../proxy/wire/history-point.ts';
 import { StatusHistory } from '../../proxy/wire/series.ts';
 import { describeIncidentEvent, type IncidentEvent, playIncident } from '../clusters/incident.ts';
 import { startLxd } from '../clusters/lxd.ts';
 import { eventually } from '../contract/eventually.ts';
 import { launchChromium } from './chromium.ts';
-import { measureDelays } from './hold-ups.ts';
-import { whyNoLxd } from './lxd-here.ts';
+import { measureDelays } from './delay-monitor.ts';
+import { whyNoLxd } from './lxd-available.ts';
 import { describeMemberLists } from './timeline.ts';
-import { observeLxd, type LxdObserver } from './lxd-truth.ts';
+import { observeLxd, type LxdObserver } from './lxd-observer.ts';
 import {
   EARLY_MS,
   expectSequence,
@@ -25,8 +25,8 @@ import {
   type StateInterval,
   intervalsOf,
   type ExpectedTransition,
-} from './remembered.ts';
-import { shows, startRestartableProxy, type RestartableProxy } from './watch.ts';
+} from './history-intervals.ts';
+import { shows, startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
 import { environmentOf } from '../clusters/environment.ts';
 
 const KEY = 'prod';

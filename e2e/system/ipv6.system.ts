@@ -9,7 +9,7 @@ import { eventually } from '../contract/eventually.ts';
 import { runProxy, startProxy } from '../proxy-process.ts';
 import { runDoctorToCompletion } from './doctor.ts';
 import { getJson } from './http.ts';
-import { whyNoLxd } from './lxd-here.ts';
+import { whyNoLxd } from './lxd-available.ts';
 
 const reason = await whyNoLxd();
 

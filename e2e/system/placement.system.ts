@@ -5,7 +5,7 @@ import * as z from 'zod/mini';
 import type { Action } from '../../proxy/wire/action.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
-import { startActionsFixture } from './acting-desk.ts';
+import { startActionsFixture } from './actions-fixture.ts';
 import { prepareLab } from './placement/lab.ts';
 import { readInstances } from './placement/observe.ts';
 import { connectToRollcall } from './placement/operator.ts';

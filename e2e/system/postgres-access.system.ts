@@ -6,7 +6,7 @@ import { AuditResponse } from '../../proxy/wire/audit.ts';
 import { CreateDisplayResponse } from '../../proxy/wire/display.ts';
 import { NotesResponse } from '../../proxy/wire/history.ts';
 import { CreateTokenResponse } from '../../proxy/wire/token.ts';
-import { accessSettings } from '../fixtures/access.ts';
+import { accessSettings } from '../fixtures/login.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { KEY, type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
 

@@ -12,7 +12,7 @@ import { runProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
 import { whyNoPostgres } from './postgres-server.ts';
 import { type Proxy, type SharedProxies, startSharedProxies } from './shared-proxies.ts';
-import { type Churn, startChurn } from './unrest.ts';
+import { type Churn, startChurn } from './churn.ts';
 
 const BEAT_MS = 500;
 const SEED = Number(process.env['ROLLCALL_SEED'] ?? 1);

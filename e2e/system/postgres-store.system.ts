@@ -5,7 +5,7 @@ import { checkHistory } from '../../proxy/history/check.ts';
 import { exportHistory } from '../../proxy/history/export.ts';
 import { importHistory } from '../../proxy/history/import.ts';
 import { moveHistory } from '../../proxy/history/move.ts';
-import type { StoreLocation, PostgresLocation } from '../../proxy/history/place.ts';
+import type { StoreLocation, PostgresLocation } from '../../proxy/history/location.ts';
 import { openPostgres } from '../../proxy/history/postgres.ts';
 import { readSize } from '../../proxy/history/size.ts';
 import { openSqlite } from '../../proxy/history/sqlite.ts';

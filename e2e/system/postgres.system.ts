@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { PostgresLocation } from '../../proxy/history/place.ts';
+import type { PostgresLocation } from '../../proxy/history/location.ts';
 import type { RecordedChange } from '../../proxy/wire/change.ts';
 import { ChangesResponse } from '../../proxy/wire/history.ts';
 import { StatusHistory } from '../../proxy/wire/series.ts';
@@ -13,7 +13,7 @@ import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { runDoctorToCompletion } from './doctor.ts';
 import { PASSWORD, type PostgresServer, startPostgres, whyNoPostgres } from './postgres-server.ts';
-import { startRestartableProxy, type RestartableProxy } from './watch.ts';
+import { startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
 
 const KEY = 'prod';
 const BEAT_MS = 500;

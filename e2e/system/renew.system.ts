@@ -9,7 +9,7 @@ import { connectTo } from '../contract/https.ts';
 import { Success } from '../contract/shapes/envelope.ts';
 import { realLxd } from '../contract/targets.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
-import { prodAt, useEnrollFixture } from './enrolling.ts';
+import { prodAt, useEnrollFixture } from './enroll-fixture.ts';
 
 const target = await realLxd();
 

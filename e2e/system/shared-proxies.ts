@@ -4,12 +4,12 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { PostgresLocation } from '../../proxy/history/place.ts';
+import type { PostgresLocation } from '../../proxy/history/location.ts';
 import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { type Relay, startRelay } from '../fixtures/relay.ts';
 import { PASSWORD, type PostgresServer, startPostgres } from './postgres-server.ts';
-import { type RestartableProxy, startRestartableProxy } from './watch.ts';
+import { type RestartableProxy, startRestartableProxy } from './restartable-proxy.ts';
 
 export const KEY = 'prod';
 const NAMES = ['one', 'two', 'three', 'four', 'five'] as const;

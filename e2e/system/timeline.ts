@@ -1,6 +1,6 @@
 /** Formats observations for test failure messages, one line per change. */
 import type { ViewSample } from './live-view.ts';
-import type { MemberListSample } from './lxd-truth.ts';
+import type { MemberListSample } from './lxd-observer.ts';
 
 /** Times are seconds after `sinceMs`. */
 export function describeViews(samples: readonly ViewSample[], sinceMs: number): string {

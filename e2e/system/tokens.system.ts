@@ -10,7 +10,7 @@ import type { TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 import { startSimulated } from '../clusters/simulated.ts';
-import { accessSettings } from '../fixtures/access.ts';
+import { accessSettings } from '../fixtures/login.ts';
 import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-process.ts';
 import { whyNoPylxd } from './scenarios/pylxd.ts';
 

@@ -14,7 +14,7 @@ import { listen, makeApp } from '../testing/app.ts';
 import { exchange } from '../testing/raw-http.ts';
 import { viewAfter } from '../testing/sse.ts';
 import { type StreamClient, openStream } from '../testing/stream-client.ts';
-import { memberRow, offline, online, snapshotOf } from '../domain/testing/scenes.ts';
+import { memberRow, offline, online, snapshotOf } from '../domain/testing/snapshots.ts';
 import { createTestClusters, type TestClusters } from '../testing/clusters.ts';
 
 let clusters: TestClusters;

@@ -6,13 +6,13 @@ import type { FastifyInstance } from 'fastify';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { listen, makeApp } from '../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../testing/past.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../testing/history.ts';
 import { exchange } from '../testing/raw-http.ts';
 import { ApiError } from '../wire/api.ts';
 import { NotesResponse } from '../wire/history.ts';
 import { NoteConflict } from '../wire/note-draft.ts';
-import { change } from '../domain/testing/happenings.ts';
-import { NOW_MS, SECOND } from '../domain/testing/scenes.ts';
+import { change } from '../domain/testing/history.ts';
+import { NOW_MS, SECOND } from '../domain/testing/snapshots.ts';
 
 let history: TestHistory;
 let app: FastifyInstance;

@@ -3,15 +3,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import { makeApp } from '../testing/app.ts';
-import { type TestHistory, makeHistory } from '../testing/past.ts';
+import { type TestHistory, makeHistory } from '../testing/history.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../wire/api.ts';
 import { AuditResponse } from '../wire/audit.ts';
 import { ExportResponse } from '../wire/export.ts';
 import { ChangesResponse, EventsResponse, NotesResponse, SamplesResponse } from '../wire/history.ts';
 import { StatusHistory } from '../wire/series.ts';
-import { SessionResponse } from '../wire/log-in.ts';
+import { SessionResponse } from '../wire/login.ts';
 import { SettingsResponse } from '../wire/settings.ts';
-import { failed, offline, online, silent, snapshotOf } from '../domain/testing/scenes.ts';
+import { failed, offline, online, silent, snapshotOf } from '../domain/testing/snapshots.ts';
 import { createTestClusters } from '../testing/clusters.ts';
 
 const Schema = z.record(z.string(), z.unknown());

@@ -1,6 +1,6 @@
 /** Identifies the user behind a request and manages session cookies. Login routes are in `features/auth`. */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
-import type { LoginMethod, HeaderAuthRejection } from '../wire/log-in.ts';
+import type { LoginMethod, HeaderAuthRejection } from '../wire/login.ts';
 import { type ClientOf, createClientOf } from './client-address.ts';
 import { clearCookie } from './cookie.ts';
 import type { Identity } from './session.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type Result, err, ok } from '../result.ts';
-import type { LoginRequest } from '../wire/log-in.ts';
+import type { LoginRequest } from '../wire/login.ts';
 import type { Account } from './account.ts';
 import type { SessionLimits } from './session.ts';
 import {

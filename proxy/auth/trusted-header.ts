@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { type Result, err, ok } from '../result.ts';
-import type { HeaderAuthRejection } from '../wire/log-in.ts';
+import type { HeaderAuthRejection } from '../wire/login.ts';
 import { readName } from '../domain/user-name.ts';
 import { createNetworkMatcher, normalizeAddress } from './networks.ts';
 import type { Viewer } from './viewer.ts';

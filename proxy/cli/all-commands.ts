@@ -3,8 +3,8 @@
  * in the browser.
  */
 export { enroll } from '../features/enroll/enroll.ts';
-export { systemFileSystem as systemPlace } from '../features/enroll/system-place.ts';
-export { systemLookup } from '../features/doctor/name.ts';
+export { systemFileSystem as systemPlace } from '../features/enroll/system-file-system.ts';
+export { systemLookup } from '../features/doctor/dns.ts';
 export { testAlerts } from './alerts.ts';
 export { doctorCommand } from './doctor.ts';
 export { enrollCommand } from './enroll.ts';

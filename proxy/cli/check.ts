@@ -5,7 +5,7 @@ import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem, type Problem } from '../config/problems.ts';
 import { expiresSoon } from '../config/tls.ts';
 import { formatDuration, formatListen, formatSize } from '../config/values.ts';
-import { type PostgresLocation, formatLocation } from '../history/place.ts';
+import { type PostgresLocation, formatLocation } from '../history/location.ts';
 import { escapeControlCharacters } from '../escape-control-characters.ts';
 import { EXIT, type Output, successOutput } from './output.ts';
 

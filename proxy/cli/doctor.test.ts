@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { CHECKS, type Finding, reporterFor } from '../features/doctor/finding.ts';
-import { configureCluster, createInstallation } from '../features/doctor/testing/ward.ts';
+import { configureCluster, createInstallation } from '../features/doctor/testing/installation.ts';
 import { startSim } from '../sim/sim.ts';
 import { doctorCommand, reportAsText } from './doctor.ts';
 import type { Output } from './output.ts';

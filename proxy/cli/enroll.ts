@@ -8,7 +8,7 @@ import { accept } from '../features/enroll/accept.ts';
 import { enrollActions } from '../features/enroll/enroll-actions.ts';
 import { enroll } from '../features/enroll/enroll.ts';
 import type { EnrollFailure } from '../features/enroll/failure.ts';
-import type { EnrollFileSystem } from '../features/enroll/place.ts';
+import type { EnrollFileSystem } from '../features/enroll/file-system.ts';
 import { renew } from '../features/enroll/renew.ts';
 import type { Result } from '../result.ts';
 import type { CommandArgs } from './command-line.ts';
@@ -18,7 +18,7 @@ import {
   formatActionsEnrolled,
   formatEnrolled,
   formatRenewed,
-} from './enroll-words.ts';
+} from './enroll-messages.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 
 export type EnrollCommand = {

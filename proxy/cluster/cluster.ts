@@ -2,7 +2,7 @@
 import type { FastifyBaseLogger } from 'fastify';
 import { systemClock } from '../clock.ts';
 import type { ClusterConfig } from '../config/config.ts';
-import { withPin } from '../config/kept-pin.ts';
+import { withPin } from '../config/stored-pin.ts';
 import type { HistoryReader } from '../history/history.ts';
 import {
   type SavedClusterState,
@@ -11,7 +11,7 @@ import {
   lastVerdict,
   readSavedState,
   loadSavedState,
-} from '../history/recall.ts';
+} from '../history/saved-state.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { type RequestResult, createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
@@ -20,16 +20,16 @@ import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
 import { type ActionCalls, type ClusterCalls, createActionClient, createClusterCalls } from './calls.ts';
-import type { EndpointCache } from './endpoint-memory.ts';
+import type { EndpointCache } from './endpoint-cache.ts';
 import { type EventFrames, type RecentFrames, createEventFrames } from './event-frames.ts';
-import type { PinStore } from './pin-memory.ts';
+import type { PinStore } from './pin-store.ts';
 import { type ClusterPolling, pollCluster } from './polling/poll-cluster.ts';
 import type { Spacing } from './polling/spacing.ts';
-import type { RotatedCertificate } from './polling/succession.ts';
+import type { RotatedCertificate } from './polling/certificate-rotation.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
 import { type MemberDetails, type SharedDetail, createMemberDetails } from './state/member-details.ts';
-import { shiftTimestamps } from './state/moved-times.ts';
+import { shiftTimestamps } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 
 /** The interface that features use to read a cluster's state and send it requests. */

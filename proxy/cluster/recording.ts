@@ -1,13 +1,13 @@
 /** Writes one cluster's history to the store and provides read access to it. */
 import type { FastifyBaseLogger } from 'fastify';
 import type { HistoryReader } from '../history/history.ts';
-import { createHistoryReader } from '../history/past.ts';
-import type { SavedClusterState } from '../history/recall.ts';
+import { createHistoryReader } from '../history/reader.ts';
+import type { SavedClusterState } from '../history/saved-state.ts';
 import { type Recorder, createRecorder } from '../history/recorder.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { UnreadableRow } from '../history/stored/read.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
-import type { Recording } from '../wire/moment.ts';
+import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';
 import type { MemberDetails } from './state/member-details.ts';
 import { type PolledClusterInfo, firstSnapshot } from './state/snapshot.ts';

@@ -5,12 +5,12 @@ import { pino } from 'pino';
 import { expect, it } from 'vitest';
 import type { ClusterConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
-import { storedPinFile, withStoredPin } from '../config/kept-pin.ts';
+import { storedPinFile, withStoredPin } from '../config/stored-pin.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { identityFor } from '../lxd/testing/connect.ts';
 import { startSim } from '../sim/sim.ts';
 import { openCluster } from './cluster.ts';
-import { createPinStore } from './pin-memory.ts';
+import { createPinStore } from './pin-store.ts';
 import { createClusterViews } from './state/cluster-views.ts';
 
 const patience = { timeout: 60_000, interval: 20 };

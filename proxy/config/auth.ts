@@ -7,7 +7,7 @@ import type { AccessConfig } from './config.ts';
 import type { Environment } from './environment.ts';
 import type { Settings } from './file-schema.ts';
 import type { Files } from './files.ts';
-import { readHeader } from './header.ts';
+import { readHeader } from './trusted-header.ts';
 import { readOidc } from './oidc.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';

@@ -5,7 +5,7 @@ import { parseCertificate, parsePrivateKey, toFingerprint } from './certificates
 import type { ClientPair, ClusterConfig, ClusterFiles } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
-import { parseHostName } from './front.ts';
+import { parseHostName } from './addresses.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
 import {

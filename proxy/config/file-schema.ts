@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { SettingPath } from './section.ts';
-import type { ConfigFile } from './settings-file.ts';
+import type { ConfigFile } from './config-file.ts';
 import { suggest } from '../domain/suggest.ts';
 
 const text = z.string().trim().min(1);

@@ -1,5 +1,5 @@
 /** Parses the `store` option, which puts the history in PostgreSQL instead of a file. */
-import type { PostgresLocation, PostgresTls } from '../history/place.ts';
+import type { PostgresLocation, PostgresTls } from '../history/location.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, type ConfiguredPath, readPemFile, readSecretFile } from './files.ts';

@@ -7,7 +7,7 @@ import { parsePemCertificate, parsePrivateKey, toDay } from './certificates.ts';
 import type { TlsConfig, TlsPair, TlsPaths } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
-import { hostNameOf } from './front.ts';
+import { hostNameOf } from './addresses.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
 import type { Section } from './section.ts';
 import { DAY_MS } from '../domain/time.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createHistoryReader } from '../history/past.ts';
+import { createHistoryReader } from '../history/reader.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { assess } from '../domain/assess.ts';

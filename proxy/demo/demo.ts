@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { startDemo as startSimulatedCluster } from '../sim/demo.ts';
 import { readOnce } from './read-once.ts';
-import { writeDemoHistory } from './write-past.ts';
+import { writeDemoHistory } from './write-history.ts';
 
 export type Demo = {
   cluster: ClusterConfig;

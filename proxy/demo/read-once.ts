@@ -8,7 +8,7 @@ import type { ClusterConfig } from '../config/config.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import type { DemoClusterState } from './moments.ts';
+import type { DemoClusterState } from './timeline.ts';
 
 const TIMEOUT_MS = 10_000;
 

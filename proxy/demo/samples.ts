@@ -2,7 +2,7 @@ import { totalInstances } from '../domain/instance.ts';
 import { type Metric, poolMetric, toStoredValue } from '../domain/metrics.ts';
 import type { Sample } from '../history/store.ts';
 import { type Random, seededRandom } from '../sim/random.ts';
-import type { DemoClusterState, DemoTimeline } from './moments.ts';
+import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 /** Sample resolution by age, as needed by the hour, day, week and month charts. */

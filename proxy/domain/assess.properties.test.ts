@@ -16,7 +16,7 @@ import {
   ok,
   online,
   snapshotOf,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 import type { Level } from '../wire/verdict.ts';
 
 const verdictOf = (snapshot: ClusterSnapshot) => assess(snapshot, NOW_MS);

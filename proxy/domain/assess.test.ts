@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ReasonStart, assess, levelSince } from './assess.ts';
-import { trackStartTimes } from './reasons/began.ts';
+import { trackStartTimes } from './reasons/start-times.ts';
 import { codesOf, listFailing, one, spare, three, two, verdictOf } from './testing/reasons.ts';
 import {
   type SnapshotOverrides,
@@ -19,7 +19,7 @@ import {
   vitals,
   threeHealthy,
   wrong,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 import type { ReasonCode } from '../wire/verdict.ts';
 
 describe('the level and the sentence', () => {

@@ -2,13 +2,13 @@
  * Computes a cluster's verdict: a level, a sentence and the reasons. The browser also runs this every second,
  * on its own clock.
  */
-import { withStartTime } from './reasons/began.ts';
+import { withStartTime } from './reasons/start-times.ts';
 import { findReasons } from './reasons/rules.ts';
 import { type Situation, membersWhere } from './reasons/situation.ts';
-import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/words.ts';
+import { otherProblemsSuffix, namesWithBe, namesWithHave } from './reasons/phrases.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../wire/verdict.ts';
-import { hasNoRoute } from './witness.ts';
+import { hasNoRoute } from './member-status.ts';
 
 /** Severity of each level, for sorting clusters worst first. */
 export const LEVEL_RANK: Readonly<Record<Level, number>> = { critical: 3, unknown: 2, degraded: 1, ok: 0 };

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { availability, availabilityByDay, formatShare } from './availability.ts';
 import type { StatusHistory } from '../wire/series.ts';
-import { statusHistories, span, statusHistoryOf } from './testing/trails.ts';
+import { statusHistories, span, statusHistoryOf } from './testing/status-history.ts';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;

@@ -3,9 +3,9 @@
  */
 import { formatPreciseDuration } from './duration.ts';
 import type { StatusHistory } from '../wire/series.ts';
-import { type TimeInterval, intervalsOf } from './stretches.ts';
+import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../wire/verdict.ts';
-import { shapeOf } from './witness.ts';
+import { shapeOf } from './member-status.ts';
 
 /** `unknown` means unrecorded or not yet probed. `absent` means not a member of the cluster at the time. */
 export type ProbeClass = 'answering' | 'silent' | 'wrong' | 'unknown' | 'absent';

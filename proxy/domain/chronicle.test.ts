@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chronicle } from './chronicle.ts';
-import { change, happened, note, operationEnded, warned } from './testing/happenings.ts';
-import { statusHistoryOf } from './testing/trails.ts';
+import { change, happened, note, operationEnded, warned } from './testing/history.ts';
+import { statusHistoryOf } from './testing/status-history.ts';
 
 const told = (...[happenings, fromMs, toMs]: Parameters<typeof chronicle>) =>
   chronicle(happenings, fromMs, toMs).map(({ atMs, untilMs, source, kind, text }) => [

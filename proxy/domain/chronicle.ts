@@ -6,7 +6,7 @@ import { instanceLabel } from './instance.ts';
 import { MIGRATED, describeMove, foldMoveOccurrences, instanceOf, instancesIn } from './instance-events.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { Note } from '../wire/history.ts';
-import { DATA_GAP_LABELS, type DataGap } from '../wire/moment.ts';
+import { DATA_GAP_LABELS, type DataGap } from '../wire/history-point.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { RangeHistory } from './summary.ts';
 import { isUnrecordedGap } from './recording-gap.ts';

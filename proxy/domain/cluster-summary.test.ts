@@ -8,7 +8,7 @@ import {
   pendingPart,
   snapshotOf,
   threeHealthy,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 describe('a summary', () => {
   it('counts members by status, and says how the cluster is', () => {

@@ -2,7 +2,7 @@ import type { ClusterSummary } from '../wire/api.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Verdict } from '../wire/verdict.ts';
 import { LEVEL_RANK, assess } from './assess.ts';
-import { reportedStatusOf } from './witness.ts';
+import { reportedStatusOf } from './member-status.ts';
 
 /**
  * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.

@@ -17,7 +17,7 @@ import {
   snapshotOf,
   vitals,
   warning,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 const recorded = (id: number): RecordedChange => ({
   id,

@@ -22,7 +22,7 @@ import {
   silent,
   snapshotOf,
   wrong,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 /** Excludes verdict changes, which are tested separately. */
 const changesOf = (before: SnapshotOverrides, after: SnapshotOverrides): Change[] =>

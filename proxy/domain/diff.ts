@@ -10,7 +10,7 @@ import { rolesWithoutLeader } from './roles.ts';
 import { hasSameListing, jsonEqual } from './same-listing.ts';
 import type { RuleResults } from './reasons/rules.ts';
 import type { ClusterSnapshot, Member, PartState } from '../wire/snapshot.ts';
-import { stripNumbers } from './steady-words.ts';
+import { stripNumbers } from './strip-numbers.ts';
 import { changedCertificate } from './trust.ts';
 import type { Level, Verdict } from '../wire/verdict.ts';
 

@@ -16,7 +16,7 @@ import {
   snapshotOf,
   threeHealthy,
   wrong,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 const outOfReach = {
   ...notProbed(),

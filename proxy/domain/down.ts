@@ -7,7 +7,7 @@ import { isDownForMaintenance } from './maintenance.ts';
 import { allReportedOffline } from './quorum.ts';
 import { anyServerResponds } from './reachability.ts';
 import { MINUTE_MS } from './time.ts';
-import { reportedStatusOf, probeStatusOf, shapeOf } from './witness.ts';
+import { reportedStatusOf, probeStatusOf, shapeOf } from './member-status.ts';
 
 /** The probe decides if the reported status is stale or the member is in maintenance. */
 export function isDown(member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
 import type { Flapping } from '../wire/flapping.ts';
 import { FLAP_WINDOW_MS, flapCount, createFlapDetector } from './flapping.ts';
-import { NOW_MS, SECOND } from './testing/scenes.ts';
+import { NOW_MS, SECOND } from './testing/snapshots.ts';
 
 let lastId = 0;
 const change = (

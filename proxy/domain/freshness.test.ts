@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isFresh, isProbeFresh, isReadingFresh, staleAfterMs } from './freshness.ts';
-import { NOW_MS } from './testing/scenes.ts';
+import { NOW_MS } from './testing/snapshots.ts';
 
 describe('three beats are the limit', () => {
   it.each([

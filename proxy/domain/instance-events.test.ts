@@ -4,7 +4,7 @@ import { chronicle } from './chronicle.ts';
 import { foldMoves } from './instance-events.ts';
 import { summarize } from './summary.ts';
 import { MOVE_COPY, instanceEvents } from './testing/instance-events.ts';
-import { MINUTE, NOW_MS } from './testing/scenes.ts';
+import { MINUTE, NOW_MS } from './testing/snapshots.ts';
 
 const COPIED = [`created shop/${MOVE_COPY} node-3`, 'deleted shop/db node-2'];
 

@@ -19,7 +19,7 @@ import {
   snapshotOf,
   vitals,
   wrong,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 const one = online('node-1', ['database-leader', 'database']);
 const two = online('node-2');

@@ -3,14 +3,20 @@ import { LEVEL_RANK, isMaintenanceNotice } from './assess.ts';
 import { formatDuration } from './duration.ts';
 import { isReadingFresh } from './freshness.ts';
 import { allReportedOffline } from './quorum.ts';
-import { withStartTime } from './reasons/began.ts';
+import { withStartTime } from './reasons/start-times.ts';
 import { RULES } from './reasons/rules.ts';
 import { type Situation, situationOf } from './reasons/situation.ts';
-import { otherProblemsSuffix } from './reasons/words.ts';
+import { otherProblemsSuffix } from './reasons/phrases.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import type { Level, Quorum, Reason } from '../wire/verdict.ts';
-import { loadPerThread, memoryShare } from './vitals.ts';
-import { type ProbeStatus, hasNoRoute, reportedStatusOf, probeStatusOf, productName } from './witness.ts';
+import { loadPerThread, memoryShare } from './usage.ts';
+import {
+  type ProbeStatus,
+  hasNoRoute,
+  reportedStatusOf,
+  probeStatusOf,
+  productName,
+} from './member-status.ts';
 
 /** `sentence` describes the most important finding. `reasons` are sorted worst first. */
 export type MemberVerdict = { level: Level; sentence: string; reasons: readonly Reason[] };

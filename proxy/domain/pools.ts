@@ -1,7 +1,7 @@
 import type { MemberPool } from '../wire/detail.ts';
 import type { PoolTotal } from '../wire/snapshot.ts';
-import type { PoolSpace } from '../wire/vitals.ts';
-import { share } from './vitals.ts';
+import type { PoolSpace } from '../wire/member-metrics.ts';
+import { share } from './usage.ts';
 
 /** Sums the pools of all members. A remote pool is shared storage, so it is counted once. */
 export function poolTotals(perMember: readonly (readonly MemberPool[] | null)[]): PoolTotal[] {

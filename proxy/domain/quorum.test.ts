@@ -24,7 +24,7 @@ import {
   snapshotOf,
   threeHealthy,
   wrong,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 const quorumOf = (scene: Parameters<typeof snapshotOf>[0]) => assessQuorum(snapshotOf(scene), NOW_MS);
 const row = (present: number, voters: number): Member[] =>

@@ -13,7 +13,7 @@ import {
   ok,
   snapshotOf,
   threeHealthy,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 
 const standing = (scene: SnapshotOverrides) => {
   const snapshot = snapshotOf(scene);

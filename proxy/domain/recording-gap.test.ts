@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { DataGapCause, HistoryPoint } from '../wire/moment.ts';
-import { NOW_MS, failed, snapshotOf, threeHealthy } from './testing/scenes.ts';
+import type { DataGapCause, HistoryPoint } from '../wire/history-point.ts';
+import { NOW_MS, failed, snapshotOf, threeHealthy } from './testing/snapshots.ts';
 import { assessAtTime } from './recording-gap.ts';
 
 const LATER_MS = NOW_MS + 60_000;

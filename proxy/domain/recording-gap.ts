@@ -1,7 +1,7 @@
 /** Handles verdicts for times that fall in a data gap. */
 import { assess } from './assess.ts';
 import { formatDuration } from './duration.ts';
-import type { DataGap, HistoryPoint } from '../wire/moment.ts';
+import type { DataGap, HistoryPoint } from '../wire/history-point.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { Verdict } from '../wire/verdict.ts';
 

@@ -4,8 +4,8 @@ import { availability } from './availability.ts';
 import type { RecordedChange } from '../wire/change.ts';
 import type { StatusHistory } from '../wire/series.ts';
 import { type RangeHistory, summarize } from './summary.ts';
-import { change, happened, note, operationEnded, turned, warned } from './testing/happenings.ts';
-import { statusHistories, span, statusHistoryOf } from './testing/trails.ts';
+import { change, happened, note, operationEnded, turned, warned } from './testing/history.ts';
+import { statusHistories, span, statusHistoryOf } from './testing/status-history.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;

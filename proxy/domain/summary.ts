@@ -7,12 +7,12 @@ import { instanceLabel } from './instance.ts';
 import { MIGRATED, foldMoveOccurrences, instancesIn } from './instance-events.ts';
 import { MAINTENANCE_PHASES } from './maintenance.ts';
 import type { Note } from '../wire/history.ts';
-import { DATA_GAP_LABELS } from '../wire/moment.ts';
+import { DATA_GAP_LABELS } from '../wire/history-point.ts';
 import type { Occurrence } from '../wire/occurrence.ts';
 import type { StatusHistory } from '../wire/series.ts';
 import { criticalHeadline, createSentenceLookup } from './level-sentences.ts';
-import { type TimeInterval, intervalsOf, unrecordedIn } from './stretches.ts';
-import { shapeOf } from './witness.ts';
+import { type TimeInterval, intervalsOf, unrecordedIn } from './intervals.ts';
+import { shapeOf } from './member-status.ts';
 import { isUnrecordedGap } from './recording-gap.ts';
 
 /** The history to summarize. Items outside the range are ignored. */

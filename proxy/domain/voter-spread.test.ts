@@ -13,7 +13,7 @@ import {
   offline,
   online,
   snapshotOf,
-} from './testing/scenes.ts';
+} from './testing/snapshots.ts';
 import { type DomainLossEffect, voterSpread } from './voter-spread.ts';
 
 const spreadOf = (snapshot: ClusterSnapshot) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { online, warning } from './testing/scenes.ts';
+import { online, warning } from './testing/snapshots.ts';
 import { memberOfWarning } from './warning.ts';
 
 const members = [

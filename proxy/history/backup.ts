@@ -1,4 +1,4 @@
-import { formatLocation, type StoreLocation } from './place.ts';
+import { formatLocation, type StoreLocation } from './location.ts';
 import { connectToRead } from './sql/connect.ts';
 import { StoreError, attempt } from './sql/store-error.ts';
 import type { StoreResult } from './store.ts';

@@ -1,7 +1,7 @@
 /** Checks the history with SQLite's integrity check and with consistency rules between the tables. */
 import { sql } from 'kysely';
 import { readHistory } from './open.ts';
-import type { StoreLocation } from './place.ts';
+import type { StoreLocation } from './location.ts';
 import { checkLists } from './sql/check-lists.ts';
 import { checkSamples } from './sql/check-samples.ts';
 import { attempt } from './sql/store-error.ts';

@@ -14,7 +14,7 @@ import type {
   SnapshotFrame,
 } from '../wire/snapshot.ts';
 import type { Warning } from '../wire/warning.ts';
-import { reportedStatusOf, probeStatusOf } from '../domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '../domain/member-status.ts';
 import { dated, steadyFailure, steadyNumber, steadyPart, steadyText } from './steady.ts';
 import type { FrameFact, SlowPollsFact } from './stored/cluster.ts';
 import type { MemberLane } from './stored/lanes.ts';

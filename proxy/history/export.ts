@@ -1,7 +1,7 @@
 /** Exports the history as JSON Lines: a header, one line per row, and a footer with the row count. */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import { readHistory } from './open.ts';
-import type { StoreLocation } from './place.ts';
+import type { StoreLocation } from './location.ts';
 import { EXPORTED, type ExportedTable, isExportedTable } from './sql/exported.ts';
 import { attempt } from './sql/store-error.ts';
 import { PRIMARY_KEYS, type Sql } from './sql/tables.ts';

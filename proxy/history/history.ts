@@ -5,7 +5,7 @@
 import type { Result } from '../result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
-import type { HistoryPoint } from '../wire/moment.ts';
+import type { HistoryPoint } from '../wire/history-point.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';

@@ -1,7 +1,7 @@
 /** Imports the output of `export.ts` in a single transaction. */
 import { sql } from 'kysely';
 import { writeHistory } from './open.ts';
-import type { StoreLocation } from './place.ts';
+import type { StoreLocation } from './location.ts';
 import {
   EXPORTED,
   type ExportedTable,

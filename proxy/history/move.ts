@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import { type TableRow, insertRows, requireEmpty } from './import.ts';
 import { readHistory, writeHistory } from './open.ts';
-import type { PostgresLocation } from './place.ts';
+import type { PostgresLocation } from './location.ts';
 import { withoutNul } from './sql/postgres.ts';
 import { resetSequences } from './sql/postgres-format.ts';
 import { StoreError, attempt } from './sql/store-error.ts';

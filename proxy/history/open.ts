@@ -1,6 +1,6 @@
 /** Opens a SQLite or PostgreSQL history from outside the proxy that records it. */
 import { ok } from '../result.ts';
-import type { StoreLocation, PostgresLocation } from './place.ts';
+import type { StoreLocation, PostgresLocation } from './location.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
 import { connectPostgres } from './sql/postgres.ts';

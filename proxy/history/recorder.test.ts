@@ -17,10 +17,10 @@ import {
   snapshotOf,
   threeHealthy,
   warning,
-} from '../domain/testing/scenes.ts';
+} from '../domain/testing/snapshots.ts';
 import type { HistoryReader } from './history.ts';
-import { readResumeState } from './holding.ts';
-import { createHistoryReader } from './past.ts';
+import { readResumeState } from './resume-state.ts';
+import { createHistoryReader } from './reader.ts';
 import { type Recorder, type RecorderDeps, createRecorder } from './recorder.ts';
 import { batch, change } from './testing/batches.ts';
 import { type MemoryStore, openMemory } from './testing/memory-store.ts';

@@ -2,11 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordedChange } from '../wire/change.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
-import type { Recording } from '../wire/moment.ts';
+import type { Recording } from '../wire/history-point.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import { createGapTracker } from './blind.ts';
+import { createGapTracker } from './gap-tracker.ts';
 import { type MemberDataSource, createRecordWriter } from './new-records.ts';
-import { type ResumeState, readResumeState } from './holding.ts';
+import { type ResumeState, readResumeState } from './resume-state.ts';
 import { STORE_TIMEOUT, createJournal } from './journal.ts';
 import { createSampler } from './sampler.ts';
 import type { HistoryStore, StoreFailure } from './store.ts';

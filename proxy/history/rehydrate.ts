@@ -1,6 +1,6 @@
 /** Pure functions that rebuild snapshots and member details from stored facts and samples. */
 import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../wire/detail.ts';
-import type { Recording } from '../wire/moment.ts';
+import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';
 import { compareInstances } from '../domain/instance.ts';
 import { fullestOf, poolTotals } from '../domain/pools.ts';
@@ -12,8 +12,8 @@ import type {
   SlowPollState,
   SlowPolls,
 } from '../wire/snapshot.ts';
-import type { MemberMetrics } from '../wire/vitals.ts';
-import { isValidUsage } from '../domain/vitals.ts';
+import type { MemberMetrics } from '../wire/member-metrics.ts';
+import { isValidUsage } from '../domain/usage.ts';
 import type { DecodedFacts } from './decode.ts';
 import { type Readings, roundToStored, roundOrNull } from './readings.ts';
 import type { FrameFact } from './stored/cluster.ts';

@@ -9,7 +9,7 @@ import { makeApp } from '../testing/app.ts';
 import { RELEASES, type Release, readReleased, readReleasedJson } from '../testing/released.ts';
 import { exportHistory } from './export.ts';
 import { importHistory } from './import.ts';
-import { createHistoryReader } from './past.ts';
+import { createHistoryReader } from './reader.ts';
 import { openSqlite } from './sqlite.ts';
 import type { UnreadableRow } from './stored/read.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';

@@ -3,7 +3,7 @@
  * no new fact is written.
  */
 import type { Failure, PartState } from '../wire/snapshot.ts';
-import { stripNumbers } from '../domain/steady-words.ts';
+import { stripNumbers } from '../domain/strip-numbers.ts';
 import type { ObservedTime, SteadyPart } from './stored/part.ts';
 
 /** Returns the previous text if only its numbers differ. */

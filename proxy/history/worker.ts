@@ -4,7 +4,7 @@
  */
 import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { StoreLocation } from './place.ts';
+import type { StoreLocation } from './location.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
 import type { Args, Method } from './worker/calls.ts';
 

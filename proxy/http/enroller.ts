@@ -1,5 +1,5 @@
 import type { Result } from '../result.ts';
-import type { Enrollment, EnrollmentDraft } from '../wire/enrolment.ts';
+import type { Enrollment, EnrollmentDraft } from '../wire/enrollment.ts';
 
 /** Adds a cluster to the configuration file. `main.ts` provides it, because applying the result can restart the service. */
 export type Enroller = {

@@ -6,7 +6,7 @@ import type { Passwords } from '../auth/password-login.ts';
 import type { Tokens } from '../auth/tokens.ts';
 import type { Clusters } from '../cluster/clusters.ts';
 import type { ClusterConfig, Config } from '../config/config.ts';
-import type { StoreLocation } from '../history/place.ts';
+import type { StoreLocation } from '../history/location.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { Peers } from '../peers/peers.ts';
 import type { Audit } from './audit.ts';

@@ -7,7 +7,7 @@ import { performance } from 'node:perf_hooks';
 import type { Result } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Authority, verifyWithCa } from './authority.ts';
-import { createConnectionPool } from './connections.ts';
+import { createConnectionPool } from './connection-pool.ts';
 import { type EventSocket, openEventSocket } from './event-socket.ts';
 import {
   type LxdResponse,

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type Result, err, ok } from '../result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { withoutGoValues } from './go-values.ts';
-import { type LenientResult, parseLenient } from './sound-parts.ts';
+import { type LenientResult, parseLenient } from './parse-lenient.ts';
 
 const Sync = z.object({ type: z.literal('sync'), metadata: z.unknown() });
 const ErrorEnvelope = z.object({ type: z.literal('error'), error_code: z.number(), error: z.string() });

@@ -10,7 +10,7 @@ import type { LxdClient } from './client.ts';
 import { originOf } from './endpoints.ts';
 import { hedge } from './hedge.ts';
 import type { Fetched } from './read/read.ts';
-import { type ServerInfo, fetchServer } from './read/roll-call.ts';
+import { type ServerInfo, fetchServer } from './read/cluster.ts';
 
 /** Forwarding through another member takes milliseconds. A frozen member never responds. */
 const FORWARDED_TIMEOUT_MS = 3000;

@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import type { ManagedClusters } from '../cluster/clusters.ts';
-import type { PostgresLocation } from '../history/place.ts';
+import type { PostgresLocation } from '../history/location.ts';
 import { POLLING_LEASE } from '../history/sql/postgres-peers.ts';
 import { ok } from '../result.ts';
 import { steadyMs } from '../steady-clock.ts';

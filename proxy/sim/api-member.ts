@@ -1,5 +1,5 @@
-import type { SimulatedVersion } from './guise.ts';
-import { hostMetrics } from './hardware/figures.ts';
+import type { SimulatedVersion } from './versions.ts';
+import { hostMetrics } from './hardware/metrics.ts';
 import { hostOf } from './hardware/host.ts';
 import { groupsOf } from './member.ts';
 import type { Member } from './member.ts';

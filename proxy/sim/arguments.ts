@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 
 import { z } from 'zod';
 
-import { versionNames } from './guise.ts';
+import { versionNames } from './versions.ts';
 
 export const usage = `Usage: node proxy/sim/main.ts [options]
 

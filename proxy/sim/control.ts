@@ -9,7 +9,7 @@ import { ControlError, fault, Name, Text } from './fault.ts';
 import { urlsOf } from './fleet.ts';
 import type { Fleet, Node } from './fleet.ts';
 import { maintain } from './maintenance.ts';
-import type { LoggedRequest } from './front.ts';
+import type { LoggedRequest } from './shared-server.ts';
 import { garbageKinds } from './garbage.ts';
 import { placementControls } from './placement-control.ts';
 import type { Cluster } from './request.ts';

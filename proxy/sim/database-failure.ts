@@ -1,7 +1,7 @@
 import type { DatabaseWaitResult } from './database.ts';
 import { failure } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { Client } from './trust.ts';
 import type { World } from './world.ts';
 

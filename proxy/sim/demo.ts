@@ -1,7 +1,7 @@
-import { startActivity } from './bustle.ts';
+import { startActivity } from './activity.ts';
 import { startSim } from './sim.ts';
 import type { Sim, SimOptions } from './sim.ts';
-import { startScenario } from './story.ts';
+import { startScenario } from './scenario.ts';
 
 const demoMembers = [
   { name: 'ash', failureDomain: 'hall-a', description: 'Rack A2, top', groups: ['general'] },

@@ -1,4 +1,4 @@
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 /** The API's response envelope, with the fields in the same order as on real servers. */
 type Envelope = {

@@ -1,5 +1,5 @@
 import { architecturesOf } from './evacuation/targets.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import { kernelVersion } from './hardware/host.ts';
 import type { Member } from './member.ts';
 import type { Cluster } from './request.ts';

@@ -9,7 +9,7 @@ import type { Clock } from '../clock.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Node } from './fleet.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { EventBus, EventFrame } from './lifecycle.ts';
 import type { Client, Trust } from './trust.ts';
 

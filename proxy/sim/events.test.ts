@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { RawData } from 'ws';
 
-import type { VersionName } from './guise.ts';
+import type { VersionName } from './versions.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim } from './sim.ts';
 import { sendRequest, error } from './testing/client.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { named, createTestWorld } from './testing/scene.ts';
+import { named, createTestWorld } from './testing/test-world.ts';
 
 describe('joining and leaving', () => {
   it('keeps the roles right at every size', () => {

@@ -1,6 +1,6 @@
 import type { Clock } from '../clock.ts';
 import { goTimestamp } from './go-format.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { Operation, OperationEntry } from './operations.ts';
 import type { Client } from './trust.ts';
 

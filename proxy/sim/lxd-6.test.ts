@@ -9,8 +9,8 @@ import { maintain } from './maintenance.ts';
 import { observed } from './testing/lxd-6.9.ts';
 import { startSim } from './sim.ts';
 import { sendRequest, error } from './testing/client.ts';
-import { named, createTestWorld } from './testing/scene.ts';
-import type { TestWorld } from './testing/scene.ts';
+import { named, createTestWorld } from './testing/test-world.ts';
+import type { TestWorld } from './testing/test-world.ts';
 import type { Client } from './trust.ts';
 
 const known: Client = {

@@ -5,11 +5,11 @@ import { z } from 'zod';
 
 import { readArguments, usage } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
-import { startActivity } from './bustle.ts';
+import { startActivity } from './activity.ts';
 import { serveControl } from './control-http.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
-import { startScenario } from './story.ts';
+import { startScenario } from './scenario.ts';
 
 async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });

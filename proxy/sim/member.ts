@@ -1,4 +1,4 @@
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { Random } from './random.ts';
 import type { DatabaseRole } from './roles.ts';
 import { evacuationStatus } from './status.ts';

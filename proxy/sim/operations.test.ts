@@ -3,8 +3,8 @@ import { WebSocket } from 'ws';
 import { z } from 'zod';
 
 import { runInBackground } from './background.ts';
-import { versions } from './guise.ts';
-import type { VersionName } from './guise.ts';
+import { versions } from './versions.ts';
+import type { VersionName } from './versions.ts';
 import { Operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { seededRandom } from './random.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import type { VersionName } from './guise.ts';
+import type { VersionName } from './versions.ts';
 import { secretPrefix } from './instances/settings.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';

@@ -1,6 +1,6 @@
 import { failure } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { Client } from './trust.ts';
 
 /** Parses a boolean as the servers do. */

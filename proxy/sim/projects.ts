@@ -1,5 +1,5 @@
 import { mergeConfig } from './config.ts';
-import type { Product } from './guise.ts';
+import type { Product } from './versions.ts';
 import type { EventBus } from './lifecycle.ts';
 
 export type Project = { name: string; description: string; config: Record<string, string> };

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { versions } from './guise.ts';
+import { versions } from './versions.ts';
 import { quorumOf, rebalance, roleNames, wantedRoles } from './roles.ts';
 import type { RoleHolder } from './roles.ts';
 

@@ -1,4 +1,4 @@
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 /** A stand-by replicates the database without voting. A spare has no copy. */
 export type DatabaseRole = 'voter' | 'standby' | 'spare';

@@ -21,7 +21,7 @@ import { getResources, getRoot, getServer, getWarning, getWarnings } from './han
 import { getLinkState, getLinks, getPlacementGroups, getReplicators } from './handlers/services.ts';
 import { getStoragePool, getStoragePoolResources, getStoragePools } from './handlers/storage-pools.ts';
 import { getVolumes } from './handlers/storage-volumes.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { SimRequest } from './request.ts';
 import type { Client } from './trust.ts';
 

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
 import { goDuration } from './go-format.ts';
-import { versionNames, versions } from './guise.ts';
+import { versionNames, versions } from './versions.ts';
 import { statusOf } from './status.ts';
 import type { StatusSource } from './status.ts';
 

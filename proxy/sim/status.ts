@@ -1,5 +1,5 @@
 import { goDuration, goTime } from './go-format.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { VersionGap } from './upgrades.ts';
 
 export type Evacuation = 'none' | 'evacuating' | 'evacuated' | 'restoring';

@@ -1,4 +1,4 @@
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';
 
 /** A member's version relative to the others, or undefined if all are equal. */

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 
 import { apiMember } from './api-member.ts';
 import { maintain } from './maintenance.ts';
-import { named, createTestWorld } from './testing/scene.ts';
-import type { TestWorld } from './testing/scene.ts';
+import { named, createTestWorld } from './testing/test-world.ts';
+import type { TestWorld } from './testing/test-world.ts';
 
 const statuses = ({ world, clock }: TestWorld): string[] =>
   world.members().map((member) => apiMember(world, member, clock.nowMs()).status);

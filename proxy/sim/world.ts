@@ -1,7 +1,7 @@
 import type { Clock } from '../clock.ts';
 import { Database } from './database.ts';
 import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
-import type { SimulatedVersion } from './guise.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { EventBus } from './lifecycle.ts';
 import { memberFrom } from './member.ts';
 import type { Member, NewMember } from './member.ts';

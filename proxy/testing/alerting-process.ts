@@ -3,7 +3,7 @@
  * repeatedly goes offline and recovers, unless the next argument is `well`.
  */
 import { flushCompileCache } from 'node:module';
-import { offline, silent, snapshotOf, threeHealthy } from '../domain/testing/scenes.ts';
+import { offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import { startAlerts } from '../features/alerts/alerts.ts';
 import { send } from '../features/alerts/send.ts';
 import { openSqlite } from '../history/sqlite.ts';

@@ -6,11 +6,11 @@ import { createOpenAuthenticator } from '../auth/authenticator.ts';
 import { type AppDeps, buildApp } from '../app/app.ts';
 import type { Config } from '../config/config.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
-import { NOW_MS, snapshotOf } from '../domain/testing/scenes.ts';
+import { NOW_MS, snapshotOf } from '../domain/testing/snapshots.ts';
 import { TEST_CONFIG } from './config.ts';
 import { type Upstream } from './upstream.ts';
 import { createTestClusters } from './clusters.ts';
-import type { TestHistory } from './past.ts';
+import type { TestHistory } from './history.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 export const RUN = 'run-1';

@@ -1,9 +1,9 @@
 /** Random sequences of cluster snapshots for property tests. */
 import * as fc from 'fast-check';
 import { snapshots } from '../domain/testing/arbitraries.ts';
-import { POLL_INTERVAL_MS } from '../domain/testing/scenes.ts';
+import { POLL_INTERVAL_MS } from '../domain/testing/snapshots.ts';
 import { ClusterSnapshot } from '../wire/snapshot.ts';
-import { NO_METRICS } from '../wire/vitals.ts';
+import { NO_METRICS } from '../wire/member-metrics.ts';
 
 const TIME = /(?:^a|A)tMs$|SinceMs$|NotAfterMs$|SeenAtMs$/;
 

@@ -9,10 +9,10 @@ import { expect } from 'vitest';
 import { OPERATION_FRAME, SECRET } from '../features/forward/redact/testing/frames.ts';
 import { type HostileRequest, hostileRequest } from '../features/forward/testing/hostile-requests.ts';
 import { FORWARDED } from '../features/forward/testing/hostile-urls.ts';
-import { memberRow, online, snapshotOf } from '../domain/testing/scenes.ts';
+import { memberRow, online, snapshotOf } from '../domain/testing/snapshots.ts';
 import { listen, makeApp } from './app.ts';
 import { remnantFinder } from './key-remnants.ts';
-import { startLeakyCluster } from './telling-cluster.ts';
+import { startLeakyCluster } from './leaky-cluster.ts';
 import { createTestClusters } from './clusters.ts';
 import { createClusterCalls } from '../cluster/calls.ts';
 

@@ -1,8 +1,8 @@
 /** Records snapshots as Rollcall does, for tests that read the history back. */
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import type { HistoryReader } from '../history/history.ts';
-import { readResumeState } from '../history/holding.ts';
-import { createHistoryReader } from '../history/past.ts';
+import { readResumeState } from '../history/resume-state.ts';
+import { createHistoryReader } from '../history/reader.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { type Recorder, createRecorder } from '../history/recorder.ts';
 import { openMemory } from '../history/testing/memory-store.ts';

@@ -5,7 +5,7 @@ import { openMemory } from '../history/testing/memory-store.ts';
 import { type ServeDeps, type Service, serve } from '../app/serve.ts';
 import type { PemPair, Sim } from '../sim/sim.ts';
 import { TEST_CONFIG } from './config.ts';
-import { STUB_ENROLLER } from './no-enrolling.ts';
+import { STUB_ENROLLER } from './stub-enroller.ts';
 
 const NEXT_CENTURY_MS = Date.UTC(2100, 0);
 

@@ -1,7 +1,7 @@
 /** A simulated cluster with a connected client and a snapshot from one poll. */
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
-import { fetchGroups, fetchMembers } from '../lxd/read/roll-call.ts';
+import { fetchGroups, fetchMembers } from '../lxd/read/cluster.ts';
 import { firstSnapshot, withGroups, withMembers } from '../cluster/state/snapshot.ts';
 import { type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';

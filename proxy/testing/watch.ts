@@ -8,7 +8,7 @@ import { identityFor } from '../lxd/testing/connect.ts';
 import { ok } from '../result.ts';
 import { type MemberDetails, createMemberDetails } from '../cluster/state/member-details.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
-import type { RotatedCertificate } from '../cluster/polling/succession.ts';
+import type { RotatedCertificate } from '../cluster/polling/certificate-rotation.ts';
 import { type ClusterPollingDeps, pollCluster } from '../cluster/polling/poll-cluster.ts';
 import { seededRandom } from '../sim/random.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';

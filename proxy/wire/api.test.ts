@@ -6,7 +6,7 @@ import { ClusterView } from './delta.ts';
 import { deltaOf } from '../domain/delta.ts';
 import { diff } from '../domain/diff.ts';
 import { snapshots } from '../domain/testing/arbitraries.ts';
-import { NOW_MS, lifecycle, member, silent, snapshotOf } from '../domain/testing/scenes.ts';
+import { NOW_MS, lifecycle, member, silent, snapshotOf } from '../domain/testing/snapshots.ts';
 
 const overTheWire = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 

@@ -1,7 +1,7 @@
 /** Core schemas of `/api`, shared by the proxy and the browser. */
 import * as z from 'zod/mini';
 import { ClusterView, Delta } from './delta.ts';
-import { HistoryPoint } from './moment.ts';
+import { HistoryPoint } from './history-point.ts';
 import { SessionViewer } from './session.ts';
 import { Level, Verdict } from './verdict.ts';
 

@@ -5,7 +5,7 @@ import { RecordedEvent } from './event.ts';
 import { Flapping } from './flapping.ts';
 import { Operation } from './operation.ts';
 import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
-import { MemberMetrics } from './vitals.ts';
+import { MemberMetrics } from './member-metrics.ts';
 import { Warning } from './warning.ts';
 
 /** The latest snapshot of a cluster, with its recent changes and events. */

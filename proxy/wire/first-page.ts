@@ -1,7 +1,7 @@
 /** The input and output of server-side rendering. The browser hydrates from the same data. */
 import type { ClustersResponse } from './api.ts';
 import type { ClusterView } from './delta.ts';
-import type { HistoryPoint } from './moment.ts';
+import type { HistoryPoint } from './history-point.ts';
 import type { SessionViewer } from './session.ts';
 
 export type FirstPage = {

@@ -1,6 +1,6 @@
 /** Time series of a member's metrics. Gaps are null and are never interpolated. */
 import * as z from 'zod/mini';
-import { DataGap } from './moment.ts';
+import { DataGap } from './history-point.ts';
 
 /** The steps are 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);

@@ -1,7 +1,7 @@
 /** Schemas for `/api/settings`. They may name the location of a secret, but never contain one. */
 import * as z from 'zod/mini';
 import { Grant } from './grant.ts';
-import { Recording } from './moment.ts';
+import { Recording } from './history-point.ts';
 
 /**
  * The current connection settings of a cluster. `pin` is the SHA-256 of the pinned certificate. `grant`

@@ -5,10 +5,10 @@
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
 import { Maintenance } from './maintenance.ts';
-import { Recording } from './moment.ts';
+import { Recording } from './history-point.ts';
 import { Operation } from './operation.ts';
 import { Trust } from './trust.ts';
-import { MemberMetrics } from './vitals.ts';
+import { MemberMetrics } from './member-metrics.ts';
 import { Warning } from './warning.ts';
 
 /**

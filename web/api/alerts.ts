@@ -2,7 +2,7 @@ import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react
 import { AlertsResponse, AlertTestResponse, Silence, type SilenceDraft } from '~wire/alerts.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 const PATH = withBasePath('/api/alerts');
 const KEY = ['alerts'];

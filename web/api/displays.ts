@@ -3,7 +3,7 @@ import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react
 import { Display, type DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '~wire/display.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 const PATH = withBasePath('/api/displays');
 const POLL_INTERVAL_MS = 5000;

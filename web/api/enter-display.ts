@@ -1,9 +1,9 @@
 /** Exchanges a display link's token for a session. */
-import { SessionResponse } from '~wire/log-in.ts';
+import { SessionResponse } from '~wire/login.ts';
 import { send } from './actions.ts';
 import { ProxyFailure } from './client.ts';
 import { TOKEN_STORAGE_KEY } from './display-token.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 /**
  * Does nothing if this tab has no token. Fails with `display-revoked`, `unknown-display` or

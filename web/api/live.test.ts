@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StreamEventName, StreamEvents } from '~wire/api.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import { deltaOf } from '~domain/delta.ts';
-import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/scenes.ts';
+import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import { type ProxyClock, createProxyClock } from '../lib/clock.ts';
 import { type Live, type StreamTransport, createLive } from './live.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';

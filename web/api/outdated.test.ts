@@ -11,7 +11,7 @@ import {
   ring,
   snapshotOf,
   vitals,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import { markOutdated } from './outdated.ts';
 
 const viewOf = (differs: Parameters<typeof snapshotOf>[0] = {}, changes: ClusterView['changes'] = []) => ({

@@ -3,7 +3,7 @@ import type { QueryClient, QueryKey } from '@tanstack/react-query';
 import type { ClusterView } from '~wire/delta.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
 
 /** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;

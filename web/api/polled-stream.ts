@@ -6,7 +6,7 @@ export function openPolledStream(url: string): FrameSource {
   const closed = new AbortController();
   const emit = (event: string, data?: string): void =>
     listeners.get(event)?.(new MessageEvent(event, { data }));
-  import('./ask-for-frames.ts')
+  import('./poll-frames.ts')
     .then(({ pollFrames }) => pollFrames(url, emit, closed.signal))
     .catch(() => emit('error'));
   return {

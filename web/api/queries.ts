@@ -5,7 +5,7 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import { ClusterAtTime, ClustersResponse } from '~wire/api.ts';
 import type { ClusterView } from '~wire/delta.ts';
-import type { HistoryPoint } from '~wire/moment.ts';
+import type { HistoryPoint } from '~wire/history-point.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';

@@ -1,6 +1,6 @@
 /** Reloads an unattended page, such as a wall display, once the proxy is reachable. */
 import { backOffMs } from './back-off.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 const TIMEOUT_MS = 5000;
 

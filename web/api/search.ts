@@ -1,7 +1,7 @@
 /** Searches for members and instances across all clusters. */
 import { queryOptions } from '@tanstack/react-query';
 import { SearchResponse } from '~wire/search.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
 
 const DEBOUNCE_MS = 80;

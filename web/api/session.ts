@@ -3,7 +3,7 @@ import { ClustersResponse } from '~wire/api.ts';
 import { logInPath } from '../url/log-in.ts';
 import { apiPaths } from '../url/paths.ts';
 import { ProxyFailure, get } from './client.ts';
-import { withBasePath, pagePath } from '../url/root.ts';
+import { withBasePath, pagePath } from '../url/base-path.ts';
 
 /**
  * Besides a missing session, these codes cover trusted headers that identify no valid user, and display links

@@ -2,7 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { SettingsResponse } from '~wire/settings.ts';
 import { ProxyFailure, get } from './client.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 const POLL_INTERVAL_MS = 5000;
 

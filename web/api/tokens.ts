@@ -3,7 +3,7 @@ import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react
 import { Token, type TokenDraft, CreateTokenResponse, TokensResponse } from '~wire/token.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 const PATH = withBasePath('/api/tokens');
 const KEY = ['tokens'];

@@ -4,7 +4,7 @@ import { describeChange } from '~domain/change.ts';
 import { formatDuration } from '~domain/duration.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { formatBetween, formatClock, formatDay, zoneName } from '../lib/instant.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { useZone } from '../url/display.tsx';
 import { MemberLink } from './MemberLink.tsx';
 

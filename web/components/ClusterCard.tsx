@@ -1,11 +1,11 @@
 import { Link } from 'react-router';
 import type { ClusterSummary } from '~wire/api.ts';
-import { shapeOf } from '~domain/witness.ts';
+import { shapeOf } from '~domain/member-status.ts';
 import { keepUnits } from '../lib/keep-units.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { compareNatural } from '../lib/natural.ts';
 import { usePaths } from '../url/paths.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { RelativeTime } from './RelativeTime.tsx';
 import { StatusShape, TONES } from './StatusShape.tsx';
 

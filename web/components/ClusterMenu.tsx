@@ -4,7 +4,7 @@ import { Link } from 'react-router';
 import { useViewer } from '../api/live-context.tsx';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { usePaths } from '../url/paths.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Icon } from '../ui/Icon.tsx';
 import { StatusShape } from './StatusShape.tsx';
 

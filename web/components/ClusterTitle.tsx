@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** A page heading with a link back to the cluster overview. `cluster` is the display name. */

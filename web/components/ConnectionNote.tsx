@@ -1,6 +1,6 @@
 import { formatDuration } from '~domain/duration.ts';
 import { useConnection } from '../api/live-context.tsx';
-import { Timestamp, SinceWhen } from './Moment.tsx';
+import { Timestamp, SinceWhen } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 type ConnectionNoteProps = {

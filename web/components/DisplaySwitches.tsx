@@ -1,4 +1,4 @@
-import { zoneTitle, zoneLabel } from '../lib/zone-words.ts';
+import { zoneTitle, zoneLabel } from '../lib/zone-labels.ts';
 import { THEMES, ZONES, useDisplay } from '../url/display.tsx';
 import { Icon } from '../ui/Icon.tsx';
 

@@ -1,7 +1,7 @@
 import type { Grant } from '~wire/grant.ts';
-import { describeGrant } from '../lib/certificate-words.ts';
-import { type GrantServer, explainGrant } from '../lib/grant-means.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { describeGrant } from '../lib/certificate-labels.ts';
+import { type GrantServer, explainGrant } from '../lib/explain-grant.ts';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 /** Describes the permissions of Rollcall's certificate, with a warning icon if they need attention. */

@@ -5,11 +5,11 @@ import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../li
 import { stepRow } from '../ui/row-focus.ts';
 import { useAt, withAt } from '../url/at.tsx';
 import { usePaths } from '../url/paths.ts';
-import { Loading, Toast } from './Note.tsx';
+import { Loading, Toast } from './Toast.tsx';
 import { preloadIcons } from './useLevelIcon.ts';
 import { useNotifications } from './useNotifications.ts';
-import { useNavItems } from './usePlaces.ts';
-import { pagePath } from '../url/root.ts';
+import { useNavItems } from './useNavItems.ts';
+import { pagePath } from '../url/base-path.ts';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
 /** `which` is null while a loading or error notice is shown instead of a dialog. */
@@ -46,7 +46,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
         return () => <CommandPalette initialQuery={request.typed} onClose={close} onCommand={runShortcut} />;
       }
       if (which === 'moment') {
-        const { GoToTimeDialog } = await import('./moment/MomentDialog.tsx');
+        const { GoToTimeDialog } = await import('./moment/GoToTimeDialog.tsx');
         return () => <GoToTimeDialog onClose={close} />;
       }
       if (which === 'zones') {

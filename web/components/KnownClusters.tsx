@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { clustersQuery } from '../api/queries.ts';
 import { usePaths } from '../url/paths.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 
 /** Links to all configured clusters. */
 export function KnownClusters() {

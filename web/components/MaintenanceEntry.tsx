@@ -1,8 +1,8 @@
 import { describeChange } from '~domain/change.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance.ts';
-import { type NearbyInstances, actorOf } from '../lib/event-words.ts';
+import { type NearbyInstances, actorOf } from '../lib/format-event.ts';
 import { type InstanceStep, type MaintenanceGroup, instanceSteps } from '../lib/maintenance-activity.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { MemberLink } from './MemberLink.tsx';
 
 const MAX_VISIBLE_STEPS = 8;

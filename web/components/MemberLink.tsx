@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** `cluster` defaults to the cluster of the current page. */

@@ -1,6 +1,6 @@
 import { Link, useLocation } from 'react-router';
 import { Icon } from '../ui/Icon.tsx';
-import { useNavItems } from './usePlaces.ts';
+import { useNavItems } from './useNavItems.ts';
 
 /** The main navigation. On narrow screens it is a bottom bar. */
 export function Menu() {

@@ -2,13 +2,13 @@ import { formatDuration } from '~domain/duration.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal, moveTarget } from '~domain/operation.ts';
 import { progressShare, subjectLabels } from '../lib/progress.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Meter } from '../ui/Meter.tsx';
 import { ActionButton } from './actions/ActionButton.tsx';
 import { cancelOffer } from './actions/offers.ts';
-import { useCanAct } from './actions/useMayAct.ts';
+import { useCanAct } from './actions/useCanAct.ts';
 import { MemberLink } from './MemberLink.tsx';
-import { Timestamp } from './Moment.tsx';
+import { Timestamp } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 type OperationListProps = {

@@ -1,6 +1,6 @@
 import type { Reason } from '~wire/verdict.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
-import { SinceWhen } from './Moment.tsx';
+import { SinceWhen } from './Timestamp.tsx';
 import { Sentence } from './Sentence.tsx';
 import { StatusShape } from './StatusShape.tsx';
 

@@ -1,5 +1,5 @@
 import type { SnapshotFrame } from '~wire/snapshot.ts';
-import { Timestamp } from './Moment.tsx';
+import { Timestamp } from './Timestamp.tsx';
 
 type RecordedSinceProps = { snapshot: Pick<SnapshotFrame, 'recording' | 'watchedSinceMs'>; nowMs: number };
 

@@ -1,6 +1,6 @@
-import type { Recording } from '~wire/moment.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
-import { SinceWhen } from './Moment.tsx';
+import type { Recording } from '~wire/history-point.ts';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
+import { SinceWhen } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
 
 /** Warns that history is not being recorded and shows the reason. */

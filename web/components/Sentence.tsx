@@ -1,5 +1,5 @@
 import { Link, useParams } from 'react-router';
-import { splitAtNames } from '../lib/foreign.ts';
+import { splitAtNames } from '../lib/untrusted-text.ts';
 import { keepUnits } from '../lib/keep-units.ts';
 import { usePaths } from '../url/paths.ts';
 

@@ -2,8 +2,8 @@ import { useRef, useState } from 'react';
 import { Link } from 'react-router';
 import type { SessionViewer } from '~wire/session.ts';
 import { canLogOut } from '../lib/can-log-out.ts';
-import { logOut } from '../api/log-in.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { logOut } from '../api/login.ts';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Icon } from '../ui/Icon.tsx';
 import { usePaths } from '../url/paths.ts';
 

@@ -1,8 +1,8 @@
 import type { ReasonCode } from '~wire/verdict.ts';
 import { useConnection } from '../api/live-context.tsx';
-import { Timestamp } from './Moment.tsx';
+import { Timestamp } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
-import type { ClusterDashboard } from './useBoard.ts';
+import type { ClusterDashboard } from './useDashboard.ts';
 
 /** With these reasons there is no data yet, so it cannot be stale. */
 const NO_DATA_YET_CODES: ReadonlySet<ReasonCode> = new Set(['waiting', 'not-clustered']);

@@ -1,12 +1,12 @@
 import type { Warning } from '~wire/warning.ts';
 import { subjectName } from '../lib/progress.ts';
 import { formatCount } from '../lib/units.ts';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { ActionButton } from './actions/ActionButton.tsx';
 import { warningOffers } from './actions/offers.ts';
-import { useCanAct } from './actions/useMayAct.ts';
+import { useCanAct } from './actions/useCanAct.ts';
 import { MemberLink } from './MemberLink.tsx';
-import { Timestamp } from './Moment.tsx';
+import { Timestamp } from './Timestamp.tsx';
 import { memberOfWarning } from '~domain/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 

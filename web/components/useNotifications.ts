@@ -9,7 +9,7 @@ import { clustersQuery } from '../api/queries.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { pagePaths } from '../url/paths.ts';
 import { useDisplay } from '../url/display.tsx';
-import { withBasePath } from '../url/root.ts';
+import { withBasePath } from '../url/base-path.ts';
 
 const STORAGE_KEY = 'rollcall notifications';
 const CHANGED = 'rollcall-notifications';

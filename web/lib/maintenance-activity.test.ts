@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { foldMoves, instancesIn } from '~domain/instance-events.ts';
 import { MOVE_COPY, instanceEvents } from '~domain/testing/instance-events.ts';
-import { NOW_MS, SECOND } from '~domain/testing/scenes.ts';
+import { NOW_MS, SECOND } from '~domain/testing/snapshots.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import { mergeActivity } from './activity.ts';
 import { instanceSteps } from './maintenance-activity.ts';

@@ -3,7 +3,7 @@ import { MIGRATED, describeMove, instanceKey, instanceOf } from '~domain/instanc
 import { isMaintenanceStart } from '~domain/maintenance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { type NearbyInstances, nameOf } from './event-words.ts';
+import { type NearbyInstances, nameOf } from './format-event.ts';
 
 export type MaintenanceGroup = {
   /** The start and the end. They are the same change while it runs, or if the start is no longer listed. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, snapshotOf } from '~domain/testing/scenes.ts';
+import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, snapshotOf } from '~domain/testing/snapshots.ts';
 import { pageSummary, pageVerdict } from './page-verdict.ts';
 
 describe('pageVerdict', () => {

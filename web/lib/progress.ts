@@ -2,7 +2,7 @@
 import { instanceLabel } from '~domain/instance.ts';
 import { isMoveCopy } from '~domain/instance-events.ts';
 import type { Operation } from '~wire/operation.ts';
-import { decodePathSegment } from './foreign.ts';
+import { decodePathSegment } from './untrusted-text.ts';
 
 const PERCENT = /(\d{1,3}(?:\.\d+)?)\s?%/;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clip, splitAtNames } from './foreign.ts';
+import { clip, splitAtNames } from './untrusted-text.ts';
 import { formatDay, formatInstant } from './instant.ts';
 import { compareNatural } from './natural.ts';
 

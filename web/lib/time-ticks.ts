@@ -1,6 +1,6 @@
 /** Places the ticks of a time axis at round times in the display time zone. */
 import { type Zone, zoneOffsetMs } from './instant.ts';
-import type { Bounds } from './stretches.ts';
+import type { Bounds } from './intervals.ts';
 import { instantsOf } from './zone-clock.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 

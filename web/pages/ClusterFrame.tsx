@@ -3,7 +3,7 @@ import { Outlet, useParams } from 'react-router';
 import { useFollow } from '../api/live-context.tsx';
 import { LEVEL_STYLES } from '../lib/levels.ts';
 import { StaleBanner } from '../components/StaleBanner.tsx';
-import { useDashboard } from '../components/useBoard.ts';
+import { useDashboard } from '../components/useDashboard.ts';
 import { Suspense } from '../ui/Suspense.tsx';
 import { useAt } from '../url/at.tsx';
 

@@ -1,6 +1,6 @@
 import { useLocation } from 'react-router';
 import { KnownClusters } from '../components/KnownClusters.tsx';
-import { UntrustedText } from '../ui/Foreign.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { Prose } from '../ui/Prose.tsx';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 

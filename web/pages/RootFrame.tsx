@@ -2,7 +2,7 @@ import { lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useNavigation, useSearchParams } from 'react-router';
 import { useStream } from '../api/live-context.tsx';
 import { AppHeader } from '../components/AppHeader.tsx';
-import { Loading } from '../components/Note.tsx';
+import { Loading } from '../components/Toast.tsx';
 import { Menu } from '../components/Menu.tsx';
 import { Shortcuts } from '../components/Shortcuts.tsx';
 import { ClusterProvider } from '../components/useCluster.tsx';
@@ -14,7 +14,7 @@ import { DisplayProvider, useDisplay } from '../url/display.tsx';
 
 /** Loaded lazily because live pages do not need it. */
 const MomentBanner = lazy(async () => ({
-  default: (await import('../components/moment/MomentBanner.tsx')).HistoryBanner,
+  default: (await import('../components/moment/HistoryBanner.tsx')).HistoryBanner,
 }));
 
 /** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */

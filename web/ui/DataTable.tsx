@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../lib/units.ts';
 import { Button } from './Button.tsx';
-import { UntrustedText } from './Foreign.tsx';
+import { UntrustedText } from './UntrustedText.tsx';
 
 type DataTableProps<Row> = {
   label: string;

@@ -36,7 +36,7 @@ type LongTableProps<Row, Name extends string> = {
 const MAX_STATIC_ROWS = 60;
 
 /** The virtualization code is loaded only for long tables. */
-const VirtualRows = lazy(async () => ({ default: (await import('./RowsInSight.tsx')).VirtualRows }));
+const VirtualRows = lazy(async () => ({ default: (await import('./VirtualRows.tsx')).VirtualRows }));
 
 /**
  * A ref for the initial rows. When the virtualized rows replace them, it moves the focus to the new row at

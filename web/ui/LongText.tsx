@@ -1,4 +1,4 @@
-import { UntrustedText } from './Foreign.tsx';
+import { UntrustedText } from './UntrustedText.tsx';
 
 /** Text up to this length fits without scrolling. */
 const SHORT_CHARACTERS = 240;

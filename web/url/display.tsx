@@ -5,7 +5,7 @@
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
 import { type Zone, toZone } from '../lib/instant.ts';
 import { type Param, withParam } from './param.ts';
-import { BASE_PATH, pagePath } from './root.ts';
+import { BASE_PATH, pagePath } from './base-path.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Appearance = { zone: Zone; theme: Theme };

@@ -1,7 +1,7 @@
 /** History API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 import { formatRfc3339 } from '../lib/rfc3339.ts';
 import { apiPaths } from './paths.ts';
-import { withBasePath } from './root.ts';
+import { withBasePath } from './base-path.ts';
 
 const segment = encodeURIComponent;
 

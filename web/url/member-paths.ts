@@ -2,7 +2,7 @@
 import type { SeriesRange } from '~wire/series.ts';
 import { type At, withAt } from './at.tsx';
 import { apiPaths, atSuffix, suffixOf } from './paths.ts';
-import { withBasePath } from './root.ts';
+import { withBasePath } from './base-path.ts';
 
 const segment = encodeURIComponent;
 

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { type At, useAt, withAt } from './at.tsx';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';
-import { withBasePath } from './root.ts';
+import { withBasePath } from './base-path.ts';
 
 const segment = encodeURIComponent;
 

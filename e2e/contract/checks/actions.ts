@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { type Action, ActionStarted, JoinTokens } from '../../../proxy/wire/action.ts';
 import { useActingRollcall } from '../acting-rollcall.ts';
-import { read } from '../answers.ts';
+import { read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
 import { firstOf, followers, refusalOf, rowOf, type Subject } from '../subject.ts';
 import { Success } from '../shapes/envelope.ts';

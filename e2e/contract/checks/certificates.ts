@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { fingerprintOf, makeIdentity } from '../../clusters/identity.ts';
 import type { Identity } from '../../clusters/cluster.ts';
-import { outcomeOf, read } from '../answers.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { connectTo } from '../https.ts';
 import { Success } from '../shapes/envelope.ts';
 import type { Subject } from '../subject.ts';

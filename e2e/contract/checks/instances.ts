@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { outcomeOf, read } from '../answers.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { Instance, Instances } from '../shapes/instance.ts';
 import { firstOf, type Subject } from '../subject.ts';
 

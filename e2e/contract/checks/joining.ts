@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { read } from '../answers.ts';
+import { read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
 import { Success } from '../shapes/envelope.ts';
 import { Operations } from '../shapes/operation.ts';

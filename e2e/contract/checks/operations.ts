@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import type { Cancellable } from '../../clusters/cluster.ts';
-import { read } from '../answers.ts';
+import { read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
 import { Operation, Operations } from '../shapes/operation.ts';
 import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { outcomeOf, read } from '../answers.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { MemberState } from '../shapes/member-state.ts';
 import { PoolResources, StoragePool } from '../shapes/storage.ts';
 import { firstOf, RESTRICTED, TRUSTED, type Subject } from '../subject.ts';

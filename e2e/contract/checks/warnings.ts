@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { outcomeOf, read } from '../answers.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { Warning } from '../shapes/warning.ts';
 import { firstOf, RESTRICTED, refusalOf, type Subject } from '../subject.ts';
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import { type Action, ActionPreview, ActionsResponse } from '../../../proxy/wire/action.ts';
 import { eventually } from '../../contract/eventually.ts';
-import type { ActionsFixture } from '../acting-desk.ts';
+import type { ActionsFixture } from '../actions-fixture.ts';
 
 /** The keys of the risks that report unreadable inputs. */
 const DATA_GAP = /^(?:visibility|limit )/;

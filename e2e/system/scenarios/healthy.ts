@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { ClusterResponse, ClustersResponse } from '../../../proxy/wire/api.ts';
 import { connectTo } from '../../contract/https.ts';
 import { getJson, getText } from '../http.ts';
-import { KEY, type ClusterFixture } from '../scene.ts';
+import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
 
 const Server = z.object({ metadata: z.looseObject({ environment: z.looseObject({}) }) });
 const Total = z.looseObject({ total: z.number() });

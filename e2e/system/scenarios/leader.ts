@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isReliable, statusIn } from '../lxd-truth.ts';
-import type { ClusterFixture } from '../scene.ts';
+import { isReliable, statusIn } from '../lxd-observer.ts';
+import type { ClusterFixture } from '../cluster-fixture.ts';
 import {
   expectNoMassOutage,
   expectSurvivorsLive,
@@ -9,7 +9,7 @@ import {
   isSilent,
   memberIn,
   reasonIn,
-} from '../sightings.ts';
+} from '../view-assertions.ts';
 
 /** incident.system.ts covers the timing, and the failures of a crashed leader and a follower. */
 export function leaderScenario(fixture: () => ClusterFixture): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../contract/eventually.ts';
-import type { ClusterFixture } from '../scene.ts';
-import { memberIn, reasonIn } from '../sightings.ts';
+import type { ClusterFixture } from '../cluster-fixture.ts';
+import { memberIn, reasonIn } from '../view-assertions.ts';
 
 export function maintenanceScenario(fixture: () => ClusterFixture): void {
   describe('a member in maintenance', () => {

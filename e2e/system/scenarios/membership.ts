@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { followCluster } from '../live-view.ts';
 import { startProxy } from '../../proxy-process.ts';
-import { KEY, type ClusterFixture } from '../scene.ts';
-import { isHealthy, memberIn, reasonIn } from '../sightings.ts';
+import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
+import { isHealthy, memberIn, reasonIn } from '../view-assertions.ts';
 
 const JOINED = 'newcomer';
 const RENAMED = 'renamed';

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { connectTo } from '../../contract/https.ts';
 import { Cluster, Members } from '../../contract/shapes/cluster.ts';
 import { Success } from '../../contract/shapes/envelope.ts';
-import type { ClusterFixture } from '../scene.ts';
+import type { ClusterFixture } from '../cluster-fixture.ts';
 
 /** Only Debian's Python can import the python3-pylxd package. */
 const PYTHON = '/usr/bin/python3';

@@ -4,8 +4,8 @@ import { eventually } from '../../contract/eventually.ts';
 import { startProxy } from '../../proxy-process.ts';
 import { followCluster } from '../live-view.ts';
 import { describeViews } from '../timeline.ts';
-import { KEY, type ClusterFixture } from '../scene.ts';
-import { expectNoMassOutage, expectSurvivorsLive, isSilent, memberIn, reasonIn } from '../sightings.ts';
+import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
+import { expectNoMassOutage, expectSurvivorsLive, isSilent, memberIn, reasonIn } from '../view-assertions.ts';
 
 export function quorumScenario(fixture: () => ClusterFixture): void {
   describe('a lost quorum', () => {

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { followCluster } from '../live-view.ts';
 import { startProxy } from '../../proxy-process.ts';
-import type { ClusterFixture } from '../scene.ts';
-import { isListed, isSilent, isHealthy } from '../sightings.ts';
+import type { ClusterFixture } from '../cluster-fixture.ts';
+import { isListed, isSilent, isHealthy } from '../view-assertions.ts';
 
 const NAME = 'prod-eu';
 

@@ -3,8 +3,8 @@ import * as z from 'zod/mini';
 import { listen, type Listener } from '../../contract/events.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { connectTo, type Client } from '../../contract/https.ts';
-import { apiPaths, readAll, recordSocket, recordStream, type Recording } from '../everything.ts';
-import { KEY, type ClusterFixture } from '../scene.ts';
+import { apiPaths, readAll, recordSocket, recordStream, type Recording } from '../all-endpoints.ts';
+import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
 
 const TokenOperation = z.object({
   metadata: z.object({ id: z.string(), metadata: z.object({ secret: z.string().check(z.minLength(32)) }) }),

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { followCluster } from '../live-view.ts';
 import { getJson } from '../http.ts';
 import { startProxy } from '../../proxy-process.ts';
-import { KEY, type ClusterFixture } from '../scene.ts';
-import { reasonIn } from '../sightings.ts';
+import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
+import { reasonIn } from '../view-assertions.ts';
 
 export function wrongPinScenario(fixture: () => ClusterFixture): void {
   describe('a pin that is not the cluster certificate', () => {

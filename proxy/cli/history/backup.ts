@@ -1,9 +1,9 @@
 import { stat } from 'node:fs/promises';
 import { backUp } from '../../history/backup.ts';
-import { type StoreLocation, formatLocation } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatBytes } from '../../config/values.ts';
-import { writeFileAtomically } from './whole-file.ts';
+import { writeFileAtomically } from './atomic-file.ts';
 
 /** Runs `rollcall history backup FILE`. */
 export function backupTo(to: string, place: StoreLocation, force: boolean): Promise<Output> {

@@ -1,5 +1,5 @@
 import { checkHistory } from '../../history/check.ts';
-import { type StoreLocation, formatLocation } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { escapeControlCharacters } from '../../escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
 

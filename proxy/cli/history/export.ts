@@ -4,11 +4,11 @@ import type { Writable } from 'node:stream';
 import { quote } from '../../config/problems.ts';
 import { suggest } from '../../domain/suggest.ts';
 import { exportHistory } from '../../history/export.ts';
-import { type StoreLocation, formatLocation } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { readSize } from '../../history/size.ts';
 import { EXIT, type Output, successOutput, failureOutput, errorOutput } from '../output.ts';
 import { formatCount } from './columns.ts';
-import { writeFileAtomically } from './whole-file.ts';
+import { writeFileAtomically } from './atomic-file.ts';
 
 type ExportOptions = {
   place: StoreLocation;

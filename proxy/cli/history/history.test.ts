@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_ALERTS } from '../../config/alerts.ts';
 import type { Config } from '../../config/config.ts';
 import { acquireLock } from '../../history/lock.ts';
-import { historyFile } from '../../history/place.ts';
+import { historyFile } from '../../history/location.ts';
 import { DEFAULT_RETENTION } from '../../history/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { Batch } from '../../history/store.ts';

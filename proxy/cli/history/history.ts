@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Writable } from 'node:stream';
 import type { Config } from '../../config/config.ts';
-import { historyFile, configuredLocation } from '../../history/place.ts';
-import { resolveActiveLocation } from '../../history/place-in-use.ts';
+import { historyFile, configuredLocation } from '../../history/location.ts';
+import { resolveActiveLocation } from '../../history/active-location.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type CommandName, COMMANDS } from '../commands.ts';
 import { commandHelp } from '../help.ts';

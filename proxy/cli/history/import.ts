@@ -1,6 +1,6 @@
 import { importHistory } from '../../history/import.ts';
 import { acquireLock } from '../../history/lock.ts';
-import { type StoreLocation, formatLocation } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { type Output, dataInUse, successOutput, failureOutput } from '../output.ts';
 import { formatCount } from './columns.ts';
 import { readLines } from './lines.ts';

@@ -3,7 +3,7 @@ import { ConfigDiagnostics } from '../../config/problems.ts';
 import { systemFiles } from '../../config/files.ts';
 import { readPostgresUrl, withPassword } from '../../config/store.ts';
 import { moveHistory } from '../../history/move.ts';
-import { formatLocation } from '../../history/place.ts';
+import { formatLocation } from '../../history/location.ts';
 import { formatWarnings, configErrorOutput } from '../check.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type Output, successOutput, failureOutput, noHistory } from '../output.ts';

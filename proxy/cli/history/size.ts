@@ -1,6 +1,6 @@
 import { formatBytes, formatSize } from '../../config/values.ts';
 import { type Forecast, forecast } from '../../history/forecast.ts';
-import { type StoreLocation, formatLocation } from '../../history/place.ts';
+import { type StoreLocation, formatLocation } from '../../history/location.ts';
 import { readSize } from '../../history/size.ts';
 import type { Retention, StoreSize } from '../../history/store.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';

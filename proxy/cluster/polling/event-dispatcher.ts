@@ -1,7 +1,7 @@
 /** Subscribes to a cluster's events, applies them to the snapshot and triggers the affected polls. */
 import type { Clock } from '../../clock.ts';
 import { isFinal, maintenanceOf } from '../../domain/operation.ts';
-import { shapeOf } from '../../domain/witness.ts';
+import { shapeOf } from '../../domain/member-status.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import { toEvent } from '../../lxd/read/events.ts';
@@ -14,7 +14,7 @@ import { withHealed, withSlowPollState } from '../state/snapshot.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
 import type { PollEach } from './poll-each.ts';
-import type { MemberListPoll } from './poll-members.ts';
+import type { MemberListPoll } from './member-list-poll.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { TrustWatch } from './trust-watch.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { err } from '../../result.ts';
-import { type RotationContext, findRotatedCertificate } from './succession.ts';
+import { type RotationContext, findRotatedCertificate } from './certificate-rotation.ts';
 
 const [PINNED, NEXT] = ['a'.repeat(64), 'b'.repeat(64)];
 /** No earlier connection is still open. */

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { err, ok } from '../../result.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { FailureKind } from '../../wire/snapshot.ts';
-import { instance, lifecycle } from '../../domain/testing/scenes.ts';
+import { instance, lifecycle } from '../../domain/testing/snapshots.ts';
 import { createInstanceFollower } from './instance-follower.ts';
 import { createInstances } from '../state/instances.ts';
 import { waitFor } from '../../testing/wait-for.ts';

@@ -7,7 +7,7 @@ import { describeChange } from '../../domain/change.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { record } from '../../testing/record.ts';
 import { summarize } from '../../domain/summary.ts';
-import { intervalsOf } from '../../domain/stretches.ts';
+import { intervalsOf } from '../../domain/intervals.ts';
 
 const SECOND = 1000;
 

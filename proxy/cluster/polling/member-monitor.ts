@@ -9,13 +9,13 @@ import type { MemberDetails } from '../state/member-details.ts';
 import { type ProbeFinding, stateOf } from '../state/snapshot.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import type { PollEach } from './poll-each.ts';
-import type { MemberListPoll } from './poll-members.ts';
+import type { MemberListPoll } from './member-list-poll.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
 import { type RespondingServer, type Prober, createProber } from './prober.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { Spacing } from './spacing.ts';
 import type { TrustWatch } from './trust-watch.ts';
-import { createAddressFinder } from './way-finder.ts';
+import { createAddressFinder } from './address-finder.ts';
 
 export type MemberMonitorDeps = {
   client: LxdClient;

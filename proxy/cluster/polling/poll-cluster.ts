@@ -5,7 +5,7 @@ import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Recording } from '../../wire/moment.ts';
+import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
@@ -16,11 +16,11 @@ import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
 import { createMemberMonitor } from './member-monitor.ts';
 import { createMemberPolls, withUnsupportedPolls } from './member-polls.ts';
-import { createMemberListPoll } from './poll-members.ts';
+import { createMemberListPoll } from './member-list-poll.ts';
 import { createPollScheduler } from './poll-scheduler.ts';
 import { PUBLISH_DELAY_MS, createSnapshotPublisher } from './snapshot-publisher.ts';
 import { type Spacing, createSpacing } from './spacing.ts';
-import type { RotatedCertificate } from './succession.ts';
+import type { RotatedCertificate } from './certificate-rotation.ts';
 import { watchTrust } from './trust-watch.ts';
 
 export type ClusterPollingDeps = {

@@ -3,7 +3,7 @@
  * idle connection and avoids scanning all members for due queries.
  */
 import { type Clock, isWithin, sleep } from '../../clock.ts';
-import { createSemaphore } from '../../lxd/turns.ts';
+import { createSemaphore } from '../../lxd/semaphore.ts';
 
 const RETRY_MS = 5000;
 /** If probes are less frequent than this, a timer also checks for due queries. */

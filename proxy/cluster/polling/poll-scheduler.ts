@@ -3,8 +3,8 @@ import { type Clock, isWithin } from '../../clock.ts';
 import { anyServerResponds } from '../../domain/reachability.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
-import { pollDelayMs, alignDelay, probeDelayMs } from './next-pause.ts';
-import type { PollOutcome } from './poll-members.ts';
+import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';
+import type { PollOutcome } from './member-list-poll.ts';
 import type { Spacing } from './spacing.ts';
 
 /** Keeps a burst of events, as during an evacuation, from causing a burst of polls. */

@@ -2,7 +2,7 @@ import { Agent, request } from 'undici';
 import { describe, expect, it } from 'vitest';
 import type { PemPair, Sim } from '../../sim/sim.ts';
 import type { ClusterSnapshot, SlowPolls } from '../../wire/snapshot.ts';
-import type { MemberMetrics } from '../../wire/vitals.ts';
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import { moveTarget } from '../../domain/operation.ts';
 import { startCluster } from '../../testing/watch.ts';
 

@@ -8,7 +8,7 @@ import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MaintenanceTracker } from '../state/maintenance-tracker.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
-import { createProbeDelay } from './unexplained.ts';
+import { createProbeDelay } from './probe-delay.ts';
 
 /** How long each kind of update may wait for others to join its snapshot. */
 export const PUBLISH_DELAY_MS = {

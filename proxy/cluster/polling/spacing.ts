@@ -4,7 +4,7 @@
  * them down when the process lags.
  */
 import type { Clock } from '../../clock.ts';
-import { createSemaphore } from '../../lxd/turns.ts';
+import { createSemaphore } from '../../lxd/semaphore.ts';
 
 const GAP_MS = 4;
 

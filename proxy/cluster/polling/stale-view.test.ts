@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NOW_MS, member, offline, online, silent } from '../../domain/testing/scenes.ts';
+import { NOW_MS, member, offline, online, silent } from '../../domain/testing/snapshots.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import { detectStaleView } from './stale-view.ts';
 

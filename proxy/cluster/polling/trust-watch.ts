@@ -11,9 +11,9 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { OtherCertificate, Trust } from '../../wire/trust.ts';
-import { hasNoRoute } from '../../domain/witness.ts';
+import { hasNoRoute } from '../../domain/member-status.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
-import { type RotatedCertificate, findRotatedCertificate } from './succession.ts';
+import { type RotatedCertificate, findRotatedCertificate } from './certificate-rotation.ts';
 
 /** Needed because open connections do not reveal which certificate a new connection would get. */
 const CHECK_INTERVAL_MS = 60_000;

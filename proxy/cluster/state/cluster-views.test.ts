@@ -12,9 +12,9 @@ import {
   pendingPart,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/scenes.ts';
+} from '../../domain/testing/snapshots.ts';
 import { type ClusterViews, type RestoredViewState, createClusterViews } from './cluster-views.ts';
-import { shiftTimestamps } from './moved-times.ts';
+import { shiftTimestamps } from './shift-timestamps.ts';
 
 const cluster = (key: string): ClusterSnapshot['cluster'] => ({ ...snapshotOf().cluster, key, name: key });
 const well = (key = 'prod'): ClusterSnapshot => snapshotOf({ cluster: cluster(key) });

@@ -7,7 +7,7 @@ import { deltaOf } from '../../domain/delta.ts';
 import { type LifecycleEvent, MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
 import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/diff.ts';
 import { type FlapDetector, createFlapDetector } from '../../domain/flapping.ts';
-import { trackStartTimes } from '../../domain/reasons/began.ts';
+import { trackStartTimes } from '../../domain/reasons/start-times.ts';
 import { findReasons } from '../../domain/reasons/rules.ts';
 import type { ProblemStartTimes, ClusterSnapshot } from '../../wire/snapshot.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { instance } from '../../domain/testing/scenes.ts';
+import { instance } from '../../domain/testing/snapshots.ts';
 import { createInstances } from './instances.ts';
 
 describe('instances', () => {

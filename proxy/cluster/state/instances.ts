@@ -1,7 +1,7 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
 import type { Instance } from '../../wire/instance.ts';
 import { NO_INSTANCES, compareInstances, countByMember } from '../../domain/instance.ts';
-import type { InstanceCounts } from '../../wire/vitals.ts';
+import type { InstanceCounts } from '../../wire/member-metrics.ts';
 
 const keyOf = ({ project, name }: Pick<Instance, 'project' | 'name'>): string =>
   JSON.stringify([project, name]);

@@ -13,7 +13,7 @@ import {
   ring,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/scenes.ts';
+} from '../../domain/testing/snapshots.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';

@@ -3,7 +3,7 @@ import { err, ok } from '../../result.ts';
 import { serverFacts } from '../../testing/server-facts.ts';
 import type { MemberState } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
-import { GIB, NOW_MS, SECOND, member, online, snapshotOf } from '../../domain/testing/scenes.ts';
+import { GIB, NOW_MS, SECOND, member, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { type MemberDetails, createMemberDetails } from './member-details.ts';
 
 const URL_OF = (name: string): string => `https://${name}.example:8443`;

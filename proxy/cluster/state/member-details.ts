@@ -21,11 +21,11 @@ import { poolTotals } from '../../domain/pools.ts';
 import { isSameList } from '../../domain/predecessors.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
-import type { InstanceCounts, MemberMetrics } from '../../wire/vitals.ts';
+import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
 import { type Instances, createInstances } from './instances.ts';
 import { type MemberRecord, NEW_RECORD, poolsOf, poolsPart, usedShares, vitalsOf } from './member-record.ts';
 import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
-import { type LatencyTracker, createLatencyTracker } from './pace.ts';
+import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 
 export type SharedDetail =

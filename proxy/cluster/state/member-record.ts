@@ -4,8 +4,8 @@ import type { MemberPool, MemberState, ServerFacts, StoragePool } from '../../wi
 import type { Hardware } from '../../wire/hardware.ts';
 import { fullestOf } from '../../domain/pools.ts';
 import type { PartState } from '../../wire/snapshot.ts';
-import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/vitals.ts';
-import { validUsage, share } from '../../domain/vitals.ts';
+import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/member-metrics.ts';
+import { validUsage, share } from '../../domain/usage.ts';
 import { type CachedPart, EMPTY_PART } from './part.ts';
 
 export type MemberRecord = {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOW_MS, SECOND, instance, lifecycle } from '../../domain/testing/scenes.ts';
+import { NOW_MS, SECOND, instance, lifecycle } from '../../domain/testing/snapshots.ts';
 import { createMoveBuffer } from './move-buffer.ts';
 
 const migrated = lifecycle(1, { action: 'instance-migrated' });

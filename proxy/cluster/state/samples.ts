@@ -1,8 +1,8 @@
 /** In-memory metrics of one member for the last hour and day, sampled from probes and slow polls. */
 import type { Series, SeriesRange } from '../../wire/series.ts';
 import type { Probe } from '../../wire/snapshot.ts';
-import type { MemberMetrics } from '../../wire/vitals.ts';
-import { type TimeSeriesBuffer, createTimeSeriesBuffer } from './track.ts';
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import { type TimeSeriesBuffer, createTimeSeriesBuffer } from './time-series-buffer.ts';
 
 /** Longer ranges are read from history. */
 const RANGES = {

@@ -1,11 +1,11 @@
 /** Pure functions that apply poll results to a cluster snapshot. */
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
-import type { ServerInfo } from '../../lxd/read/roll-call.ts';
+import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import { predecessorsOf } from '../../domain/predecessors.ts';
 import { isLeader } from '../../domain/roles.ts';
 import { NO_TRUST } from '../../wire/trust.ts';
-import { NO_METRICS } from '../../wire/vitals.ts';
+import { NO_METRICS } from '../../wire/member-metrics.ts';
 import type {
   ClusterGroup,
   ClusterSnapshot,

@@ -1,5 +1,5 @@
 /** Predicts what evacuating a member does to each of its instances. */
-import { nameList } from '../reasons/words.ts';
+import { nameList } from '../reasons/phrases.ts';
 import { candidatesFor, clusterGroupOf } from './eligibility.ts';
 import { EPHEMERAL_REASON, isRunning, planned, plannedStop, shouldAutostart } from './instance.ts';
 import { checkMemory } from './memory.ts';

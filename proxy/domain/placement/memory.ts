@@ -1,6 +1,6 @@
 /** Compares the memory that arriving instances need with the free memory of each target. The servers never do. */
 import { instanceLabel } from '../instance.ts';
-import { nameList } from '../reasons/words.ts';
+import { nameList } from '../reasons/phrases.ts';
 import { isVirtualMachine } from './instance.ts';
 import type { MemoryShortfall, PlacementInstance, PlacementState, Plan, PlannedInstance } from './types.ts';
 

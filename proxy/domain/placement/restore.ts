@@ -1,5 +1,5 @@
 /** Predicts what happens to the instances that an evacuation moved or stopped when they are brought back. */
-import { nameList } from '../reasons/words.ts';
+import { nameList } from '../reasons/phrases.ts';
 import { EPHEMERAL_REASON, isRunning, planned, toMember, wasRunning } from './instance.ts';
 import { checkMemory } from './memory.ts';
 import { crashesDaemon, methodOf } from './method.ts';

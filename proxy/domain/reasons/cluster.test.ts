@@ -13,7 +13,7 @@ import {
   presentedBy,
   silent,
   threeHealthy,
-} from '../testing/scenes.ts';
+} from '../testing/snapshots.ts';
 
 testReasons(
   {

@@ -5,7 +5,7 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent, anyServerResponds } from '../reachability.ts';
 import { changedCertificate, shortFingerprint } from '../trust.ts';
 import type { Reason, ReasonCode } from '../../wire/verdict.ts';
-import { failureLabel } from '../witness.ts';
+import { failureLabel } from '../member-status.ts';
 import { createReason, type VerdictRule } from './situation.ts';
 import { lastRestart } from './upgrade.ts';
 import { DAY_MS } from '../time.ts';

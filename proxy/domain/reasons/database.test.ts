@@ -9,7 +9,7 @@ import {
   notProbed,
   online,
   threeHealthy,
-} from '../testing/scenes.ts';
+} from '../testing/snapshots.ts';
 
 const everyone = threeHealthy().map((each) => ({ ...each, status: 'Offline' }));
 

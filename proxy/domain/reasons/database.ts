@@ -12,10 +12,10 @@ import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
 import type { Quorum } from '../../wire/verdict.ts';
 import { failureDomains, isSinglePointOfFailure } from '../voter-spread.ts';
-import { shapeOf } from '../witness.ts';
+import { shapeOf } from '../member-status.ts';
 import { describeElection } from './election.ts';
 import { createReason, reasonPerGroup, type VerdictRule } from './situation.ts';
-import { singularOrPlural, namesWithBe } from './words.ts';
+import { singularOrPlural, namesWithBe } from './phrases.ts';
 
 const LEADER_NOTICE_MS = 5 * 60_000;
 

@@ -1,7 +1,7 @@
 /** Describes a leader election, during which the cluster blocks authenticated requests. */
 import { usesVoterRole } from '../roles.ts';
 import { type Situation, membersWhere } from './situation.ts';
-import { namesWithBe } from './words.ts';
+import { namesWithBe } from './phrases.ts';
 
 /**
  * Whether unreachable members are reported as part of the election instead of as separate problems. This

@@ -14,7 +14,7 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from '../testing/scenes.ts';
+} from '../testing/snapshots.ts';
 
 const record = (fields: Partial<Maintenance> = {}): Maintenance => ({
   id: 'op',

@@ -10,7 +10,7 @@ import {
   runningMaintenance,
 } from '../maintenance.ts';
 import { type VerdictRule, type Situation, createReason, membersWhere, reasonForAll } from './situation.ts';
-import { earliestSince, namesWithBe } from './words.ts';
+import { earliestSince, namesWithBe } from './phrases.ts';
 
 const instances = (count: number): string => `${count} ${count === 1 ? 'instance' : 'instances'}`;
 

@@ -18,7 +18,7 @@ import {
   threeHealthy,
   presentedBy,
   wrong,
-} from '../testing/scenes.ts';
+} from '../testing/snapshots.ts';
 
 const slowly = (latencyMs: number) => ({
   ...answering(),

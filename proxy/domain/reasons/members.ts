@@ -12,7 +12,7 @@ import {
   formatLatency,
   hasNoRoute,
   probeStatusOf,
-} from '../witness.ts';
+} from '../member-status.ts';
 import { isCoveredByElection } from './election.ts';
 import {
   type VerdictRule,
@@ -30,7 +30,7 @@ import {
   namesOf,
   namesWithBe,
   namesWithHave,
-} from './words.ts';
+} from './phrases.ts';
 
 const statusOf = (member: Member): string => member.status;
 const evacuationLabel = ({ status, evacuatedBy }: Member): string =>

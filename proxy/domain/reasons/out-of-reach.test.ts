@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { assessMember } from '../member-verdict.ts';
 import { testReasons, third, verdictOf } from '../testing/reasons.ts';
-import { NOW_MS, SECOND, notProbed, offline, online, snapshotOf } from '../testing/scenes.ts';
+import { NOW_MS, SECOND, notProbed, offline, online, snapshotOf } from '../testing/snapshots.ts';
 
 const failure = { kind: 'timeout', message: 'no connection' } as const;
 const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };

@@ -18,7 +18,7 @@ import {
 import { assessQuorum } from '../quorum.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
-import { fullMemory, fullPools } from './room.ts';
+import { fullMemory, fullPools } from './capacity.ts';
 import { type VerdictRule, type Situation, situationOf } from './situation.ts';
 import { upgrading } from './upgrade.ts';
 

@@ -7,7 +7,7 @@ import {
   reportedStatusOf,
   probeStatusOf,
   productName,
-} from '../witness.ts';
+} from '../member-status.ts';
 
 type MemberStatuses = { member: Member; lxd: ReportedStatus; ours: ProbeStatus };
 

@@ -11,7 +11,7 @@ import {
   online,
   silent,
   snapshotOf,
-} from '../testing/scenes.ts';
+} from '../testing/snapshots.ts';
 
 const older = (name: string, roles = ['database-voter']) =>
   blocked(name, 'LXD version is older than other members', { roles });

@@ -6,7 +6,7 @@ import { isDatabaseFailing, isMemberListCurrent } from '../reachability.ts';
 import { type Upgrade, upgradeOf } from '../upgrade.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { type VerdictRule, createReason } from './situation.ts';
-import { singularOrPlural, earliestSince, namesOf, namesWithBe } from './words.ts';
+import { singularOrPlural, earliestSince, namesOf, namesWithBe } from './phrases.ts';
 import { HOUR_MS } from '../time.ts';
 
 /** Restarting the last member takes seconds. An outage that lasts longer than this has another cause. */

@@ -1,7 +1,7 @@
 /** Random members and snapshots for property tests: every mix of roles, statuses, probes and ages. */
 import * as fc from 'fast-check';
 import type { Operation } from '../../wire/operation.ts';
-import { NO_METRICS } from '../../wire/vitals.ts';
+import { NO_METRICS } from '../../wire/member-metrics.ts';
 import type { Warning } from '../../wire/warning.ts';
 import type { FailureKind, Member, PartState, Probe } from '../../wire/snapshot.ts';
 import {
@@ -22,7 +22,7 @@ import {
   vitals,
   warning,
   wrong,
-} from './scenes.ts';
+} from './snapshots.ts';
 
 /** Every role combination that marks a voter in LXD or Incus. The leader's combinations come first. */
 export const VOTER_ROLES: readonly (readonly string[])[] = [

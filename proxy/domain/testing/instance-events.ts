@@ -1,5 +1,5 @@
 import type { RecordedEvent } from '../../wire/event.ts';
-import { lifecycle } from './scenes.ts';
+import { lifecycle } from './snapshots.ts';
 
 export const MOVE_COPY = 'lxd-move-of-191769d6-92ae-4952-aba2-8074c7927f9f';
 

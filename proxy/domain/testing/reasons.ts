@@ -12,7 +12,7 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from './scenes.ts';
+} from './snapshots.ts';
 
 /** A scenario and the reason that it must produce. */
 export type ExpectedReason = [

@@ -1,5 +1,5 @@
 /** Infers from the cluster's state whether an action succeeded, when the end of its operation was not observed. Pure. */
-import { shapeOf } from '../../domain/witness.ts';
+import { shapeOf } from '../../domain/member-status.ts';
 import type { Action } from '../../wire/action.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
 import {

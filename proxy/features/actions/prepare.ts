@@ -1,6 +1,6 @@
 /** Checks an action against the current state of the cluster and builds its steps. Changes nothing. */
 import type { Cluster } from '../../cluster/cluster.ts';
-import { shapeOf } from '../../domain/witness.ts';
+import { shapeOf } from '../../domain/member-status.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import type { ActionRequest, Risks } from '../../wire/action.ts';

@@ -2,10 +2,10 @@
 import * as z from 'zod/mini';
 import type { WriteRequest } from '../../cluster/calls.ts';
 import { rulesFor } from '../../domain/placement/rules.ts';
-import { productName } from '../../domain/witness.ts';
+import { productName } from '../../domain/member-status.ts';
 import type { WriteMethod } from '../../lxd/exchange.ts';
 import { isName } from '../../lxd/names.ts';
-import type { ServerInfo } from '../../lxd/read/roll-call.ts';
+import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import type { Action } from '../../wire/action.ts';
 
 export type ServerVersion = Pick<ServerInfo, 'product' | 'version' | 'apiExtensions'>;

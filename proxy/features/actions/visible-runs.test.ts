@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { member, ok, snapshotOf } from '../../domain/testing/scenes.ts';
+import { member, ok, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import { ActionRun } from '../../wire/action.ts';
 import type { StoredRun } from './stored-run.ts';

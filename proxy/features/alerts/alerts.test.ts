@@ -4,7 +4,7 @@ import { type ServerResponse, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { SMTPServer } from 'smtp-server';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../../domain/testing/scenes.ts';
+import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../../domain/testing/snapshots.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { HistoryStore } from '../../history/store.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';

@@ -9,7 +9,7 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/scenes.ts';
+} from '../../domain/testing/snapshots.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import { type TrackedAlert, createOutages } from './outages.ts';
 import { problemsOf } from './problems.ts';

@@ -3,7 +3,7 @@ import { LEVEL_RANK, assess } from '../../domain/assess.ts';
 import { verdictOf } from '../../domain/diff.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import { shapeOf } from '../../domain/witness.ts';
+import { shapeOf } from '../../domain/member-status.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Level, ReasonCode } from '../../wire/verdict.ts';
 

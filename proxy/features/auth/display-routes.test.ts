@@ -10,14 +10,14 @@ import { openSessionKeys } from '../../auth/session-keys.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import type { SessionRevocation } from '../../history/store.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { type TestRequestOptions, createRequester, cookieOf } from '../../testing/asking.ts';
-import { type TestHistory, makeHistory } from '../../testing/past.ts';
+import { type TestRequestOptions, createRequester, cookieOf } from '../../testing/requests.ts';
+import { type TestHistory, makeHistory } from '../../testing/history.ts';
 import { openStream } from '../../testing/stream-client.ts';
 import { ApiError, ClustersResponse } from '../../wire/api.ts';
 import { AuditResponse } from '../../wire/audit.ts';
 import { type DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '../../wire/display.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
-import { NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
+import { SessionResponse } from '../../wire/login.ts';
+import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ok } from '../../result.ts';
 
 const HOUR = 3_600_000;

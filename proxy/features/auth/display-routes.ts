@@ -18,7 +18,7 @@ import {
   CreateDisplayResponse,
   DisplaysResponse,
 } from '../../wire/display.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
+import { SessionResponse } from '../../wire/login.ts';
 import { sendSession, setCookie } from './session-response.ts';
 
 /** `tokens` is null if login is disabled. */

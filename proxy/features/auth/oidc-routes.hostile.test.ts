@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
 import { seal } from '../../auth/seal.ts';
-import { type TestHistory, makeHistory } from '../../testing/past.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
+import { type TestHistory, makeHistory } from '../../testing/history.ts';
+import { SessionResponse } from '../../wire/login.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -13,7 +13,7 @@ import {
   createBrowser,
   makeLogInApp,
   settingsFor,
-} from '../../testing/log-in-app.ts';
+} from '../../testing/login-app.ts';
 
 const { clientId, clientSecret } = CLIENT;
 /** Long enough that a responsive provider never times out on a busy machine. */

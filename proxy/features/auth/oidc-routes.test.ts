@@ -3,9 +3,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
 import { createVisitor } from '../../auth/oidc/testing/visitor.ts';
-import { type TestHistory, makeHistory } from '../../testing/past.ts';
+import { type TestHistory, makeHistory } from '../../testing/history.ts';
 import { AuditResponse } from '../../wire/audit.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
+import { SessionResponse } from '../../wire/login.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -14,7 +14,7 @@ import {
   createBrowser,
   makeLogInApp,
   settingsFor,
-} from '../../testing/log-in-app.ts';
+} from '../../testing/login-app.ts';
 
 const PEOPLE = {
   ana: { preferred_username: 'Ana', groups: ['staff', 'operators'] },

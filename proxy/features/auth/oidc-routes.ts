@@ -11,8 +11,8 @@ import type { Oidc } from '../../auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '../../auth/oidc/settings.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { safeRedirectPath } from '../../domain/next.ts';
-import type { LoginProblem } from '../../wire/log-in.ts';
+import { safeRedirectPath } from '../../domain/login-redirect.ts';
+import type { LoginProblem } from '../../wire/login.ts';
 
 /** `oidc` is null if no provider is configured. */
 export type OidcRoutesDeps = { access: Authenticator; oidc: Oidc | null; audit: Audit };

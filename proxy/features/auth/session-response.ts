@@ -1,5 +1,5 @@
 import type { FastifyReply } from 'fastify';
-import type { SessionResponse } from '../../wire/log-in.ts';
+import type { SessionResponse } from '../../wire/login.ts';
 import type { Authenticator } from '../../auth/authenticator.ts';
 import { type Viewer, toSessionViewer } from '../../auth/viewer.ts';
 

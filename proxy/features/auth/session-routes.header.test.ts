@@ -10,11 +10,11 @@ import { openTokens } from '../../auth/tokens.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import { createHeaderAuth } from '../../auth/trusted-header.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { type TestHistory, makeHistory } from '../../testing/past.ts';
+import { type TestHistory, makeHistory } from '../../testing/history.ts';
 import { openStream } from '../../testing/stream-client.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AuditResponse } from '../../wire/audit.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
+import { SessionResponse } from '../../wire/login.ts';
 
 const HEADER = 'x-forwarded-user';
 const PROXY = '10.0.0.1';

@@ -8,14 +8,14 @@ import { openTokens } from '../../auth/tokens.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import type { SessionRevocation } from '../../history/store.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { CSRF_HEADERS, type TestRequestOptions, createRequester, cookieOf } from '../../testing/asking.ts';
-import { type TestHistory, makeHistory } from '../../testing/past.ts';
+import { CSRF_HEADERS, type TestRequestOptions, createRequester, cookieOf } from '../../testing/requests.ts';
+import { type TestHistory, makeHistory } from '../../testing/history.ts';
 import { openStream } from '../../testing/stream-client.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AuditResponse } from '../../wire/audit.ts';
 import { Note } from '../../wire/history.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
-import { NOW_MS } from '../../domain/testing/scenes.ts';
+import { SessionResponse } from '../../wire/login.ts';
+import { NOW_MS } from '../../domain/testing/snapshots.ts';
 
 const HOUR = 3_600_000;
 const LIMITS = { idleMs: 10 * HOUR, longestMs: 48 * HOUR };

@@ -6,7 +6,7 @@ import { type Viewer } from '../../auth/viewer.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { LoginRequest, SessionResponse } from '../../wire/log-in.ts';
+import { LoginRequest, SessionResponse } from '../../wire/login.ts';
 import { sendSession, setCookie } from './session-response.ts';
 
 export type SessionRoutesDeps = { access: Authenticator; passwords: Passwords | null; audit: Audit };

@@ -2,13 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { snapshotOf } from '../../domain/testing/scenes.ts';
+import { snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ok } from '../../result.ts';
 import { listen, makeApp } from '../../testing/app.ts';
-import { createRequester, cookieOf } from '../../testing/asking.ts';
-import { type TestHistory, makeHistory } from '../../testing/past.ts';
+import { createRequester, cookieOf } from '../../testing/requests.ts';
+import { type TestHistory, makeHistory } from '../../testing/history.ts';
 import { openStream } from '../../testing/stream-client.ts';
-import { SessionResponse } from '../../wire/log-in.ts';
+import { SessionResponse } from '../../wire/login.ts';
 import { type TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
 import { startAuthenticator } from '../../auth/login-authenticator.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';

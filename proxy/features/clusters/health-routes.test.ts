@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { firstSnapshot } from '../../cluster/state/snapshot.ts';
 import { makeApp } from '../../testing/app.ts';
-import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, failed, snapshotOf } from '../../domain/testing/scenes.ts';
+import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, failed, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { createTestClusters } from '../../testing/clusters.ts';
 
 const cold = firstSnapshot(

@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { canSeeCluster } from '../../auth/viewer.ts';
 import { formatDuration } from '../../domain/duration.ts';
 import { isFresh } from '../../domain/freshness.ts';
-import { failureLabel } from '../../domain/witness.ts';
+import { failureLabel } from '../../domain/member-status.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 

@@ -8,7 +8,7 @@ import { ApiError } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
 import { Series } from '../../wire/series.ts';
-import { NOW_MS, member, snapshotOf } from '../../domain/testing/scenes.ts';
+import { NOW_MS, member, snapshotOf } from '../../domain/testing/snapshots.ts';
 
 const ODD = 'rack 1/ü?';
 const scene = snapshotOf({ members: [...snapshotOf().members, member(ODD)] });

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { RUN, makeApp } from '../../testing/app.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import { assess } from '../../domain/assess.ts';
-import { NOW_MS, offline, online, snapshotOf } from '../../domain/testing/scenes.ts';
+import { NOW_MS, offline, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 import { summariesOf } from '../../domain/cluster-summary.ts';
 

@@ -6,7 +6,7 @@ import { assess } from '../../domain/assess.ts';
 import { assessAtTime } from '../../domain/recording-gap.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import type { ClusterView } from '../../wire/delta.ts';
-import type { DataGap } from '../../wire/moment.ts';
+import type { DataGap } from '../../wire/history-point.ts';
 import { cacheControlFor, historyUnavailable, parseAtParam } from '../../http/request/at.ts';
 import { jsonBody, matchesEtag, sendWithEtag } from '../../http/request/conditional.ts';
 import { AtQuery } from '../../http/request/live-or-historical.ts';

@@ -1,11 +1,11 @@
 /** Checks the permissions of the actions certificate. */
 import type { ClusterConfig } from '../../config/config.ts';
 import { createLxdClient } from '../../lxd/client.ts';
-import { mayMaintain, labelsWithResult, checkPermissions } from '../../lxd/read/rights.ts';
-import { fetchServer } from '../../lxd/read/roll-call.ts';
+import { mayMaintain, labelsWithResult, checkPermissions } from '../../lxd/read/permissions.ts';
+import { fetchServer } from '../../lxd/read/cluster.ts';
 import { within } from './collect.ts';
 import { type Finding, reporterFor } from './finding.ts';
-import type { DoctorContext } from './tools.ts';
+import type { DoctorContext } from './context.ts';
 
 /** `origin` must be a reachable server of the cluster. */
 export async function examineActions(

@@ -7,7 +7,12 @@ import { startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
 import { makePair } from '../../config/testing/certificates.ts';
 import { startSilentServer } from '../../lxd/testing/servers.ts';
 import { listen } from '../../testing/app.ts';
-import { type TestInstallation, findingsAtLevel, createInstallation, messagesOf } from './testing/ward.ts';
+import {
+  type TestInstallation,
+  findingsAtLevel,
+  createInstallation,
+  messagesOf,
+} from './testing/installation.ts';
 
 const DAY_MS = 86_400_000;
 

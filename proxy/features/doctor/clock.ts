@@ -7,7 +7,7 @@ import type { LxdClient } from '../../lxd/client.ts';
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
-import type { DoctorContext } from './tools.ts';
+import type { DoctorContext } from './context.ts';
 
 const SAMPLES = 4;
 /** The threshold at which LXD itself warns about skew between members. */

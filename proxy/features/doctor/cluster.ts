@@ -2,11 +2,11 @@
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
-import { checkPermissions } from '../../lxd/read/rights.ts';
+import { checkPermissions } from '../../lxd/read/permissions.ts';
 import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
 import { findMember } from '../../lxd/find-member.ts';
 import { IDENTITIES_EXTENSION, fetchGrant } from '../../lxd/read/grant.ts';
-import { type ServerInfo, fetchMembers } from '../../lxd/read/roll-call.ts';
+import { type ServerInfo, fetchMembers } from '../../lxd/read/cluster.ts';
 import { examineActions } from './actions.ts';
 import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
 import { collect, within } from './collect.ts';
@@ -14,8 +14,8 @@ import { examineEndpoint } from './endpoint.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { examineEach } from './members.ts';
-import { evaluatePermissions } from './rights.ts';
-import type { DoctorContext } from './tools.ts';
+import { evaluatePermissions } from './permissions.ts';
+import type { DoctorContext } from './context.ts';
 
 /**
  * `remembered` lists member addresses cached by an earlier run. They are used if the member list is

@@ -12,7 +12,7 @@ import {
   findingsAtLevel,
   createInstallation,
   messagesOf,
-} from './testing/ward.ts';
+} from './testing/installation.ts';
 
 let ward: TestInstallation;
 beforeEach(async () => {

@@ -1,7 +1,7 @@
 /** Runs all checks concurrently, in at most about 10 s, without making changes. */
 import type { ConfigResult } from '../../config/parse-config.ts';
-import { formatLocation } from '../../history/place.ts';
-import { createEndpointCache } from '../../cluster/endpoint-memory.ts';
+import { formatLocation } from '../../history/location.ts';
+import { createEndpointCache } from '../../cluster/endpoint-cache.ts';
 import { examineHttpsCertificate } from './certificates.ts';
 import { examineCluster } from './cluster.ts';
 import { collect } from './collect.ts';
@@ -9,11 +9,11 @@ import { examineDataDirectory } from './data-directory.ts';
 import { examineFiles } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { examineDatabase, examineHistory } from './history.ts';
-import type { Lookup } from './name.ts';
+import type { Lookup } from './dns.ts';
 import { examineProvider } from './provider.ts';
 import { examineProxies } from './proxies.ts';
 import { examineSettings } from './settings.ts';
-import { type DoctorTimeouts, DEFAULT_TIMEOUTS } from './tools.ts';
+import { type DoctorTimeouts, DEFAULT_TIMEOUTS } from './context.ts';
 
 /**
  * Assumed cluster size for estimating a history that does not exist yet. Each endpoint counts as a member,

@@ -1,7 +1,12 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { chmod, mkdir } from 'node:fs/promises';
 import { makePair } from '../../config/testing/certificates.ts';
-import { type TestInstallation, configureCluster, createInstallation, messagesOf } from './testing/ward.ts';
+import {
+  type TestInstallation,
+  configureCluster,
+  createInstallation,
+  messagesOf,
+} from './testing/installation.ts';
 
 const pair = await makePair('rollcall', new Date('2026-01-01'), new Date('2046-01-01'));
 

@@ -10,7 +10,7 @@ import type { ReportFinding } from './collect.ts';
 import type { FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 import { speaksPlainHttp } from './port.ts';
-import type { DoctorTimeouts } from './tools.ts';
+import type { DoctorTimeouts } from './context.ts';
 
 /** Returns the certificate's expiry in Unix milliseconds, or null if the handshake or the pin check fails. */
 export async function examineHandshake(

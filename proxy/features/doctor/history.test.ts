@@ -1,14 +1,14 @@
 import { chmod, mkdir, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { historyFile } from '../../history/place.ts';
+import { historyFile } from '../../history/location.ts';
 import { DEFAULT_RETENTION } from '../../history/retention.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import { DAY_0, batch, fact } from '../../history/testing/batches.ts';
 import { makeScratch, type Scratch } from '../../history/testing/scratch.ts';
 import type { Finding } from './finding.ts';
 import { examineHistory, classifyFreeSpace } from './history.ts';
-import { messagesOf } from './testing/ward.ts';
+import { messagesOf } from './testing/installation.ts';
 
 const expected = {
   retention: { ...DEFAULT_RETENTION, maxBytes: 64e6 },

@@ -9,7 +9,7 @@ import {
   type PostgresLocation,
   historyFile,
   formatLocation,
-} from '../../history/place.ts';
+} from '../../history/location.ts';
 import type { Retention, StoreFailure, StoreFailureKind, StoreSize } from '../../history/store.ts';
 import { type Result, err } from '../../result.ts';
 import { nearestExisting } from './data-directory.ts';

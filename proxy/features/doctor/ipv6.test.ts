@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { startSim } from '../../sim/sim.ts';
-import { configureCluster, findingsAtLevel, createInstallation, messagesOf } from './testing/ward.ts';
+import { configureCluster, findingsAtLevel, createInstallation, messagesOf } from './testing/installation.ts';
 
 test('a cluster with IPv6 addresses is examined like any other', async ({ onTestFinished }) => {
   const ward = await createInstallation();

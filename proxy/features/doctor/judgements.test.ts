@@ -2,16 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../../config/config.ts';
 import { makePair } from '../../config/testing/certificates.ts';
-import type { PermissionReport } from '../../lxd/read/rights.ts';
+import type { PermissionReport } from '../../lxd/read/permissions.ts';
 import { connectAs } from '../../lxd/testing/connect.ts';
 import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import type { Grant } from '../../wire/grant.ts';
 import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
-import { evaluatePermissions } from './rights.ts';
-import { messagesOf } from './testing/ward.ts';
-import { DEFAULT_TIMEOUTS } from './tools.ts';
+import { evaluatePermissions } from './permissions.ts';
+import { messagesOf } from './testing/installation.ts';
+import { DEFAULT_TIMEOUTS } from './context.ts';
 import { examineTrust } from './trust.ts';
 
 const NOW_MS = Date.UTC(2026, 10, 26);

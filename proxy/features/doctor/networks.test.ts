@@ -8,7 +8,7 @@ import {
   findingsAtLevel,
   createInstallation,
   messagesOf,
-} from './testing/ward.ts';
+} from './testing/installation.ts';
 
 async function examineApart(
   { onTestFinished }: TestContext,

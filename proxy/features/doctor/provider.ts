@@ -3,7 +3,7 @@ import { createProvider } from '../../auth/oidc/provider.ts';
 import type { OidcSettings } from '../../auth/oidc/settings.ts';
 import type { OidcFailure } from '../../auth/oidc/errors.ts';
 import { type Finding, reporterFor } from './finding.ts';
-import { type MissingCapability, missingCapabilities } from './provider-lacks.ts';
+import { type MissingCapability, missingCapabilities } from './provider-capabilities.ts';
 
 export async function examineProvider(
   settings: OidcSettings,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkProxies } from './proxies.ts';
-import { messagesOf } from './testing/ward.ts';
+import { messagesOf } from './testing/installation.ts';
 
 const proxy = (name: string, polls = false, aheadMs = 20) => ({ name, polls, aheadMs });
 const judged = (...proxies: ReturnType<typeof proxy>[]) => messagesOf(checkProxies('db', proxies), 'proxies');

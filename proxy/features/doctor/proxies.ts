@@ -1,6 +1,6 @@
 /** Checks the Rollcall instances that share a database: one must be polling, and their clocks must agree. */
 import { formatPreciseDuration } from '../../domain/duration.ts';
-import { type PostgresLocation, formatLocation } from '../../history/place.ts';
+import { type PostgresLocation, formatLocation } from '../../history/location.ts';
 import { type RegisteredProxy, readProxies } from '../../history/proxies.ts';
 import { type Finding, reporterFor } from './finding.ts';
 

@@ -10,7 +10,7 @@ import {
   findingsAtLevel,
   createInstallation,
   messagesOf,
-} from './testing/ward.ts';
+} from './testing/installation.ts';
 
 /** Origins by member name. */
 const at = new Map<string, string>();

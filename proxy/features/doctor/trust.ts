@@ -3,10 +3,10 @@ import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../config/certificates.ts';
 import type { ClusterConfig } from '../../config/config.ts';
 import type { LxdClient } from '../../lxd/client.ts';
-import { type ServerInfo, fetchServer } from '../../lxd/read/roll-call.ts';
+import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
 import type { ReportFinding } from './collect.ts';
 import type { FindingReporter } from './finding.ts';
-import type { DoctorContext } from './tools.ts';
+import type { DoctorContext } from './context.ts';
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 

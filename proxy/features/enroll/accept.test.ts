@@ -2,7 +2,7 @@
 import { parse } from 'yaml';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type AcceptRequest, accept } from './accept.ts';
-import { type Scene, CONFIG, at, scene } from '../../testing/enrolment.ts';
+import { type Scene, CONFIG, at, scene } from '../../testing/enrollment.ts';
 
 let here: Scene;
 beforeEach(async () => {

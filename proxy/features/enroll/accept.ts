@@ -2,16 +2,16 @@
  * Replaces a cluster's pinned certificate, for example after `lxc cluster update-certificate`. Every member
  * that responds must present the certificate whose fingerprint the operator supplied.
  */
-import { storedPinFile } from '../../config/kept-pin.ts';
+import { storedPinFile } from '../../config/stored-pin.ts';
 import { parseFingerprint } from '../../config/values.ts';
 import { createLxdClient } from '../../lxd/client.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
-import { findCluster, loadIdentity } from './known-cluster.ts';
-import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './learn.ts';
-import type { EnrollFileSystem } from './place.ts';
-import { withPin } from './settings.ts';
+import { findCluster, loadIdentity } from './configured-cluster.ts';
+import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import { withPin } from './edit-config.ts';
 
 export type AcceptRequest = {
   name: string;

@@ -1,13 +1,13 @@
 /** Redeems a token for a separate actions certificate, and adds it to the configuration. */
 import { basename, dirname, join } from 'node:path';
-import { type PermissionReport, mayMaintain, checkPermissions } from '../../lxd/read/rights.ts';
+import { type PermissionReport, mayMaintain, checkPermissions } from '../../lxd/read/permissions.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
-import { findCluster } from './known-cluster.ts';
-import { discoverCluster } from './learn.ts';
+import { findCluster } from './configured-cluster.ts';
+import { discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';
-import type { EnrollFileSystem } from './place.ts';
-import { clusterIn, withActions } from './settings.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import { clusterIn, withActions } from './edit-config.ts';
 import { parseToken } from './token.ts';
 import { becomeTrusted } from './trust.ts';
 

@@ -1,8 +1,8 @@
 // Uses the simulator. Only LXD 5.0 and Incus 6 are also tested against real servers, in e2e/system.
 import { afterEach, describe, expect, it } from 'vitest';
-import { versionNames } from '../../sim/guise.ts';
-import { type Scene, CONFIG, at, scene } from '../../testing/enrolment.ts';
-import { adviceFor, listOf } from './words.ts';
+import { versionNames } from '../../sim/versions.ts';
+import { type Scene, CONFIG, at, scene } from '../../testing/enrollment.ts';
+import { adviceFor, listOf } from './advice.ts';
 import { describeGrant } from '../../domain/grant.ts';
 
 let here: Scene;

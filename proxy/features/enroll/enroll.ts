@@ -3,12 +3,12 @@ import { basename, dirname, join } from 'node:path';
 import { idFromName, parseClusterName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
-import { type DiscoveredCluster, discoverCluster } from './learn.ts';
+import { type DiscoveredCluster, discoverCluster } from './discover.ts';
 import { remedyAfterAcceptance } from './pki.ts';
-import type { EnrollFileSystem } from './place.ts';
+import type { EnrollFileSystem } from './file-system.ts';
 import { isIncus } from './redeem.ts';
-import { type PermissionReport, checkPermissions } from '../../lxd/read/rights.ts';
-import { clustersIn, withCluster } from './settings.ts';
+import { type PermissionReport, checkPermissions } from '../../lxd/read/permissions.ts';
+import { clustersIn, withCluster } from './edit-config.ts';
 import { parseToken } from './token.ts';
 import { type TrustedClient, becomeTrusted } from './trust.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { scene } from '../../testing/enrolment.ts';
+import { scene } from '../../testing/enrollment.ts';
 
 it('writes the addresses at which members answer, not those of a network of their own', async ({
   onTestFinished,

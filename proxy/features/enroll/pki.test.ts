@@ -6,7 +6,7 @@ import { enrollActions } from './enroll-actions.ts';
 import { enroll } from './enroll.ts';
 import { PKI_HINT, remedyAfterAcceptance } from './pki.ts';
 import { renew } from './renew.ts';
-import { memoryFileSystem } from './testing/memory-place.ts';
+import { memoryFileSystem } from './testing/memory-file-system.ts';
 
 const [authority, certificate] = await Promise.all([
   makeAuthority('Example CA'),

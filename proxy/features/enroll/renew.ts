@@ -9,20 +9,20 @@ import { X509Certificate } from 'node:crypto';
 import { createLxdClient } from '../../lxd/client.ts';
 import { mostRelevantFailure } from '../../lxd/failure.ts';
 import { fetchGrant } from '../../lxd/read/grant.ts';
-import { fetchServer } from '../../lxd/read/roll-call.ts';
+import { fetchServer } from '../../lxd/read/cluster.ts';
 import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import { fingerprintOf, makeClientPair } from './client-pair.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
-import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './known-cluster.ts';
-import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './learn.ts';
-import type { EnrollFileSystem } from './place.ts';
+import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
+import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
+import type { EnrollFileSystem } from './file-system.ts';
 import { PKI_HINT, isSignedByCa, remedyAfterAcceptance } from './pki.ts';
 import { findIssuer, redeem } from './redeem.ts';
 import { parseToken } from './token.ts';
-import { replaceCertificate } from './succession.ts';
+import { replaceCertificate } from './replace-certificate.ts';
 
 export type RenewRequest = {
   /** The cluster's name in the configuration. */

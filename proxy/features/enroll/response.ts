@@ -1,9 +1,9 @@
 /** Builds the API response for an enrollment. */
 import { idFromName } from '../../config/values.ts';
-import type { Enrollment } from '../../wire/enrolment.ts';
+import type { Enrollment } from '../../wire/enrollment.ts';
 import type { Enrolled } from './enroll.ts';
-import { labelsWithResult } from '../../lxd/read/rights.ts';
-import { adviceFor } from './words.ts';
+import { labelsWithResult } from '../../lxd/read/permissions.ts';
+import { adviceFor } from './advice.ts';
 
 export const sentence = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { pino } from 'pino';
 import { err, ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
-import type { Enrollment, EnrollmentDraft } from '../../wire/enrolment.ts';
+import type { Enrollment, EnrollmentDraft } from '../../wire/enrollment.ts';
 import type { Enroller } from '../../http/enroller.ts';
 
 const TOKEN = 'c2VjcmV0LXRva2Vu'.repeat(20);

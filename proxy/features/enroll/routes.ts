@@ -4,7 +4,7 @@ import type { FastifyInstance } from 'fastify';
 import type { Enroller } from '../../http/enroller.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../wire/enrolment.ts';
+import { Enrollment, EnrollmentDraft, EnrollmentOffer } from '../../wire/enrollment.ts';
 import { sentence } from './response.ts';
 
 /** Enough for a trust token and a cluster name. */

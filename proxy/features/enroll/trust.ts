@@ -7,9 +7,9 @@ import type { PinnedIdentity } from '../../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../result.ts';
 import { makeClientPair } from './client-pair.ts';
 import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
-import { ENROLL_CLIENT_OPTIONS } from './learn.ts';
+import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
 import { PKI_HINT } from './pki.ts';
-import type { EnrollFileSystem } from './place.ts';
+import type { EnrollFileSystem } from './file-system.ts';
 import { type TokenIssuer, findIssuer, redeem } from './redeem.ts';
 import type { EnrollToken } from './token.ts';
 

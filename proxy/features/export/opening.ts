@@ -8,7 +8,7 @@ import { markdownText } from './markdown-text.ts';
 import type { Period } from './outage.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { Incident } from './report.ts';
-import { formatUtc } from './zoned.ts';
+import { formatUtc } from './format-time.ts';
 
 const MAX_PERIODS = 3;
 const MAX_PRECEDING = 3;

@@ -3,7 +3,7 @@ import { MIGRATED } from '../../domain/instance-events.ts';
 import { type ChronicleEntry, chronicle } from '../../domain/chronicle.ts';
 import { criticalHeadline, createSentenceLookup } from '../../domain/level-sentences.ts';
 import { isUnrecordedGap } from '../../domain/recording-gap.ts';
-import { type TimeInterval, intervalsOf } from '../../domain/stretches.ts';
+import { type TimeInterval, intervalsOf } from '../../domain/intervals.ts';
 import type { RangeHistory } from '../../domain/summary.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';

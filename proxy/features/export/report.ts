@@ -11,11 +11,11 @@ import { markdownQuote, markdownText } from './markdown-text.ts';
 import type { ClusterIdentity } from '../../wire/snapshot.ts';
 import { type RangeHistory, summarize } from '../../domain/summary.ts';
 import type { Verdict } from '../../wire/verdict.ts';
-import { productName } from '../../domain/witness.ts';
+import { productName } from '../../domain/member-status.ts';
 import { plainMessage } from '../../domain/plain-message.ts';
 import { openingParagraph } from './opening.ts';
 import { type Outage, isChange } from './outage.ts';
-import { formatUtc, zonedFormatter } from './zoned.ts';
+import { formatUtc, zonedFormatter } from './format-time.ts';
 
 export type Incident = {
   cluster: ClusterIdentity;

@@ -2,12 +2,12 @@ import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ok } from '../../result.ts';
 import { makeApp } from '../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { ApiError } from '../../wire/api.ts';
 import { ExportResponse } from '../../wire/export.ts';
-import { change, happened, warned } from '../../domain/testing/happenings.ts';
-import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
-import { span, statusHistoryOf } from '../../domain/testing/trails.ts';
+import { change, happened, warned } from '../../domain/testing/history.ts';
+import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;

@@ -11,7 +11,7 @@ import { ExportResponse } from '../../wire/export.ts';
 import { collectExportData } from './collect.ts';
 import { type Incident, incidentReport } from './report.ts';
 import { summarize } from '../../domain/summary.ts';
-import { resolveTimeZone } from './zoned.ts';
+import { resolveTimeZone } from './format-time.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import { type Csv, csvOf, timeCell } from '../../domain/csv.ts';
 import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';

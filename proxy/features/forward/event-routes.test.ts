@@ -9,7 +9,7 @@ import { error } from '../../sim/testing/client.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { exchange } from '../../testing/raw-http.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
-import { snapshotOf } from '../../domain/testing/scenes.ts';
+import { snapshotOf } from '../../domain/testing/snapshots.ts';
 
 let clusters: TestClusters;
 let app: FastifyInstance;

@@ -4,7 +4,7 @@ import { areGroupsFresh, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { ForwardRequest, Resource } from './allow-list.ts';
 import { createResponseCache } from './cache.ts';
-import { REDACTIONS, redactBody } from './redact/answer.ts';
+import { REDACTIONS, redactBody } from './redact/response.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
 export type ForwardResponse = { status: number; body: Buffer; etag: string | null };

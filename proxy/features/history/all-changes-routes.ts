@@ -27,7 +27,7 @@ import { AllChangesResponse } from '../../wire/history.ts';
 import { Level } from '../../wire/verdict.ts';
 import { allChanges } from './all-changes.ts';
 import { CHANGE_COLUMNS, cellsOfChange } from './changes-routes.ts';
-import type { HistoryRoutesDeps } from './past-list.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
 
 const Query = z.extend(ListQuery, { cluster: MultiParam, label: SingleParam, level: SingleParam });
 

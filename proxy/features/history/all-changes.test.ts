@@ -3,12 +3,12 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { makeApp } from '../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import { AllChangesResponse } from '../../wire/history.ts';
-import { change } from '../../domain/testing/happenings.ts';
-import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
+import { change } from '../../domain/testing/history.ts';
+import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 
 const LABELS: Readonly<Record<string, Record<string, string>>> = {
   graz: { site: 'graz', tier: '1' },

@@ -4,7 +4,7 @@ import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
 import { ChangesResponse } from '../../wire/history.ts';
 import { type CsvCell, timeCell } from '../../domain/csv.ts';
 import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
-import { type HistoryRoutesDeps, sendHistoryList } from './past-list.ts';
+import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 
 export function registerChanges(app: FastifyInstance, deps: HistoryRoutesDeps): void {
   app.get(

@@ -8,7 +8,7 @@ import { EventsResponse } from '../../wire/history.ts';
 import { OCCURRENCE_KINDS, type Occurrence } from '../../wire/occurrence.ts';
 import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
 import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
-import { type HistoryRoutesDeps, sendHistoryList } from './past-list.ts';
+import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 
 export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): void {
   app.get(

@@ -2,12 +2,12 @@ import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { NewOccurrence } from '../../history/store.ts';
 import { makeApp } from '../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { ApiError } from '../../wire/api.ts';
 import { ChangesResponse, EventsResponse } from '../../wire/history.ts';
 import { StatusHistory } from '../../wire/series.ts';
-import { change, happened, operationEnded, warned } from '../../domain/testing/happenings.ts';
-import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/scenes.ts';
+import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
+import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/snapshots.ts';
 import { formatRfc3339 } from '../../http/request/rfc3339.ts';
 
 const START_MS = NOW_MS - 30 * MINUTE;

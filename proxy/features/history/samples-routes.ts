@@ -7,7 +7,7 @@ import { err, ok } from '../../result.ts';
 import { type SampleColumns, SamplesResponse } from '../../wire/history.ts';
 import { METRICS, fromStoredValue, isMetric } from '../../domain/metrics.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import type { HistoryRoutesDeps } from './past-list.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
 import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
 import { parseResponseFormat } from '../../http/request/format.ts';
 import { LIST_RESPONSES, badCursor, csvOr, sendPage } from '../../http/request/list.ts';

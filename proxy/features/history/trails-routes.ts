@@ -6,7 +6,7 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { StatusHistory } from '../../wire/series.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import type { HistoryRoutesDeps } from './past-list.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
 import { type CsvCell, type Csv, timeCell } from '../../domain/csv.ts';
 import { parseResponseFormat } from '../../http/request/format.ts';
 import { LIST_RESPONSES, csvOr, sendPage } from '../../http/request/list.ts';

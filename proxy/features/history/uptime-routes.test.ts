@@ -2,9 +2,9 @@ import { afterEach, expect, it } from 'vitest';
 import type { FastifyInstance } from 'fastify';
 import { makeApp } from '../../testing/app.ts';
 import { createTestClusters } from '../../testing/clusters.ts';
-import { makeHistory } from '../../testing/past.ts';
-import { NOW_MS, snapshotOf } from '../../domain/testing/scenes.ts';
-import { span, statusHistoryOf } from '../../domain/testing/trails.ts';
+import { makeHistory } from '../../testing/history.ts';
+import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
 import { ok } from '../../result.ts';
 import { Uptime } from '../../wire/uptime.ts';
 

@@ -9,7 +9,7 @@ import { NO_HISTORY } from '../../http/request/at.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Uptime } from '../../wire/uptime.ts';
-import type { HistoryRoutesDeps } from './past-list.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
 const DAYS = [1, 30, 90];

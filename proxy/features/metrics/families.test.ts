@@ -12,7 +12,7 @@ import {
   ring,
   snapshotOf,
   vitals,
-} from '../../domain/testing/scenes.ts';
+} from '../../domain/testing/snapshots.ts';
 import { METRIC_FAMILIES } from './families.ts';
 
 /** Returns the cluster's samples that match `about`, formatted as `name{label="value"} number`. */

@@ -3,7 +3,7 @@
  * treat them as current.
  */
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
-import { reportedStatusOf, probeStatusOf } from '../../domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '../../domain/member-status.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { Level, type Verdict } from '../../wire/verdict.ts';
 

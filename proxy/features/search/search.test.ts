@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { instance, online, snapshotOf } from '../../domain/testing/scenes.ts';
+import { instance, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { makeApp } from '../../testing/app.ts';

@@ -1,7 +1,7 @@
-import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/place.ts';
+import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/location.ts';
 import type { Feature } from '../../http/feature.ts';
 import { registerSettings } from './routes.ts';
-import { type RuntimeState, buildSettingsResponse } from './settings-answer.ts';
+import { type RuntimeState, buildSettingsResponse } from './settings-response.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;

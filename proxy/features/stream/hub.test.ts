@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../testing/sse.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { NOW_MS, member, memberRow, offline, online, snapshotOf } from '../../domain/testing/scenes.ts';
+import { NOW_MS, member, memberRow, offline, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { type Hub, createHub } from './hub.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 

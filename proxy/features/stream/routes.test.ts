@@ -14,7 +14,7 @@ import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../testing/sse
 import { type StreamClient, openStream } from '../../testing/stream-client.ts';
 import { startUpstream } from '../../testing/upstream.ts';
 import { ApiError } from '../../wire/api.ts';
-import { NOW_MS, offline, online, snapshotOf } from '../../domain/testing/scenes.ts';
+import { NOW_MS, offline, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { registerStream } from './routes.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 

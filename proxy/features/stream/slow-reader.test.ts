@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type StreamClient, openStream } from '../../testing/stream-client.ts';
 import { viewAfter } from '../../testing/sse.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { NOW_MS, memberRow, online, snapshotOf } from '../../domain/testing/scenes.ts';
+import { NOW_MS, memberRow, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { type Hub, createHub } from './hub.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 

@@ -4,7 +4,7 @@ import { closeSync, mkdirSync, openSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { migrate, olderVersionOf, requireSupported, requireCurrent } from './migrations.ts';
 import type { Sql, Tables } from './tables.ts';
-import { rowSearchText } from './words.ts';
+import { rowSearchText } from './search-text.ts';
 
 export const MEMORY = ':memory:';
 

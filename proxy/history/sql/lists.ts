@@ -9,7 +9,7 @@ import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
-import { likePattern, changeSearchText, occurrenceSearchText } from './words.ts';
+import { likePattern, changeSearchText, occurrenceSearchText } from './search-text.ts';
 
 export async function writeChanges(
   db: Sql,

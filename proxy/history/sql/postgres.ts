@@ -13,7 +13,7 @@ import {
   PostgresQueryCompiler,
 } from 'kysely';
 import type { Pool, PoolClient } from 'pg';
-import type { PostgresLocation, PostgresTls } from '../place.ts';
+import type { PostgresLocation, PostgresTls } from '../location.ts';
 import { BEGIN, requireSupportedVersion } from './postgres-format.ts';
 import { StoreError, isSqlState } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';

@@ -5,7 +5,7 @@ import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { readReleased } from '../../testing/released.ts';
 import { assess } from '../../domain/assess.ts';
 import type { HistoryReader } from '../history.ts';
-import { readSavedState } from '../recall.ts';
+import { readSavedState } from '../saved-state.ts';
 import { connect } from '../sql/connect.ts';
 import { openSqlite } from '../sqlite.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { checkHistory } from '../check.ts';
 import { openStore } from '../open.ts';
-import type { StoreLocation } from '../place.ts';
+import type { StoreLocation } from '../location.ts';
 import { DAY, DAY_0 } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';
 import { valueOf } from './store-suite.ts';

@@ -5,10 +5,10 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Result } from '../../result.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
-import type { StoreLocation } from '../place.ts';
+import type { StoreLocation } from '../location.ts';
 import { openPostgres } from '../postgres.ts';
 import type { Args, Call, Method } from './calls.ts';
-import { type StoreHandle, createStoreHandle } from './keeper.ts';
+import { type StoreHandle, createStoreHandle } from './store-handle.ts';
 
 const location: StoreLocation = workerData;
 const handle = typeof location === 'string' ? createStoreHandle(location) : wrapStore(openPostgres(location));

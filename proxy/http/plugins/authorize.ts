@@ -4,7 +4,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from
 import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
 import { type RouteAccess, type Viewer, allows, canSeeCluster } from '../../auth/viewer.ts';
 import { ApiError } from '../../wire/api.ts';
-import type { HeaderAuthRejection } from '../../wire/log-in.ts';
+import type { HeaderAuthRejection } from '../../wire/login.ts';
 import { apiError, isPagePath, sendError, unknownCluster } from './errors.ts';
 
 declare module 'fastify' {

@@ -5,9 +5,9 @@ import { makeApp } from '../../testing/app.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Series } from '../../wire/series.ts';
-import { MINUTE, NOW_MS, SECOND, pendingPart } from '../../domain/testing/scenes.ts';
+import { MINUTE, NOW_MS, SECOND, pendingPart } from '../../domain/testing/snapshots.ts';
 import { formatRfc3339 } from './rfc3339.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/past.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 
 const empty = { part: pendingPart, value: null };
 const detail: MemberDetail = { server_name: 'node-1', server: empty, state: empty, pools: empty };

@@ -3,7 +3,7 @@ import { apiError } from '../plugins/errors.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../result.ts';
 import type { ApiError } from '../../wire/api.ts';
-import type { DataGap } from '../../wire/moment.ts';
+import type { DataGap } from '../../wire/history-point.ts';
 import { type ApiResult, quoted } from './query.ts';
 import { formatRfc3339, parseRfc3339 } from './rfc3339.ts';
 

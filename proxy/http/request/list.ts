@@ -5,7 +5,7 @@ import { apiError } from '../plugins/errors.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../result.ts';
 import { ApiError } from '../../wire/api.ts';
-import type { DataGap } from '../../wire/moment.ts';
+import type { DataGap } from '../../wire/history-point.ts';
 import { cacheControlFor, historyUnavailable } from './at.ts';
 import { type Body, jsonBody, sendWithEtag } from './conditional.ts';
 import { type Csv, csvOf } from '../../domain/csv.ts';

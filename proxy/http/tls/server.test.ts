@@ -9,7 +9,7 @@ import { rejectPlainHttp } from '../plugins/errors.ts';
 import { listen, makeApp } from '../../testing/app.ts';
 import { exchange } from '../../testing/raw-http.ts';
 import { LIFECYCLE_FRAME } from '../../features/forward/redact/testing/frames.ts';
-import { snapshotOf } from '../../domain/testing/scenes.ts';
+import { snapshotOf } from '../../domain/testing/snapshots.ts';
 import { type TlsServer, createTlsServer } from './server.ts';
 import { fetchServerFingerprint, connectTls } from './testing/handshake.ts';
 import { makeTlsPair } from './testing/pairs.ts';

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
-import { parseLenient } from '../sound-parts.ts';
+import { parseLenient } from '../parse-lenient.ts';
 import { OperationSchema } from './operations.ts';
 import { instant, text } from './read.ts';
 

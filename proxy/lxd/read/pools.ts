@@ -4,7 +4,7 @@ import { ok } from '../../result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import { Amount } from '../../wire/hardware.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import { isValidUsage } from '../../domain/vitals.ts';
+import { isValidUsage } from '../../domain/usage.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type Fetched, type ReadResult, responseListOf, orNull, read, text } from './read.ts';
 

@@ -7,7 +7,7 @@ import { type Result, ok } from '../../result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { parseEnvelopeParts } from '../envelope.ts';
-import type { LenientResult } from '../sound-parts.ts';
+import type { LenientResult } from '../parse-lenient.ts';
 
 /** Go sends null for an empty list or map, and older servers omit the field. */
 export const listOf = <T extends z.core.$ZodType>(item: T) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import type { VersionName } from '../guise.ts';
+import type { VersionName } from '../versions.ts';
 import type { Requestor } from '../lifecycle.ts';
 import { TestCluster } from '../testing/evacuation.ts';
 

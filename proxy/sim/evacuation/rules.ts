@@ -1,4 +1,4 @@
-import type { VersionName } from '../guise.ts';
+import type { VersionName } from '../versions.ts';
 
 /**
  * The requestor of an instance's lifecycle event. `missing`: no such field. `empty`: all its strings are empty. `member`:

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 
-import type { VersionName } from '../guise.ts';
+import type { VersionName } from '../versions.ts';
 import { startSim } from '../sim.ts';
 import type { Sim } from '../sim.ts';
 import { sendRequest } from '../testing/client.ts';

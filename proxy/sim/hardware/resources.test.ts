@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { versions } from '../guise.ts';
+import { versions } from '../versions.ts';
 import { memberFrom } from '../member.ts';
 import type { Member } from '../member.ts';
 import { memberState } from '../api-member.ts';

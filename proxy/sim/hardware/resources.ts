@@ -1,9 +1,9 @@
-import type { SimulatedVersion } from '../guise.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import type { Member } from '../member.ts';
 import { serial, seededUuid } from '../random.ts';
 import { devicesOf } from './devices.ts';
-import { hostMetrics, wholePages } from './figures.ts';
-import type { HostMetrics } from './figures.ts';
+import { hostMetrics, wholePages } from './metrics.ts';
+import type { HostMetrics } from './metrics.ts';
 import { hostOf } from './host.ts';
 import type { Host } from './host.ts';
 

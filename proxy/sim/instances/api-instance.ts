@@ -1,5 +1,5 @@
 import { goTimestamp } from '../go-format.ts';
-import type { SimulatedVersion } from '../guise.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import { hashOf, seededRandom } from '../random.ts';
 import { instanceStatusCodes, isUp } from './instance.ts';
 import type { Instance } from './instance.ts';

@@ -2,8 +2,8 @@ import { describe, expect, it, vi } from 'vitest';
 
 import type { Clock } from '../../clock.ts';
 import { maintain } from '../maintenance.ts';
-import { named, createTestWorld } from '../testing/scene.ts';
-import type { TestWorld } from '../testing/scene.ts';
+import { named, createTestWorld } from '../testing/test-world.ts';
+import type { TestWorld } from '../testing/test-world.ts';
 import { apiInstance } from './api-instance.ts';
 import type { Instance } from './instance.ts';
 import { ListCache } from './list-cache.ts';

@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import type { SimulatedVersion } from '../guise.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import type { EventBus, Requestor } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';

@@ -1,4 +1,4 @@
-import type { SimulatedVersion } from '../guise.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import { unreachableInstance, apiInstance, fullParts } from './api-instance.ts';
 import type { Instance } from './instance.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import { drift, wholePages } from '../hardware/figures.ts';
+import { drift, wholePages } from '../hardware/metrics.ts';
 import { hostOf } from '../hardware/host.ts';
 import type { Member } from '../member.ts';
 import { hashOf, seededRandom } from '../random.ts';

@@ -1,14 +1,14 @@
 import type { MaintenanceAction } from '../evacuation/rejection.ts';
-import type { VersionName } from '../guise.ts';
-import { versionNames } from '../guise.ts';
+import type { VersionName } from '../versions.ts';
+import { versionNames } from '../versions.ts';
 import type { Instance, InstanceStatus } from '../instances/instance.ts';
 import type { NewInstance } from '../instances/instances.ts';
 import type { Requestor } from '../lifecycle.ts';
 import { maintain } from '../maintenance.ts';
 import type { Operation } from '../operations.ts';
 import { statusOf } from '../status.ts';
-import { named, createTestWorld } from './scene.ts';
-import type { TestWorld } from './scene.ts';
+import { named, createTestWorld } from './test-world.ts';
+import type { TestWorld } from './test-world.ts';
 
 export type InstanceSpec = Partial<Omit<NewInstance, 'name' | 'member'>> & {
   on?: string;

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { ActionForm } from './dialog/ActionForm.tsx';
 import { EditForm } from './dialog/EditForm.tsx';

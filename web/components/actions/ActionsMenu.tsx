@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
-import { UntrustedText } from '../../ui/Foreign.tsx';
-import { useDashboard } from '../useBoard.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useDashboard } from '../useDashboard.ts';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer, OfferContext } from './offers.ts';
 

@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { memberOfAction } from '~domain/action.ts';
-import { productName } from '~domain/witness.ts';
+import { productName } from '~domain/member-status.ts';
 import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { runPieces } from '../../lib/action-run.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { RelativeTime } from '../RelativeTime.tsx';
-import { useDashboard } from '../useBoard.ts';
+import { useDashboard } from '../useDashboard.ts';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { clusterOffers, groupOffers, memberOffers } from './offers.ts';
-import { useCanAct } from './useMayAct.ts';
+import { useCanAct } from './useCanAct.ts';
 
 /** Hidden if the user may not act. The member's Commands panel shows the reason. */
 export function MemberActions({ member: name, inRow = false }: { member: string; inRow?: boolean }) {

@@ -11,7 +11,7 @@ import {
   online,
   operation,
   snapshotOf,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import type { Action, ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
 import type { Member } from '~wire/snapshot.ts';

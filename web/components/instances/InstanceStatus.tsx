@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 type StatusStyle = { tone: string; form: ReactNode };
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Instance } from '~wire/instance.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { Unknown } from '../FactList.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { instance as running } from '~domain/testing/scenes.ts';
+import { instance as running } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
 import { countStatuses, filterInstances, isUp, sortInstances } from './instance-rows.ts';
 

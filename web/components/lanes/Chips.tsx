@@ -1,7 +1,7 @@
-import type { StatusShapeKind } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/member-status.ts';
 import { StatusShape, TONES } from '../StatusShape.tsx';
-import { type Bounds, type ValueInterval, toPx, within } from '../../lib/stretches.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { type Bounds, type ValueInterval, toPx, within } from '../../lib/intervals.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { Bands } from './bands.ts';
 
 /** On a narrower interval, the label would cover the whole outage. */

@@ -1,4 +1,4 @@
-import { type Bounds, type ValueInterval, toPx, within } from '../../lib/stretches.ts';
+import { type Bounds, type ValueInterval, toPx, within } from '../../lib/intervals.ts';
 
 type LeadershipProps = {
   leaders: readonly ValueInterval<string | null>[];

@@ -1,4 +1,4 @@
-import { type Bounds, toPx } from '../../lib/stretches.ts';
+import { type Bounds, toPx } from '../../lib/intervals.ts';
 import type { Tick } from '../../lib/time-ticks.ts';
 
 type GridProps = { ticks: readonly Tick[]; firstMs: number; bounds: Bounds; widthPx: number };

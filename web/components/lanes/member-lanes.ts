@@ -5,7 +5,7 @@
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { StatusSpan } from '~wire/series.ts';
 import type { Level } from '~wire/verdict.ts';
-import { type StatusShapeKind, reportedStatusOf, probeStatusOf, shapeOf } from '~domain/witness.ts';
+import { type StatusShapeKind, reportedStatusOf, probeStatusOf, shapeOf } from '~domain/member-status.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import {
   type Bounds,
@@ -14,7 +14,7 @@ import {
   indexAt,
   toIntervals,
   within,
-} from '../../lib/stretches.ts';
+} from '../../lib/intervals.ts';
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
 export type LaneProbeState = StatusSpan['ours'] | 'slow';

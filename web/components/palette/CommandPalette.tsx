@@ -1,13 +1,13 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useState } from 'react';
 import { useParams } from 'react-router';
-import { logOut } from '../../api/log-in.ts';
+import { logOut } from '../../api/login.ts';
 import { copyText } from '../../lib/clipboard.ts';
 import { Icon } from '../../ui/Icon.tsx';
 import { Keys } from '../../ui/Keys.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { useReadClock } from '../../api/live-context.tsx';
-import { permalinkAt } from '../../url/link-to.ts';
+import { permalinkAt } from '../../url/permalink.ts';
 import { useDisplay } from '../../url/display.tsx';
 import { ActionDialog } from '../actions/ActionDialog.tsx';
 import type { Offer } from '../actions/offers.ts';

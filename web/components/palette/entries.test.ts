@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { pagePaths } from '../../url/paths.ts';
-import type { PaletteAction } from './deeds.ts';
+import type { PaletteAction } from './palette-actions.ts';
 import { MAX_RESULTS, allEntries, find, toIndex } from './entries.ts';
 
 const paths = pagePaths({ zone: 'utc', theme: 'dark' });

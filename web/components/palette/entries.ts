@@ -2,7 +2,7 @@
 import type { InstanceMatch } from '~wire/search.ts';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/rank.ts';
 import type { Offer } from '../actions/offers.ts';
-import type { PaletteAction } from './deeds.ts';
+import type { PaletteAction } from './palette-actions.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import type { Theme } from '../../url/display.tsx';
 import type { Zone } from '../../lib/instant.ts';

@@ -8,11 +8,11 @@ import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { searchQuery } from '../../api/search.ts';
 import { pageVerdict } from '../../lib/page-verdict.ts';
-import { useStableValue } from '../../ui/useUnchanged.ts';
+import { useStableValue } from '../../ui/useStableValue.ts';
 import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { useCluster } from '../useCluster.tsx';
-import { clusterPaletteActions, actionsForQuery } from './deeds.ts';
+import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
 import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
 
 type Entries = {

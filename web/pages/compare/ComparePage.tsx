@@ -12,8 +12,8 @@ import { type ComparedTimes, COMPARED } from '../../url/compare.ts';
 import { useParam } from '../../url/param.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 import { Differences } from './Differences.tsx';
-import { ComparisonSide } from './Side.tsx';
-import { TimeField } from '../../components/moment/MomentField.tsx';
+import { ComparisonSide } from './ComparisonSide.tsx';
+import { TimeField } from '../../components/moment/TimeField.tsx';
 
 export const loadCompare =
   (queryClient: QueryClient): LoaderFunction =>

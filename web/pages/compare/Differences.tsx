@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import type { Difference } from './difference.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Button } from '../../ui/Button.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { type DifferenceGroup, groupByMember } from './groups.ts';

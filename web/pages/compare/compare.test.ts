@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compare as compareThen } from './compare.ts';
 import type { ClusterSnapshot, LxdMember } from '~wire/snapshot.ts';
-import { NO_METRICS } from '~wire/vitals.ts';
+import { NO_METRICS } from '~wire/member-metrics.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
   DAY,
@@ -25,7 +25,7 @@ import {
   snapshotOf,
   vitals,
   warning,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 
 const compare = (a: ClusterSnapshot, b: ClusterSnapshot) => compareThen({ snapshot: a }, { snapshot: b });
 /** Formats each difference as `member, label: before → after`. */

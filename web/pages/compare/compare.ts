@@ -6,7 +6,7 @@ import { type Difference, type Fact, differences, isoTime, measuredShare, yesNo 
 import { isFresh } from '~domain/freshness.ts';
 import { assessAtTime } from '~domain/recording-gap.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
-import { share } from '~domain/vitals.ts';
+import { share } from '~domain/usage.ts';
 import type { Warning } from '~wire/warning.ts';
 import { memberOfWarning } from '~domain/warning.ts';
 import type { ClusterViewAt } from '../../api/queries.ts';

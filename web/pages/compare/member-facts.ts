@@ -3,9 +3,15 @@ import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } fr
 import { totalInstances } from '~domain/instance.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
-import type { InstanceCounts } from '~wire/vitals.ts';
-import { share } from '~domain/vitals.ts';
-import { type ProbeStatus, failureLabel, formatLatency, probeStatusOf, shapeOf } from '~domain/witness.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { share } from '~domain/usage.ts';
+import {
+  type ProbeStatus,
+  failureLabel,
+  formatLatency,
+  probeStatusOf,
+  shapeOf,
+} from '~domain/member-status.ts';
 
 /** `config` is compared key by key. */
 const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'config');

@@ -1,14 +1,14 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type FormEvent, useRef, useState } from 'react';
-import type { Enrollment } from '~wire/enrolment.ts';
+import type { Enrollment } from '~wire/enrollment.ts';
 import { ProxyFailure } from '../../api/client.ts';
-import { enrollCluster, enrollmentOfferQuery } from '../../api/enrolment.ts';
+import { enrollCluster, enrollmentOfferQuery } from '../../api/enrollment.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
-import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/narrower.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/read-only-certificate.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { EnrollmentOutcome } from './Outcome.tsx';
+import { EnrollmentOutcome } from './EnrollmentOutcome.tsx';
 
 /** Enrolls a cluster with a trust token, which creates its configuration and certificates. */
 export function EnrolPage() {

@@ -5,7 +5,7 @@ import { ClusterCard } from '../../components/ClusterCard.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { clustersSentence } from '../../lib/clusters-sentence.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { groupByLabel } from './labels.ts';
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { ShortcutList } from '../../components/ShortcutList.tsx';
 import { useCluster } from '../../components/useCluster.tsx';
-import { type NavItem, type NavItemName, useNavItems } from '../../components/usePlaces.ts';
+import { type NavItem, type NavItemName, useNavItems } from '../../components/useNavItems.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { usePaths } from '../../url/paths.ts';

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { prefetchLoader } from '../../api/load-ahead.ts';
+import { prefetchLoader } from '../../api/prefetch-loader.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { InstanceList } from '../../components/instances/InstanceList.tsx';
-import { useDashboard } from '../../components/useBoard.ts';
+import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';

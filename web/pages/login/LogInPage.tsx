@@ -1,13 +1,13 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
 import { useSearchParams } from 'react-router';
-import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/log-in.ts';
+import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/login.ts';
 import { SECOND_MS } from '~domain/time.ts';
 import { ProxyFailure } from '../../api/client.ts';
-import { logIn, sessionQuery } from '../../api/log-in.ts';
+import { logIn, sessionQuery } from '../../api/login.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { nextOf } from '../../url/log-in.ts';
-import { withBasePath } from '../../url/root.ts';
+import { withBasePath } from '../../url/base-path.ts';
 
 import * as z from 'zod/mini';
 

@@ -1,11 +1,11 @@
 import { Outlet, useParams } from 'react-router';
-import { useDashboard } from '../../components/useBoard.ts';
+import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
-import { MemberNotFound } from './MemberGone.tsx';
-import { MemberHeader } from './MemberHead.tsx';
+import { MemberNotFound } from './MemberNotFound.tsx';
+import { MemberHeader } from './MemberHeader.tsx';
 import { MemberTabs } from './MemberTabs.tsx';
-import { MemberContext } from './member-scene.tsx';
+import { MemberContext } from './member-context.tsx';
 
 /** Layout for the member page: the header, the tab bar and the active tab. */
 export function MemberPage() {

@@ -2,7 +2,7 @@ import { Link, useLocation } from 'react-router';
 import { totalInstances } from '~domain/instance.ts';
 import { formatCount } from '../../lib/units.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';
-import { useMember } from './member-scene.tsx';
+import { useMember } from './member-context.tsx';
 
 const LABELS: Readonly<Record<MemberTab, string>> = {
   overview: 'Overview',

@@ -1,7 +1,7 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { RecordedSince } from '../../components/RecordedSince.tsx';
-import { PollStatusNote } from '../../components/RingNote.tsx';
-import { UptimeSummary } from '../../components/UptimeWords.tsx';
+import { PollStatusNote } from '../../components/PollStatusNote.tsx';
+import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useState } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { expiryWarning, describeGrant } from '../../lib/certificate-words.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { expiryWarning, describeGrant } from '../../lib/certificate-labels.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 const CertificatesDialog = lazy(async () => ({
   default: (await import('./CertificatesDialog.tsx')).CertificatesDialog,

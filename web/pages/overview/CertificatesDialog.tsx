@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
-import { CertificateValidity } from '../../components/Validity.tsx';
+import { CertificateValidity } from '../../components/CertificateValidity.tsx';
 import { shellQuote } from '../../lib/cli.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';

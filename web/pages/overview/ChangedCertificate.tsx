@@ -3,7 +3,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { OtherCertificate } from '~wire/trust.ts';
 import { changedCertificate } from '~domain/trust.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { shellQuote } from '../../lib/cli.ts';
 import { Panel } from '../../ui/Panel.tsx';
 

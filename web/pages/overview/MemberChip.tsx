@@ -1,9 +1,9 @@
 import { Link } from 'react-router';
 import { type DatabaseRole, databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { reportedStatusOf, probeStatusOf, productName } from '~domain/witness.ts';
+import { reportedStatusOf, probeStatusOf, productName } from '~domain/member-status.ts';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 
 type MemberChipProps = {

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { LazyActions } from '../../components/LateActions.tsx';
+import { LazyActions } from '../../components/LazyActions.tsx';
 import type { Sort } from '../../lib/rows.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';

@@ -3,10 +3,10 @@ import type { RecordedChange } from '~wire/change.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
-import { LazyActions } from '../../components/LateActions.tsx';
+import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
+import { LazyActions } from '../../components/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
-import type { PollTopic } from '../../lib/ring-words.ts';
+import type { PollTopic } from '../../lib/poll-messages.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
@@ -29,7 +29,7 @@ import { visibleMembers } from './member-rows.ts';
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
 const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
 const RingNote = lazy(async () => ({
-  default: (await import('../../components/RingNote.tsx')).PollStatusNote,
+  default: (await import('../../components/PollStatusNote.tsx')).PollStatusNote,
 }));
 const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
 

@@ -1,7 +1,7 @@
 import { type CSSProperties, lazy } from 'react';
 import { useParams } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { useDashboard } from '../../components/useBoard.ts';
+import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { ARRANGEMENT, type Arrangement } from '../../url/overview.ts';
@@ -13,17 +13,19 @@ import { VerdictBand } from './VerdictBand.tsx';
 import { VoterStrip } from './VoterStrip.tsx';
 
 /** These components are rendered conditionally, so they are loaded lazily. */
-const NoMembersNotice = lazy(async () => ({ default: (await import('./Waiting.tsx')).NoMembersNotice }));
+const NoMembersNotice = lazy(async () => ({
+  default: (await import('./NoMembersNotice.tsx')).NoMembersNotice,
+}));
 const Unrecorded = lazy(async () => ({
-  default: (await import('../../components/moment/Unrecorded.tsx')).NoHistory,
+  default: (await import('../../components/moment/NoHistory.tsx')).NoHistory,
 }));
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
-const RecoverySteps = lazy(async () => ({ default: (await import('./WhatToDo.tsx')).RecoverySteps }));
+const RecoverySteps = lazy(async () => ({ default: (await import('./RecoverySteps.tsx')).RecoverySteps }));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
-  default: (await import('./NowPanels.tsx')).OperationsAndWarnings,
+  default: (await import('./OperationsAndWarnings.tsx')).OperationsAndWarnings,
 }));
 
 /** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */

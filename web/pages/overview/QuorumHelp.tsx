@@ -1,6 +1,6 @@
 import type { ClusterIdentity } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
-import { productName } from '~domain/witness.ts';
+import { productName } from '~domain/member-status.ts';
 
 const MANUALS = {
   lxd: 'https://documentation.ubuntu.com/lxd/latest/howto/cluster_recover/',

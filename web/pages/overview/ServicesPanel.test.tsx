@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, test } from 'vitest';
-import { NOW_MS, online, snapshotOf } from '~domain/testing/scenes.ts';
+import { NOW_MS, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { PlacementGroup, Services } from '~wire/services.ts';
 import { servicesQuery } from '../../api/services.ts';
 import { ServicesPanel } from './ServicesPanel.tsx';

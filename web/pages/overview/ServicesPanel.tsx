@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
-import type { StatusShapeKind } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/member-status.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { servicesQuery } from '../../api/services.ts';
 import { keepUnits } from '../../lib/keep-units.ts';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 
 /** LXD enables control plane mode once this many members have the `control-plane` role. */

@@ -1,7 +1,7 @@
 import type { Member } from '~wire/snapshot.ts';
-import { type StatusShapeKind, shapeOf } from '~domain/witness.ts';
+import { type StatusShapeKind, shapeOf } from '~domain/member-status.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { Filter } from '../../lib/rows.ts';
 import { Button } from '../../ui/Button.tsx';
 import { toggleStatus } from '../../url/filters.ts';

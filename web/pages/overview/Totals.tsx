@@ -1,10 +1,10 @@
 import { type ReactNode, lazy } from 'react';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { type ClusterTotals as Numbers, totalsOf } from './totals.ts';
-import { share } from '~domain/vitals.ts';
+import { share } from '~domain/usage.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../lib/units.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 

@@ -1,6 +1,6 @@
 import { levelSince } from '~domain/assess.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { SinceWhen } from '../../components/Moment.tsx';
+import { SinceWhen } from '../../components/Timestamp.tsx';
 import { Reasons } from '../../components/Reasons.tsx';
 import { Sentence } from '../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';

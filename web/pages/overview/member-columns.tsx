@@ -1,15 +1,15 @@
 /** Column definitions for the members table. */
 import type { ReactNode } from 'react';
 import { Link, useParams } from 'react-router';
-import { type StatusShapeKind, formatLatency } from '~domain/witness.ts';
-import { ElapsedTime } from '../../components/Moment.tsx';
+import { type StatusShapeKind, formatLatency } from '~domain/member-status.ts';
+import { ElapsedTime } from '../../components/Timestamp.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
 import { type MemberRow, otherRoles } from './member-rows.ts';
-import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './number-cells.tsx';
+import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
 
 /** Narrow screens have no column headers, so metrics go on the last line, each prefixed with its name. */
 const NARROW_METRIC =

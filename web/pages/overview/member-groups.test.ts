@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { assess } from '~domain/assess.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
-import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/scenes.ts';
+import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import { voterSpread } from '~domain/voter-spread.ts';
 import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
 

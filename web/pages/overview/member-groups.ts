@@ -2,7 +2,7 @@
 import { databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { DomainSpread, DomainLossEffect } from '~domain/voter-spread.ts';
-import { memberSeverity } from '~domain/witness.ts';
+import { memberSeverity } from '~domain/member-status.ts';
 import { compareNatural } from '../../lib/natural.ts';
 
 export type MemberGroup = {

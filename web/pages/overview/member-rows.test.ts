@@ -13,7 +13,7 @@ import {
   silent,
   snapshotOf,
   vitals,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import { COLUMNS } from '../../url/overview.ts';
 import {
   countStatuses,

@@ -1,8 +1,13 @@
 /** Filters and sorts members, and builds the rows of the members table. */
 import { databaseRole } from '~domain/roles.ts';
 import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
-import { memoryShare, share } from '~domain/vitals.ts';
-import { describeStatusConflict, reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/witness.ts';
+import { memoryShare, share } from '~domain/usage.ts';
+import {
+  describeStatusConflict,
+  reportedStatusOf,
+  probeStatusOf,
+  memberSeverity,
+} from '~domain/member-status.ts';
 import { plainMessage } from '~domain/plain-message.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';

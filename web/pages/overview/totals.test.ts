@@ -12,9 +12,9 @@ import {
   ring,
   snapshotOf,
   vitals,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import { totalsOf } from './totals.ts';
-import type { MemberMetrics } from '~wire/vitals.ts';
+import type { MemberMetrics } from '~wire/member-metrics.ts';
 
 const having = (name: string, differs: Partial<MemberMetrics> = {}): Member =>
   online(name, undefined, { vitals: vitals(differs) });

@@ -5,8 +5,8 @@
 import { isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { share } from '~domain/vitals.ts';
-import { type StatusShapeKind, reportedStatusOf } from '~domain/witness.ts';
+import { share } from '~domain/usage.ts';
+import { type StatusShapeKind, reportedStatusOf } from '~domain/member-status.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };

@@ -4,13 +4,13 @@ import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
 import { shortFingerprint } from '~domain/trust.ts';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { CertificateValidity } from '../../components/Validity.tsx';
+import { CertificateValidity } from '../../components/CertificateValidity.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { NameList } from './Names.tsx';
+import { NameList } from './NameList.tsx';
 
 type AccessPanelProps = { access: AccessSettings; nowMs: number };
 

@@ -1,18 +1,18 @@
 import { Link } from 'react-router';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { shortFingerprint } from '~domain/trust.ts';
-import { productName } from '~domain/witness.ts';
+import { productName } from '~domain/member-status.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
-import { CertificateValidity } from '../../components/Validity.tsx';
-import { readOnlyCertificateSteps } from '../../lib/narrower.ts';
+import { CertificateValidity } from '../../components/CertificateValidity.tsx';
+import { readOnlyCertificateSteps } from '../../lib/read-only-certificate.ts';
 import { formatCount } from '../../lib/units.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { NameList } from './Names.tsx';
+import { NameList } from './NameList.tsx';
 
 type ClustersPanelProps = {
   clusters: readonly ClusterSettings[];

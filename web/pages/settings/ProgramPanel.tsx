@@ -2,7 +2,7 @@ import { formatDuration } from '~domain/duration.ts';
 import type { ProgramSettings } from '~wire/settings.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Fact, FactList } from '../../components/FactList.tsx';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 

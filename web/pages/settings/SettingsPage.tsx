@@ -2,7 +2,7 @@ import { type QueryClient, useQuery } from '@tanstack/react-query';
 import type { LoaderFunction } from 'react-router';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { shellQuote } from '../../lib/cli.ts';
 import { Prose } from '../../ui/Prose.tsx';
@@ -12,7 +12,7 @@ import { AlertsPanel } from './AlertsPanel.tsx';
 import { ClustersPanel } from './ClustersPanel.tsx';
 import { NotifySwitch } from './NotifySwitch.tsx';
 import { ProgramPanel } from './ProgramPanel.tsx';
-import { HistoryPanel } from './RecordPanel.tsx';
+import { HistoryPanel } from './HistoryPanel.tsx';
 import { TokensPanel } from './TokensPanel.tsx';
 import { concernsOf } from './concerns.ts';
 

@@ -3,10 +3,10 @@ import { HOUR_MS } from '~domain/time.ts';
 import type { Silence } from '~wire/alerts.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { addSilence, endSilence } from '../../api/alerts.ts';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Failure } from '../../ui/Failure.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { ClusterField, control, formValues } from './fields.tsx';
 
 type SilencesProps = { silences: readonly Silence[]; clusters: readonly ClusterSettings[]; nowMs: number };

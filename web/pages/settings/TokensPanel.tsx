@@ -5,13 +5,13 @@ import { MAX_DISPLAY_NAME } from '~wire/display.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import type { Token, CreateTokenResponse } from '~wire/token.ts';
 import { createToken, revokeToken, tokensQuery } from '../../api/tokens.ts';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { RelativeTime } from '../../components/RelativeTime.tsx';
 import { RevokeDialog } from '../../components/RevokeDialog.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Failure } from '../../ui/Failure.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { ClusterField, control, formValues } from './fields.tsx';
 

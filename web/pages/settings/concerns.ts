@@ -1,6 +1,6 @@
 /** Detects configuration problems to show on the settings page. */
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
-import { expiryWarning, describeGrant } from '../../lib/certificate-words.ts';
+import { expiryWarning, describeGrant } from '../../lib/certificate-labels.ts';
 
 /** `shape` is `unknown` if Rollcall cannot determine whether there is a problem. */
 export type Concern = { shape: 'attention' | 'unknown'; text: string };

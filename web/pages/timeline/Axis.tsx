@@ -1,5 +1,5 @@
 import { formatClock, formatDay } from '../../lib/instant.ts';
-import { type Bounds, toPx } from '../../lib/stretches.ts';
+import { type Bounds, toPx } from '../../lib/intervals.ts';
 import type { Tick } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import { AXIS_PX } from './geometry.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/duration.ts';
-import { DATA_GAP_LABELS } from '~wire/moment.ts';
+import { DATA_GAP_LABELS } from '~wire/history-point.ts';
 import {
   intervalAt as stretchAt,
   laneProbeShape,
@@ -11,12 +11,12 @@ import {
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { type Zone, formatClock, formatDay, formatInstant } from '../../lib/instant.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import type { Bounds } from '../../lib/stretches.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import type { Bounds } from '../../lib/intervals.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
 import type { HistoryExtent } from './bounds.ts';
 import { type Cursor, type CursorEntry, cursorMs, eventsNear, stateAt } from './cursor.ts';
-import type { TimelineEvent } from './happening.ts';
+import type { TimelineEvent } from './timeline-event.ts';
 import type { TimelineMemberRow, TimelineData } from './timeline-data.ts';
 
 /** Events within this distance of the cursor are included in the readout. */

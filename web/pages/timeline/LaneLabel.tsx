@@ -1,8 +1,8 @@
 import { memo } from 'react';
 import { Link } from 'react-router';
-import type { StatusShapeKind } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/member-status.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 type LaneLabelProps = {
   name: string;

@@ -1,7 +1,7 @@
 import { type PointerEvent, type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
-import { type Bounds, toMs, toPx } from '../../lib/stretches.ts';
-import { useVirtualRows } from '../../ui/useRowsInSight.ts';
+import { type Bounds, toMs, toPx } from '../../lib/intervals.ts';
+import { useVirtualRows } from '../../ui/useVirtualRows.ts';
 import { useSize } from '../../ui/useSize.ts';
 import type { At } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
@@ -12,7 +12,7 @@ import { HeadRows } from './HeadRows.tsx';
 import { LaneLabel } from './LaneLabel.tsx';
 import { BrushMark, Crosshair, SelectedTimeMark } from '../../components/lanes/Overlays.tsx';
 import { CursorValue } from './CursorValue.tsx';
-import { SlideLayer } from './Slid.tsx';
+import { SlideLayer } from './SlideLayer.tsx';
 import { Tracks } from './Tracks.tsx';
 import { type HistoryExtent, periodBetween } from './bounds.ts';
 import { AXIS_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from './geometry.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { StatusShapeKind } from '~domain/witness.ts';
+import type { StatusShapeKind } from '~domain/member-status.ts';
 import { Track } from '../../components/lanes/Track.tsx';
 import { probeBands, statusBands } from '../../components/lanes/bands.ts';
 

@@ -1,5 +1,5 @@
 import { ParamLinks } from '../../components/ParamLinks.tsx';
-import type { Bounds } from '../../lib/stretches.ts';
+import type { Bounds } from '../../lib/intervals.ts';
 import { PERIOD, type Period, type Range, type TimelineView } from '../../url/period.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from './bounds.ts';
 

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/Moment.tsx';
+import { Timestamp } from '../../components/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import type { Bounds } from '../../lib/stretches.ts';
-import { UntrustedText } from '../../ui/Foreign.tsx';
+import type { Bounds } from '../../lib/intervals.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
-import type { TimelineEvent } from './happening.ts';
+import type { TimelineEvent } from './timeline-event.ts';
 import type { TimelineHistory, TimelineData } from './timeline-data.ts';
 import { entriesOf } from './table-entries.ts';
 

@@ -1,8 +1,8 @@
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { type Bounds, indexAt, toSegments } from '../../lib/stretches.ts';
+import { type Bounds, indexAt, toSegments } from '../../lib/intervals.ts';
 import { Chips } from '../../components/lanes/Chips.tsx';
 import { Track } from '../../components/lanes/Track.tsx';
-import { DATA_GAP_LABELS } from '~wire/moment.ts';
+import { DATA_GAP_LABELS } from '~wire/history-point.ts';
 import { minWidthPx, statusBands } from '../../components/lanes/bands.ts';
 import { HEAD_ROW_PX } from './geometry.ts';
 import { levelShape } from '../../components/lanes/member-lanes.ts';

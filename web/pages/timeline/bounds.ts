@@ -1,5 +1,5 @@
 /** Resolves a period to time bounds, and computes the pan and zoom steps. */
-import type { Bounds } from '../../lib/stretches.ts';
+import type { Bounds } from '../../lib/intervals.ts';
 import type { Period, Range } from '../../url/period.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 

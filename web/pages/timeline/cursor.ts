@@ -7,8 +7,8 @@ import {
   toMs,
   toPx,
   within,
-} from '../../lib/stretches.ts';
-import { type TimelineEvent, eventFromInterval } from './happening.ts';
+} from '../../lib/intervals.ts';
+import { type TimelineEvent, eventFromInterval } from './timeline-event.ts';
 
 /**
  * Row 0 is the first cluster-wide row. A pointer cursor is anchored to a pixel, so it stays still as time

@@ -5,7 +5,7 @@ import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal } from '~domain/operation.ts';
 import { subjectLabels } from '../../lib/progress.ts';
-import { type TimelineEvent, createTimelineEvent } from './happening.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 
 const FAILURE = 400;
 const SUCCESS = 200;

@@ -2,7 +2,7 @@
  * Computes the CSS transform that pans and zooms already rendered content, which avoids a re-render per
  * frame.
  */
-import type { Bounds } from '../../lib/stretches.ts';
+import type { Bounds } from '../../lib/intervals.ts';
 
 /** Maps a time range to a width in pixels. */
 export type TimelineScale = { bounds: Bounds; widthPx: number };

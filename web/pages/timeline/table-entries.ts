@@ -1,9 +1,9 @@
 /** Flattens the timeline into filtered table entries, newest first. */
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { type Bounds, type ValueInterval, within } from '../../lib/stretches.ts';
+import { type Bounds, type ValueInterval, within } from '../../lib/intervals.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
-import { DATA_GAP_LABELS } from '~wire/moment.ts';
-import { type TimelineEvent, eventFromInterval } from './happening.ts';
+import { DATA_GAP_LABELS } from '~wire/history-point.ts';
+import { type TimelineEvent, eventFromInterval } from './timeline-event.ts';
 import {
   levelShape,
   laneProbeShape,

@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { StatusHistory } from '~wire/series.ts';
 import { verdictOf } from '~domain/testing/reasons.ts';
-import { MINUTE, NOW_MS, failed, lifecycle, memberRow, online, snapshotOf } from '~domain/testing/scenes.ts';
+import {
+  MINUTE,
+  NOW_MS,
+  failed,
+  lifecycle,
+  memberRow,
+  online,
+  snapshotOf,
+} from '~domain/testing/snapshots.ts';
 import { statusShape, laneStatusLabel } from '../../components/lanes/member-lanes.ts';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
 import type { HistoryExtent } from './bounds.ts';

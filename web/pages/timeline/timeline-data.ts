@@ -1,17 +1,17 @@
 /** Builds the data model that all timeline components share. */
 import type { ClusterView } from '~wire/delta.ts';
-import type { DataGap } from '~wire/moment.ts';
+import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
 import { isUnrecordedGap } from '~domain/recording-gap.ts';
-import { reportedStatusOf } from '~domain/witness.ts';
-import { type ValueInterval, endedAt, toIntervals } from '../../lib/stretches.ts';
+import { reportedStatusOf } from '~domain/member-status.ts';
+import { type ValueInterval, endedAt, toIntervals } from '../../lib/intervals.ts';
 import { type TimelineFilter, type TimelineKind, includesKind } from '../../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './geometry.ts';
-import type { TimelineEvent } from './happening.ts';
+import type { TimelineEvent } from './timeline-event.ts';
 import { type LastSeen, type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
-import { type EventSources, collectEvents } from './moments.ts';
+import { type EventSources, collectEvents } from './collect-events.ts';
 import { matchesEvent } from './filter.ts';
 
 /** `member` is null if the member is no longer in the cluster. */

@@ -1,7 +1,7 @@
 /** Converts warnings to timeline events that span from when they were raised until they cleared. */
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Warning } from '~wire/warning.ts';
-import { type TimelineEvent, createTimelineEvent } from './happening.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { memberOfWarning } from '~domain/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
 

@@ -2,7 +2,7 @@ import { type CSSProperties, useMemo } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
 import { useConnection } from '../../api/live-context.tsx';
-import type { ClusterDashboard } from '../../components/useBoard.ts';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { useZone } from '../../url/display.tsx';
 

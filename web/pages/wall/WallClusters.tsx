@@ -1,7 +1,7 @@
 import { useNow } from '../../api/live-context.tsx';
 import { Prose } from '../../ui/Prose.tsx';
 import { WallRotation } from './WallRotation.tsx';
-import { WallSplitView } from './WallTogether.tsx';
+import { WallSplitView } from './WallSplitView.tsx';
 import { useSummaries } from './useSummaries.ts';
 import { useWallDisplay } from './wall-display.ts';
 

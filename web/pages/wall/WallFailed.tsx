@@ -4,7 +4,7 @@ import { isNotLoggedIn } from '../../api/session.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { usePageFailure } from '../usePageFailure.ts';
-import { WallClusterLinks } from './WallKnown.tsx';
+import { WallClusterLinks } from './WallClusterLinks.tsx';
 import { WallLoggedOut } from './WallLoggedOut.tsx';
 
 const RETRY_MS = 20_000;

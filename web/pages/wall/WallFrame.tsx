@@ -2,7 +2,7 @@ import { useEffect, useMemo } from 'react';
 import { Link, Outlet, useParams, useSearchParams } from 'react-router';
 import { captureDisplayToken } from '../../api/display-token.ts';
 import { useConnection, useStream, useViewer } from '../../api/live-context.tsx';
-import { useRenewSession } from '../../api/stay-known.ts';
+import { useRenewSession } from '../../api/renew-session.ts';
 import { Shortcuts } from '../../components/Shortcuts.tsx';
 import { ClusterProvider } from '../../components/useCluster.tsx';
 import { DisplayOverride } from '../../url/display.tsx';

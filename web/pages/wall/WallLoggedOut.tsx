@@ -1,5 +1,5 @@
 import { logInPath } from '../../url/log-in.ts';
-import { withBasePath, pagePath } from '../../url/root.ts';
+import { withBasePath, pagePath } from '../../url/base-path.ts';
 
 const DISPLAY_ERROR_CODES: readonly string[] = ['display-revoked', 'unknown-display', 'too-many-attempts'];
 

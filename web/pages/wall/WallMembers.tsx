@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { isMemberListCurrent } from '~domain/reachability.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { productName } from '~domain/witness.ts';
-import type { ClusterDashboard } from '../../components/useBoard.ts';
+import { productName } from '~domain/member-status.ts';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
-import { WallProblemList } from './WallNamed.tsx';
+import { WallProblemList } from './WallProblemList.tsx';
 import { WallTile } from './WallTile.tsx';
 import { createTextMeasurer } from './fit.ts';
 import { marksOf } from './marks.ts';
@@ -13,7 +13,7 @@ import { isPortrait, useWallDisplay } from './wall-display.ts';
 import { memberGrid } from './wall-grid.ts';
 import { type WallMember, toWallMembers, membersWithProblems } from './wall-members.ts';
 import { commonDomain, shortName } from './wall-names.ts';
-import { WALL_METRIC_KINDS, type WallMetricKind } from './wall-numbers.ts';
+import { WALL_METRIC_KINDS, type WallMetricKind } from './wall-metrics.ts';
 
 /** Reserves a minimum height for the members, even if the verdict is long. */
 const AREA_STYLE = { flex: '1 0 max(6em, 20cqh + 1.5em)', padding: 'min(0.75em, 5cqw)' } as const;

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { FittingList } from './FittingList.tsx';
 import { FittingText } from './FittingText.tsx';
-import { LiveCluster, PreloadCluster } from './Followed.tsx';
+import { LiveCluster, PreloadCluster } from './LiveCluster.tsx';
 import { type WallSummary, levelAppearance } from './wall-summary.ts';
 import {
   type Interruption,

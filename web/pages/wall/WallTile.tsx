@@ -4,7 +4,7 @@ import { FittingText } from './FittingText.tsx';
 import { type MemberGrid, SECONDARY_EM } from './wall-grid.ts';
 import { type MemberShape, type WallMember, problemLabels } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
-import { WALL_METRIC_KINDS, type WallMetricKind, type WallMetric } from './wall-numbers.ts';
+import { WALL_METRIC_KINDS, type WallMetricKind, type WallMetric } from './wall-metrics.ts';
 
 type WallTileProps = {
   member: WallMember;

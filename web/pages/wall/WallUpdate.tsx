@@ -2,7 +2,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { useConnection, useNow, useUpdates } from '../../api/live-context.tsx';
 import { cachedView, clustersQuery } from '../../api/queries.ts';
-import { shouldReload } from './calm.ts';
+import { shouldReload } from './should-reload.ts';
 
 /**
  * Defers the reload for a new build until no cluster has changed recently, so that viewers do not miss a

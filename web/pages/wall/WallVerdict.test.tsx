@@ -13,7 +13,7 @@ import {
   snapshotOf,
   threeHealthy,
   vitals,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import { VerdictBand } from '../overview/VerdictBand.tsx';
 import { WallVerdict } from './WallVerdict.tsx';
 

@@ -1,8 +1,8 @@
 import { useLayoutEffect, useRef } from 'react';
 import { type ReasonStart, levelSince } from '~domain/assess.ts';
-import { SinceWhen } from '../../components/Moment.tsx';
+import { SinceWhen } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import type { ClusterDashboard } from '../../components/useBoard.ts';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
 import type { Flapping } from '~wire/flapping.ts';
-import { MINUTE, NOW_MS, SECOND, offline } from '~domain/testing/scenes.ts';
+import { MINUTE, NOW_MS, SECOND, offline } from '~domain/testing/snapshots.ts';
 import { marksOf } from './marks.ts';
 import { recentChanges } from './recent-changes.ts';
 

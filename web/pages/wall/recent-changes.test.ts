@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '~wire/change.ts';
-import { NOW_MS, SECOND } from '~domain/testing/scenes.ts';
+import { NOW_MS, SECOND } from '~domain/testing/snapshots.ts';
 import { subjectsOf, formatChangeTime, recentChanges } from './recent-changes.ts';
 
 const turned = (id: number, member: string, atMs = NOW_MS): RecordedChange => ({

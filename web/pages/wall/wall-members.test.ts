@@ -12,7 +12,7 @@ import {
   snapshotOf,
   vitals,
   wrong,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { toWallMembers, problemLabels, membersWithProblems } from './wall-members.ts';
 

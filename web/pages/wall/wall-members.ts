@@ -13,9 +13,9 @@ import {
   shapeOf,
   memberSeverity,
   severityOf,
-} from '~domain/witness.ts';
+} from '~domain/member-status.ts';
 import type { ChangeMark } from './marks.ts';
-import { type WallMetric, wallMetrics } from './wall-numbers.ts';
+import { type WallMetric, wallMetrics } from './wall-metrics.ts';
 
 /**
  * A status icon. `past` marks stale data, which is drawn without color. A stale Online status is drawn as

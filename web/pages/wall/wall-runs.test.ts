@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MINUTE, NOW_MS } from '~domain/testing/scenes.ts';
+import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { wallRuns } from './wall-runs.ts';
 

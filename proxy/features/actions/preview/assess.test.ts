@@ -15,7 +15,7 @@ import {
   online,
   snapshotOf,
   threeHealthy,
-} from '../../../domain/testing/scenes.ts';
+} from '../../../domain/testing/snapshots.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Operation } from '../../../wire/operation.ts';

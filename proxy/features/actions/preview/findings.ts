@@ -1,6 +1,6 @@
 /** The parts that a preview is assembled from. */
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';
-import type { ServerInfo } from '../../../lxd/read/roll-call.ts';
+import type { ServerInfo } from '../../../lxd/read/cluster.ts';
 import type { ActionPreview } from '../../../wire/action.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';

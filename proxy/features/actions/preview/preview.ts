@@ -2,7 +2,7 @@
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { withMembers } from '../../../cluster/state/snapshot.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
-import { productName } from '../../../domain/witness.ts';
+import { productName } from '../../../domain/member-status.ts';
 import { type Result, err, ok } from '../../../result.ts';
 import type { Action, ActionPreview } from '../../../wire/action.ts';
 import type { Failure } from '../../../wire/snapshot.ts';

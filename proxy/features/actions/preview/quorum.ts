@@ -1,8 +1,8 @@
 /** What taking a member out of service means for the cluster database. */
 import { assessQuorum } from '../../../domain/quorum.ts';
-import { nameList } from '../../../domain/reasons/words.ts';
+import { nameList } from '../../../domain/reasons/phrases.ts';
 import { isStandby, isVoter } from '../../../domain/roles.ts';
-import { shapeOf } from '../../../domain/witness.ts';
+import { shapeOf } from '../../../domain/member-status.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { type Context, type Effect, loss, plain, warning } from './findings.ts';
 

@@ -4,7 +4,7 @@ import { isReadingFresh } from '../../../domain/freshness.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
 import { memoryNeededBy } from '../../../domain/placement/memory.ts';
 import type { PlacementInstance, PlacementMember } from '../../../domain/placement/types.ts';
-import { createSemaphore } from '../../../lxd/turns.ts';
+import { createSemaphore } from '../../../lxd/semaphore.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { at } from '../requests.ts';

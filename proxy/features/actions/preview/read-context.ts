@@ -8,7 +8,7 @@ import type { PlacementInstance, PlacementState } from '../../../domain/placemen
 import { IDENTITIES_EXTENSION } from '../../../lxd/read/grant.ts';
 import { OperationSchema } from '../../../lxd/read/operations.ts';
 import { responseListOf, listOf, stringMap, text } from '../../../lxd/read/read.ts';
-import type { ServerInfo } from '../../../lxd/read/roll-call.ts';
+import type { ServerInfo } from '../../../lxd/read/cluster.ts';
 import type { Action } from '../../../wire/action.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { Acting } from '../acting.ts';

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
 import { commandFor } from '../../../lib/cli.ts';
 import { CommandLine } from '../../CommandLine.tsx';
-import { useDashboard } from '../../useBoard.ts';
+import { useDashboard } from '../../useDashboard.ts';
 import { isMaintenance } from '../offers/maintenance-history.ts';
 import type { Offer } from '../offers/offer.ts';
 import { ConfirmationInput } from './ConfirmationInput.tsx';

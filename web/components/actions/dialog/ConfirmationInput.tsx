@@ -1,4 +1,4 @@
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { Confirmation } from './confirmation.ts';
 
 type ConfirmationInputProps = {

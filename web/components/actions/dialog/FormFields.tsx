@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from 'react';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { Field, FieldOption } from '../offers/offer.ts';
 import { type FieldValue, type FormValues, asNames } from './form-values.ts';
 

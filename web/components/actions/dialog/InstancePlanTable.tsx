@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '~wire/instance-plan.ts';
 import { formatCount } from '../../../lib/units.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { OutcomeLabel } from './OutcomeLabel.tsx';
 
 const INITIAL_ROWS = 50;

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ProxyFailure } from '../../../api/client.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { StatusShape, TONES } from '../../StatusShape.tsx';
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
-import { Timestamp } from '../../Moment.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Timestamp } from '../../Timestamp.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 import { InstancePlanTable } from './InstancePlanTable.tsx';
 

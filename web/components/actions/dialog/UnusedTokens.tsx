@@ -2,8 +2,8 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { joinTokensQuery, startAction } from '../../../api/cluster-actions.ts';
 import { newId } from '../../../lib/new-id.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
-import { Timestamp } from '../../Moment.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Timestamp } from '../../Timestamp.tsx';
 
 export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const { data, refetch } = useQuery(joinTokensQuery(cluster));

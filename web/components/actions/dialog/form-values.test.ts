@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { snapshotOf } from '~domain/testing/scenes.ts';
+import { snapshotOf } from '~domain/testing/snapshots.ts';
 import type { CurrentSettings } from '~wire/action.ts';
 import type { Offer } from '../offers/offer.ts';
 import { editFields } from './edit-fields.ts';

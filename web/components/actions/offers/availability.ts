@@ -2,7 +2,7 @@
 import { describeAction, memberOfAction, partsOfAction } from '~domain/action.ts';
 import { runningMaintenance } from '~domain/maintenance.ts';
 import { isFinal } from '~domain/operation.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/witness.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';
 import type { OfferContext } from './offer.ts';

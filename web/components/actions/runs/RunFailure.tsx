@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import { useParams } from 'react-router';
 import { memberOfAction } from '~domain/action.ts';
-import { reportedStatusOf } from '~domain/witness.ts';
+import { reportedStatusOf } from '~domain/member-status.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
-import { useDashboard } from '../../useBoard.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useDashboard } from '../../useDashboard.ts';
 import { ActionButton } from '../ActionButton.tsx';
 import { lastMaintenance } from '../offers/maintenance-history.ts';
 import { recoveryOffers } from '../offers/maintenance.ts';
-import { useCanAct } from '../useMayAct.ts';
+import { useCanAct } from '../useCanAct.ts';
 import { type PlacementGroup, groupPlacements, powerOffRisk } from './placements.ts';
 
 const INITIAL_NAMES = 8;

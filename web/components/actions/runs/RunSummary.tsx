@@ -1,8 +1,8 @@
 import type { ActionRun } from '~wire/action.ts';
 import { progressPieces, runPieces } from '../../../lib/action-run.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
-import { Timestamp } from '../../Moment.tsx';
+import { Timestamp } from '../../Timestamp.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 
 const SHAPES = { running: null, done: 'online', failed: 'offline', unknown: 'unknown' } as const;

@@ -2,12 +2,12 @@ import { Link } from 'react-router';
 import { ActivityFeed } from '../../../components/ActivityFeed.tsx';
 import { OperationList } from '../../../components/OperationList.tsx';
 import { RecordedSince } from '../../../components/RecordedSince.tsx';
-import { PollStatusNote } from '../../../components/RingNote.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { WarningList } from '../../../components/WarningList.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
-import { useMember } from '../member-scene.tsx';
-import { changesOf, operationsOn, warningsOn } from './about-member.ts';
+import { useMember } from '../member-context.tsx';
+import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
 
 /** Shows the member's recent activity, running operations and warnings. */
 export function EventsTab() {

@@ -3,9 +3,9 @@ import { type ReactNode, useState } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
 import { formatCount, formatMegabits } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
-import { EmptyHardwarePanel } from './Absent.tsx';
-import { CellLines, CellText } from '../Words.tsx';
-import { joinParts, productOf } from '../hardware-words.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
+import { CellLines, CellText } from '../CellText.tsx';
+import { joinParts, productOf } from '../format-hardware.ts';
 
 export function UsbPanel({ usb }: { usb: Hardware['usb'] }) {
   if (usb === null || usb.devices.length === 0)

@@ -1,10 +1,10 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { formatBytes, formatCount, formatMegahertz } from '../../../lib/units.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
-import { EmptyHardwarePanel } from './Absent.tsx';
-import { type Socket, frequencyRangeOf, countSocket, flagsOf, joinParts } from '../hardware-words.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
+import { type Socket, frequencyRangeOf, countSocket, flagsOf, joinParts } from '../format-hardware.ts';
 
 export function CpuPanel({ cpu }: { cpu: Hardware['cpu'] }) {
   if (cpu === null || cpu.sockets.length === 0) return <EmptyHardwarePanel title="Processors" />;

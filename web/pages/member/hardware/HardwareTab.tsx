@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { hardwareQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
-import { MemberQueryNote } from '../AnswerNote.tsx';
-import { prefetchLoader } from '../../../api/load-ahead.ts';
-import { useMember } from '../member-scene.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { useMember } from '../member-context.tsx';
 import { CpuPanel } from './CpuPanel.tsx';
 import { DiskPanel } from './DiskPanel.tsx';
 import { GpuPanel } from './GpuPanel.tsx';

@@ -1,13 +1,13 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { share } from '~domain/vitals.ts';
+import { share } from '~domain/usage.ts';
 import { DatedValue } from '../../../components/DatedValue.tsx';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
-import { useMember } from '../member-scene.tsx';
-import { EmptyHardwarePanel } from './Absent.tsx';
+import { useMember } from '../member-context.tsx';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
 /** Shows memory and huge pages, in total and per NUMA node. Used memory excludes the page cache. */
 export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs: number | null }) {

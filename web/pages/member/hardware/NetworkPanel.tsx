@@ -3,9 +3,9 @@ import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatCount, formatMegabits } from '../../../lib/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { CellLines, CellText } from '../Words.tsx';
-import { idsOf, joinParts, busAddressOf, productOf } from '../hardware-words.ts';
-import { EmptyHardwarePanel } from './Absent.tsx';
+import { CellLines, CellText } from '../CellText.tsx';
+import { idsOf, joinParts, busAddressOf, productOf } from '../format-hardware.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
 type Card = NonNullable<Hardware['network']>['cards'][number];
 type Port = Card['ports'][number];

@@ -1,8 +1,8 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { FactList, TextFact } from '../../../components/FactList.tsx';
-import { joinParts, productOf } from '../hardware-words.ts';
-import { EmptyHardwarePanel } from './Absent.tsx';
+import { joinParts, productOf } from '../format-hardware.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
 type System = NonNullable<Hardware['system']>;
 

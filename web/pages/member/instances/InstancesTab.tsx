@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
-import { productName } from '~domain/witness.ts';
-import { prefetchLoader } from '../../../api/load-ahead.ts';
+import { productName } from '~domain/member-status.ts';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { InstanceList } from '../../../components/instances/InstanceList.tsx';
 import { INSTANCE_COLUMNS } from '../../../url/instances.ts';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 
 export const loadInstances = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 /** Servers have hundreds of API extensions, so the list is rendered only when expanded. */
 export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {

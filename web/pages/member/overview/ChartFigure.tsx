@@ -1,9 +1,9 @@
 import { Suspense, lazy, useState } from 'react';
-import { PollStatusNote } from '../../../components/RingNote.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { formatInstant } from '../../../lib/instant.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../../url/display.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 import { ChartTable } from './ChartTable.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 import { type MemberChart, hasValues, readingOf } from './member-charts.ts';

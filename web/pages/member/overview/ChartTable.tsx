@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { Timestamp } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
 import { DataTable } from '../../../ui/DataTable.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 import { type MemberChart, valueAt } from './member-charts.ts';
 
 export function ChartTable({ chart, timesMs }: { chart: MemberChart; timesMs: readonly number[] }) {

@@ -5,8 +5,8 @@ import { ParamLinks } from '../../../components/ParamLinks.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { CHART_RANGE, CHART_RANGES, CHART_RANGE_LABELS } from '../../../url/chart-range.ts';
 import { useParam } from '../../../url/param.ts';
-import { MemberQueryNote } from '../AnswerNote.tsx';
-import { useMember } from '../member-scene.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { useMember } from '../member-context.tsx';
 import { ChartFigure } from './ChartFigure.tsx';
 import { trimLeadingGap, chartsOf, timesOf } from './member-charts.ts';
 

@@ -16,9 +16,9 @@ import {
   silent,
   snapshotOf,
   wrong,
-} from '~domain/testing/scenes.ts';
+} from '~domain/testing/snapshots.ts';
 import type { At } from '../../../url/at.tsx';
-import { MemberContext } from '../member-scene.tsx';
+import { MemberContext } from '../member-context.tsx';
 import { Commands, MemberDownHelp } from './Commands.tsx';
 
 /** Returns the commands shown on the page of node-3. */

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { isDown } from '~domain/down.ts';
-import { reportedStatusOf } from '~domain/witness.ts';
+import { reportedStatusOf } from '~domain/member-status.ts';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
 import { whyNotItself } from '../../../components/actions/offers.ts';
-import { DownInstances } from '../../../components/WentDown.tsx';
+import { DownInstances } from '../../../components/DownInstances.tsx';
 import { commandsOf } from '../../../lib/cli.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 
 /** Lists copyable CLI commands that apply to the member in its current state. */
 export function Commands() {

@@ -1,6 +1,6 @@
-import { clip } from '../../../lib/foreign.ts';
+import { clip } from '../../../lib/untrusted-text.ts';
 import { compareNatural } from '../../../lib/natural.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 

@@ -1,9 +1,9 @@
 import { databaseRole } from '~domain/roles.ts';
 import { Sentence } from '../../../components/Sentence.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { describeLossImpact } from './if-it-goes.ts';
-import { useMember } from '../member-scene.tsx';
+import { describeLossImpact } from './loss-impact.ts';
+import { useMember } from '../member-context.tsx';
 
 const ROLE_DESCRIPTIONS = {
   leader: 'Leads the cluster database: all writes go through it. It is a voter too.',

@@ -1,8 +1,8 @@
-import { PollStatusNote } from '../../../components/RingNote.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 
 export function MemberFacts() {
   const { member, view, nowMs } = useMember();

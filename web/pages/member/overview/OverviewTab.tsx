@@ -1,7 +1,7 @@
 import { detailQuery, seriesQuery, statusHistoryQuery } from '../../../api/member-queries.ts';
 import { CHART_RANGE } from '../../../url/chart-range.ts';
-import { prefetchLoader } from '../../../api/load-ahead.ts';
-import { useMember } from '../member-scene.tsx';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { useMember } from '../member-context.tsx';
 import { ChartsPanel } from './ChartsPanel.tsx';
 import { Commands, MemberDownHelp } from './Commands.tsx';
 import { ConfigTable } from './ConfigTable.tsx';
@@ -9,8 +9,8 @@ import { DatabaseRole } from './DatabaseRole.tsx';
 import { MemberFacts } from './MemberFacts.tsx';
 import { RibbonPanel } from './RibbonPanel.tsx';
 import { SoftwareFacts } from './SoftwareFacts.tsx';
-import { UsageFacts } from './UseFacts.tsx';
-import { StatusSources } from './Witnesses.tsx';
+import { UsageFacts } from './UsageFacts.tsx';
+import { StatusSources } from './StatusSources.tsx';
 
 export const loadOverview = prefetchLoader(({ queryClient, cluster, member, at, params }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),

@@ -3,18 +3,18 @@ import { useMemo, useState } from 'react';
 import { formatDuration } from '~domain/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
 import type { StatusSpan, StatusHistory } from '~wire/series.ts';
-import { productName } from '~domain/witness.ts';
+import { productName } from '~domain/member-status.ts';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
 import { RecordedSince } from '../../../components/RecordedSince.tsx';
-import { UptimeSummary } from '../../../components/UptimeWords.tsx';
-import { type ValueInterval, endedAt, toIntervals } from '../../../lib/stretches.ts';
+import { UptimeSummary } from '../../../components/UptimeSummary.tsx';
+import { type ValueInterval, endedAt, toIntervals } from '../../../lib/intervals.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { MemberQueryNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { StatusRibbon, describeSpan } from './StatusRibbon.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 
 /** The value used for a data gap. */

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ServerFacts } from '~wire/detail.ts';
-import { probeStatusOf } from '~domain/witness.ts';
+import { probeStatusOf } from '~domain/member-status.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { MemberQueryNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 import { ApiExtensions } from './ApiExtensions.tsx';
 
 /** Shows the server environment that the member reports. */

@@ -16,7 +16,7 @@ import {
   toMs,
   toPx,
   within,
-} from '../../../lib/stretches.ts';
+} from '../../../lib/intervals.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useAt } from '../../../url/at.tsx';
 import { useZone } from '../../../url/display.tsx';

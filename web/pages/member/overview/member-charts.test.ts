@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Series } from '~wire/series.ts';
-import { GIB, NOW_MS } from '~domain/testing/scenes.ts';
+import { GIB, NOW_MS } from '~domain/testing/snapshots.ts';
 import {
   trimLeadingGap,
   bridgeGaps,

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 type RawJsonProps = {
   title: string;

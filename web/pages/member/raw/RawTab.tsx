@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { memberApiPaths } from '../../../url/member-paths.ts';
 import { apiPaths } from '../../../url/paths.ts';
-import { prefetchLoader } from '../../../api/load-ahead.ts';
-import { useMember } from '../member-scene.tsx';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { useMember } from '../member-context.tsx';
 import { RawJson } from './RawJson.tsx';
 
 export const loadRaw = prefetchLoader(({ queryClient, cluster, member, at }) => [

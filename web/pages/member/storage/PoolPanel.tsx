@@ -1,18 +1,18 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { MemberDetail, MemberPool } from '~wire/detail.ts';
 import type { PoolTotal } from '~wire/snapshot.ts';
-import { isNearlyFull } from '~domain/reasons/room.ts';
-import { share } from '~domain/vitals.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
+import { isNearlyFull } from '~domain/reasons/capacity.ts';
+import { share } from '~domain/usage.ts';
+import { Timestamp } from '../../../components/Timestamp.tsx';
 import { DatedValue } from '../../../components/DatedValue.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { MemberQueryNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { Unknown } from '../../../components/FactList.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 
 export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();

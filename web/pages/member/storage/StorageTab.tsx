@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
-import { prefetchLoader } from '../../../api/load-ahead.ts';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { usePaths } from '../../../url/paths.ts';
-import { MemberQueryNote } from '../AnswerNote.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
-import { useMember } from '../member-scene.tsx';
+import { useMember } from '../member-context.tsx';
 import { PoolPanel } from './PoolPanel.tsx';
 
 export const loadStorage = prefetchLoader(({ queryClient, cluster, member, at }) => [

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { revisionsQuery } from '../../../api/notes.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
-import { UntrustedText } from '../../../ui/Foreign.tsx';
+import { Timestamp } from '../../../components/Timestamp.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
 

@@ -4,7 +4,7 @@ import type { StatusHistory } from '~wire/series.ts';
 import { Suspense, lazy, useMemo } from 'react';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { LEVEL_STYLES } from '../../../lib/levels.ts';
-import type { Bounds } from '../../../lib/stretches.ts';
+import type { Bounds } from '../../../lib/intervals.ts';
 import { Choice } from '../../../ui/Choice.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useParam } from '../../../url/param.ts';

@@ -1,6 +1,6 @@
 import type { SummaryEntry } from '~domain/summary.ts';
 import { formatFull } from '../../../lib/instant.ts';
-import type { Bounds } from '../../../lib/stretches.ts';
+import type { Bounds } from '../../../lib/intervals.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { useZone } from '../../../url/display.tsx';
 import { EXPORT_FORMATS, reviewApiPaths } from '../../../url/review-paths.ts';

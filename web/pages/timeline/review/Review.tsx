@@ -5,7 +5,7 @@ import type { Occurrence } from '~wire/occurrence.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { summarize } from '~domain/summary.ts';
 import { notesQuery } from '../../../api/notes.ts';
-import type { Bounds } from '../../../lib/stretches.ts';
+import type { Bounds } from '../../../lib/intervals.ts';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { notesRangeOf, notesWithin } from '../notes/notes-range.ts';
@@ -13,7 +13,7 @@ import { AvailabilityPanel } from './AvailabilityPanel.tsx';
 import { ExportTools } from './ExportTools.tsx';
 import { PrintReport } from './PrintReport.tsx';
 import { SummaryPanel } from './SummaryPanel.tsx';
-import { withBasePath } from '../../../url/root.ts';
+import { withBasePath } from '../../../url/base-path.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
 export type ReviewHistory = {

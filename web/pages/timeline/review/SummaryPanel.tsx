@@ -2,15 +2,15 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import type { SummaryEntry, SummaryLineKind } from '~domain/summary.ts';
-import type { StatusShapeKind } from '~domain/witness.ts';
-import { Timestamp } from '../../../components/Moment.tsx';
+import type { StatusShapeKind } from '~domain/member-status.ts';
+import { Timestamp } from '../../../components/Timestamp.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import type { Bounds } from '../../../lib/stretches.ts';
+import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
-import { collapseLines } from './folded.ts';
+import { collapseLines } from './collapse-lines.ts';
 
 type SummaryPanelProps = {
   cluster: string;

@@ -9,7 +9,7 @@ import { useSummaries } from '../useSummaries.ts';
 import { QrCode } from './QrCode.tsx';
 import { WallForm } from './WallForm.tsx';
 import { SCREENS, type ScreenOrientation, WallPreview } from './WallPreview.tsx';
-import { withBasePath } from '../../../url/root.ts';
+import { withBasePath } from '../../../url/base-path.ts';
 
 /** Loaded lazily because only operators can create display links. */
 const DisplayLinks = lazy(async () => ({

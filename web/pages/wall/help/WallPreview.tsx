@@ -3,7 +3,7 @@ import { DisplayOverride } from '../../../url/display.tsx';
 import type { WallChoice } from '../../../url/wall-link.ts';
 import { TitleContext } from '../../../ui/usePageTitle.ts';
 import { type Size, useSize } from '../../../ui/useSize.ts';
-import { LiveCluster } from '../Followed.tsx';
+import { LiveCluster } from '../LiveCluster.tsx';
 import { WallClusters } from '../WallClusters.tsx';
 import { useSummaries } from '../useSummaries.ts';
 import { WallDisplayContext, readablePx } from '../wall-display.ts';

@@ -5,11 +5,11 @@ import { MAX_DISPLAY_NAME } from '~wire/display.ts';
 import { displaysQuery, createDisplay } from '../../../../api/displays.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Failure } from '../../../../ui/Failure.tsx';
-import { UntrustedText } from '../../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import type { WallChoice } from '../../../../url/wall-link.ts';
 import { control } from '../fields.tsx';
 import { DisplayList } from './DisplayList.tsx';
-import { NewDisplayLink } from './MadeLink.tsx';
+import { NewDisplayLink } from './NewDisplayLink.tsx';
 
 type DisplayLinksProps = { choice: WallChoice; clusters: readonly ClusterSummary[] };
 

@@ -3,7 +3,7 @@ import type { Display } from '~wire/display.ts';
 import { useNow } from '../../../../api/live-context.tsx';
 import { RelativeTime } from '../../../../components/RelativeTime.tsx';
 import { Button } from '../../../../ui/Button.tsx';
-import { UntrustedText } from '../../../../ui/Foreign.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { revokeDisplay } from '../../../../api/displays.ts';
 import { RevokeDialog } from '../../../../components/RevokeDialog.tsx';
 

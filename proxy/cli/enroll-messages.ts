@@ -1,0 +1,97 @@
+/** Success messages of `rollcall enroll`. */
+import { toDay } from '../config/certificates.ts';
+import type { AcceptedCertificate } from '../features/enroll/accept.ts';
+import type { ActionsEnrolled } from '../features/enroll/enroll-actions.ts';
+import type { Enrolled } from '../features/enroll/enroll.ts';
+import type { RenewedCertificate } from '../features/enroll/renew.ts';
+import { adviceFor, listOf } from '../features/enroll/advice.ts';
+import { escapeControlCharacters } from '../escape-control-characters.ts';
+import { describeGrant } from '../domain/grant.ts';
+import type { Output } from './output.ts';
+
+export type CommandText = Pick<Output, 'stdout' | 'stderr'>;
+type PathFormatter = (path: string) => string;
+
+const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
+const lines = (...texts: readonly string[]): string => `${texts.map(escapeControlCharacters).join('\n')}\n`;
+
+export function formatEnrolled(enrolled: Enrolled, displayPath: PathFormatter): CommandText {
+  const { name, product, version, endpoints, grant, rights, files } = enrolled;
+  const refused = listOf(rights.reads, 'refused');
+  const advice = adviceFor(enrolled);
+  return {
+    stdout: lines(
+      `Added ${name}: ${PRODUCTS[product]} ${version}, ${endpoints.length === 1 ? 'one server' : `${endpoints.length} members`}.`,
+      `certificate  ${describeGrant(grant)}`,
+      `can read     ${listOf(rights.reads, 'allowed')}`,
+      ...(refused === 'nothing' ? [] : [`cannot read  ${refused}`]),
+      `can change   ${listOf(rights.writes, 'allowed')}`,
+      `written      ${Object.values(files).map(displayPath).join(', ')}`,
+      ...(advice.better === null ? [] : ['', advice.better]),
+      '',
+      'If Rollcall is running, the cluster appears within seconds. If not, start it: npx rollcall start',
+    ),
+    stderr: advice.warning === null ? '' : `rollcall: warning: ${escapeControlCharacters(advice.warning)}\n`,
+  };
+}
+
+export function formatActionsEnrolled(
+  { name, rights, mayMaintain, files }: ActionsEnrolled,
+  displayPath: PathFormatter,
+): CommandText {
+  const changes = listOf(rights.writes, 'allowed');
+  return {
+    stdout: lines(
+      `Logged-in operators can now run actions on ${name}.`,
+      `can change   ${changes}`,
+      `written      ${Object.values(files).map(displayPath).join(', ')}`,
+      '',
+      'If Rollcall is running, this takes effect within seconds.',
+    ),
+    stderr: mayMaintain
+      ? ''
+      : `rollcall: warning: this certificate cannot modify cluster members: ${name} will reject evacuate and restore actions\n`,
+  };
+}
+
+export function formatRenewed(renewed: RenewedCertificate, displayPath: PathFormatter): CommandText {
+  const { name, by, grant, notAfterMs, fingerprint, oldFingerprint, files } = renewed;
+  return {
+    stdout: lines(
+      `${name} has a new key and certificate${by === 'earlier' ? ': an earlier renewal is now complete' : ''}.`,
+      `certificate  ${describeGrant(grant)}, valid until ${toDay(notAfterMs)}`,
+      `sha256       ${fingerprint}`,
+      `written      ${Object.values(files).map(displayPath).join(', ')}`,
+      ...(by === 'token' && oldFingerprint !== null
+        ? [
+            '',
+            'The cluster may still trust the old certificate. To remove it, run this on a member:',
+            `  lxc config trust remove ${oldFingerprint.slice(0, 12)}     (Incus: incus config trust remove)`,
+          ]
+        : []),
+      '',
+      RELOAD_NOTE,
+    ),
+    stderr: '',
+  };
+}
+
+/** A running server checks its files for changes every few seconds. */
+const RELOAD_NOTE = 'If Rollcall is running, it uses the new certificate within seconds and logs the change.';
+
+export function formatAccepted(accepted: AcceptedCertificate, displayPath: PathFormatter): CommandText {
+  const { name, fingerprint, oldFingerprint, presenting, unreachable, file } = accepted;
+  return {
+    stdout: lines(
+      `${name}: new cluster certificate accepted.`,
+      `sha256       ${fingerprint}`,
+      `previous     ${oldFingerprint}`,
+      `presented    by ${presenting.join(', ')}`,
+      ...(unreachable.length === 0 ? [] : [`no response  from ${unreachable.join(', ')}`]),
+      `written      ${displayPath(file)}`,
+      '',
+      RELOAD_NOTE,
+    ),
+    stderr: '',
+  };
+}

@@ -1,0 +1,57 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';
+
+const MIDDLE = 0.5;
+const intervalMs = fc.integer({ min: 100, max: 120_000 });
+const silentCalls = fc.nat({ max: 100_000 });
+const random = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
+
+describe('the pause', () => {
+  it.each([
+    [0, 2000],
+    [1, 4000],
+    [2, 8000],
+    [3, 10_000],
+    [1000, 10_000],
+  ])('after %i silent roll calls at 2 s is %i ms', (silent, pauseMs) => {
+    expect(pollDelayMs(2000, silent, MIDDLE)).toBe(pauseMs);
+  });
+
+  it('is the interval, up to the jitter, as long as somebody answers', () => {
+    fc.assert(
+      fc.property(intervalMs, random, (interval, chance) => {
+        expect(Math.abs(pollDelayMs(interval, 0, chance) - interval)).toBeLessThanOrEqual(0.0501 * interval);
+      }),
+    );
+  });
+
+  it('never falls while the silence lasts, and has a ceiling', () => {
+    fc.assert(
+      fc.property(intervalMs, silentCalls, (interval, silent) => {
+        const [pause, next] = [silent, silent + 1].map((calls) => pollDelayMs(interval, calls, MIDDLE));
+        expect(next).toBeGreaterThanOrEqual(pause ?? Infinity);
+        expect(next).toBeLessThanOrEqual(Math.max(10_000, interval));
+      }),
+    );
+  });
+
+  it('is never the same for two that started together', () => {
+    expect(pollDelayMs(2000, 0, 0.1)).not.toBe(pollDelayMs(2000, 0, 0.9));
+  });
+});
+
+it('pauses that would end at nearly the same time end together', () => {
+  const ends = [10_003, 10_040, 10_070].map((nowMs) => nowMs + alignDelay(2000, 2000, nowMs));
+  expect(ends).toEqual([12_000, 12_000, 12_100]);
+});
+
+it('probes never go by themselves before a poll of the same pace', () => {
+  fc.assert(
+    fc.property(intervalMs, random, fc.nat(), (interval, chance, nowMs) => {
+      expect(alignDelay(pollDelayMs(interval, 0, chance), interval, nowMs)).toBeLessThan(
+        probeDelayMs(interval, 0),
+      );
+    }),
+  );
+});

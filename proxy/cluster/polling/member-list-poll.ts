@@ -1,0 +1,292 @@
+/** Runs one poll of the member list: chooses the servers to query and discards stale responses. */
+import type { Clock } from '../../clock.ts';
+import type { LxdClient } from '../../lxd/client.ts';
+import { type Endpoints, type ListedMember, originOf, silentOrigins } from '../../lxd/endpoints.ts';
+import { type HedgeOptions, hedge } from '../../lxd/hedge.ts';
+import type { ReadResult } from '../../lxd/read/read.ts';
+import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '../../lxd/read/cluster.ts';
+import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
+import { type Result, err } from '../../result.ts';
+import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
+import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';
+import { STALE_VIEW_LIMIT_MS, UNSETTLED_MS, detectStaleView } from './stale-view.ts';
+import {
+  withFailure,
+  withGroups,
+  withSuccess,
+  withLeftOut,
+  withMembers,
+  withServer,
+} from '../state/snapshot.ts';
+
+/** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
+const SERVER_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
+/** Without a leader, the request blocks for 5 to 30 s. LXD's own error arrives after 5 s at the earliest. */
+const LIST_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
+/**
+ * Probes also request `/1.0`. The poll waits this long for a probe's response before it sends its own
+ * request.
+ */
+const PROBE_WAIT_MS = 100;
+/** If this many servers fail, the remaining ones would fail too. */
+const MAX_LIST_CANDIDATES = 16;
+/** Timeout for cluster info and groups. They rarely change, and events signal when they do. */
+const DETAIL_DEADLINE_MS = 3000;
+
+export type MemberListPollDeps = {
+  client: LxdClient;
+  endpoints: Endpoints;
+  snapshot(): ClusterSnapshot;
+  update(step: (before: ClusterSnapshot) => ClusterSnapshot): void;
+  /** Returns the pending response of the probe in flight to `origin`, if any. */
+  probeResponseAt(origin: string): ReadResult<ServerInfo> | undefined;
+  /** Called when any server of the cluster responds. */
+  onResponse(): void;
+  /** Called when a request blocks, so that the caller can probe which members are still up. */
+  onWaiting(): void;
+  /** Called when a member is removed from the list. Its server may still respond. */
+  onLeft(origin: string): void;
+  /** Called when new endpoints are discovered, so that they can be persisted. */
+  onLearned(endpoints: readonly string[]): void;
+  /**
+   * Called when a server's certificate does not match the pin, so that the fallback to other servers is never
+   * silent.
+   */
+  onMismatch(origin: string, message: string): void;
+  clock: Clock;
+  signal: AbortSignal;
+};
+
+/** `doubtful` means that the response may be stale and an immediate retry may get a better one. */
+export type PollOutcome = 'unanswered' | 'doubtful' | 'done';
+
+export type MemberListPoll = {
+  /** Runs one poll. Never rejects. */
+  run(): Promise<PollOutcome>;
+  /** Makes the next poll also reload cluster info and groups. */
+  invalidateDetails(): void;
+  /** Records the server name at an origin, to identify which member returned a list. */
+  recordServer(origin: string, server: ServerInfo): void;
+  /** Origins to query, best first. */
+  candidates(): string[];
+  /** API extensions of the server that responded last. Null before the first response. */
+  extensions(): ReadonlySet<string> | null;
+};
+
+export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
+  const { client, endpoints, snapshot, update, clock, signal } = deps;
+  const now = clock.nowMs;
+  const names = new Map<string, string>();
+  /** Origins of removed members. Their servers may still respond, with their own certificate and data. */
+  let removedOrigins: ReadonlySet<string> = new Set();
+  let extensions: ReadonlySet<string> | null = null;
+  let detailsAtMs = Number.NEGATIVE_INFINITY;
+  let staleSinceMs: number | null = null;
+  /** When the list request last blocked or failed. */
+  let lastFailureAtMs = Number.NEGATIVE_INFINITY;
+  /** True if the last list request blocked and a retry has already been requested. */
+  let hasRetried = false;
+
+  /** Unresponsive members are included only if no member responds. Removed members come last. */
+  const candidates = (): string[] => {
+    const { members } = snapshot();
+    const silent = members.filter(({ probe }) => probe.state === 'silent' || probe.state === 'wrong');
+    const passedOver = silent.length === members.length ? [] : silentOrigins(members, endpoints);
+    const order = endpoints.order(new Set(passedOver));
+    return [
+      ...order.filter((origin) => !removedOrigins.has(origin)),
+      ...order.filter((origin) => removedOrigins.has(origin)),
+    ];
+  };
+
+  const originsOf = (member: ListedMember): string[] =>
+    [originOf(member.url), endpoints.originFor(member)].filter((origin) => origin !== null);
+
+  /**
+   * Prefers the name in the list, because a renamed LXD 5.0 server reports its old name until it restarts.
+   */
+  const nameAt = (origin: string, members: readonly LxdMember[]): string | null =>
+    members.find((member) => originsOf(member).includes(origin))?.server_name ?? names.get(origin) ?? null;
+
+  const recordServer = (origin: string, { serverName }: ServerInfo): void => {
+    names.set(origin, serverName);
+    deps.onResponse();
+  };
+
+  /** An error from a removed member must not be reported as an error of the cluster. */
+  const attributeFailure = <T>(origin: string, response: Result<T, Failure>): Result<T, Failure> => {
+    if (response.ok) return response;
+    const { kind, message } = response.error;
+    if (removedOrigins.has(origin)) {
+      return err({ kind: 'not-clustered', message: `${origin} has left the cluster: ${message}` });
+    }
+    if (kind === 'pin-mismatch') deps.onMismatch(origin, message);
+    return response;
+  };
+
+  /**
+   * A server that responds only to anonymous requests has no database leader, so the list request would block
+   * too.
+   */
+  const noteNoLeader = (origin: string): void => {
+    if (removedOrigins.has(origin)) return;
+    lastFailureAtMs = now();
+    const message = 'GET /1.0 blocks with the client certificate but responds immediately without it';
+    const failure: Failure = { kind: 'blocked', message };
+    update((before) => withFailure(withFailure(before, 'server', failure, now()), 'members', failure, now()));
+    deps.onWaiting();
+  };
+
+  /** Null if no probe is in flight to `origin`, or if it does not succeed quickly. */
+  const reuseProbeResponse = (origin: string): Promise<Awaited<ReadResult<ServerInfo>> | null> | null => {
+    const probe = deps.probeResponseAt(origin);
+    if (probe === undefined) return null;
+    return new Promise((resolve) => {
+      const cancel = clock.setTimeout(() => resolve(null), PROBE_WAIT_MS);
+      void probe.then((response) => {
+        cancel();
+        resolve(response.ok ? response : null);
+      });
+    });
+  };
+
+  /** Rejects standalone servers, because a removed member continues to respond. */
+  const requestServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
+    const { deadlineMs } = SERVER_HEDGE_OPTIONS;
+    const onAlive = (): void => noteNoLeader(origin);
+    const response =
+      (await reuseProbeResponse(origin)) ??
+      (await fetchServerWithLiveness(client, origin, { deadlineMs, clock, signal: attemptSignal, onAlive }));
+    if (!response.ok || response.value.value.clustered) return attributeFailure(origin, response);
+    const name = response.value.value.serverName || origin;
+    return err({ kind: 'not-clustered', message: `${name} is not in a cluster` });
+  };
+
+  const requestMembers = async (origin: string, attemptSignal: AbortSignal): ReadResult<LxdMember[]> => {
+    const { deadlineMs } = LIST_HEDGE_OPTIONS;
+    const response = await fetchMembers(client, origin, { deadlineMs, signal: attemptSignal });
+    if (!response.ok) return attributeFailure(origin, response);
+    const stale = detectStaleView(response.value.value, {
+      answeringMember: nameAt(origin, response.value.value),
+      before: snapshot().members,
+      listedAtMs: snapshot().parts.members.observedAtMs,
+      unsettled: now() - lastFailureAtMs < UNSETTLED_MS,
+    });
+    if (stale === null) {
+      staleSinceMs = null;
+      return response;
+    }
+    // Not reset when a persistent view is finally accepted, or the next poll would reject it again.
+    staleSinceMs ??= now();
+    return now() - staleSinceMs < STALE_VIEW_LIMIT_MS ? err(stale) : response;
+  };
+
+  const requestDetails = async (origin: string, { apiExtensions }: ServerInfo): Promise<void> => {
+    const options = { deadlineMs: DETAIL_DEADLINE_MS, signal };
+    const [info, groups] = await Promise.all([
+      fetchCluster(client, origin, options),
+      apiExtensions.has('clustering_groups') ? fetchGroups(client, origin, options) : NO_GROUPS,
+    ]);
+    update((before) => {
+      const after = info.ok
+        ? withSuccess(before, 'cluster', now())
+        : withFailure(before, 'cluster', info.error, now());
+      return groups.ok
+        ? withLeftOut(withGroups(after, groups.value.value, now()), 'groups', groups.value.leftOut)
+        : withFailure(after, 'groups', groups.error, now());
+    });
+  };
+
+  const applyMembers = (members: LxdMember[], origin: string): void => {
+    const staying = new Set(members.flatMap(originsOf));
+    const gone = snapshot()
+      .members.flatMap(originsOf)
+      .filter((url) => !staying.has(url));
+    update((before) => withMembers(before, members, nameAt(origin, members), now()));
+    if (endpoints.learn([...staying])) deps.onLearned(endpoints.learned());
+    removedOrigins = new Set(
+      [...removedOrigins, ...endpoints.learned(), ...gone].filter((url) => !staying.has(url)),
+    );
+    for (const url of gone) {
+      names.delete(url);
+      deps.onLeft(url);
+    }
+  };
+
+  return {
+    candidates,
+    extensions: () => extensions,
+    invalidateDetails() {
+      detailsAtMs = Number.NEGATIVE_INFINITY;
+    },
+    recordServer,
+    async run() {
+      const server = await hedge(candidates(), requestServer, { ...SERVER_HEDGE_OPTIONS, clock, signal });
+      if (!server.ok) {
+        const { error } = server;
+        staleSinceMs = null;
+        update((before) => withFailure(withFailure(before, 'server', error, now()), 'members', error, now()));
+        if (error.kind === 'not-clustered') {
+          update((before) => ({ ...before, cluster: { ...before.cluster, clustered: false } }));
+        }
+        return 'unanswered';
+      }
+      recordServer(server.value.origin, server.value.value);
+      endpoints.markResponding(server.value.origin);
+      extensions = server.value.value.apiExtensions;
+      update((before) => withServer(before, server.value.value, now()));
+
+      let waited = false;
+      const list = await hedge(candidates().slice(0, MAX_LIST_CANDIDATES), requestMembers, {
+        ...LIST_HEDGE_OPTIONS,
+        clock,
+        signal,
+        onWaiting() {
+          waited = true;
+          lastFailureAtMs = now();
+          const message = `the member list request has been pending for ${LIST_HEDGE_OPTIONS.hedgeAfterMs} ms`;
+          update((before) => withFailure(before, 'members', { kind: 'blocked', message }, now()));
+          deps.onWaiting();
+        },
+      });
+      if (!list.ok) {
+        // Heartbeats from before an election can expire right after the first good list. That list remains
+        // valid.
+        const { members } = snapshot().parts;
+        const isElectionAftermath =
+          list.error.kind === 'stale-view' &&
+          now() - lastFailureAtMs < UNSETTLED_MS &&
+          members.status === 'ok' &&
+          isFresh(members, snapshot(), now());
+        lastFailureAtMs = now();
+        if (!isElectionAftermath) update((before) => withFailure(before, 'members', list.error, now()));
+        // A correct list is only seconds away, so retry soon. Any other failure restarts the stale view
+        // timer.
+        if (list.error.kind === 'stale-view') return 'doubtful';
+        staleSinceMs = null;
+        return 'done';
+      }
+      endpoints.markResponding(list.value.origin);
+      applyMembers(list.value.value, list.value.origin);
+      update((before) => withLeftOut(before, 'members', list.value.leftOut));
+      const detailsFail = [snapshot().parts.cluster, snapshot().parts.groups].some(
+        ({ status }) => status === 'failed',
+      );
+      if (detailsFail || now() - detailsAtMs >= GROUPS_INTERVAL_MS) {
+        detailsAtMs = now();
+        await requestDetails(list.value.origin, server.value.value);
+      }
+      // A request sent before an election may return the old view afterwards, so retry. Retry only once, or a
+      // consistently slow server would be polled without a pause.
+      const doubtful = waited && !hasRetried;
+      hasRetried = doubtful;
+      return doubtful ? 'doubtful' : 'done';
+    },
+  };
+}
+
+/** Cluster groups came with the API extension `clustering_groups`. */
+const NO_GROUPS = err<Failure>({
+  kind: 'not-implemented',
+  message: 'the server does not have the API extension clustering_groups',
+});

@@ -1,0 +1,112 @@
+/** Generates the demo's routine events: instance restarts, backups and member evacuations. */
+import type { LifecycleEvent } from '../wire/event.ts';
+import type { Instance } from '../wire/instance.ts';
+import type { Operation } from '../wire/operation.ts';
+import type { NewOccurrence } from '../history/store.ts';
+import { type Random, pick, seededRandom, seededUuid } from '../sim/random.ts';
+import type { DemoClusterState, DemoTimeline } from './timeline.ts';
+import { ABSENCES } from './story.ts';
+import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
+
+const RESTARTS_A_DAY = 5;
+const BACKUPS_A_DAY = 4;
+/** Backups fail when the pool is at least this full. */
+const FULL_POOL_FRACTION = 0.95;
+const REQUESTOR = { username: 'ops', protocol: 'unix', address: '@' };
+
+type OperationSpec = {
+  atMs: number;
+  tookMs: number;
+  member: string;
+  description: string;
+  source: string;
+  err?: string;
+};
+
+export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: number): NewOccurrence[] {
+  const random = seededRandom(endMs);
+  const events: NewOccurrence[] = [];
+  const running = now.instances.filter(({ status }) => status === 'Running');
+  /** Picks an instance whose member is reachable at `atMs` and one minute later. */
+  const pickInstance = (atMs: number): Instance | undefined =>
+    pick(
+      random,
+      running.filter(
+        ({ location }) => past.answers(location, atMs) && past.answers(location, atMs + MINUTE_MS),
+      ),
+    );
+
+  for (let dayMs = past.firstMs; dayMs < endMs; dayMs += DAY_MS) {
+    for (let count = 0; count < RESTARTS_A_DAY; count += 1) {
+      const atMs = Math.round(dayMs + random() * DAY_MS);
+      const instance = pickInstance(atMs);
+      if (instance === undefined) continue;
+      events.push(
+        eventOf('instance-stopped', instance, atMs),
+        eventOf('instance-started', instance, atMs + MINUTE_MS / 2),
+      );
+    }
+    for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
+      const atMs = Math.round(dayMs + (0.1 + count * 0.01) * DAY_MS);
+      const instance = pickInstance(atMs);
+      if (instance === undefined) continue;
+      const isFull = (past.fill(instance.location, 'local', atMs) ?? 0) >= FULL_POOL_FRACTION;
+      events.push(
+        operationOf(random, {
+          atMs,
+          tookMs: Math.round((1 + random() * 8) * MINUTE_MS),
+          member: instance.location,
+          description: 'Backing up instance',
+          source: `/1.0/instances/${instance.name}`,
+          ...(isFull ? { err: 'Create backup: write backup.tar.gz: no space left on device' } : {}),
+        }),
+      );
+    }
+  }
+  for (const { member, kind, daysAgo, minutes } of ABSENCES) {
+    if (kind !== 'evacuated') continue;
+    const atMs = Math.round(endMs - daysAgo * DAY_MS);
+    const work = { tookMs: 1.5 * MINUTE_MS, member, source: `/1.0/cluster/members/${member}` };
+    const backAtMs = atMs + minutes * MINUTE_MS - work.tookMs;
+    events.push(
+      operationOf(random, { ...work, atMs, description: 'Evacuating cluster member' }),
+      operationOf(random, { ...work, atMs: backAtMs, description: 'Restoring cluster member' }),
+    );
+  }
+  const wasRecorded = ({ atMs }: NewOccurrence): boolean =>
+    atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
+  return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
+}
+
+function eventOf(action: string, { name, project, location }: Instance, atMs: number): NewOccurrence {
+  const event: LifecycleEvent = {
+    atMs,
+    action,
+    source: `/1.0/instances/${name}`,
+    subject: name,
+    project,
+    location,
+    requestor: REQUESTOR,
+  };
+  return { kind: 'lifecycle', atMs, member: location, event };
+}
+
+function operationOf(random: Random, work: OperationSpec): NewOccurrence {
+  const { atMs, tookMs, member, description, source, err = '' } = work;
+  const operation: Operation = {
+    id: seededUuid(random),
+    class: 'task',
+    description,
+    status: err === '' ? 'Success' : 'Failure',
+    status_code: err === '' ? 200 : 400,
+    location: member,
+    may_cancel: false,
+    err,
+    createdAtMs: atMs,
+    updatedAtMs: atMs + tookMs,
+    progress: null,
+    subjects: [source],
+    requestor: REQUESTOR.username,
+  };
+  return { kind: 'operation', atMs: atMs + tookMs, member, operation };
+}

@@ -1,0 +1,92 @@
+/**
+ * Tracks when each problem started. A rule sees only one snapshot, so it cannot know how long a pool has been
+ * full, or that a recovered member stopped responding before LXD noticed. The proxy stores these start times
+ * in `snapshot.began`.
+ */
+import { isFresh, isReadingFresh } from '../freshness.ts';
+import type { ProblemStartTimes, ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
+import type { Reason, ReasonCode } from '../../wire/verdict.ts';
+import { findReasons } from './rules.ts';
+import { startFields } from './situation.ts';
+import { downSince, earliest } from './phrases.ts';
+
+/** A reason has one key per member, because members can recover at different times. */
+const keysOf = ({ code, members }: Reason): string[] =>
+  (members.length === 0 ? [''] : members).map((name) => `${code}/${name}`);
+
+/** Replaces the start time of a reason with the tracked one, if there is one. */
+export function withStartTime(reason: Reason, { began }: Pick<ClusterSnapshot, 'began'>): Reason {
+  const first = earliest(keysOf(reason).flatMap((key) => began[key] ?? []));
+  return first === undefined ? reason : { ...reason, ...startFields(first) };
+}
+
+/** Groups of reasons that follow each other during one outage, and therefore share a start time. */
+const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
+  'silent',
+  'evacuated-silent',
+  'wrong-answer',
+  'offline',
+  'offline-yet-answering',
+];
+const CLUSTER_UNREADABLE_CODES: readonly ReasonCode[] = ['list-failing', 'unreachable'];
+
+/**
+ * Computes the start times for `snapshot` from `previous`, the start times of `before`. A problem that cannot
+ * currently be observed keeps its entry.
+ */
+export function trackStartTimes(
+  before: ClusterSnapshot,
+  previous: ProblemStartTimes,
+  snapshot: ClusterSnapshot,
+  { reasons } = findReasons(snapshot, snapshot.observedAtMs),
+): ProblemStartTimes {
+  if (Object.keys(previous).length === 0 && reasons.every(({ level }) => level === 'notice')) return previous;
+  const nowMs = snapshot.observedAtMs;
+  const [now, then] = [membersByName(snapshot), membersByName(before)];
+  const trackedStart = (codes: readonly ReasonCode[], name: string): Since | undefined =>
+    earliest(codes.flatMap((code) => previous[`${code}/${name}`] ?? []));
+  const began = Object.fromEntries(
+    Object.entries(previous).filter(([key]) => !isObservable(key, snapshot, now)),
+  );
+  for (const reason of reasons) {
+    const { code, level, sinceMs } = reason;
+    if (level === 'notice') continue;
+    for (const key of keysOf(reason)) {
+      const name = nameIn(key);
+      if (MEMBER_DOWN_CODES.includes(code)) {
+        // The rule reports the same time, unless the member has responded in between.
+        const first = trackedStart(MEMBER_DOWN_CODES, name) ?? downSince(then.get(name));
+        const own = downSince(now.get(name));
+        if (first !== undefined && own !== undefined && first.atMs < own.atMs) began[key] = first;
+      } else if (sinceMs === null || CLUSTER_UNREADABLE_CODES.includes(code)) {
+        const witnessed = sinceMs !== null || isObservable(key, before, then);
+        began[key] = trackedStart(
+          CLUSTER_UNREADABLE_CODES.includes(code) ? CLUSTER_UNREADABLE_CODES : [code],
+          name,
+        ) ?? {
+          atMs: sinceMs ?? nowMs,
+          witnessed,
+        };
+      }
+    }
+  }
+  return began;
+}
+
+type MembersByName = ReadonlyMap<string, Member>;
+const membersByName = ({ members }: ClusterSnapshot): MembersByName =>
+  new Map(members.map((member) => [member.server_name, member]));
+const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1);
+
+/** Whether the snapshot has the data needed to detect the problem with this key. */
+function isObservable(key: string, snapshot: ClusterSnapshot, named: MembersByName): boolean {
+  const { members, parts, rings, observedAtMs: nowMs } = snapshot;
+  const member = named.get(nameIn(key));
+  if (nameIn(key) !== '' && member === undefined) return true;
+  const affected = member === undefined ? members : [member];
+  if (key.startsWith('pool-full/'))
+    return affected.some(({ vitals }) => isReadingFresh(vitals.poolsAtMs, rings.pools, nowMs));
+  if (key.startsWith('memory-full/'))
+    return affected.some(({ vitals }) => isReadingFresh(vitals.resourcesAtMs, rings.resources, nowMs));
+  return parts.members.status === 'ok' && isFresh(parts.members, snapshot, nowMs);
+}

@@ -1,0 +1,28 @@
+import type { EnrollFileSystem } from '../file-system.ts';
+
+/** An in-memory file system. Writes to the paths in `full` fail with ENOSPC. */
+export type MemoryFileSystem = EnrollFileSystem & { files: Map<string, string>; full: Set<string> };
+
+const fail = (code: string): never => {
+  throw Object.assign(new Error(code), { code });
+};
+
+export function memoryFileSystem(files: Record<string, string> = {}): MemoryFileSystem {
+  const contents = new Map(Object.entries(files));
+  const full = new Set<string>();
+  const write = (path: string, text: string): void => {
+    if (full.has(path)) fail('ENOSPC');
+    contents.set(path, text);
+  };
+  return {
+    files: contents,
+    full,
+    read: (path) => contents.get(path) ?? null,
+    create(path, text) {
+      if (contents.has(path)) fail('EEXIST');
+      write(path, text);
+    },
+    replace: write,
+    remove: (path) => void contents.delete(path),
+  };
+}

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { z } from 'zod';
+import { parseLenient } from './parse-lenient.ts';
+
+const Member = z.object({
+  name: z.string(),
+  status: z.string().nullish(),
+  pools: z.record(z.string(), z.object({ used: z.number(), total: z.number() })).nullish(),
+  loads: z.tuple([z.number(), z.number()]).nullish(),
+});
+const Members = z.array(Member);
+
+const good = { name: 'a', status: 'Online' };
+
+it.each<[string, unknown, unknown, string | null]>([
+  ['nothing where all is well', [good], [good], null],
+  ['a field that can be missing', [{ name: 'a', status: 5 }], [{ name: 'a' }], 'metadata.0.status: '],
+  ['an entry without its name', [good, { status: 'Online' }], [good], 'metadata.1.name: '],
+  ['an entry that is none', [null, good, 'b'], [good], 'metadata.0: '],
+  [
+    'a pool that does not tell its size, not the others',
+    [{ name: 'a', pools: { odd: { used: 1 }, well: { used: 1, total: 2 } } }],
+    [{ name: 'a', pools: { well: { used: 1, total: 2 } } }],
+    'metadata.0.pools.odd.total: ',
+  ],
+  ['all of what needs each of its parts', [{ name: 'a', loads: [1, 'x'] }], [{ name: 'a' }], 'loads.1'],
+  [
+    'several at once, and tells of the first',
+    [{ name: 1 }, { name: 'a', status: 1 }, good, { name: 2 }],
+    [{ name: 'a' }, good],
+    'metadata.0.name: ',
+  ],
+])('leaves out %s', (_what, input, value, leftOut) => {
+  const parsed = parseLenient(Members, input);
+  expect(parsed).toMatchObject({ ok: true, value: { value } });
+  expect(parsed.ok ? parsed.value.leftOut : '').toEqual(
+    leftOut === null ? null : expect.stringContaining(leftOut),
+  );
+});
+
+it.each([
+  ['no list', {}],
+  ['nothing', null],
+])('fails where the whole is %s', (_what, input) => {
+  expect(parseLenient(Members, input)).toMatchObject({ ok: false });
+});
+
+it('does not touch what it was given', () => {
+  const input = [{ name: 'a', status: 5 }];
+  parseLenient(Members, input);
+  expect(input).toEqual([{ name: 'a', status: 5 }]);
+});

@@ -1,0 +1,88 @@
+/** Checks whether a server that blocks authenticated requests is still running. */
+import { once } from 'node:events';
+import { z } from 'zod';
+import type { Clock } from '../../clock.ts';
+import type { Failure } from '../../wire/snapshot.ts';
+import type { GetOptions, LxdClient } from '../client.ts';
+import type { Semaphore } from '../semaphore.ts';
+import { type ReadResult, read } from './read.ts';
+import { type ServerInfo, fetchServer } from './cluster.ts';
+
+/** `GET /1.0` normally takes milliseconds, so a request that takes this long is blocked. */
+const BLOCKED_AFTER_MS = 1000;
+
+const AnonymousServerSchema = z.object({ auth: z.string() });
+
+/** Failures that a running server can also produce. */
+const mayBeAlive = ({ kind }: Failure): boolean => kind === 'timeout' || kind === 'lxd-error';
+
+export type LivenessOptions = GetOptions & {
+  clock: Clock;
+  /** If no slot is free, the anonymous request waits for the first request to end and uses its slot. */
+  semaphore?: Semaphore;
+  /** Resolves when the anonymous request, which needs its own connection, may start. */
+  spacing?: (() => Promise<void>) | undefined;
+  /**
+   * Called with the latency if the server responds to the anonymous request but not the authenticated one.
+   */
+  onAlive(ms: number): void;
+};
+
+/**
+ * Sends `GET /1.0` and, if it blocks, repeats it without the client certificate. LXD 6 looks up clients in
+ * the cluster database and blocks while there is no leader, but responds to anonymous requests immediately.
+ */
+export function fetchServerWithLiveness(
+  client: LxdClient,
+  origin: string,
+  options: LivenessOptions,
+): ReadResult<ServerInfo> {
+  const pending = fetchServer(client, origin, options);
+  return new Promise((resolve) => {
+    const cancel = options.clock.setTimeout(
+      () => resolve(checkLiveness(client, origin, options, pending)),
+      BLOCKED_AFTER_MS,
+    );
+    void pending.then((response) => {
+      if (!isSettled(response, options)) return;
+      cancel();
+      resolve(response);
+    });
+  });
+}
+
+/** Returns true if a liveness check would add no information. */
+const isSettled = (response: Awaited<ReadResult<ServerInfo>>, { signal }: GetOptions): boolean =>
+  response.ok || !mayBeAlive(response.error) || signal?.aborted === true;
+
+/**
+ * A separate function keeps the common path cheap: up to 1,000 members are probed every 2 s, and few of them
+ * block.
+ */
+async function checkLiveness(
+  client: LxdClient,
+  origin: string,
+  options: LivenessOptions,
+  pending: ReadResult<ServerInfo>,
+): ReadResult<ServerInfo> {
+  const { semaphore, spacing, onAlive } = options;
+  const settled = new AbortController();
+  const { signal } = settled;
+  void pending.then((response) => isSettled(response, options) && settled.abort('settled'));
+  const requestAnonymously = async (): Promise<void> => {
+    const deadlineMs = options.deadlineMs - BLOCKED_AFTER_MS;
+    const result = await read(client, origin, '/1.0', AnonymousServerSchema, {
+      deadlineMs,
+      signal,
+      anonymous: true,
+    });
+    if (result.ok && !signal.aborted) onAlive(result.value.ms);
+  };
+
+  const hasOwnSlot = semaphore?.tryAcquire() ?? false;
+  if (semaphore !== undefined && !hasOwnSlot) await pending;
+  if (!signal.aborted) await Promise.race([spacing?.(), once(signal, 'abort')]);
+  if (!signal.aborted) await requestAnonymously();
+  if (hasOwnSlot) semaphore?.release();
+  return pending;
+}

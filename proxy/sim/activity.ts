@@ -1,0 +1,94 @@
+import type { InstanceView, SimControl } from './control.ts';
+import type { Methods } from './fault.ts';
+import { pick } from './random.ts';
+import { runScenario } from './scenario.ts';
+import type { ScenarioStep, ScenarioOptions } from './scenario.ts';
+
+export type ActivityControl = Methods<
+  Pick<
+    SimControl,
+    | 'members'
+    | 'instances'
+    | 'startOperation'
+    | 'startInstance'
+    | 'stopInstance'
+    | 'createInstance'
+    | 'deleteInstance'
+  >
+>;
+
+type ActivityContext = Parameters<ScenarioStep<ActivityControl>['act']>[0] & {
+  member: string;
+  /** A running instance of the default project on that member, if any. */
+  instance: InstanceView | undefined;
+};
+
+const project = 'default';
+
+/** Typical user activity. No activity changes the final number of instances. */
+const activities: readonly ((stage: ActivityContext) => Promise<void>)[] = [
+  async ({ control, member, wait }) => {
+    await control.startOperation({
+      member,
+      description: 'Downloading image',
+      seconds: 40,
+      stage: 'download',
+      project,
+      mayCancel: true,
+    });
+    await wait(20);
+  },
+  async ({ control, member, wait, random }) => {
+    const name = `build-${Math.floor(random() * 10_000)}`;
+    await control.startOperation({
+      member,
+      description: 'Creating instance',
+      seconds: 20,
+      stage: 'create_instance_from_image_unpack',
+      project,
+      instances: [name],
+    });
+    await wait(20);
+    await control.createInstance({ name, member });
+    await control.startInstance({ name });
+    await wait(45);
+    await control.stopInstance({ name });
+    await control.deleteInstance({ name });
+  },
+  async ({ control, instance, wait }) => {
+    if (!instance) return;
+    const { name } = instance;
+    await control.stopInstance({ name });
+    await wait(12);
+    await control.startInstance({ name });
+  },
+  async ({ control, member, instance, wait }) => {
+    if (!instance) return;
+    const work = { member, project, instances: [instance.name] };
+    await control.startOperation({ ...work, description: 'Snapshotting instance', seconds: 8 });
+    await wait(5);
+    await control.startOperation({
+      ...work,
+      description: 'Backing up instance',
+      seconds: 60,
+      stage: 'create_backup',
+    });
+    await wait(30);
+  },
+];
+
+const scenes = activities.map((activity): ScenarioStep<ActivityControl> => ({
+  quietSeconds: 6,
+  async act(stage) {
+    const member = (await stage.pickMember(({ power }) => power === 'up'))?.name;
+    if (member === undefined) return;
+    const running = (await stage.control.instances()).filter(
+      (each) => each.project === project && each.status === 'Running' && each.member === member,
+    );
+    await activity({ ...stage, member, instance: pick(stage.random, running) });
+  },
+}));
+
+/** Runs instance activities and operations in a loop, independently of member faults. */
+export const startActivity = (control: ActivityControl, options: ScenarioOptions = {}): { stop(): void } =>
+  runScenario(control, scenes, 4, options);

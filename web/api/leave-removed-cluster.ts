@@ -1,0 +1,46 @@
+/**
+ * Handles a page whose cluster no longer exists, because the demo ended or the cluster was removed from the
+ * configuration.
+ */
+import type { QueryClient } from '@tanstack/react-query';
+import { ClustersResponse } from '~wire/api.ts';
+import { apiPaths } from '../url/paths.ts';
+import { get } from './client.ts';
+import { clustersQuery } from './queries.ts';
+import { redirectToLogin, isNotLoggedIn } from './session.ts';
+import { withBasePath, pagePath } from '../url/base-path.ts';
+
+/**
+ * A proxy restart takes less time than this. The delay avoids an extra request from every open page during a
+ * restart.
+ */
+const CHECK_AFTER_MS = 30_000;
+
+/** The clusters with an active live query. */
+const keysOnPage = (queryClient: QueryClient): unknown[] =>
+  queryClient
+    .getQueryCache()
+    .findAll({ queryKey: ['cluster'], type: 'active' })
+    .map(({ queryKey }) => queryKey[1]);
+
+/**
+ * Call this when the stream fails, because the proxy rejects a stream for a removed cluster. If the demo
+ * ended, goes to the start page. If another cluster was removed, reloads to show the not-found page. The
+ * enrollment page navigates on its own.
+ */
+export async function leaveRemovedCluster(queryClient: QueryClient, lostForMs: number): Promise<void> {
+  const cached = queryClient.getQueryData(clustersQuery().queryKey)?.clusters ?? [];
+  const onPage = keysOnPage(queryClient);
+  const wasDemo = cached.some(({ demo }) => demo);
+  const mayBeRemoved = onPage.length > 0 && lostForMs >= CHECK_AFTER_MS;
+  if (pagePath() === '/enrol' || (!wasDemo && !mayBeRemoved)) return;
+  try {
+    const { clusters } = await get(ClustersResponse, apiPaths.clusters(), new AbortController().signal);
+    if (wasDemo && !clusters.some(({ demo }) => demo))
+      location.replace(withBasePath(pagePath().startsWith('/wall') ? '/wall' : '/'));
+    else if (onPage.some((key) => !clusters.some((each) => each.key === key))) location.reload();
+  } catch (error) {
+    // Other errors are ignored: the next stream failure calls this function again.
+    if (isNotLoggedIn(error)) redirectToLogin();
+  }
+}

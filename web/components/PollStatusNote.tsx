@@ -1,0 +1,37 @@
+import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
+import { type PollTopic, pollStatusMessage } from '../lib/poll-messages.ts';
+import { Timestamp } from './Timestamp.tsx';
+
+type PollStatusNoteProps = {
+  topic: PollTopic;
+  part: PartState;
+  cluster: ClusterIdentity;
+  nowMs: number;
+  /** Overrides the topic's default noun in the message, for example "load". */
+  subject?: string;
+  className?: string;
+};
+
+/** Explains why polled data is missing or stale, and how to fix it. Renders nothing if the poll succeeded. */
+export function PollStatusNote({
+  topic,
+  part,
+  cluster,
+  nowMs,
+  subject,
+  className = 'text-sm text-soft',
+}: PollStatusNoteProps) {
+  const message = pollStatusMessage(topic, part, cluster, subject);
+  if (message === null) return null;
+  return (
+    <p className={className}>
+      {message}
+      {part.status === 'failed' && part.observedAtMs !== null && (
+        <>
+          {' '}
+          Last updated at <Timestamp atMs={part.observedAtMs} nowMs={nowMs} />.
+        </>
+      )}
+    </p>
+  );
+}

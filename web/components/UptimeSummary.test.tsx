@@ -1,0 +1,49 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { DAY, MINUTE, NOW_MS, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { Uptime } from '~wire/uptime.ts';
+import { uptimeQuery } from '../api/uptime.ts';
+import { UptimeSummary } from './UptimeSummary.tsx';
+
+/**
+ * Renders the summary for `recordedMs` of history with a data gap of `missedMs`. node-1 was always up, and
+ * the cluster 99.5% of the time.
+ */
+function renderSummary(recordedMs: number, missedMs = 0, member?: string): string {
+  const recording = { ...snapshotOf().recording, firstMs: NOW_MS - recordedMs };
+  const snapshot = snapshotOf({ recording });
+  const ranges = [1, 30, 90].map((days): Uptime['ranges'][number] => {
+    const recorded = (Math.min(recordedMs, days * DAY) - missedMs) / (days * DAY);
+    return { days, cluster: { up: 0.995, recorded }, members: { 'node-1': { up: 1, recorded } } };
+  });
+  const client = new QueryClient();
+  client.setQueryData(uptimeQuery('prod', 'live').queryKey, { nowMs: NOW_MS, ranges });
+  return renderToStaticMarkup(
+    <QueryClientProvider client={client}>
+      <UptimeSummary snapshot={snapshot} {...(member === undefined ? {} : { member })} />
+    </QueryClientProvider>,
+  );
+}
+
+test.each([
+  ['just begun', 10_000, 0, 'Available 99.50% since recording began'],
+  ['begun an hour ago', 60 * MINUTE, 0, 'Available 99.50% since recording began'],
+  [
+    'of an hour with a gap',
+    60 * MINUTE,
+    6 * MINUTE,
+    'Available 99.50% since recording began (no data for 10.00%)',
+  ],
+  ['of a day', DAY, 0, 'Available 99.50% over 24 h'],
+  ['of a week', 7 * DAY, 0, 'Available 99.50% over 24 h, 99.50% since recording began'],
+  ['of a month', 30 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days'],
+  ['of a year', 365 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days'],
+])('a record %s', (_what, recordedMs, missedMs, words) => {
+  expect(renderSummary(recordedMs, missedMs)).toBe(words);
+});
+
+test('of a member it says for how long it was reachable', () => {
+  expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording began');
+  expect(renderSummary(MINUTE, 0, 'node-9')).toBe('');
+});

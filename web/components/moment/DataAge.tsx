@@ -1,0 +1,56 @@
+import { Link, useSearchParams } from 'react-router';
+import { formatDuration } from '~domain/duration.ts';
+import { DATA_GAP_LABELS, type DataGap, type HistoryPoint as MomentState } from '~wire/history-point.ts';
+import type { ClusterViewAt } from '../../api/queries.ts';
+import { withAt } from '../../url/at.tsx';
+import { Timestamp } from '../Timestamp.tsx';
+
+type DataAgeProps = { view: ClusterViewAt; atMs: number };
+
+/** Shows the age of the data at the selected time. */
+export function DataAge({ view: { snapshot, moment }, atMs }: DataAgeProps) {
+  const seenMs = snapshot.parts.members.observedAtMs;
+  if (moment?.state === 'before') return <BeforeFirstRecord moment={moment} atMs={atMs} />;
+  // The member list may be among the unreadable records, which `UnreadableNote` reports.
+  if (seenMs === null) return moment?.unreadable ? null : ' · no member list yet';
+  return ` · data was ${formatDuration(atMs - seenMs)} old`;
+}
+
+function BeforeFirstRecord({ moment: { firstMs }, atMs }: { moment: MomentState; atMs: number }) {
+  const [params] = useSearchParams();
+  if (firstMs === null) return ' · no data from this cluster yet';
+  return (
+    <>
+      {' · '}no data before <Timestamp atMs={firstMs} nowMs={atMs} />
+      {' · '}
+      <Link to={{ search: withAt(params, firstMs).toString() }} className="underline underline-offset-3">
+        Go to the first record
+      </Link>
+    </>
+  );
+}
+
+export function UnreadableNote({ count }: { count: number }) {
+  const records = count === 1 ? '1 record' : `${count} records`;
+  return (
+    <p className="basis-full font-medium">
+      This version of Rollcall cannot read {records} from this time, so some data is missing.
+    </p>
+  );
+}
+
+/** Explains the data gap that contains the selected time. */
+export function DataGapNote({ blind: { fromMs, toMs, cause }, atMs }: { blind: DataGap; atMs: number }) {
+  return (
+    <p className="basis-full font-medium first-letter:uppercase">
+      {DATA_GAP_LABELS[cause]} {toMs === null ? 'since' : 'from'} <Timestamp atMs={fromMs} nowMs={atMs} />
+      {toMs !== null && (
+        <>
+          {' to '}
+          <Timestamp atMs={toMs} nowMs={atMs} />
+        </>
+      )}
+      : showing the last known state.
+    </p>
+  );
+}

@@ -1,0 +1,146 @@
+/** Describes LXD lifecycle events. Unknown actions are shown with their LXD name. */
+import type { LifecycleEvent } from '~wire/event.ts';
+import { instanceLabel } from '~domain/instance.ts';
+import { MIGRATED, describeMove } from '~domain/instance-events.ts';
+import type { Instance } from '~wire/instance.ts';
+import { decodePathSegment } from './untrusted-text.ts';
+
+/** `name` is untrusted text from the cluster and may be empty. `before` and `after` surround it. */
+export type EventDescription = { before: string; name: string; after: string };
+
+/** The instances that are listed nearby. A name that several of them share is shown with its project. */
+export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
+
+/** Maps the last part of an action name to a verb. */
+const VERBS: ReadonlyMap<string, string> = new Map([
+  ...[
+    ...['acknowledged', 'added', 'attached', 'created', 'deleted', 'detached', 'evacuated', 'paused'],
+    ...['refreshed', 'removed', 'renamed', 'reset', 'restarted', 'restored', 'resumed', 'started', 'stopped'],
+  ].map((verb) => [verb, verb] as const),
+  ['migrated', 'moved'],
+  ['pushed', 'uploaded'],
+  ['retrieved', 'downloaded'],
+  ['shutdown', 'shut down'],
+  ['updated', 'changed'],
+]);
+
+/** Maps the resource type to a noun. Instances are the default subject and need none. */
+const NOUNS: ReadonlyMap<string, string> = new Map([
+  ...[
+    ...['certificate', 'cluster-group', 'cluster-link', 'identity', 'image', 'image-alias', 'network'],
+    ...['network-forward', 'network-peer', 'network-zone', 'profile', 'project'],
+    ...['storage-bucket', 'storage-pool'],
+  ].map((type) => [type, type.replaceAll('-', ' ')] as const),
+  ['cluster-member', 'member'],
+  ['instance', ''],
+  ['instance-backup', 'backup'],
+  ['instance-snapshot', 'snapshot'],
+  ['network-acl', 'network ACL'],
+  ['network-load-balancer', 'load balancer'],
+  ['storage-volume', 'volume'],
+  ['storage-volume-backup', 'volume backup'],
+  ['storage-volume-snapshot', 'volume snapshot'],
+]);
+
+function pluralOf(noun: string): string {
+  if (noun === '') return 'instances';
+  return noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}${noun.endsWith('s') ? 'es' : 's'}`;
+}
+
+/** Fixed phrases for actions that do not fit "verb noun name", or whose subject has no readable name. */
+const PHRASES: ReadonlyMap<string, readonly [one: string, many: string]> = new Map<
+  string,
+  readonly [string, string]
+>([
+  ['cluster-certificate-updated', ['changed the cluster certificate', 'changed the cluster certificate']],
+  ['cluster-disabled', ['left the cluster', 'left the cluster']],
+  ['cluster-enabled', ['enabled clustering', 'enabled clustering']],
+  ['cluster-token-created', ['created a join token', 'created join tokens']],
+  ['config-updated', ["changed the server's configuration", "changed the server's configuration"]],
+  ['operation-cancelled', ['canceled an operation', 'canceled operations']],
+  ['warning-acknowledged', ['acknowledged a warning', 'acknowledged warnings']],
+  ['warning-deleted', ['deleted a warning', 'deleted warnings']],
+  ['warning-reset', ['set a warning to new', 'set warnings to new']],
+]);
+
+/** Actions inside an instance. The instance name follows the phrase. */
+const IN_INSTANCE_PHRASES: ReadonlyMap<string, string> = new Map([
+  ['instance-console', 'opened the console of'],
+  ['instance-console-reset', 'cleared the console log of'],
+  ['instance-console-retrieved', 'read the console log of'],
+  ['instance-exec', 'ran a command in'],
+  ['instance-file-deleted', 'deleted a file in'],
+  ['instance-file-pushed', 'uploaded a file to'],
+  ['instance-file-retrieved', 'read a file from'],
+  ['instance-metadata-updated', 'changed the image metadata of'],
+]);
+
+const FINGERPRINT = /^[0-9a-f]{64}$/;
+const SHORT_FINGERPRINT_LENGTH = 12;
+
+/** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
+const shortName = (name: string): string =>
+  FINGERPRINT.test(name) ? name.slice(0, SHORT_FINGERPRINT_LENGTH) : name;
+
+function parseAction(action: string): { verb: string; noun: string } | null {
+  const cut = action.lastIndexOf('-');
+  const verb = VERBS.get(action.slice(cut + 1));
+  const noun = NOUNS.get(action.slice(0, Math.max(cut, 0)));
+  return verb === undefined || noun === undefined ? null : { verb, noun };
+}
+
+/** The event's subject as the LXD CLI names it: `web-1`, `shop/db`, or `web-1/daily` for a snapshot. */
+export function nameOf(
+  { action, source, subject, project }: LifecycleEvent,
+  nearby: NearbyInstances = [],
+): string {
+  const [, , collection, name = '', part] = source.split('/');
+  if (collection !== 'instances' || name === '') return shortName(subject);
+  const ofPart =
+    part !== undefined && !IN_INSTANCE_PHRASES.has(action) && subject !== decodePathSegment(name);
+  const label = instanceLabel({ project: project ?? 'default', name: decodePathSegment(name) }, nearby);
+  return ofPart ? `${label}/${subject}` : label;
+}
+
+/** Describes events with the same action in one line: `started web-1`, `started 12 instances`. */
+export function describeEvents(
+  events: readonly [LifecycleEvent, ...LifecycleEvent[]],
+  nearby: NearbyInstances = [],
+): EventDescription {
+  const [{ action }] = events;
+  const count = events.length;
+  if (action === MIGRATED && count === 1)
+    return { before: '', name: nameOf(events[0], nearby), after: describeMove(events[0]) };
+  const phrase = PHRASES.get(action);
+  if (phrase !== undefined) return { before: phrase[count === 1 ? 0 : 1], name: '', after: times(count) };
+  const inside = IN_INSTANCE_PHRASES.get(action);
+  const known = inside === undefined ? parseAction(action) : { verb: inside, noun: '' };
+  if (known === null) {
+    return {
+      before: '',
+      name: count === 1 ? `${action} ${nameOf(events[0], nearby)}` : action,
+      after: times(count),
+    };
+  }
+  const { verb, noun } = known;
+  // Count distinct subjects, because an action can be repeated on the same one.
+  const names = new Map(
+    events.map((event) => [inside === undefined ? `${event.project} ${event.source}` : nameOf(event), event]),
+  );
+  if (names.size > 1) return { before: `${verb} ${names.size} ${pluralOf(noun)}`, name: '', after: '' };
+  return {
+    before: noun === '' ? verb : `${verb} ${noun}`,
+    name: nameOf(events[0], nearby),
+    after: times(count),
+  };
+}
+
+const times = (count: number): string => (count === 1 ? '' : `${count} times`);
+
+/** The requestor, such as `5aefa2e81b15 (tls)` or `root (unix)`. Null if LXD does not report one. */
+export function actorOf({ requestor }: LifecycleEvent): string | null {
+  if (requestor === null) return null;
+  const { username, protocol } = requestor;
+  if (username === '') return protocol === '' ? null : protocol;
+  return protocol === '' ? shortName(username) : `${shortName(username)} (${protocol})`;
+}

@@ -1,0 +1,79 @@
+/** Messages that explain why polled data is missing and how to fix it. */
+import type { ClusterIdentity, Failure, PartState, SlowPolls } from '~wire/snapshot.ts';
+import { failureLabel } from '~domain/member-status.ts';
+
+export type PollTopic = keyof SlowPolls | 'groups';
+
+type TopicInfo = {
+  subject: string;
+  /** The API extension that the data requires. */
+  extension: string;
+  /** How to get read access, and the write access that comes with it. */
+  grant: RequiredGrant;
+};
+
+type RequiredGrant = { certificate: string; canModify: string };
+const UNRESTRICTED: RequiredGrant = { certificate: 'An unrestricted certificate', canModify: 'anything' };
+const WITH_PROJECTS: RequiredGrant = {
+  certificate: 'A certificate with project access',
+  canModify: 'those projects',
+};
+
+const TOPICS: Readonly<Record<PollTopic, TopicInfo>> = {
+  state: {
+    subject: 'load, uptime and free memory',
+    extension: 'cluster_member_state',
+    grant: UNRESTRICTED,
+  },
+  resources: { subject: 'hardware', extension: 'resources', grant: UNRESTRICTED },
+  pools: { subject: 'storage pools', extension: 'storage', grant: UNRESTRICTED },
+  instances: { subject: 'instances', extension: 'instances', grant: WITH_PROJECTS },
+  operations: { subject: 'operations', extension: 'operation_description', grant: WITH_PROJECTS },
+  warnings: { subject: 'warnings', extension: 'warnings', grant: UNRESTRICTED },
+  events: { subject: 'events', extension: 'event_lifecycle', grant: WITH_PROJECTS },
+  groups: { subject: 'cluster groups', extension: 'clustering_groups', grant: UNRESTRICTED },
+};
+
+/** The product name with its major and minor version: `LXD 5.0`, `Incus 6.0`. */
+function serverLabel({ product, serverVersion }: ClusterIdentity): string {
+  if (product === null) return 'This server';
+  const name = product === 'incus' ? 'Incus' : 'LXD';
+  const version = serverVersion?.match(/^\d+(?:\.\d+)?/)?.[0];
+  return version === undefined ? name : `${name} ${version}`;
+}
+
+/**
+ * Returns null if the poll fully succeeded. `subject` overrides the topic's noun, for example with "load".
+ */
+export function pollStatusMessage(
+  topic: PollTopic,
+  { status, failure }: PartState,
+  cluster: ClusterIdentity,
+  subject: string = TOPICS[topic].subject,
+): string | null {
+  const { extension, grant } = TOPICS[topic];
+  switch (status) {
+    case 'ok':
+      return failure === null ? null : `Not all ${subject} could be read (${failure.message}).`;
+    case 'pending':
+      return `${capitalize(subject)}: not loaded yet.`;
+    case 'unsupported':
+      return `${serverLabel(cluster)} does not report ${subject}: requires the API extension ${extension}.`;
+    case 'refused': {
+      if (failure?.kind === 'untrusted')
+        return `No access to ${subject}: Rollcall's certificate is not trusted.`;
+      const denied = `No access to ${subject}: Rollcall's certificate lacks permission.`;
+      return cluster.hasIdentities
+        ? `${denied} Use a view-only identity for read-only access.`
+        : `${denied} ${grant.certificate} can read this, but can also modify ${grant.canModify}.`;
+    }
+    case 'failed':
+      return `${capitalize(subject)} could not be read: ${failure === null ? 'no response' : describeFailure(failure)}.`;
+  }
+}
+
+/** Includes the server's error message, which often names the cause, such as a hung storage pool. */
+const describeFailure = ({ kind, message }: Failure): string =>
+  kind === 'lxd-error' || kind === 'garbage' ? `${failureLabel(kind)} (${message})` : failureLabel(kind);
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

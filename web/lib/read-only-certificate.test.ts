@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { readOnlyCertificateSteps } from './read-only-certificate.ts';
+
+const commands = (...given: Parameters<typeof readOnlyCertificateSteps>) =>
+  readOnlyCertificateSteps(...given).map(({ command }) => command);
+
+it('renews a cluster of the file with a restricted token, by the client of its product', () => {
+  expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, ' --config /etc/r.yaml')).toEqual([
+    'lxc config trust add --name rollcall --restricted',
+    'npx rollcall enroll --renew prod TOKEN --config /etc/r.yaml',
+  ]);
+  expect(commands({ name: 'prod', product: 'incus', from: 'file' }, '')).toEqual([
+    'incus config trust add rollcall --restricted',
+    'npx rollcall enroll --renew prod TOKEN',
+  ]);
+});
+
+it('makes an identity that may only view, where the server has them', () => {
+  expect(commands({ name: 'prod', product: 'lxd', hasIdentities: true, from: 'file' }, '')).toEqual([
+    'lxc auth group create viewers && lxc auth group permission add viewers server viewer',
+    'lxc auth identity create tls/rollcall --group viewers',
+    'npx rollcall enroll --renew prod TOKEN',
+  ]);
+});
+
+it('enrolls a cluster again if it is configured through environment variables', () => {
+  const [, second] = readOnlyCertificateSteps({ name: 'lxd', product: null, from: 'environment' }, '');
+  expect(second?.command).toBe('npx rollcall enroll --name lxd TOKEN');
+  expect(second?.description).toContain('unset the LXD_* variables');
+});
+
+it('gives no command that cannot be typed', () => {
+  expect(commands({ name: 'a\nb', product: 'lxd', from: 'file' }, '')[1]).toBeNull();
+  expect(commands({ name: 'prod', product: 'lxd', from: 'file' }, null)[1]).toBeNull();
+});

@@ -1,8 +1,0 @@
-import { QueryStatusNote as Note, type QueryStatusNoteProps } from '../../components/AnswerNote.tsx';
-import { useMember } from './member-scene.tsx';
-
-/** Explains why a section of the member page is missing or stale. */
-export function MemberQueryNote(props: Omit<QueryStatusNoteProps, 'cluster' | 'nowMs'>) {
-  const { view, nowMs } = useMember();
-  return <Note cluster={view.snapshot.cluster} nowMs={nowMs} {...props} />;
-}

@@ -1,0 +1,21 @@
+/** Context shared by the tabs of the member page. */
+import { createContext, use } from 'react';
+import type { Member } from '~wire/snapshot.ts';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import type { At } from '../../url/at.tsx';
+
+export type MemberContextValue = ClusterDashboard & {
+  /** The cluster key. */
+  cluster: string;
+  member: Member;
+  at: At;
+};
+
+export const MemberContext = createContext<MemberContextValue | null>(null);
+
+/** Must be called inside `MemberPage`, which provides the context only if the member exists. */
+export function useMember(): MemberContextValue {
+  const context = use(MemberContext);
+  if (context === null) throw new Error('useMember must be used inside MemberPage.');
+  return context;
+}

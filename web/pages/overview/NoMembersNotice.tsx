@@ -1,0 +1,36 @@
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { Verdict } from '~wire/verdict.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+
+/** Replaces the overview when there are no members to show, and explains why. */
+export function NoMembersNotice({ snapshot, verdict }: { snapshot: ClusterSnapshot; verdict: Verdict }) {
+  const failure = snapshot.parts.members.failure ?? snapshot.parts.server.failure;
+  return (
+    <div className="flex max-w-[44rem] flex-col gap-2 px-5 text-soft">
+      <p>{explain(snapshot, verdict)}</p>
+      {failure !== null && (
+        <p>
+          Error:{' '}
+          <span className="font-mono text-sm">
+            <UntrustedText text={failure.message} />
+          </span>
+        </p>
+      )}
+    </div>
+  );
+}
+
+function explain({ cluster }: ClusterSnapshot, { reasons }: Verdict): string {
+  switch (reasons[0]?.code) {
+    case 'waiting':
+      return 'This takes a moment after startup.';
+    case 'not-clustered':
+      return `This server is not clustered. Run "${cluster.product === 'incus' ? 'incus' : 'lxc'} cluster enable NAME" on it, or configure a different server.`;
+    case 'not-trusted':
+      return "Add Rollcall's certificate to the cluster's trust store. A restricted certificate with no projects is enough for read access.";
+    case 'certificate-mismatch':
+      return 'Rollcall sends no requests to a server that does not present the pinned certificate.';
+    default:
+      return 'No data from this cluster since Rollcall started. Retrying automatically.';
+  }
+}

@@ -1,0 +1,154 @@
+/** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
+import type { ReactNode } from 'react';
+import { totalInstances } from '~domain/instance.ts';
+import { isNearlyFull } from '~domain/reasons/capacity.ts';
+import type { SlowPolls } from '~wire/snapshot.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { loadPerThread, memoryShare, share } from '~domain/usage.ts';
+import { DatedValue } from '../../components/DatedValue.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { formatBytes, formatLoad, formatShare, formatUptime } from '../../lib/units.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Meter } from '../../ui/Meter.tsx';
+import type { MemberRow } from './member-rows.ts';
+
+type MetricCellProps = {
+  row: MemberRow;
+  nowMs: number;
+  ring: keyof SlowPolls;
+  atMs: number | null;
+  /** Tooltip with more detail. */
+  title?: string;
+  children: ReactNode;
+};
+
+function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps) {
+  return (
+    <span title={title} className="md:block">
+      <DatedValue
+        atMs={atMs}
+        ring={row.rings[ring]}
+        nowMs={nowMs}
+        className="flex items-center gap-2 max-md:inline-flex"
+      >
+        {children}
+      </DatedValue>
+    </span>
+  );
+}
+
+const unknown = <span className="text-faint">–</span>;
+
+/** Bars are hidden on narrow screens to save space. */
+const BAR = 'w-9 shrink-0 max-md:hidden [&>span]:bg-soft';
+
+export function loadCell(row: MemberRow, nowMs: number): ReactNode {
+  const { vitals } = row.member;
+  const { load, cpuThreads, stateAtMs } = vitals;
+  if (load === null) return unknown;
+  const perThread = loadPerThread(vitals);
+  const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
+  const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
+  return (
+    <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs} title={title}>
+      <span className="md:min-w-8 md:text-right">{formatLoad(load[0])}</span>
+      {perThread !== null && <Meter share={perThread} className={BAR} />}
+    </MetricCell>
+  );
+}
+
+export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
+  const { vitals } = row.member;
+  const { memory, resourcesAtMs, stateAtMs } = vitals;
+  if (memory === null) return unknown;
+  const used = memoryShare(vitals);
+  if (used === null) {
+    if (memory.freeBytes === null) return unknown;
+    return (
+      <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
+        {formatBytes(memory.freeBytes)} free
+      </MetricCell>
+    );
+  }
+  const title = `${formatBytes(used * memory.totalBytes)} of ${formatBytes(memory.totalBytes)} used`;
+  return (
+    <MetricCell row={row} nowMs={nowMs} ring="resources" atMs={resourcesAtMs} title={title}>
+      <Meter share={used} className={BAR} />
+      <Share used={used} />
+    </MetricCell>
+  );
+}
+
+/** Shows a percentage, with the verdict's warning icon if it is nearly full. */
+function Share({ used }: { used: number }) {
+  if (!isNearlyFull(used)) return <span className="shrink-0">{formatShare(used)}</span>;
+  return (
+    <span className="flex shrink-0 items-center gap-1 font-semibold">
+      {formatShare(used)}
+      <StatusShape shape="attention" className="size-3" />
+      <span className="sr-only">nearly full</span>
+    </span>
+  );
+}
+
+export function storageCell(row: MemberRow, nowMs: number): ReactNode {
+  const { fullestPool: pool, poolsAtMs } = row.member.vitals;
+  if (pool === null) return unknown;
+  const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used`;
+  return (
+    <MetricCell row={row} nowMs={nowMs} ring="pools" atMs={poolsAtMs} title={title}>
+      <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
+      <Share used={share(pool.usedBytes, pool.totalBytes)} />
+      <UntrustedText text={pool.name} className="one-line min-w-0 text-sm text-faint max-md:hidden" />
+    </MetricCell>
+  );
+}
+
+export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
+  const { instances: counts } = row.member.vitals;
+  if (counts === null) return unknown;
+  return (
+    <MetricCell
+      row={row}
+      nowMs={nowMs}
+      ring="instances"
+      atMs={row.rings.instances.observedAtMs}
+      title={describeCounts(counts)}
+    >
+      <span>
+        {counts.running} <span className="text-faint">of {totalInstances(counts)}</span>
+      </span>
+      {counts.error > 0 && (
+        <span className="flex items-center gap-1 font-semibold">
+          <StatusShape shape="offline" className="size-3" />
+          {counts.error}
+          <span className="sr-only">in error</span>
+        </span>
+      )}
+    </MetricCell>
+  );
+}
+
+function describeCounts(counts: InstanceCounts): string {
+  const { running, stopped, frozen, error, other, containers, virtualMachines } = counts;
+  const statuses = [
+    [running, 'running'],
+    [stopped, 'stopped'],
+    [frozen, 'frozen'],
+    [error, 'in error'],
+    [other, 'in another state'],
+  ] as const;
+  const parts = statuses.flatMap(([count, label]) => (count === 0 ? [] : [`${count} ${label}`]));
+  const kinds = `${containers} containers, ${virtualMachines} virtual machines`;
+  return parts.length === 0 ? 'no instances' : `${parts.join(', ')}; ${kinds}`;
+}
+
+export function uptimeCell(row: MemberRow, nowMs: number): ReactNode {
+  const { uptimeS, stateAtMs } = row.member.vitals;
+  if (uptimeS === null) return unknown;
+  return (
+    <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
+      {formatUptime(uptimeS)}
+    </MetricCell>
+  );
+}

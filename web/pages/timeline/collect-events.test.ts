@@ -1,0 +1,213 @@
+import { describe, expect, it } from 'vitest';
+import type { ActionRun } from '~wire/action.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import {
+  MINUTE,
+  NOW_MS,
+  heartbeatWarning,
+  lifecycle,
+  operation,
+  threeHealthy,
+  warning,
+} from '~domain/testing/snapshots.ts';
+import { type EventSources, collectEvents } from './collect-events.ts';
+
+const change = (id: number, differs: Partial<RecordedChange> = {}): RecordedChange => ({
+  id,
+  atMs: NOW_MS + id,
+  kind: 'roles',
+  member: 'node-1',
+  before: 'database',
+  after: null,
+  note: null,
+  sinceMs: null,
+  ...differs,
+});
+
+const NOTHING = { changes: [], events: [], operations: [], warnings: [], members: [] };
+const told = (differs: Partial<EventSources>): EventSources => ({
+  changes: [],
+  occurrences: [],
+  alerts: [],
+  live: null,
+  ...differs,
+});
+
+describe('what happened', () => {
+  it('is told of both, the oldest first, and not of what is drawn as a stretch', () => {
+    const happenings = collectEvents({
+      changes: [
+        change(9),
+        change(5, { kind: 'status' }),
+        change(2, { member: null, kind: 'cluster-groups' }),
+      ],
+      occurrences: [],
+      alerts: [],
+      live: { ...NOTHING, events: [lifecycle(7), lifecycle(1, { requestor: null })] },
+    });
+    expect(happenings.map(({ kind, member, by }) => [kind, member, by])).toEqual([
+      ['events', 'node-1', null],
+      ['config', null, null],
+      ['events', 'node-1', 'ops (tls)'],
+      ['roles', 'node-1', null],
+    ]);
+    expect(happenings.map(({ text }) => text)).toEqual([
+      'started web-1',
+      'cluster groups database → none',
+      'started web-1',
+      'is no longer database voter',
+    ]);
+  });
+
+  it('is one, though the record and the present both tell of it', () => {
+    const { id: _id, ...event } = lifecycle(4);
+    const recorded: Occurrence = { id: 1000, atMs: event.atMs, member: 'node-1', kind: 'lifecycle', event };
+    const happenings = collectEvents({
+      changes: [change(3)],
+      occurrences: [recorded],
+      alerts: [],
+      live: { ...NOTHING, changes: [change(3)], events: [lifecycle(4)] },
+    });
+    expect(happenings.map(({ kind }) => kind)).toEqual(['roles', 'events']);
+  });
+
+  it('to a member is on its lane, and anything else on that of the one that acted', () => {
+    const happenings = collectEvents({
+      changes: [change(3)],
+      occurrences: [],
+      alerts: [],
+      live: {
+        ...NOTHING,
+        events: [
+          lifecycle(1, {
+            action: 'cluster-member-evacuated',
+            source: '/1.0/cluster/members/node-3',
+            subject: 'node-3',
+          }),
+          lifecycle(2, { location: null }),
+        ],
+      },
+    });
+    expect(happenings.map(({ member }) => member)).toEqual(['node-3', null, 'node-1']);
+  });
+});
+
+describe('an operation', () => {
+  const ended = (code: number, status: string): Occurrence => ({
+    id: 1,
+    atMs: NOW_MS,
+    member: 'node-1',
+    kind: 'operation',
+    operation: operation('a', { status_code: code, status, err: code === 400 ? 'no space' : '' }),
+  });
+  const only = (differs: Partial<EventSources>) => collectEvents(told(differs));
+
+  it('lasts from when it was asked for until its end, and says how it went where not well', () => {
+    expect(only({ occurrences: [ended(200, 'Success')] })).toMatchObject([
+      { atMs: NOW_MS - MINUTE, endMs: NOW_MS, text: 'Creating instance web-1', shape: null },
+    ]);
+    expect(only({ occurrences: [ended(400, 'Failure')] })).toMatchObject([
+      { text: 'Creating instance web-1: Failure, no space', shape: 'offline' },
+    ]);
+    expect(only({ occurrences: [ended(401, 'Cancelled')] })).toMatchObject([{ shape: 'attention' }]);
+  });
+
+  it('has no end time until its completion is recorded', () => {
+    const live = { ...NOTHING, operations: [operation('a')] };
+    expect(only({ live })).toMatchObject([{ endMs: null, text: 'Creating instance web-1 (in progress)' }]);
+    expect(only({ live, occurrences: [ended(200, 'Success')] })).toMatchObject([{ endMs: NOW_MS }]);
+  });
+});
+
+describe('an action of an operator', () => {
+  const run: ActionRun = {
+    id: 'a',
+    action: { kind: 'evacuate', member: 'node-3', mode: 'auto' },
+    by: 'ana',
+    startedAtMs: NOW_MS - MINUTE,
+    endedAtMs: null,
+    state: 'running',
+    operation: null,
+    progress: null,
+    moving: null,
+    instances: null,
+    stopped: [],
+    message: null,
+  };
+  const ended = (state: 'done' | 'failed', message: string | null): Occurrence => ({
+    id: 1,
+    atMs: NOW_MS,
+    member: 'node-3',
+    kind: 'action',
+    action: {
+      id: 'a',
+      verb: 'evacuate',
+      what: 'node-3',
+      by: 'ana',
+      startedAtMs: run.startedAtMs,
+      state,
+      message,
+      instances: { moved: 2, stopped: 1, started: 0 },
+    },
+  });
+
+  it('says who did what and what came of it, once', () => {
+    const live = { ...NOTHING, actions: [run] };
+    expect(collectEvents(told({ live }))).toMatchObject([
+      { atMs: NOW_MS - MINUTE, endMs: null, member: 'node-3', text: 'ana is evacuating node-3' },
+    ]);
+    expect(collectEvents(told({ live, occurrences: [ended('done', null)] }))).toMatchObject([
+      { endMs: NOW_MS, text: 'ana evacuated node-3: 2 instances moved, 1 stopped', shape: null },
+    ]);
+    expect(collectEvents(told({ occurrences: [ended('failed', 'no space')] }))).toMatchObject([
+      {
+        text: 'ana tried to evacuate node-3, which failed after 2 instances moved, 1 stopped: no space',
+        shape: 'offline',
+      },
+    ]);
+  });
+});
+
+describe('a warning', () => {
+  const phase = (id: number, atMs: number, what: 'began' | 'ended'): Occurrence => ({
+    id,
+    atMs,
+    member: 'node-1',
+    kind: 'warning',
+    phase: what,
+    warning: warning('w', { firstSeenAtMs: NOW_MS - 10 * MINUTE }),
+  });
+  const spans = (...occurrences: Occurrence[]) =>
+    collectEvents(told({ occurrences })).map(({ atMs, endMs }) => [
+      NOW_MS - atMs,
+      endMs === null ? null : NOW_MS - endMs,
+    ]);
+
+  it('lasts from its birth to its end, and may come again', () => {
+    expect(
+      spans(
+        phase(1, NOW_MS - 9000, 'began'),
+        phase(2, NOW_MS - 6000, 'ended'),
+        phase(3, NOW_MS - 3000, 'began'),
+      ),
+    ).toEqual([
+      [9000, 6000],
+      [3000, null],
+    ]);
+  });
+
+  it('is on the lane of the member in trouble, and not of the one that noticed', () => {
+    const warnings = [heartbeatWarning('x', 'node-3', { location: 'node-1' })];
+    const live = { ...NOTHING, warnings, members: threeHealthy() };
+    const began: Occurrence = { ...phase(1, NOW_MS, 'began'), member: 'node-2' };
+    const happenings = collectEvents(told({ live, occurrences: [began] }));
+    expect(new Set(happenings.map(({ member }) => member))).toEqual(new Set(['node-2', 'node-3']));
+  });
+
+  it('whose birth is not told of has been there since it was first seen', () => {
+    expect(spans(phase(2, NOW_MS - 6000, 'ended'))).toEqual([[10 * MINUTE, 6000]]);
+    const live = { ...NOTHING, warnings: [warning('x')] };
+    expect(collectEvents(told({ live }))).toMatchObject([{ atMs: NOW_MS - MINUTE, endMs: null }]);
+  });
+});

@@ -1,0 +1,118 @@
+/** Merges changes, lifecycle events, operations, warnings and alerts into one list of timeline events. */
+import type { Alert } from '~wire/alerts.ts';
+import type { ChangeKind, RecordedChange } from '~wire/change.ts';
+import { describeChange } from '~domain/change.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import type { LifecycleEvent } from '~wire/event.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { foldMoves, instancesIn } from '~domain/instance-events.ts';
+import { type NearbyInstances, actorOf, describeEvents } from '../../lib/format-event.ts';
+import type { TimelineKind } from '../../url/timeline-filter.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
+import { actionSpans, operationSpans } from './operations.ts';
+import { warningSpans } from './warnings.ts';
+
+/** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
+export type EventSources = {
+  changes: readonly RecordedChange[];
+  occurrences: readonly Occurrence[];
+  alerts: readonly Alert[];
+  live:
+    | (Pick<ClusterView, 'changes' | 'events'> &
+        Pick<ClusterSnapshot, 'operations' | 'warnings' | 'members' | 'actions'>)
+    | null;
+};
+
+const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
+  'member-added': 'members',
+  'member-removed': 'members',
+  'member-renamed': 'members',
+  status: 'status',
+  message: 'status',
+  answering: 'answers',
+  roles: 'roles',
+  leader: 'leader',
+  groups: 'config',
+  'failure-domain': 'config',
+  description: 'config',
+  config: 'config',
+  architecture: 'config',
+  url: 'config',
+  version: 'config',
+  'cluster-groups': 'config',
+  part: 'answers',
+  certificate: 'answers',
+  pin: 'config',
+  verdict: 'verdict',
+  maintenance: 'operations',
+};
+
+/** These changes are drawn as intervals on the lanes, so they are not listed as events. */
+const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'leader', 'verdict']);
+
+/**
+ * An event about a member goes on that member's lane. Other events go on the lane of the member that handled
+ * them.
+ */
+const MEMBERS_PATH = '/1.0/cluster/members/';
+
+const fromChange = (change: RecordedChange): TimelineEvent =>
+  createTimelineEvent({
+    key: `change-${change.id}`,
+    kind: KINDS[change.kind],
+    atMs: change.atMs,
+    sinceMs: change.sinceMs,
+    member: change.member,
+    text: describeChange(change),
+  });
+
+/**
+ * The same event has different IDs in the history and the live view, so the key is built from its content.
+ */
+const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
+  `event-${atMs} ${action} ${project} ${source}`;
+
+function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
+  const { before, name, after } = describeEvents([event], nearby);
+  return createTimelineEvent({
+    key: eventKey(event),
+    kind: 'events',
+    atMs: event.atMs,
+    member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
+    text: [before, name, after].filter((word) => word !== '').join(' '),
+    by: actorOf(event),
+  });
+}
+
+function fromAlert({ id, level, members, text, beganAtMs, endedAtMs }: Alert): TimelineEvent {
+  return createTimelineEvent({
+    key: `alert-${id}`,
+    kind: 'alerts',
+    atMs: beganAtMs,
+    endMs: endedAtMs,
+    member: members.length === 1 ? (members[0] ?? null) : null,
+    text,
+    shape: level === 'critical' ? 'offline' : 'attention',
+  });
+}
+
+/** Returns the deduplicated events, sorted by start time, oldest first. */
+export function collectEvents({ changes, occurrences, alerts, live }: EventSources): TimelineEvent[] {
+  const received = [
+    ...(live?.events ?? []),
+    ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
+  ];
+  const events = foldMoves([...new Map(received.map((event) => [eventKey(event), event])).values()]);
+  const nearby = instancesIn(events);
+  const all = [
+    ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
+    ...events.map((event) => fromEvent(event, nearby)),
+    ...operationSpans(occurrences, live?.operations ?? []),
+    ...actionSpans(occurrences, live?.actions ?? []),
+    ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),
+    ...alerts.map(fromAlert),
+  ];
+  const unique = new Map(all.map((each) => [each.key, each]));
+  return [...unique.values()].toSorted((a, b) => a.atMs - b.atMs);
+}

@@ -1,0 +1,65 @@
+import type { DataGap } from '~wire/history-point.ts';
+import type { StatusHistory } from '~wire/series.ts';
+
+/**
+ * Joins the status histories of consecutive ranges, given in chronological order. Skips missing parts and
+ * returns null if all are missing. If the last part reaches the present, its final state is extended to
+ * `untilMs`.
+ */
+export function joinStatusHistory(
+  parts: readonly (StatusHistory | undefined)[],
+  untilMs: number,
+): StatusHistory | null {
+  const loaded = parts.filter((part) => part !== undefined);
+  const [first] = loaded;
+  const last = loaded.at(-1);
+  if (first === undefined || last === undefined) return null;
+  const names = new Set(loaded.flatMap((part) => Object.keys(part.members)));
+  const endMs = last.toMs >= last.nowMs ? Math.max(last.toMs, untilMs) : last.toMs;
+  return {
+    nowMs: Math.max(last.nowMs, untilMs),
+    fromMs: first.fromMs,
+    toMs: endMs,
+    firstMs: last.firstMs,
+    members: Object.fromEntries(
+      [...names].map((name) => [
+        name,
+        concatIntervals(loaded, ({ members }) => (Object.hasOwn(members, name) ? (members[name] ?? []) : [])),
+      ]),
+    ),
+    blind: joinGaps(loaded),
+    leaders: concatIntervals(loaded, ({ leaders }) => leaders),
+    levels: concatIntervals(loaded, ({ levels }) => levels),
+  };
+}
+
+/**
+ * A part's first item can start before the part does. Clamp it, because the previous part covers that time.
+ */
+const concatIntervals = <S extends { fromMs: number }>(
+  parts: readonly StatusHistory[],
+  of: (part: StatusHistory) => readonly S[],
+): S[] =>
+  parts.flatMap((part, index) =>
+    index === 0
+      ? of(part)
+      : of(part).map((item) => ({ ...item, fromMs: Math.max(item.fromMs, part.fromMs) })),
+  );
+
+/** Merges data gaps that continue across a part boundary. */
+function joinGaps(parts: readonly StatusHistory[]): DataGap[] {
+  const gaps: DataGap[] = [];
+  for (const { blind, fromMs: partMs } of parts) {
+    for (const gap of blind) {
+      const before = gaps.at(-1);
+      const continues =
+        before !== undefined &&
+        before.cause === gap.cause &&
+        gap.fromMs <= partMs &&
+        (before.toMs ?? partMs) >= gap.fromMs;
+      if (continues) gaps[gaps.length - 1] = { ...before, toMs: gap.toMs };
+      else gaps.push(gap);
+    }
+  }
+  return gaps;
+}

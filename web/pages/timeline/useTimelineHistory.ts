@@ -1,0 +1,148 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import type { Alert } from '~wire/alerts.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { clusterAlertsQuery } from '../../api/alerts.ts';
+import {
+  type QueryRange,
+  type PagedList,
+  rangeChangesQuery,
+  rangeEventsQuery,
+  rangeStatusHistoryQuery,
+} from '../../api/history-queries.ts';
+import { keepPreviousForCluster } from '../../api/keep-previous.ts';
+import { useThrottledValue } from '../../ui/useThrottledValue.ts';
+import type { FetchRange } from './fetch-range.ts';
+import type { EventSources } from './collect-events.ts';
+import { joinStatusHistory } from './review/join-status-history.ts';
+
+/**
+ * The loaded history of a time range. If the response was truncated, entries before `cutAtMs` may be missing.
+ * `unreadable` counts the changes and events that the proxy could not parse. `pending` and `failure` apply if
+ * any of the requests is loading or has failed.
+ */
+export type LoadedHistory = {
+  trails: StatusHistory | null;
+  /** Whether the range extends to now and continues with live data. */
+  live: boolean;
+  sources: EventSources;
+  cutAtMs: number | null;
+  unreadable: number;
+  pending: boolean;
+  failure: Error | null;
+};
+
+const NO_ALERTS: readonly Alert[] = [];
+const NO_MEMBERS: ClusterView['snapshot']['members'] = [];
+
+/** Loads the history, and keeps the previous data while a new range is loading. */
+export function useTimelineHistory(
+  cluster: string,
+  { closed, tail }: FetchRange,
+  view: ClusterView,
+  nowMs: number,
+): LoadedHistory {
+  const tailKey = useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS);
+  const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
+  const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: tailKey });
+  const trails = useMemo(
+    () => joinStatusHistory([older.trails, newer.trails], 0),
+    [older.trails, newer.trails],
+  );
+  const { changes, events } = view;
+  const { operations, warnings, actions } = view.snapshot;
+  // Only warnings need the members. The array changes on every poll, which would invalidate the memo below.
+  const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
+  const reachesNow = tail !== null;
+  const { data: alerts = NO_ALERTS } = useQuery(clusterAlertsQuery(cluster));
+  const sources = useMemo(
+    (): EventSources => ({
+      changes: [...(newer.changes?.items ?? []), ...(older.changes?.items ?? [])],
+      occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
+      alerts,
+      live: reachesNow
+        ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
+        : null,
+    }),
+    [
+      older.changes,
+      older.events,
+      newer.changes,
+      newer.events,
+      alerts,
+      reachesNow,
+      changes,
+      events,
+      operations,
+      warnings,
+      members,
+      actions,
+    ],
+  );
+  const lists = [older.changes, older.events, newer.changes, newer.events];
+  const cuts = [cutOf(older.changes, newer.changes), cutOf(older.events, newer.events)].filter(
+    (cut) => cut !== null,
+  );
+  return {
+    trails,
+    live: newer.trails !== undefined,
+    sources,
+    cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
+    unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
+    pending: older.pending || newer.pending,
+    failure: older.failure ?? newer.failure,
+  };
+}
+
+type HistoryPart = {
+  trails: StatusHistory | undefined;
+  changes: PagedList<RecordedChange> | undefined;
+  events: PagedList<Occurrence> | undefined;
+  pending: boolean;
+  failure: Error | null;
+};
+
+const EMPTY_RANGE: QueryRange = { fromMs: 0, toMs: 0, tail: null };
+
+/** A null range disables the queries. */
+function useHistoryPart(cluster: string, requested: QueryRange | null): HistoryPart {
+  const enabled = requested !== null;
+  const range = requested ?? EMPTY_RANGE;
+  const placeholder = keepPreviousForCluster(cluster);
+  const trails = useQuery({
+    ...rangeStatusHistoryQuery(cluster, range),
+    enabled,
+    placeholderData: placeholder,
+  });
+  const changes = useQuery({ ...rangeChangesQuery(cluster, range), enabled, placeholderData: placeholder });
+  const events = useQuery({ ...rangeEventsQuery(cluster, range), enabled, placeholderData: placeholder });
+  const queries = [trails, changes, events];
+  if (!enabled) {
+    return { trails: undefined, changes: undefined, events: undefined, pending: false, failure: null };
+  }
+  return {
+    trails: trails.data,
+    changes: changes.data,
+    events: events.data,
+    pending: queries.some(({ isPending, isPlaceholderData }) => isPending || isPlaceholderData),
+    failure: queries.find(({ error }) => error !== null)?.error ?? null,
+  };
+}
+
+/** If the newer list is truncated, it does not connect to the older one, so its cutoff applies. */
+const cutOf = (older: PagedList<unknown> | undefined, newer: PagedList<unknown> | undefined): number | null =>
+  newer?.cutAtMs ?? older?.cutAtMs ?? null;
+
+/** Minimum interval between refetches of the live tail. The event stream delivers updates in between. */
+const REFETCH_INTERVAL_MS = 10_000;
+
+/** Returns a key that changes whenever there may be new history to fetch. */
+function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
+  const operations = snapshot.operations.map(({ id, status_code: code }) => `${id} ${code}`);
+  const warnings = snapshot.warnings.map(({ uuid }) => uuid);
+  const actions = snapshot.actions?.map(({ id, state }) => `${id} ${state}`);
+  return JSON.stringify([changes[0]?.id, events[0]?.id, operations, warnings, actions]);
+}

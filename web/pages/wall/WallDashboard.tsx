@@ -1,0 +1,79 @@
+import { useQuery } from '@tanstack/react-query';
+import type { ActionRun } from '~wire/action.ts';
+import { type ClusterDashboard, useDashboard } from '../../components/useDashboard.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { WallFooter } from './WallFooter.tsx';
+import { WallMembers } from './WallMembers.tsx';
+import { WallVerdict } from './WallVerdict.tsx';
+import { useWatchdog } from './useWatchdog.ts';
+import { progressPieces, runPieces } from '../../lib/action-run.ts';
+import type { SentencePart } from '../../lib/untrusted-text.ts';
+import { FittingText } from './FittingText.tsx';
+import { clustersQuery } from '../../api/queries.ts';
+import { isDimmed } from './night.ts';
+import { wallRuns } from './wall-runs.ts';
+import { useWallDisplay } from './wall-display.ts';
+
+/** A cluster's dashboard, sized to be read from across a room. It fills its container. */
+export function WallDashboard({ cluster }: { cluster: string }) {
+  const board = useDashboard(cluster);
+  const { view, verdict, stale } = board;
+  const { name } = view.snapshot.cluster;
+  useLevelTitle(verdict.level, name);
+  useWatchdog(board);
+  return (
+    <>
+      <main
+        data-stale={stale || undefined}
+        style={{ container: 'board / size' }}
+        className="absolute inset-0 flex flex-col"
+      >
+        <p role="status" className="sr-only">
+          {`Cluster ${name}: ${LEVEL_STYLES[verdict.level].label}`}
+        </p>
+        <WallVerdict board={board} />
+        <WallActions runs={wallRuns(view.snapshot.actions ?? [], board.nowMs)} />
+        <WallMembers board={board} />
+        <WallFooter board={board} />
+        {stale && <div aria-hidden="true" className="wall-hatched pointer-events-none absolute inset-0" />}
+      </main>
+      <WallNight board={board} />
+    </>
+  );
+}
+
+const textOf = (pieces: readonly SentencePart[]): string => pieces.map(({ text }) => text).join('');
+
+/** One line with the first action, its progress and the number of other actions. */
+function WallActions({ runs }: { runs: readonly ActionRun[] }) {
+  const [latest, ...others] = runs;
+  if (latest === undefined) return null;
+  const sentence = textOf(runPieces(latest));
+  const text = `${sentence}${textOf(progressPieces(latest))}`;
+  const shorter = `${sentence}${textOf(progressPieces({ ...latest, moving: null }))}`;
+  const more =
+    others.length === 0 ? '' : `, and ${others.length} more ${others.length === 1 ? 'action' : 'actions'}`;
+  return (
+    <section
+      aria-label="Actions"
+      style={{ padding: '0.3em min(0.75em, 5cqw) 0' }}
+      className="flex shrink-0 font-semibold"
+    >
+      <FittingText texts={[`${text}${more}`, text, shorter]} />
+    </section>
+  );
+}
+
+/** Dims the whole screen during the configured night hours. */
+function WallNight({ board: { view, verdict, nowMs } }: { board: ClusterDashboard }) {
+  const { night, zone } = useWallDisplay();
+  const { data } = useQuery({ ...clustersQuery(), enabled: false });
+  const levels = [verdict.level, ...(data?.clusters ?? []).map(({ level }) => level)];
+  const changedAtMs = view.changes[0]?.atMs ?? null;
+  if (!isDimmed({ night, zone, nowMs, levels, changedAtMs })) return null;
+  // The overlay extends past the edges to cover the pixel shift.
+  return (
+    <div aria-hidden="true" data-dimmed className="wall-night pointer-events-none fixed -inset-2 z-20" />
+  );
+}
