@@ -81,14 +81,14 @@ export function useEntries(typed: string): Entries {
     nowMs,
   };
   const mayAct = offerContext !== undefined && actions?.refusal === null;
-  const deeds = useStableValue(mayAct ? clusterPaletteActions(offerContext, member) : null);
+  const actions = useStableValue(mayAct ? clusterPaletteActions(offerContext, member) : null);
   const queryActions = useStableValue(
     mayAct ? actionsForQuery(typed, instancesResponse?.value ?? [], offerContext, member) : [],
   );
   const baseIndex = useMemo(() => {
     const here = { cluster, member, past: at !== 'live' };
-    return toIndex(allEntries({ clusters, instances, here, actions: deeds, loggedIn, paths }));
-  }, [clusters, instances, cluster, member, at, deeds, loggedIn, paths]);
+    return toIndex(allEntries({ clusters, instances, here, actions, loggedIn, paths }));
+  }, [clusters, instances, cluster, member, at, actions, loggedIn, paths]);
   const index = useMemo(
     () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
     [baseIndex, queryActions],
