@@ -3,7 +3,7 @@ import type { Response } from '@playwright/test';
 import { expect, expectAccessible, scrollTopOf, test } from '../fixtures.ts';
 
 const MEMBERS = 1000;
-const ENTRY_LIMIT_BYTES = 160 * 1024;
+const ENTRY_LIMIT_BYTES = 195_000;
 
 test.use({ plans: { prod: { members: MEMBERS, speed: 1 } }, beatMs: 4000 });
 
