@@ -35,7 +35,7 @@ const SHUTDOWN_TIMEOUT_MS = 5000;
  */
 const DUPLICATE_SIGNAL_WINDOW_MS = 1000;
 const DATA_IN_USE_HINT =
-  'stop that process, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
+  'stop that process, or choose another directory with ROLLCALL_DATA or "data" in rollcall.yaml';
 
 const { version } = z
   .object({ version: z.string() })

@@ -71,7 +71,7 @@ test.describe('with accounts', () => {
     await page.goto('/login?next=/clusters/prod');
     const form = logInPageOf(page);
     await form.fill('ana', 'wrong');
-    await expect(form.problem).toContainText('The name or the password is wrong.');
+    await expect(form.problem).toContainText('Incorrect user name or password.');
     await expectAccessible(page, 'a wrong password');
     // Focus returns to the password field for the next attempt.
     await expect(form.password).toBeFocused();

@@ -42,7 +42,7 @@ for (const version of ['lxd-5.21', 'lxd-6'] as const) {
 
     test('the panel shows where the instances are, and retries in the same mode', async ({ page, sim }) => {
       const panel = await failEvacuation(page, sim);
-      const placements = panel.getByRole('group', { name: 'Instances when it ended' });
+      const placements = panel.getByRole('group', { name: 'Instance locations afterward' });
       await expect(placements).toContainText(/Running on node-2\s*shop\/web/);
       await expect(placements).toContainText(/Running on node-[13]\s*api/);
       await expectAccessible(page, 'a failed evacuation');

@@ -6,7 +6,8 @@ test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
 const SLOW = { offline: false, latency: 300, downloadThroughput: 50_000, uploadThroughput: 50_000 };
 
-const loadingOn = (page: Page) => page.getByText('Loading …', { exact: true });
+const loadingOn = (page: Page) =>
+  page.getByText('Loading…', { exact: true }).and(page.getByRole('status', { includeHidden: true }));
 
 /**
  * Delays a script chunk and returns a function that releases it. That function times out if the chunk is

@@ -88,7 +88,7 @@ test.describe('a past that is known', () => {
       await expect(lanes).toContainText('before recording started');
       await lanes.focus();
       await page.keyboard.press('Home');
-      await expect(cursorDetails).toContainText('before history starts');
+      await expect(cursorDetails).toContainText('before recording started');
       await expectAccessible(page, 'before the first record');
     });
 

@@ -15,7 +15,7 @@ test('members stand by failure domain, with what the loss of each would mean', a
   await board.arrangements.getByRole('button', { name: 'Failure domains' }).click();
   await expect(page).toHaveURL(/[?&]view=domains\b/);
   const members = page.getByRole('region', { name: 'Members' });
-  await expect(members).toContainText('No failure domain alone can stop the cluster database.');
+  await expect(members).toContainText('The cluster database survives the loss of any one failure domain.');
   for (const rack of ['rack-1', 'rack-2', 'rack-3']) {
     await expect(lane(board, 'Failure domains', rack)).toContainText('2 members, 1 of 3 voters');
     await expect(lane(board, 'Failure domains', rack)).toContainText('the database survives losing it');
@@ -46,7 +46,7 @@ test.describe('no member to take the place of a voter', () => {
     const { page } = board;
     await page.goto('/clusters/prod?view=domains');
     const members = page.getByRole('region', { name: 'Members' });
-    await expect(members).toContainText('No failure domain alone can stop the cluster database.');
+    await expect(members).toContainText('The cluster database survives the loss of any one failure domain.');
     await sim.control.kill('node-3');
     await expect(members).toContainText(
       'While voters are missing, the loss of rack-1 or rack-2 stops the cluster database.',

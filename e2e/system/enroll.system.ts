@@ -136,7 +136,7 @@ for (const target of [await realLxd(), await realIncus(6)]) {
         const { code, stderr } = await proxy.ended();
         expect(code).toBe(2);
         expect(stderr).toBe(
-          `rollcall: listen: 127.0.0.1:${port} is in use; stop the process that uses it, or choose another address with ROLLCALL_LISTEN or listen in rollcall.yaml\n`,
+          `rollcall: listen: 127.0.0.1:${port} is in use; stop the process that uses it, or choose another address with ROLLCALL_LISTEN or "listen" in rollcall.yaml\n`,
         );
       } finally {
         thief.close();

@@ -63,7 +63,7 @@ describe('the commands of the history', () => {
         expect(exitCode).toBe(2);
         expect(line).toBe(
           `rollcall: there is no history yet: ${inside('data/rollcall.db')} does not exist; ` +
-            'set the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall',
+            'set the data directory with ROLLCALL_DATA or "data" in rollcall.yaml, or start Rollcall',
         );
         await expect(stat(inside('data'))).rejects.toMatchObject({ code: 'ENOENT' });
       },
@@ -120,7 +120,7 @@ describe('the commands of the history', () => {
       expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
       expect(stderr).toBe(
         `rollcall: data: ${inside('data')} is in use by process ${proxy.pid}; ` +
-          'stop that process, or choose another directory with ROLLCALL_DATA or data in rollcall.yaml\n',
+          'stop that process, or choose another directory with ROLLCALL_DATA or "data" in rollcall.yaml\n',
       );
     });
 

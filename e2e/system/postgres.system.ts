@@ -217,7 +217,7 @@ describe.skipIf(whyNot !== undefined)(
       const backup = await command('history', 'backup', 'rollcall.dump');
       expect(backup).toEqual({ code: 1, output: expect.stringContaining('pg_dump --schema=rollcall') });
       expect((await doctor()).output).toMatch(
-        /^ok +history proxies +postgres:.* readable, .* polls the clusters, for /m,
+        /^ok +history proxies +postgres:.* readable, .* polls the clusters on behalf of /m,
       );
       await server.stop();
       expect((await doctor()).output).toMatch(/^problem +history +postgres:.*ECONNREFUSED/m);

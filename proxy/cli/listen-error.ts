@@ -5,7 +5,7 @@ import { type Output, errorOutput } from './output.ts';
 const REASONS: ReadonlyMap<string, string> = new Map([
   [
     'EADDRINUSE',
-    'is in use; stop the process that uses it, or choose another address with ROLLCALL_LISTEN or listen in rollcall.yaml',
+    'is in use; stop the process that uses it, or choose another address with ROLLCALL_LISTEN or "listen" in rollcall.yaml',
   ],
   ['EACCES', 'is not permitted for this user; choose port 1024 or higher'],
   ['EADDRNOTAVAIL', 'is not an address of this machine; use a local address, such as 127.0.0.1'],

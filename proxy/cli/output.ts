@@ -23,5 +23,5 @@ export const dataInUse = (dataDir: string, pid: number, remedy: string): Output 
 
 export const noHistory = (file: string): Output =>
   errorOutput(
-    `there is no history yet: ${file} does not exist; set the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall`,
+    `there is no history yet: ${file} does not exist; set the data directory with ROLLCALL_DATA or "data" in rollcall.yaml, or start Rollcall`,
   );

@@ -115,7 +115,7 @@ describe('access', () => {
     ],
     [
       `${accounts(...ANA)}  sessions: { idle: 2d, longest: 1d }`,
-      ['6: access.sessions.idle: "2d" exceeds longest, which is 1d; reduce idle or increase longest'],
+      ['6: access.sessions.idle: "2d" exceeds longest, which is 1d; reduce "idle" or increase "longest"'],
     ],
     [
       `${accounts(...ANA)}  sessions: { idel: 2d }`,

@@ -49,7 +49,7 @@ function readLimits(access: AccessSection): SessionLimits {
   const longestMs = longest ?? Math.max(DEFAULT_LIMITS.longestMs, idleMs);
   if (idleMs > longestMs) {
     const message = `${quote(formatDuration(idleMs))} exceeds longest, which is ${formatDuration(longestMs)}`;
-    access.problem(message, 'reduce idle or increase longest', 'sessions', 'idle');
+    access.problem(message, 'reduce "idle" or increase "longest"', 'sessions', 'idle');
   }
   return { idleMs, longestMs };
 }

@@ -87,12 +87,12 @@ describe('access.header', () => {
     [
       header('name: X-User', 'from: [127.0.0.1]', 'viewerGroups: [staff]'),
       [
-        '5: access.header.viewerGroups: has no effect without groups; set groups to the header that lists the groups',
+        '5: access.header.viewerGroups: has no effect without the "groups" option; set "groups" to the header that lists the groups',
       ],
     ],
     [
       header('name: X-User', 'groups: x-user', 'from: [127.0.0.1]', 'everyone: true'),
-      [expect.stringContaining('is the same header as name')],
+      [expect.stringContaining('is the same header as the "name" option')],
     ],
     [
       header('name: "X User"', ...GOOD.slice(1)),

@@ -18,7 +18,11 @@ export function readHeader(access: Section<NonNullable<Settings['access']>>): He
   const name = header.read('name', parseHeaderName);
   const groups = header.read('groups', parseHeaderName) ?? null;
   if (groups !== null && groups === name)
-    header.problem('is the same header as name', 'use the header that lists the groups', 'groups');
+    header.problem(
+      'is the same header as the "name" option',
+      'use the header that lists the groups',
+      'groups',
+    );
   const settings = {
     groups,
     from: header.list('from', parseTrustedNetwork),
@@ -30,7 +34,11 @@ export function readHeader(access: Section<NonNullable<Settings['access']>>): He
   };
   for (const key of GROUP_KEYS) {
     if (header.has(key) && !header.has('groups'))
-      header.problem('has no effect without groups', 'set groups to the header that lists the groups', key);
+      header.problem(
+        'has no effect without the "groups" option',
+        'set "groups" to the header that lists the groups',
+        key,
+      );
   }
   if (!settings.everyone && ![...USER_KEYS, ...GROUP_KEYS].some((key) => header.has(key)))
     header.problem(

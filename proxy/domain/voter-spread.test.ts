@@ -35,7 +35,12 @@ const spread = (plan: string, differs: SnapshotOverrides = {}) =>
 
 describe('where the voters are', () => {
   it.each<[string, string, DomainLossEffect[], boolean]>([
-    ['a1 b1 c1', 'No failure domain alone can stop the cluster database.', ['holds', 'holds', 'holds'], true],
+    [
+      'a1 b1 c1',
+      'The cluster database survives the loss of any one failure domain.',
+      ['holds', 'holds', 'holds'],
+      true,
+    ],
     [
       'a1 a1 b1',
       'rack-a holds 2 of 3 voters: if it fails, the cluster database stops.',
@@ -51,7 +56,7 @@ describe('where the voters are', () => {
     ],
     [
       'a1 a1 a1',
-      'All members are in one failure domain, rack-a: which of them would fail together is unknown.',
+      'All members are in one failure domain, rack-a, so it is unknown which would fail together.',
       ['stops'],
       false,
     ],
@@ -93,7 +98,7 @@ describe('where the voters are', () => {
     const { parts } = listFailing('lxd-error', 1, MINUTE / 6);
     const lost = members.map((each, index) => (index === 0 ? each : { ...each, probe: offline('x').probe }));
     expect(spreadOf(snapshotOf({ members: lost, ...(parts && { parts }) })).sentence).toBe(
-      'Quorum is lost: bring voters back, in any failure domain.',
+      'Quorum is lost: bring voters back online in any failure domain.',
     );
     const old = failed('unreachable', MINUTE);
     expect(spreadOf(snapshotOf({ members, parts: { members: old, server: old } })).sentence).toBe(

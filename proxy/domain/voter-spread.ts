@@ -57,7 +57,7 @@ function sentenceOf(domains: readonly DomainSpread[], { voters, state }: Quorum)
   const [only, ...others] = domains;
   if (only === undefined || voters === 0) return 'No voter of the cluster database is known.';
   if (others.length === 0) {
-    return `All members are in one failure domain, ${only.name}: which of them would fail together is unknown.`;
+    return `All members are in one failure domain, ${only.name}, so it is unknown which would fail together.`;
   }
   const stopping = domains.filter(({ loss }) => loss === 'stops');
   const [first, ...rest] = stopping;
@@ -67,10 +67,10 @@ function sentenceOf(domains: readonly DomainSpread[], { voters, state }: Quorum)
     }
     return `If ${anyOf(stopping)} fails, the cluster database stops.`;
   }
-  if (state === 'lost') return 'Quorum is lost: bring voters back, in any failure domain.';
+  if (state === 'lost') return 'Quorum is lost: bring voters back online in any failure domain.';
   if (state !== 'holds') return 'The effect of losing a failure domain is currently unknown.';
   const fragile = domains.filter(({ loss }) => loss === 'stops-now');
-  if (fragile.length === 0) return 'No failure domain alone can stop the cluster database.';
+  if (fragile.length === 0) return 'The cluster database survives the loss of any one failure domain.';
   return `While voters are missing, the loss of ${anyOf(fragile)} stops the cluster database.`;
 }
 

@@ -39,7 +39,7 @@ export function toFailure(error: unknown): Failure {
   const message = error instanceof Error && error.message !== '' ? error.message : code;
   // A different service is listening on the port.
   if (code.startsWith('ERR_SSL_') || code === 'EPROTO')
-    return { kind: 'garbage', message: `not TLS as expected (${code})` };
+    return { kind: 'garbage', message: `not a valid TLS response (${code})` };
   return { kind: KIND_OF_CODE.get(code) ?? 'reset', message };
 }
 

@@ -90,7 +90,7 @@ describe('an answer', () => {
   it.each([
     ['\u0016\u0003\u0001', 'the status line is missing'],
     ['HTTP/1.1 20 OK\r\n', 'the status line is missing'],
-    ['HTTP/1.1 200 OK\n', 'a line ends without CR'],
+    ['HTTP/1.1 200 OK\n', 'a line ends with LF instead of CRLF'],
     ['HTTP/1.1 101 Switching\r\n\r\n', 'unexpected protocol switch'],
     [`${OK}Content-Length : 1\r\n`, 'a header has no name'],
     [`${OK}A: b\r\n folded\r\n`, 'a header has no name'],

@@ -87,7 +87,7 @@ export function readBytes(
     if (feedAt < 0) return null;
     const fault = line.endsWith('\r\n')
       ? readLine(parser, next, line.slice(0, -2))
-      : 'a line ends without CR';
+      : 'a line ends with LF instead of CRLF';
     if (fault !== null) return fault;
   }
   return null;

@@ -8,4 +8,4 @@ export const Toast = ({ text, late = false }: { text: string; late?: boolean }) 
   </p>
 );
 
-export const Loading = () => <Toast text="Loading …" late />;
+export const Loading = () => <Toast text="Loading…" late />;

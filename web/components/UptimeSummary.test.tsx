@@ -27,16 +27,16 @@ function renderSummary(recordedMs: number, missedMs = 0, member?: string): strin
 }
 
 test.each([
-  ['just begun', 10_000, 0, 'Available 99.50% since recording began'],
-  ['begun an hour ago', 60 * MINUTE, 0, 'Available 99.50% since recording began'],
+  ['just begun', 10_000, 0, 'Available 99.50% since recording started'],
+  ['begun an hour ago', 60 * MINUTE, 0, 'Available 99.50% since recording started'],
   [
     'of an hour with a gap',
     60 * MINUTE,
     6 * MINUTE,
-    'Available 99.50% since recording began (no data for 10.00%)',
+    'Available 99.50% since recording started (no data for 10.00%)',
   ],
   ['of a day', DAY, 0, 'Available 99.50% over 24 h'],
-  ['of a week', 7 * DAY, 0, 'Available 99.50% over 24 h, 99.50% since recording began'],
+  ['of a week', 7 * DAY, 0, 'Available 99.50% over 24 h, 99.50% since recording started'],
   ['of a month', 30 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days'],
   ['of a year', 365 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days'],
 ])('a record %s', (_what, recordedMs, missedMs, words) => {
@@ -44,6 +44,6 @@ test.each([
 });
 
 test('of a member it says for how long it was reachable', () => {
-  expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording began');
+  expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording started');
   expect(renderSummary(MINUTE, 0, 'node-9')).toBe('');
 });

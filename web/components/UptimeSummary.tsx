@@ -31,7 +31,11 @@ export function UptimeSummary({ snapshot: { cluster, recording }, member }: Upti
     // If the history is shorter than the range, the time before a member joined does not count as a data gap.
     const recorded = coversAllHistory ? ((whole.recorded ?? 0) * days) / recordedDays : (share.recorded ?? 0);
     const missing = 1 - recorded < MIN_GAP_SHARE ? '' : ` (no data for ${formatShare(1 - recorded)})`;
-    const range = coversAllHistory ? 'since recording began' : days === 1 ? 'over 24 h' : `over ${days} days`;
+    const range = coversAllHistory
+      ? 'since recording started'
+      : days === 1
+        ? 'over 24 h'
+        : `over ${days} days`;
     return `${formatShare(share.up)} ${range}${missing}`;
   });
   if (summaries.length === 0) return null;

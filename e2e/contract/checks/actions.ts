@@ -76,7 +76,7 @@ export function actionChecks(subject: () => Subject): void {
           await restored(true);
           expect(await locationOf('moded')).toBe(member);
         } else {
-          expect(refusal).toContain("can't be told how to evacuate");
+          expect(refusal).toContain('cannot override the evacuation mode');
           expect((await ask(evacuate)).body).toMatchObject({ code: 'not-offered' });
         }
       }

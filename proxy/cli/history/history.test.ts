@@ -95,7 +95,7 @@ test.each([[['--size']], [['export']], [['backup', 'b.db']], [['check']]])(
       stdout: '',
       stderr:
         `rollcall: there is no history yet: ${inside('data/rollcall.db')} does not exist; ` +
-        'set the data directory with ROLLCALL_DATA or data in rollcall.yaml, or start Rollcall\n',
+        'set the data directory with ROLLCALL_DATA or "data" in rollcall.yaml, or start Rollcall\n',
     });
     expect(existsSync(inside('data'))).toBe(false);
   },

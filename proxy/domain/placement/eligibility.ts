@@ -60,9 +60,9 @@ export function candidatesFor(
     ],
     [
       (member) => rules.projectGroups !== 'filter' || projectAllows(instance, member, state, rules),
-      `Project ${instance.project} is restricted to cluster groups with no other suitable member.`,
+      `Project ${instance.project} is restricted to cluster groups that have no other suitable member.`,
     ],
-    [isScheduled, 'All other suitable members are excluded by scheduler.instance.'],
+    [isScheduled, 'All other suitable members are excluded by their scheduler.instance setting.'],
   ];
   let members = [...state.members];
   for (const [accepts, reason] of filters) {

@@ -97,7 +97,7 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
     );
 
   if (isDeleted)
-    return planned(instance, 'deleted', `${EPHEMERAL_REASON} Moving it then fails.`, {
+    return planned(instance, 'deleted', `${EPHEMERAL_REASON} The move then fails.`, {
       breaksOperation: true,
     });
   const obstacle =
@@ -142,7 +142,12 @@ function planInstance(instance: PlacementInstance, method: Method, context: Cont
         });
   return isRunning(instance)
     ? planned(instance, isLive ? 'live-migrates' : 'restarts', method.reason, move)
-    : planned(instance, 'starts', 'The server starts instances with autostart after moving them.', move);
+    : planned(
+        instance,
+        'starts',
+        'Autostart is enabled, so the server starts the instance after the move.',
+        move,
+      );
 }
 
 function planWithoutTarget(
@@ -179,7 +184,7 @@ function groupCaveat(
     ({ server_name, groups }) => targets.includes(server_name) && !groups.includes(group),
   );
   return group !== '' && mayLeave
-    ? `May leave cluster group ${group}, which this server ignores in an evacuation.`
+    ? `May move out of cluster group ${group}, because this server ignores the group during an evacuation.`
     : null;
 }
 
@@ -219,7 +224,7 @@ function unreadInputs(
       !rules.migratesPhysicalNetwork &&
       leaving.some(usesNetwork) && {
         kind: 'networks',
-        text: 'The networks could not be read. This preview assumes that none is of type physical, which cannot move.',
+        text: 'The networks could not be read. This preview assumes that no instance uses a physical network, which would prevent a move.',
         major: false,
       },
   ].filter((limit) => limit !== false);

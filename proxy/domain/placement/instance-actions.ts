@@ -37,9 +37,9 @@ export function planStateChange(
     if (change === 'stop') return plannedStop(instance, 'Stays stopped until it is started again.');
     if (change === 'restart')
       return isRunning(instance)
-        ? planned(instance, 'restarts', 'Is unavailable while it restarts.')
-        : planned(instance, 'fails', 'Is not running.');
-    if (isRunning(instance)) return planned(instance, 'fails', 'Is already running.');
+        ? planned(instance, 'restarts', 'The instance is unavailable while it restarts.')
+        : planned(instance, 'fails', 'The instance is not running.');
+    if (isRunning(instance)) return planned(instance, 'fails', 'The instance is already running.');
     if (member?.status === 'Evacuated')
       return planned(instance, 'fails', `${instance.location} is evacuated.`);
     const pool = unavailablePoolOf(instance, member);
@@ -59,7 +59,7 @@ function toPlan(
   const firstError = all.findIndex(({ breaksOperation }) => breaksOperation);
   const plans = all.map((plan, index) =>
     firstError !== -1 && index > firstError && plan.outcome !== 'deleted'
-      ? planned(plan.instance, 'unchanged', 'The action fails at an earlier instance.')
+      ? planned(plan.instance, 'unchanged', 'The action fails before it reaches this instance.')
       : plan,
   );
   const { memoryShortfalls } = checkMemory(plans, state);

@@ -67,7 +67,7 @@ export function checkMemory(
       major: false,
     });
   if (unsized.length > 0) {
-    const text = `The capacity check leaves out ${nameList(unsized)}: no limit is set and no usage is known.`;
+    const text = `The capacity check leaves out ${nameList(unsized)}: no limit is set and usage is unknown.`;
     limits.push({ kind: 'memory-usage', text, major: false });
   }
   return { memoryShortfalls, limits };

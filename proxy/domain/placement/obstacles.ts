@@ -49,7 +49,7 @@ export function targetObstacle(
   const name = target.server_name;
   if (!canRunOn(instance, target)) return `${name} cannot run ${instance.architecture}.`;
   if (!projectAllows(instance, target, state, rules))
-    return `Project ${instance.project} is restricted to cluster groups without ${name}.`;
+    return `Project ${instance.project} is restricted to cluster groups that do not include ${name}.`;
   const pool = unavailablePoolOf(instance, target);
   return pool === undefined ? null : `Pool ${pool} is unavailable on ${name}.`;
 }

@@ -89,10 +89,10 @@ function planReturn(
     return planned(
       instance,
       rules.frozenInRestore === 'fail' ? 'fails' : 'unknown',
-      'This server does not expect a frozen instance in a restore. Unfreeze it first.',
+      'This server does not handle frozen instances during a restore. Unfreeze it first.',
     );
   if (instance.ephemeral && isRunning(instance) && !isLive)
-    return planned(instance, 'deleted', `${EPHEMERAL_REASON} Moving it then fails.`, {
+    return planned(instance, 'deleted', `${EPHEMERAL_REASON} The move then fails.`, {
       breaksOperation: true,
     });
   const obstacle =
@@ -114,7 +114,7 @@ function withLocalStarts(
 ): Pick<Plan, 'instances' | 'memoryShortfalls' | 'limits'> {
   const starts = inServerOrder(
     state.instances.filter((each) => each.location === member && wasRunning(each)),
-  ).map((instance) => planned(instance, 'starts', 'Was running before the evacuation.'));
+  ).map((instance) => planned(instance, 'starts', 'The instance was running before the evacuation.'));
   const instances = [...starts, ...returns];
   const { memoryShortfalls, limits } = checkMemory(instances, state);
   // The server lists the instances of an unreachable member as Error, without their configuration.

@@ -56,7 +56,7 @@ export const NO_CERTIFICATE: Failure = {
 /** The server entitlements that allow changes to members, groups and warnings. */
 const EDIT_ENTITLEMENTS: ReadonlySet<string> = new Set(['admin', 'can_edit']);
 const NOT_GRANTED =
-  'LXD would deny this action. Add the actions identity to a group with can_edit on the server (docs/actions.md).';
+  'LXD would deny this action. Add the actions identity to a group that has the can_edit entitlement on the server (docs/actions.md).';
 
 export function actAs(calls: ClusterCalls): Acting {
   const client: Pick<LxdClient, 'get'> = { get: (_origin, path) => calls.get(path) };

@@ -312,7 +312,7 @@ describe('what happens meanwhile', () => {
     expect(answers[1]?.json().message).toBe('ana is evacuating node-2.');
     const edit: Action = { kind: 'edit-member', member: 'node-2', description: 'spare' };
     expect((await post('/preview', { action: edit }, as('carl'))).json()).toMatchObject({
-      refusal: 'ana is evacuating node-2. Wait until that has ended.',
+      refusal: 'ana is evacuating node-2. Wait for that action to finish.',
     });
     expect((await evacuate('carl', 'node-3')).statusCode).toBe(202);
     const { actions = [] } = await snapshot();
@@ -425,7 +425,12 @@ it.each([
     'Incus: 403 Certificate is restricted',
     'Incus: 403 Certificate is restricted',
   ],
-  ['lxd-6', 'viewer', expect.stringContaining('a group with can_edit on the server'), 'LXD: 404 Not Found'],
+  [
+    'lxd-6',
+    'viewer',
+    expect.stringContaining('a group that has the can_edit entitlement on the server'),
+    'LXD: 404 Not Found',
+  ],
 ] as const)(
   'says before and after what %s does not allow a certificate',
   async (version, who, before, after) => {

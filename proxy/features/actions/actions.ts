@@ -183,5 +183,5 @@ function initialProgress(action: Action, { steps, plan }: PreparedAction): Actio
 
 const ID_TAKEN: Rejection = {
   status: 409,
-  error: apiError('id-taken', 'This id belongs to a different action.', 'Send a new id.'),
+  error: apiError('id-taken', 'This ID is already used by a different action.', 'Send a new id.'),
 };

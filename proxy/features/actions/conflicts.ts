@@ -34,5 +34,5 @@ const lockedBy = ({ run, plan }: StoredRun): string[] => [
 
 function busyError({ action, by }: ActionRun): ApiError {
   const sentence = describeAction({ ...partsOfAction(action), by, state: 'running' });
-  return apiError('busy', `${sentence}.`, 'Wait until that has ended.');
+  return apiError('busy', `${sentence}.`, 'Wait for that action to finish.');
 }

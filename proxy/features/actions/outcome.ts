@@ -21,6 +21,6 @@ export function outcomeOfFailure({ kind, message }: Failure): Outcome {
     return { state: 'unknown', message: `The server did not respond, so the result is unknown: ${message}` };
   return {
     state: 'failed',
-    message: NOT_DELIVERED.has(kind) ? `The cluster can't be reached: ${message}` : message,
+    message: NOT_DELIVERED.has(kind) ? `The cluster is unreachable: ${message}` : message,
   };
 }

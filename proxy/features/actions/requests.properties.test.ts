@@ -204,10 +204,10 @@ it('offers what the server has, and says what it has not', () => {
   const offered = (action: object) => notOffered(Action.parse(action), old);
   expect(offered({ kind: 'evacuate', member: 'node-1', mode: 'auto' })).toBe(null);
   expect(offered({ kind: 'evacuate', member: 'node-1', mode: 'stop' })).toBe(
-    "LXD 5.0.2 can't be told how to evacuate: each instance has its own way.",
+    'LXD 5.0.2 cannot override the evacuation mode of instances.',
   );
   expect(offered({ kind: 'restore', member: 'node-1', moveBack: false })).toBe(
-    "LXD 5.0.2 can't restore a member without moving instances back.",
+    'LXD 5.0.2 cannot restore a member without moving instances back.',
   );
   const fixed = (action: object, server: Parameters<typeof fixedIn>[1]) =>
     fixedIn(Action.parse(action), server);

@@ -113,9 +113,9 @@ export function buildRequest<Body extends object | undefined>(
 /** The reason why this server does not support the action, or null if it does. */
 export function notOffered(action: Action, server: ServerVersion): string | null {
   const invalid = namesIn(action).find((name) => !isName(name));
-  if (invalid !== undefined) return `${JSON.stringify(invalid.slice(0, 80))} can't be a name.`;
+  if (invalid !== undefined) return `${JSON.stringify(invalid.slice(0, 80))} is not a valid name.`;
   const missing = missingCapability(action, server);
-  return missing === null ? null : `${productName(server)} ${server.version} can't ${missing}.`;
+  return missing === null ? null : `${productName(server)} ${server.version} cannot ${missing}.`;
 }
 
 const EVACUATION_MODE_EXTENSION = 'clustering_evacuation_mode';
@@ -129,7 +129,7 @@ export function fixedIn({ kind }: Action, server: ServerVersion): string[] {
   return kind === 'restore' && !canRestoreWithoutInstances(server) ? ['moveBack'] : [];
 }
 
-/** Completes the sentence "The server can't ...". */
+/** Completes the sentence "The server cannot ...". */
 function missingCapability(action: Action, server: ServerVersion): string | null {
   const unless = (extension: string, capability: string): string | null =>
     server.apiExtensions.has(extension) ? null : capability;
@@ -137,17 +137,17 @@ function missingCapability(action: Action, server: ServerVersion): string | null
     case 'evacuate':
       return action.mode === 'auto'
         ? unless('clustering_evacuation', 'evacuate members')
-        : unless(EVACUATION_MODE_EXTENSION, 'be told how to evacuate: each instance has its own way');
+        : unless(EVACUATION_MODE_EXTENSION, 'override the evacuation mode of instances');
     case 'restore':
       if (action.moveBack) return unless('clustering_evacuation', 'restore members');
       return canRestoreWithoutInstances(server) ? null : 'restore a member without moving instances back';
     case 'create-group':
     case 'edit-group':
     case 'remove-group':
-      return unless('clustering_groups', 'group members');
+      return unless('clustering_groups', 'manage cluster groups');
     case 'acknowledge-warning':
     case 'delete-warning':
-      return unless('warnings', 'warn');
+      return unless('warnings', 'manage warnings');
     default:
       return null;
   }

@@ -30,7 +30,7 @@ const BODY_LIMIT = 128 * 1024;
 /** A start request also carries `acceptedRisks`, with a few entries per instance. */
 const START_BODY_LIMIT = 2 * 1024 * 1024;
 const CSRF_NOTE =
-  ' The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
+  ' The body is JSON. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 const ERROR_RESPONSES = {
   400: ApiError,
   403: ApiError,
@@ -53,8 +53,8 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
         tags: ['actions'],
         summary: 'List the actions of the last 24 hours',
         description:
-          'Newest first. refusal is the reason why the caller cannot start actions, or null. After an evacuation, restore or ' +
-          'move-back that did not succeed, placements lists where each affected instance was when it ended.',
+          'Newest first. The `refusal` field is the reason why the caller cannot start actions, or null. After an evacuation, restore or ' +
+          'move-back that did not succeed, the `placements` field lists where each affected instance was when the action ended.',
         params: ClusterParams,
         response: { 200: ActionsResponse, 404: ApiError },
       },
@@ -101,9 +101,9 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
         tags: ['actions'],
         summary: 'Preview an action',
         description:
-          'For operators. Reads the current state of the cluster and changes nothing. instances has the predicted outcome for each ' +
-          'affected instance. To guard the start of the action, pass risks as acceptedRisks and, for edits, current.etag as ' +
-          `etag.${CSRF_NOTE}`,
+          'For operators. Reads the current state of the cluster and changes nothing. The `instances` field has the predicted outcome for each ' +
+          'affected instance. To reject the action if the preview changes, start it with `acceptedRisks` set to `risks`. For edits, also send `current.etag` as ' +
+          `the \`etag\` field.${CSRF_NOTE}`,
         params: ClusterParams,
         body: PreviewRequest,
         response: { 200: ActionPreview, ...ERROR_RESPONSES },
@@ -135,10 +135,10 @@ export function registerActions(app: FastifyInstance, deps: ActionRoutesDeps): v
         tags: ['actions'],
         summary: 'Start an action',
         description:
-          'For operators. id is a UUID that you choose; repeating a request returns the existing run. The run may still be running ' +
-          'when it is returned. joinToken is returned only once. A 409 means that nothing was started, and its code is busy (a ' +
-          'conflicting operation is running), would-crash-daemon, preview-changed (the preview is now a refusal or worse than ' +
-          `acceptedRisks), edit-conflict (etag is out of date) or id-taken.${CSRF_NOTE}`,
+          'For operators. The `id` field is a UUID that you choose; repeating a request returns the existing run. The run may still be running ' +
+          'when it is returned. The `joinToken` field is returned only once. A 409 means that the action was not started. Its error code is `busy` (a ' +
+          'conflicting operation is running), `would-crash-daemon`, `preview-changed` (the action is now blocked, or its risks exceed ' +
+          `\`acceptedRisks\`), \`edit-conflict\` (the \`etag\` value is out of date) or \`id-taken\`.${CSRF_NOTE}`,
         params: ClusterParams,
         body: ActionRequest,
         response: { 202: ActionStarted, 409: ApiError, ...ERROR_RESPONSES },
@@ -169,7 +169,7 @@ function refusalFor({ role, by }: Viewer, cluster: Cluster): string | null {
   if (actor === null)
     return 'Actions are disabled for this cluster. To enable them, run rollcall enroll --actions TOKEN --name NAME (docs/actions.md).';
   if (by === 'open' && !actor.withoutLogIn)
-    return 'Actions require a login. Set access in rollcall.yaml, or set withoutLogIn for local use only (docs/actions.md).';
+    return 'Actions require a login. Configure "access" in rollcall.yaml, or set "withoutLogIn" for local use only (docs/actions.md).';
   return null;
 }
 

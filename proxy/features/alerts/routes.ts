@@ -12,7 +12,7 @@ import type { Alerts } from './alerts.ts';
 export type AlertRoutesDeps = { alerts: Alerts; clusters(): readonly string[]; now(): number };
 
 const Params = z.object({ id: z.string() });
-const CSRF_NOTE = ' Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.';
+const CSRF_NOTE = ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerAlerts(
   app: FastifyInstance,
@@ -26,7 +26,7 @@ export function registerAlerts(
         tags: ['alerts'],
         summary: 'List alerts, channels and silences',
         description:
-          'Returns the alerts of the last 30 days, newest first. channels and silences are empty for viewers.',
+          'Returns the alerts of the last 30 days, newest first. The `channels` and `silences` fields are empty for viewers.',
         response: { 200: AlertsResponse },
       },
     },
@@ -51,7 +51,7 @@ export function registerAlerts(
       schema: {
         tags: ['alerts'],
         summary: 'Silence alerts for a cluster or member',
-        description: `For operators. Set cluster to null for all clusters, or member to null for the whole cluster. Problems that remain when the silence expires raise an alert then.${CSRF_NOTE}`,
+        description: `For operators. Set \`cluster\` to null to silence all clusters, or \`member\` to null to silence the whole cluster. When the silence expires, any remaining problem raises an alert.${CSRF_NOTE}`,
         body: SilenceDraft,
         response: { 201: Silence, 400: ApiError },
       },

@@ -22,7 +22,7 @@ export function registerAudit(
         tags: ['session'],
         summary: 'List audit log entries in a time range, newest first',
         description:
-          'Requires the operator role and access to all clusters. from and to (RFC 3339) default to the last 24 hours and can span up to 400 days. limit is 1 to 1000.',
+          'Requires the operator role and access to all clusters. The `from` and `to` parameters (RFC 3339) default to the last 24 hours and can span up to 400 days. The `limit` parameter accepts 1 to 1000.',
         querystring: AuditQuery,
         response: { 200: AuditResponse, 400: ApiError, 403: ApiError, 503: ApiError },
       },

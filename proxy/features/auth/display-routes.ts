@@ -31,7 +31,7 @@ export type DisplayRoutesDeps = {
 
 /** Large enough for a long list of cluster keys. */
 const BODY_LIMIT = 32 * 1024;
-const CSRF_NOTE = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
+const CSRF_NOTE = ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerDisplays(
   app: FastifyInstance,
@@ -68,7 +68,7 @@ export function registerDisplays(
       schema: {
         tags: ['displays'],
         summary: 'Create a display link',
-        description: `Requires the operator role. clusters is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN.${CSRF_NOTE}`,
+        description: `Requires the operator role. The \`clusters\` field is "all" or a list of cluster keys. The token is returned only in this response. The link is /wall#display=TOKEN.${CSRF_NOTE}`,
         body: DisplayDraft,
         response: { 201: CreateDisplayResponse, 400: ApiError, 404: ApiError, 409: ApiError, 503: ApiError },
       },
@@ -143,7 +143,7 @@ export function registerDisplays(
 const LOGIN_DISABLED = apiError(
   'no-log-in',
   'Login is disabled, so walls do not need a display link.',
-  'See access in rollcall.yaml.',
+  'See the "access" section of rollcall.yaml.',
 );
 
 const isLink = ({ role }: IssuedToken): boolean => role === null;

@@ -39,7 +39,7 @@ export function registerOidcLogin(app: FastifyInstance, { access, oidc, audit }:
         tags: ['session'],
         summary: 'Start an OpenID Connect login and redirect to the provider',
         description:
-          'next is the path to open after login. anew makes the provider prompt even if the user is already logged in there. Errors redirect to /login?problem=CODE. If the host differs from publicUrl, the request is first redirected there with moved=1.',
+          'The `next` parameter is the path to open after login. The `anew` parameter makes the provider prompt even if the user is already logged in there. Errors redirect to /login?problem=CODE. If the host differs from publicUrl, the request is first redirected there with moved=1.',
         querystring: Query,
         response: RESPONSES,
       },

@@ -131,7 +131,7 @@ describe('logging in', () => {
       401,
       {
         code: 'wrong-credentials',
-        message: 'The name or the password is wrong.',
+        message: 'Incorrect user name or password.',
         remedy: 'Both are case-sensitive.',
       },
     ]);

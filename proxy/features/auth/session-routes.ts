@@ -13,7 +13,7 @@ export type SessionRoutesDeps = { access: Authenticator; passwords: Passwords | 
 
 /** Large enough for the longest name and password in multibyte characters. */
 const BODY_LIMIT = 8 * 1024;
-const CSRF_NOTE = ' Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
+const CSRF_NOTE = ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerSession(app: FastifyInstance, { access, passwords, audit }: SessionRoutesDeps): void {
   const send = (reply: FastifyReply, viewer: Viewer | null): FastifyReply =>
@@ -26,7 +26,8 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
       schema: {
         tags: ['session'],
         summary: 'Get the current user and the available login methods',
-        description: 'viewer is null if the client is not logged in. ways is empty if login is disabled.',
+        description:
+          'The `viewer` field is null if the client is not logged in. The `ways` field lists the login methods and is empty if login is disabled.',
         response: { 200: SessionResponse },
       },
     },
@@ -111,7 +112,7 @@ const NO_PASSWORDS = apiError('no-log-in', 'Password login is not configured.');
 const NO_SESSION = apiError('no-session', 'There is no session to log out from.');
 const WRONG_CREDENTIALS = apiError(
   'wrong-credentials',
-  'The name or the password is wrong.',
+  'Incorrect user name or password.',
   'Both are case-sensitive.',
 );
 const BUSY_S = 5;

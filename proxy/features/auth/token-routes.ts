@@ -22,7 +22,7 @@ export type TokenRoutesDeps = {
 /** Large enough for a long list of cluster keys. */
 const BODY_LIMIT = 32 * 1024;
 const WRITE_NOTE =
-  ' Cannot be called with an API token. Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
+  ' Cannot be called with an API token. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 
 export function registerTokens(
   app: FastifyInstance,
@@ -60,7 +60,7 @@ export function registerTokens(
       schema: {
         tags: ['tokens'],
         summary: 'Create an API token',
-        description: `Requires the operator role. clusters is "all" or a list of cluster keys. The secret is returned only in this response. Send it as "Authorization: Bearer TOKEN".${WRITE_NOTE}`,
+        description: `Requires the operator role. The \`clusters\` field is "all" or a list of cluster keys. The secret is returned only in this response. Send it as "Authorization: Bearer TOKEN".${WRITE_NOTE}`,
         body: TokenDraft,
         response: {
           201: CreateTokenResponse,
@@ -119,13 +119,13 @@ export function registerTokens(
 const LOGIN_DISABLED = apiError(
   'no-log-in',
   'Login is disabled, so API clients do not need a token.',
-  'See access in rollcall.yaml.',
+  'See the "access" section of rollcall.yaml.',
 );
 
 const BAD_LIFETIME = apiError(
   'bad-time',
   'The token lifetime must be between 1 second and 3650 days.',
-  'Set forMs to null for a token that never expires.',
+  'Set "forMs" to null for a token that never expires.',
 );
 
 /** Returns null for a display link. */

@@ -31,7 +31,7 @@ export function registerHealth(
         tags: ['health'],
         summary: 'Check that the data of every cluster is up to date',
         description:
-          'Returns 503 if a member list has not been read yet or is older than three poll intervals. reasons only covers clusters that the caller can access.',
+          'Returns 503 if a member list has not been read yet or is older than three poll intervals. The `reasons` field covers only clusters that the caller can access.',
         response: { 200: Healthy, 503: Unready },
       },
     },

@@ -20,7 +20,7 @@ export function registerInstances(
         tags: ['clusters'],
         summary: 'List the instances of a cluster, now or at an earlier time',
         description:
-          'Sorted by project and name, without config and devices. location is the member that hosts the instance.',
+          'Sorted by project and name, without the `config` and `devices` fields. The `location` field is the member that hosts the instance.',
         params: ClusterParams,
         querystring: AtQuery,
         response: { 200: InstancesResponse, 304: z.null(), 400: ApiError, 404: ApiError, 503: ApiError },

@@ -87,7 +87,7 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
   );
   app.get(
     `${base}/instances`,
-    options('List the instances on a member, without config and devices', InstancesResponse),
+    options('List the instances on a member, without their configuration and devices', InstancesResponse),
     (request, reply) =>
       respond(request, reply, {
         live: ({ members }, member) => members.instancesOn(member),

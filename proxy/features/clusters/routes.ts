@@ -48,7 +48,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
         tags: ['clusters'],
         summary: 'List the clusters and their status, now or at an earlier time',
         description:
-          "Clusters are in configuration order. Times are Unix timestamps in milliseconds from Rollcall's clock. If at is set, nowMs is that time.",
+          "Clusters are in configuration order. Times are Unix timestamps in milliseconds from Rollcall's clock. If the `at` parameter is set, the `nowMs` field contains that time.",
         querystring: AtQuery,
         response: { 200: ClustersResponse, 304: z.null(), 400: ApiError, 503: ApiError },
       },

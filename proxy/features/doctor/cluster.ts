@@ -115,7 +115,7 @@ async function examineAll(
     });
     const count = members.length === 1 ? 'one member' : `${members.length} members`;
     const figures = { members: members.length };
-    return [reporter.ok('members', `${count} on the list`, figures), ...found];
+    return [reporter.ok('members', `${count} listed`, figures), ...found];
   }
 
   async function examineRights({ origin, server }: TrustingServer): Promise<Finding[]> {

@@ -6,7 +6,7 @@ import { lockFile, acquireLock } from '../../history/lock.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { formatMode, modeOf } from './files.ts';
 
-const CHOOSE_ANOTHER = 'choose another directory with ROLLCALL_DATA or data in rollcall.yaml';
+const CHOOSE_ANOTHER = 'choose another directory with ROLLCALL_DATA or "data" in rollcall.yaml';
 
 /** `pid` is the current process ID. Does not create the directory, and leaves no files behind. */
 export async function examineDataDirectory(dataDir: string, pid: number): Promise<Finding[]> {

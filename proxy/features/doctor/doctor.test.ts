@@ -53,7 +53,7 @@ test('a cluster that is well: each of its members is looked at, at its own addre
     // A single sample could not be this precise.
     expect(uncertaintyMs).toBeLessThan(500 + roundTripMs / 2);
   }
-  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members listed']);
   expect(messagesOf(findings, 'settings', 'files', 'data', 'disk').map((line) => line.split(' ')[0])).toEqual(
     ['ok', 'ok', 'note', 'ok'],
   );
@@ -142,7 +142,7 @@ test('when no endpoint is of use any more, those are looked at that an earlier r
   expect(messagesOf(findings, 'trust')[0]).toMatch(
     `ok prod ${sim.endpoints[1] ?? ''}: trusts Rollcall: node-2`,
   );
-  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members listed']);
 });
 
 test('of wrong settings every problem, and what is in order all the same', async () => {
@@ -159,7 +159,7 @@ test('of wrong settings every problem, and what is in order all the same', async
     'problem rollcall.yaml:1 listen: "nowhere" is not a listen address',
   ]);
   expect(findings.filter(({ check }) => check === 'settings').every(({ remedy }) => remedy)).toBe(true);
-  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members on the list']);
+  expect(messagesOf(findings, 'members')).toEqual(['ok prod: 3 members listed']);
 });
 
 test('settings that are no YAML, and none at all', async () => {

@@ -85,7 +85,7 @@ export async function examineDatabase(
 }
 
 const DEFAULT_DATABASE_REMEDY =
-  'check store in the configuration, and test the connection from this machine with psql';
+  'check the "store" option in the configuration, and test the connection from this machine with psql';
 const DATABASE_REMEDIES: Partial<Record<StoreFailureKind, string>> = {
   newer: 'run the version of Rollcall that created it, or a later one',
   busy: 'wait until the move or import has finished, or run it again',

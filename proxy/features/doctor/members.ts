@@ -86,5 +86,5 @@ const CONNECTION_CHECKS: ReadonlySet<Check> = new Set(['dns', 'tcp', 'tls']);
 
 const UNREACHABLE = 'in the cluster, but unreachable from this machine';
 const SET_ADDRESSES =
-  'if this machine can reach them at other addresses, set those in members; otherwise the overview shows only the status that the cluster reports';
+  'if this machine can reach them at other addresses, set those in the "members" option; otherwise the overview shows only the status that the cluster reports';
 const RENAME = 'correct the name in the configuration, or remove it';

@@ -7,12 +7,12 @@ const judged = (...proxies: ReturnType<typeof proxy>[]) => messagesOf(checkProxi
 
 test('who polls is told, with all that use the database', () => {
   expect(judged()).toEqual([]);
-  expect(judged(proxy('a', true), proxy('b'))).toEqual(['ok db: a polls the clusters, for a, b']);
+  expect(judged(proxy('a', true), proxy('b'))).toEqual(['ok db: a polls the clusters on behalf of a, b']);
 });
 
 test('that none polls, or a clock is wrong, is a warning', () => {
   expect(judged(proxy('a'), proxy('b', false, -65_000))).toEqual([
-    expect.stringContaining('warning db: no instance is polling the clusters (running: a, b)'),
+    expect.stringContaining('warning db: no Rollcall process is polling the clusters (running: a, b)'),
     expect.stringContaining("warning db: b: its clock is 1 min 5 s behind the database's"),
   ]);
 });

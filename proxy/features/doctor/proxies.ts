@@ -22,16 +22,16 @@ export function checkProxies(database: string, proxies: readonly RegisteredProxy
   const polling = proxies.filter(({ polls }) => polls).map(({ name }) => name);
   const figures = { proxies: proxies.length };
   const names = proxies.map(({ name }) => name).join(', ');
-  const remedy = 'retry in a few seconds, then check the log of each instance';
+  const remedy = 'retry in a few seconds, then check the log of each Rollcall process';
   return [
     polling.length === 0
       ? reporter.warning(
           'proxies',
-          `no instance is polling the clusters (running: ${names})`,
+          `no Rollcall process is polling the clusters (running: ${names})`,
           remedy,
           figures,
         )
-      : reporter.ok('proxies', `${polling.join()} polls the clusters, for ${names}`, figures),
+      : reporter.ok('proxies', `${polling.join()} polls the clusters on behalf of ${names}`, figures),
     ...proxies.flatMap(({ name, aheadMs }) => {
       if (Math.abs(aheadMs) < MAX_SKEW_MS) return [];
       const what = `${name}: its clock is ${formatPreciseDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the database's`;

@@ -148,7 +148,7 @@ describe('an endpoint', () => {
 
   test.each([
     ['that speaks plain HTTP', 'plain', 'the server uses plain HTTP$'],
-    ['that is another service', 'other', 'not TLS as expected'],
+    ['that is another service', 'other', 'not a valid TLS response'],
     ['that is deaf', 'deaf', 'the server accepted the connection but sent no data'],
   ])('%s', (_what, cluster, words) => {
     expect(saidOf(cluster)).toEqual([

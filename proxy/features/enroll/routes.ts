@@ -47,8 +47,8 @@ export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | n
         summary: 'Add a cluster with a trust token',
         description:
           'Creates a key and a certificate, adds the certificate to the cluster, and updates the configuration. Takes effect within seconds: ' +
-          'the demo ends, and existing clusters remain. If restart is not null, Rollcall must be restarted. ' +
-          'The body is JSON. Browsers are checked by their Origin; other clients send the header X-Rollcall: 1.',
+          'the demo ends, and existing clusters remain. If the `restart` field is not null, Rollcall must be restarted. ' +
+          'The body is JSON. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.',
         body: EnrollmentDraft,
         response: { 201: Enrollment, 400: ApiError, 404: ApiError, 409: ApiError, 502: ApiError },
       },
@@ -85,4 +85,4 @@ const NOT_OFFERED = apiError(
   'Clusters can be added here only if Rollcall is unreachable from other machines, has no login, and reads its clusters from a file.',
   'Run this on the Rollcall host: rollcall enroll TOKEN. The new cluster then appears automatically.',
 );
-const BUSY = apiError('busy', 'Another cluster is being added.', 'Wait until that is done.');
+const BUSY = apiError('busy', 'Another cluster is being added.', 'Try again when it has been added.');

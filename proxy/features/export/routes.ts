@@ -41,8 +41,8 @@ export function registerExport(app: FastifyInstance, { clusters, store, root, no
         tags: ['history'],
         summary: 'Export the history of a time range as a file',
         description:
-          'from and to (RFC 3339) select up to 400 days; the default is the last day. format is md (the default), csv or json. ' +
-          'zone is an IANA time zone that the Markdown report shows in addition to UTC.',
+          'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. The `format` parameter is `md` (the default), `csv` or `json`. ' +
+          'The `zone` parameter is an IANA time zone that the Markdown report shows in addition to UTC.',
         querystring: ExportQuery,
         response: { 200: FILE, 400: ApiError, 404: ApiError, 503: ApiError },
       },

@@ -144,8 +144,8 @@ describe('who may listen', () => {
 
 describe('what is refused, in the envelope of LXD', () => {
   it.each([
-    ['/1.0/events?type=logging', 400, '"logging" isn\'t a supported event type'],
-    ['/1.0/events?type=lifecycle,network-acl', 400, '"network-acl" isn\'t a supported event type'],
+    ['/1.0/events?type=logging', 400, '"logging" is not a supported event type'],
+    ['/1.0/events?type=lifecycle,network-acl', 400, '"network-acl" is not a supported event type'],
     [
       '/1.0/events?all-projects=true&project=web',
       400,

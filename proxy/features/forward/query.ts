@@ -28,7 +28,7 @@ const PARSERS: Record<Parameter, (value: string) => Result<string, string>> = {
   type(value) {
     const types = value === '' ? [] : value.split(',');
     const unknown = types.find((type) => !EVENT_TYPES.includes(type));
-    if (unknown !== undefined) return err(`"${unknown.slice(0, 40)}" isn't a supported event type`);
+    if (unknown !== undefined) return err(`"${unknown.slice(0, 40)}" is not a supported event type`);
     return ok(EVENT_TYPES.filter((type) => types.includes(type)).join());
   },
 };

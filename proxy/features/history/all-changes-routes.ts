@@ -40,8 +40,8 @@ export function registerAllChanges(app: FastifyInstance, { clusters, now }: Hist
         tags: ['history'],
         summary: 'List the changes in all clusters within a time range, newest first',
         description:
-          'Like the changes of one cluster, but each includes its cluster key. Filter clusters with cluster, or with label (such as site:vienna). ' +
-          `level selects changes to that cluster status: ${Level.options.join(', ')}.`,
+          'Each change includes its cluster key. Filter clusters with the `cluster` or `label` parameter (a label such as site:vienna). ' +
+          `The \`level\` parameter selects transitions to that cluster status: ${Level.options.join(', ')}.`,
         querystring: Query,
         response: { 200: csvOr(AllChangesResponse), ...LIST_RESPONSES },
       },

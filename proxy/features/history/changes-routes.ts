@@ -15,8 +15,8 @@ export function registerChanges(app: FastifyInstance, deps: HistoryRoutesDeps): 
         tags: ['history'],
         summary: 'List the changes within a time range, newest first',
         description:
-          `from and to (RFC 3339) select up to 400 days; the default is the last day. Values for kind: ${ChangeKind.options.join(', ')}. ` +
-          'text searches the displayed text of each change. limit is 1 to 1000.',
+          `The \`from\` and \`to\` parameters (RFC 3339) select up to 400 days; the default is the last day. Values for \`kind\`: ${ChangeKind.options.join(', ')}. ` +
+          'The `text` parameter searches the displayed text of each change. The `limit` parameter accepts 1 to 1000.',
         querystring: ListQuery,
         response: { 200: csvOr(ChangesResponse), ...LIST_RESPONSES },
       },

@@ -20,8 +20,8 @@ export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): v
         summary:
           'List lifecycle events, finished operations and actions, and raised and cleared warnings within a time range, newest first',
         description:
-          `from and to (RFC 3339) select up to 400 days; the default is the last day. Values for kind: ${OCCURRENCE_KINDS.join(', ')}. ` +
-          'text searches the displayed text of each event. limit is 1 to 1000.',
+          `The \`from\` and \`to\` parameters (RFC 3339) select up to 400 days; the default is the last day. Values for \`kind\`: ${OCCURRENCE_KINDS.join(', ')}. ` +
+          'The `text` parameter searches the displayed text of each event. The `limit` parameter accepts 1 to 1000.',
         querystring: ListQuery,
         response: { 200: csvOr(EventsResponse), ...LIST_RESPONSES },
       },

@@ -51,8 +51,8 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: History
         tags: ['history'],
         summary: 'Get member metrics within a time range, aggregated by step',
         description:
-          'from and to (RFC 3339) select up to 400 days; the default is the last day. Values for metric: ' +
-          `${Object.keys(METRICS).join(', ')}, pool:NAME. Values for step: ${Object.keys(STEPS).join(', ')}, or auto, which selects the ` +
+          'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. Values for `metric`: ' +
+          `${Object.keys(METRICS).join(', ')}, pool:NAME. Values for \`step\`: ${Object.keys(STEPS).join(', ')}, or auto, which selects the ` +
           `smallest step that gives at most ${MAX_STEPS} steps.`,
         querystring: SamplesQuery,
         response: { 200: csvOr(SamplesResponse), ...LIST_RESPONSES },

@@ -30,7 +30,8 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryR
       schema: {
         tags: ['history'],
         summary: 'Get the status history of all members, or of one, within a time range',
-        description: 'from and to (RFC 3339) select up to 400 days; the default is the last day.',
+        description:
+          'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day.',
         querystring: TrailsQuery,
         response: { 200: csvOr(StatusHistory), ...LIST_RESPONSES },
       },

@@ -47,7 +47,7 @@ export function registerUptime(app: FastifyInstance, { clusters, now }: HistoryR
         summary:
           'Get the uptime of the cluster and each member over 1, 30 and 90 days, now or at an earlier time',
         description:
-          'up is a fraction of the recorded time. recorded is the fraction of the range that has data.',
+          'The `up` field is the uptime as a fraction of the recorded time. The `recorded` field is the fraction of the range that has data.',
         querystring: AtQuery,
         response: { 200: Uptime, 304: z.null(), 503: ApiError },
       },

@@ -29,7 +29,7 @@ const DeleteQuery = z.object({ revision: SingleParam });
 const BODY_LIMIT = 64 * 1024;
 const ERROR_RESPONSES = { 400: ApiError, 404: ApiError, 503: ApiError };
 const WRITE_NOTE =
-  ' The body is JSON. Browsers are checked by their Origin; other clients must send the header X-Rollcall: 1.';
+  ' The body is JSON. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 
 export type NotesRoutesDeps = { clusters: Clusters; store: HistoryStore; audit: Audit; now(): number };
 
@@ -73,7 +73,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
         tags: ['notes'],
         summary: 'List notes that overlap a time range, ordered by start time',
         description:
-          'from and to (RFC 3339) default to the last 24 hours. Set deleted=true to include deleted notes.',
+          'The `from` and `to` parameters (RFC 3339) default to the last 24 hours. Set deleted=true to include deleted notes.',
         querystring: NotesQuery,
         response: { 200: NotesResponse, 304: z.null(), ...ERROR_RESPONSES },
       },
@@ -121,7 +121,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Create a note',
-        description: `The text is Markdown. The note covers a time range, or a point in time if toMs is null.${WRITE_NOTE}`,
+        description: `The text is Markdown. The note covers a time range, or a point in time if the \`toMs\` field is null.${WRITE_NOTE}`,
         body: NoteDraft,
         response: { 201: Note, ...ERROR_RESPONSES },
       },
@@ -148,7 +148,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Update a note',
-        description: `revision is the revision being edited. Returns 409 if it is not the latest. Updating a deleted note restores it.${WRITE_NOTE}`,
+        description: `The \`revision\` field identifies the revision being edited. Returns 409 if it is not the latest. Updating a deleted note restores it.${WRITE_NOTE}`,
         body: NoteEdit,
         response: { 200: Note, 409: NoteConflict, ...ERROR_RESPONSES },
       },
@@ -179,7 +179,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
       schema: {
         tags: ['notes'],
         summary: 'Delete a note and keep its revisions',
-        description: `Returns 409 unless revision is the latest revision.${WRITE_NOTE}`,
+        description: `Returns 409 unless the \`revision\` parameter matches the latest revision.${WRITE_NOTE}`,
         querystring: DeleteQuery,
         response: { 200: Note, 409: NoteConflict, 413: ApiError, 415: ApiError, ...ERROR_RESPONSES },
       },
@@ -216,7 +216,7 @@ export function registerNotes(app: FastifyInstance, { clusters, store, audit, no
 const CONFLICT = apiError(
   'conflict',
   'Another user changed this note in the meantime.',
-  'Retry with the latest revision, which is in "note".',
+  'Retry with the latest revision, which is in the "note" field.',
 );
 
 const unknownNote = (id: number): ApiError =>

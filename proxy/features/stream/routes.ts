@@ -51,10 +51,10 @@ export function registerStream(
         tags: ['stream'],
         summary: 'Stream the cluster list and updates of selected clusters as server-sent events',
         description:
-          'Events: hello, clusters, view, delta, beat. Treat the connection as lost after three missed beats. ' +
+          'The event types are `hello`, `clusters`, `view`, `delta` and `beat` (a heartbeat). Treat the connection as lost after three missed heartbeats. ' +
           'Send Last-Event-ID to resume after a disconnect. If that is not possible, the stream starts with full views. ' +
-          'For polling clients, once=1 returns the current events as text/plain and ends the response. ' +
-          'compress=1 enables gzip if the client accepts it.',
+          'For polling clients, `once=1` returns the current events as text/plain and ends the response. ' +
+          'Setting `compress=1` enables gzip if the client accepts it.',
         querystring: Query,
         response: { 200: EVENTS, 400: ApiError, 404: ApiError, 429: ApiError, 503: ApiError },
       },
@@ -100,7 +100,7 @@ export function registerStream(
       if (reply.raw.socket === null) {
         // A pipelined request would wait behind a response that may never end, and would miss the
         // connection's close event.
-        return reply.code(400).send(apiError('pipelined', 'A stream needs a connection of its own.'));
+        return reply.code(400).send(apiError('pipelined', 'A stream requires a dedicated connection.'));
       }
       reply.hijack();
       const renewed = reply.getHeader('set-cookie');

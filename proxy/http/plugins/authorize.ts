@@ -35,7 +35,7 @@ const TOKEN_REFUSED = apiError(
 export const NOT_ALLOWED = apiError(
   'not-allowed',
   'Your role does not allow this.',
-  'The operator role is required. See access in rollcall.yaml.',
+  'The operator role is required. See the "access" section of rollcall.yaml.',
 );
 
 export const DISPLAY_REVOKED = apiError(
@@ -56,7 +56,7 @@ const HEADER_AUTH_ERRORS: Record<HeaderAuthRejection, ApiError> = {
   'no-role': apiError(
     'no-role',
     'The reverse proxy authenticated you, but you have no role in Rollcall.',
-    'An operator can assign a role to you or your group. See access in rollcall.yaml.',
+    'An operator can assign a role to you or your group. See the "access" section of rollcall.yaml.',
   ),
   'doubled-header': apiError(
     'doubled-header',

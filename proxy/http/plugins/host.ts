@@ -27,7 +27,7 @@ export function isAllowedHost(host: string, names: ReadonlySet<string>): boolean
 
 /** 421 Misdirected Request (RFC 9110, 15.5.20). */
 export const MISDIRECTED = 421;
-const REMEDY = 'To allow it, add it to hosts in rollcall.yaml or to ROLLCALL_HOSTS.';
+const REMEDY = 'To allow it, add it to "hosts" in rollcall.yaml or to ROLLCALL_HOSTS.';
 const MAX_HOST_LENGTH = 80;
 
 /** The host is untrusted input, so the message truncates and escapes it. */

@@ -51,7 +51,7 @@ export const historyUnavailable = (failure: StoreFailure): ApiError =>
   apiError(
     'history-unavailable',
     `The history cannot be read: ${failure.message}`,
-    'Live data are still available.',
+    'Live data is still available.',
   );
 
 /** The failure for a configured cluster that has no history. */

@@ -109,7 +109,7 @@ export function FleetTimelinePage() {
         {error !== null && <p className="px-5 py-4 text-soft">{error.message}</p>}
         {data !== undefined && changes.length === 0 && error === null && (
           <p className="px-5 py-6 text-center text-soft">
-            {isPlaceholderData ? 'Loading …' : 'No changes were recorded in this time range.'}
+            {isPlaceholderData ? 'Loading…' : 'No changes were recorded in this time range.'}
           </p>
         )}
         {changes.length > 0 && (

@@ -62,7 +62,7 @@ export function visibilityEffects({ visibility }: Context): Effect[] {
   if (visibility === 'all') return [];
   const text =
     visibility === 'partial'
-      ? 'The identity for actions may not see every instance, so this preview may be incomplete. Grant its group viewer on the server.'
+      ? 'The identity for actions may not see every instance, so this preview may be incomplete. Grant its group the "viewer" entitlement on the server.'
       : 'The instances could not be read, so Rollcall cannot predict what happens to them.';
   return [loss('visibility', text, visibility === 'partial' ? 2 : 3)];
 }

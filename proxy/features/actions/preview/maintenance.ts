@@ -123,7 +123,7 @@ function failureEffects(action: MaintenanceAction, { failure, instances }: Plan,
     return [
       loss(
         'failure',
-        `The restore ${at}. ${member} is then Evacuated again, also if some instances have returned.`,
+        `The restore ${at}. ${member} is then Evacuated again, even if some instances have moved back.`,
       ),
     ];
   const running = instances.flatMap(({ instance, outcome, keepsRunning }) =>

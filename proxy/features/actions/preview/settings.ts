@@ -57,7 +57,7 @@ export function previewSettings(action: SettingsAction, context: Context): Findi
         : allowed(`Updates the group ${action.group}.`);
     }
     case 'remove-group': {
-      if (action.group === 'default') return { refusal: 'The group default cannot be removed.' };
+      if (action.group === 'default') return { refusal: 'The default group cannot be removed.' };
       // The member list was just read, and the group list may be older.
       const members = snapshot.members.flatMap(({ server_name, groups }) =>
         groups.includes(action.group) ? server_name : [],
@@ -73,6 +73,6 @@ export function previewSettings(action: SettingsAction, context: Context): Findi
     case 'acknowledge-warning':
       return allowed('The warning stays listed and no longer counts as new.');
     case 'delete-warning':
-      return allowed('Deletes the warning. It reappears if its cause does.');
+      return allowed('Deletes the warning. It reappears if the problem occurs again.');
   }
 }

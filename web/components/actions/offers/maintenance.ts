@@ -6,7 +6,7 @@ import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
 import type { Field, FieldOption, Offer, OfferContext } from './offer.ts';
 
 const MODES: readonly (FieldOption & { value: EvacuationMode })[] = [
-  { value: 'auto', label: 'Auto', description: 'Follow each instance’s cluster.evacuate.' },
+  { value: 'auto', label: 'Auto', description: 'Use each instance’s cluster.evacuate setting.' },
   { value: 'migrate', label: 'Migrate', description: 'Stop, move and restart instances.' },
   { value: 'live-migrate', label: 'Live-migrate', description: 'Move instances while they keep running.' },
   { value: 'stop', label: 'Stop', description: 'Stop instances and leave them in place.' },

@@ -43,7 +43,7 @@ export function RunFailure({ run }: { run: ActionRun }) {
           {placements.length === 0 &&
             progress !== null &&
             progress.total > 0 &&
-            `${progress.done} of ${progress.total} instances were done. `}
+            `${progress.done} of ${progress.total} instances were processed. `}
           {member !== undefined && (
             <>
               <UntrustedText text={name} /> is now{' '}
@@ -52,8 +52,8 @@ export function RunFailure({ run }: { run: ActionRun }) {
           )}
         </p>
         {placements.length > 0 && (
-          <div role="group" aria-label="Instances when it ended" className="mt-1 text-sm">
-            <p className="text-faint">Instances when it ended</p>
+          <div role="group" aria-label="Instance locations afterward" className="mt-1 text-sm">
+            <p className="text-faint">Instance locations afterward</p>
             <dl className="grid grid-cols-[fit-content(50%)_minmax(0,1fr)] gap-x-4">
               {groupPlacements(placements, name).map((group) => (
                 <PlacementRow key={`${group.location} ${group.status}`} group={group} />

@@ -41,7 +41,10 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
   const clusterExists = cluster === null || names.some(({ key }) => key === cluster);
   return (
     <form className="flex flex-col gap-5" onSubmit={(event) => event.preventDefault()}>
-      <Field label="Cluster" hint="With all clusters, the one with the worst status gets the most space.">
+      <Field
+        label="Cluster"
+        hint="When all clusters are shown, the one with the worst status gets the most space."
+      >
         {(ids) => (
           <select
             {...ids}
@@ -88,7 +91,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
         label="Theme"
         name="theme"
         problem={problemOf('theme')}
-        hint="Dark is easier on eyes and screens."
+        hint="The dark theme is easier on eyes and screens."
       >
         {(ids) => (
           <OptionSelect
