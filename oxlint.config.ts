@@ -207,6 +207,8 @@ export default defineConfig({
     },
     // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },
+    // The fallback script must run in ES5 browsers.
+    { files: ['web/fallback/*.js'], rules: { 'no-var': 'off', 'unicorn/prefer-add-event-listener': 'off' } },
     // The launcher runs on Node 18, which has no toSorted.
     { files: ['*.mjs', 'bin/*.mjs'], rules: { 'unicorn/no-array-sort': 'off' } },
     ...roots,

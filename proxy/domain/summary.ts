@@ -317,7 +317,7 @@ function actionLines(occurrences: readonly Occurrence[]): SummaryEntry[] {
   const others = actions.slice(MAX_ACTIONS);
   return [
     ...actions.slice(0, MAX_ACTIONS).map((each) => line(describeAction(each.action), [each])),
-    ...(others.length === 0 ? [] : [line(`${counted(others.length, 'more operator action')}`, others)]),
+    ...(others.length === 0 ? [] : [line(counted(others.length, 'more operator action'), others)]),
   ];
 }
 

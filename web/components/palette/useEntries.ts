@@ -81,14 +81,14 @@ export function useEntries(typed: string): Entries {
     nowMs,
   };
   const mayAct = offerContext !== undefined && actions?.refusal === null;
-  const actions = useStableValue(mayAct ? clusterPaletteActions(offerContext, member) : null);
+  const paletteActions = useStableValue(mayAct ? clusterPaletteActions(offerContext, member) : null);
   const queryActions = useStableValue(
     mayAct ? actionsForQuery(typed, instancesResponse?.value ?? [], offerContext, member) : [],
   );
   const baseIndex = useMemo(() => {
     const here = { cluster, member, past: at !== 'live' };
-    return toIndex(allEntries({ clusters, instances, here, actions, loggedIn, paths }));
-  }, [clusters, instances, cluster, member, at, actions, loggedIn, paths]);
+    return toIndex(allEntries({ clusters, instances, here, actions: paletteActions, loggedIn, paths }));
+  }, [clusters, instances, cluster, member, at, paletteActions, loggedIn, paths]);
   const index = useMemo(
     () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
     [baseIndex, queryActions],
