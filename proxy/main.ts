@@ -2,11 +2,9 @@
  * The entry point: parses the command line, runs the command and sets the exit code. Only this file controls
  * `process`.
  */
-import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import { z } from 'zod';
 import { check, formatWarnings, configErrorOutput } from './cli/check.ts';
 import { type CommandLine, parseCommandLine } from './cli/command-line.ts';
 import { listenErrorOutput } from './cli/listen-error.ts';
@@ -24,6 +22,7 @@ import { createLog } from './log.ts';
 import { err } from './result.ts';
 import { type Service, serve } from './app/serve.ts';
 import { checkConfigChange } from './app/config-change.ts';
+import { VERSION } from './version.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const IN_MEMORY = ':memory:';
@@ -36,10 +35,6 @@ const SHUTDOWN_TIMEOUT_MS = 5000;
 const DUPLICATE_SIGNAL_WINDOW_MS = 1000;
 const DATA_IN_USE_HINT =
   'stop that process, or choose another directory with ROLLCALL_DATA or "data" in rollcall.yaml';
-
-const { version } = z
-  .object({ version: z.string() })
-  .parse(JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')));
 
 /**
  * Escapes control characters, because the output can contain untrusted names of clusters, files and servers.
@@ -88,7 +83,7 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
       config: served,
       port,
       log,
-      version,
+      version: VERSION,
       staticDir: join(ROOT, 'dist'),
       readSettings,
       replace(read) {
@@ -176,7 +171,7 @@ function startupMessage({ clusters, source }: Config, { url }: Service): string 
     clusters.length === 0
       ? 'DEMO: no cluster is configured, so this is a simulated one. See README.md to connect your own.'
       : `Clusters from ${source}: ${clusters.map(({ name }) => name).join(', ')}.`;
-  return `${summary}\nRollcall ${version} is at ${url} (Ctrl-C stops it)\n`;
+  return `${summary}\nRollcall ${VERSION} is at ${url} (Ctrl-C stops it)\n`;
 }
 
 function closeOnSignal(running: Pick<Service, 'close'>): void {
@@ -257,6 +252,6 @@ async function runCommand({ command, given }: Extract<CommandLine, { kind: 'run'
   print(await commands.history(command, { config, given, pid, cwd, out: process.stdout }));
 }
 
-const commandLine = parseCommandLine(process.argv.slice(2), version);
+const commandLine = parseCommandLine(process.argv.slice(2), VERSION);
 if (commandLine.kind === 'print') print(commandLine.output);
 else await runCommand(commandLine);
