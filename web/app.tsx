@@ -42,13 +42,15 @@ export const createQueryClient = (): QueryClient =>
   new QueryClient({
     defaultOptions: {
       queries: {
-        // The stream delivers updates and reports its own failures.
+        // Automatic refetching is unnecessary, because the event stream delivers updates and reports its own
+        // failures.
         refetchOnMount: false,
         refetchOnWindowFocus: false,
         refetchOnReconnect: false,
         retry: false,
         networkMode: 'always',
-        // Deltas already preserve unchanged objects. A deep comparison of 1,000 members would drop a frame.
+        // Stream updates already reuse unchanged objects, and a deep comparison of 1,000 members would make
+        // the page stutter.
         structuralSharing: false,
       },
     },

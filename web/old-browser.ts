@@ -1,6 +1,6 @@
 /** Must be imported first. The check for unsupported browsers is in web/fallback/fallback.js. */
 
-// The app has started, although its data may still be loading.
+// Remove the "not started" notice, because the scripts are running now, even if the data is still loading.
 document.getElementById('not-started')?.remove();
 
 // Polyfill for Safari 17 and Chrome 125 or earlier.

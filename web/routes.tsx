@@ -159,7 +159,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
               ],
             },
             {
-              // The navigation menu on these pages links to a cluster.
+              // These pages need the cluster list because their navigation menu links to a cluster.
               loader: loadClusters,
               shouldRevalidate: () => false,
               children: [
@@ -196,7 +196,8 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
       lazy: async () => ({ Component: (await import('./pages/wall/WallFrame.tsx')).WallFrame }),
       children: [
         {
-          // Comes from the same file as the frame, so it is available whenever the frame has loaded.
+          // The error boundary is in the same module as `WallFrame`, so it is available whenever `WallFrame`
+          // has loaded.
           lazy: async () => ({
             ErrorBoundary: (await import('./pages/wall/WallFrame.tsx')).WallFailed,
           }),

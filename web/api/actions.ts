@@ -1,4 +1,3 @@
-/** The helper for write requests, and the mutations for notes. */
 import { type QueryClient, mutationOptions } from '@tanstack/react-query';
 import type * as z from 'zod/mini';
 import { Note } from '~wire/history.ts';
@@ -26,7 +25,10 @@ export const send = <T>(
     signal: new AbortController().signal,
   });
 
-/** Also runs after a failure, which can be a conflict with another user's change. */
+/**
+ * Refetches the cluster's notes. This also runs after a failed write, because another user may have changed
+ * the note.
+ */
 const invalidate = (client: QueryClient, cluster: string): Promise<void> =>
   client.invalidateQueries({ queryKey: notesKey(cluster) });
 

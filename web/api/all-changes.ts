@@ -1,4 +1,4 @@
-/** Changes across all clusters, newest first. */
+/** Queries the changes in all clusters, newest first. */
 import { queryOptions } from '@tanstack/react-query';
 import { AllChangesResponse } from '~wire/history.ts';
 import type { FleetFilter } from '../url/fleet.ts';
@@ -6,8 +6,8 @@ import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 
 /**
- * `newest` is the ID of the latest change, so that a range that extends to now is refetched. Null for a past
- * range.
+ * `newest` is the ID of the latest change. It is part of the query key, so a new change triggers a refetch.
+ * It is null for a range in the past.
  */
 type AllChangesParams = TimeRange & { newest: number | null; limit: number; filter: FleetFilter };
 

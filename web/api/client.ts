@@ -8,12 +8,11 @@ z.config({ jitless: true });
 const DEFAULT_TIMEOUT_MS = 10_000;
 
 /**
- * `unreachable` is a network error or timeout. `refused` is an error response from the proxy. `garbled` is a
- * response that does not match the schema.
+ * The ways a request can fail: a network error or timeout (`unreachable`), an error response from the proxy
+ * (`refused`), or a response that does not match the schema (`garbled`).
  */
 export type ProxyFailureKind = 'unreachable' | 'refused' | 'garbled';
 
-/** Details from the proxy's error response. */
 type ErrorDetails = { code: string | null; remedy: string | null; retryAfterS: number | null };
 
 /** A failed request to the proxy. The message is shown to the user. */

@@ -17,7 +17,7 @@ const pathOf = (cluster: string): string => `${apiPaths.cluster(cluster)}/action
 /** The configuration rarely changes, and the proxy checks permissions again for every action. */
 const STALE_TIME_MS = 60_000;
 
-/** Whether the user may run actions on the cluster, and the runs of the last 24 hours. */
+/** Queries whether the user may start actions on the cluster, and which actions ran in the last 24 hours. */
 export const actionsQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster],
@@ -26,7 +26,7 @@ export const actionsQuery = (cluster: string) =>
     refetchOnMount: true,
   });
 
-/** The unused join tokens. */
+/** Queries the cluster's join tokens that have not been used yet. */
 export const joinTokensQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster, 'join-tokens'],
@@ -37,7 +37,10 @@ export const joinTokensQuery = (cluster: string) =>
   });
 
 const PREVIEW_REFRESH_MS = 15_000;
-/** Longer than for other reads, because a preview lists all instances of the cluster. */
+/**
+ * Previews get a longer timeout than other requests, because the proxy must list all instances of the
+ * cluster.
+ */
 const PREVIEW_TIMEOUT_MS = 30_000;
 const DEBOUNCE_MS = 300;
 
@@ -63,8 +66,8 @@ export const previewQuery = (cluster: string, action: Action | null, debounce: b
   });
 
 /**
- * The preview of an edit that changes nothing, for its `current` settings. Once loaded it is never refreshed in the
- * background, because its ETag must stay that of the values in the form.
+ * Loads the current settings of a member or group by previewing an edit that changes no field. The result is
+ * never refreshed in the background, because its ETag must match the values in the form.
  */
 export const currentSettingsQuery = (cluster: string, unchangedEdit: Action) =>
   queryOptions({

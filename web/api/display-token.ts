@@ -1,4 +1,3 @@
-/** Handles the token in the display link that opened this tab. */
 import { parseDisplayToken } from '../url/display-link.ts';
 
 /** The token is stored until the proxy accepts it, because the wall may reload before then. */

@@ -11,7 +11,7 @@ const KEY = ['displays'];
 
 const invalidate = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
 
-/** Newest first. */
+/** Queries the display links, newest first. */
 export const displaysQuery = () =>
   queryOptions({
     queryKey: KEY,

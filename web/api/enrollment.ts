@@ -1,4 +1,3 @@
-/** Enrolls a cluster from the web UI. */
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import { ClustersResponse } from '~wire/api.ts';
 import { Enrollment, type EnrollmentDraft, EnrollmentOffer } from '~wire/enrollment.ts';

@@ -1,4 +1,4 @@
-/** Applies stream frames to the query cache and the clock. */
+/** Applies messages from the server-sent event stream to the query cache and the clock. */
 import type { QueryClient } from '@tanstack/react-query';
 import type { StreamEvents } from '~wire/api.ts';
 import type { ClusterView } from '~wire/delta.ts';
@@ -18,8 +18,8 @@ export function applyClustersFrame(
 }
 
 /**
- * Does not sync the clock, because the proxy reuses a view frame for many clients and its `nowMs` can be
- * seconds old.
+ * Stores a full cluster view from the stream. The clock is not synchronized here, because the proxy sends the
+ * same message to many clients and its `nowMs` can be several seconds old.
  */
 export function applyViewFrame({ queryClient }: FrameSinks, { cluster, view }: StreamEvents['view']): void {
   storeView(queryClient, cluster, cachedView(queryClient, cluster), view);

@@ -11,11 +11,14 @@ import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 
 const CACHED = { staleTime: Infinity, gcTime: 5 * 60_000 } as const;
-/** The key of a live range changes as the range grows, so old results are never reused. */
+/**
+ * The query key of a range that ends now changes whenever new data arrives, so caching old results is
+ * useless.
+ */
 const UNCACHED = { staleTime: Infinity, gcTime: 0 } as const;
 
 export const PAGE_SIZE = 1000;
-/** More items could not be distinguished on the timeline or in a list. */
+/** Loading stops at this many items, because the timeline could not display more of them legibly. */
 const MAX_ITEMS = 5000;
 
 /**
@@ -24,12 +27,14 @@ const MAX_ITEMS = 5000;
  */
 export type PagedList<T> = { items: readonly T[]; cutAtMs: number | null; unreadable: number };
 
-/** `tail` identifies the latest data of a range that extends to now. Null for a past range. */
+/**
+ * For a range that ends now, `tail` is a cache key that changes when new data arrives. It is null for a range
+ * in the past.
+ */
 export type QueryRange = TimeRange & { tail: string | null };
 
 const topicOf = (topic: string, { tail }: QueryRange): string => (tail === null ? `past-${topic}` : topic);
 
-/** The status history of all members. */
 export const rangeStatusHistoryQuery = (cluster: string, { fromMs, toMs, tail }: QueryRange) =>
   queryOptions({
     queryKey: ['cluster', cluster, topicOf('trails', { fromMs, toMs, tail }), 'range', fromMs, toMs],

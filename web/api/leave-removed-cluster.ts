@@ -16,7 +16,7 @@ import { withBasePath, pagePath } from '../url/base-path.ts';
  */
 const CHECK_AFTER_MS = 30_000;
 
-/** The clusters with an active live query. */
+/** Returns the keys of the clusters whose live data the page currently shows. */
 const keysOnPage = (queryClient: QueryClient): unknown[] =>
   queryClient
     .getQueryCache()
@@ -24,9 +24,9 @@ const keysOnPage = (queryClient: QueryClient): unknown[] =>
     .map(({ queryKey }) => queryKey[1]);
 
 /**
- * Call this when the stream fails, because the proxy rejects a stream for a removed cluster. If the demo
- * ended, goes to the start page. If another cluster was removed, reloads to show the not-found page. The
- * enrollment page navigates on its own.
+ * Navigates away if the page's cluster was removed: to the start page if the demo ended, otherwise to the
+ * not-found page. Call this when the stream fails, because the proxy rejects streams for removed clusters.
+ * The enrollment page handles its own navigation.
  */
 export async function leaveRemovedCluster(queryClient: QueryClient, lostForMs: number): Promise<void> {
   const cached = queryClient.getQueryData(clustersQuery().queryKey)?.clusters ?? [];

@@ -68,7 +68,7 @@ export function useFollow(cluster: string): void {
   useEffect(() => live.follow(cluster), [live, cluster]);
 }
 
-/** Controls the reload after a proxy upgrade. */
+/** Returns the object that controls when the page reloads after a proxy upgrade. */
 export function useUpdates(): Updates {
   return useSources().updates;
 }

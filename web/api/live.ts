@@ -12,8 +12,8 @@ import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } 
 import type { ProxyClock } from '../lib/clock.ts';
 
 /**
- * The state of the connection to the proxy. `atMs` and `sinceMs` are the proxy's time at the last frame, or
- * null if none has arrived. `garbled` means that frames fail validation.
+ * The state of the connection to the proxy. Timestamps are the proxy's time at the last stream message, or
+ * null if none has arrived. The cause `garbled` means that messages fail validation.
  */
 export type Connection =
   | { state: 'opening' }
@@ -31,7 +31,7 @@ export type Live = {
   subscribe(listener: () => void): () => void;
   /** Sets the clock from a timestamp in a fresh response, unless it is already synchronized. */
   initClock(proxyMs: number): void;
-  /** Reconnects if no frame has arrived for too long, as after a sleep. */
+  /** Reconnects if no message has arrived for too long, for example after the computer was asleep. */
   check(): void;
   /** Closes the SSE connection and falls back to polling, to free a connection for other tabs. */
   fallBackToPolling(): void;
@@ -47,8 +47,8 @@ export type FrameSource = {
 };
 
 /**
- * SSE (`stream`) or polling (`asked`). Polling is the fallback when an intermediary such as a virus scanner
- * buffers the stream, or when other tabs use up the browser's connections.
+ * How updates are received: server-sent events (`stream`) or polling (`asked`). Polling is the fallback when
+ * software such as a virus scanner buffers the stream, or when other tabs use up the browser's connections.
  */
 export type StreamTransport = 'stream' | 'asked';
 
@@ -58,20 +58,20 @@ export type LiveDeps = FrameSinks & {
   /** Returns a number from 0 to 1. */
   random(): number;
   /**
-   * Called when a stream failure may mean an expired or missing session. The argument is whether any frame
-   * has been received.
+   * Called when the stream may have failed because the session is missing or expired. `hasFrames` is true if
+   * the stream has delivered any message.
    */
   onPossibleLogout(hasFrames: boolean): void;
   /**
-   * Called when the proxy's build differs from the page's. `unreadable` is true if its frames also fail
-   * validation.
+   * Called when the proxy runs a different build than this page. `unreadable` is true if the page also cannot
+   * parse the proxy's messages.
    */
   onOutdated(unreadable: boolean): void;
   /** The user from the server-rendered page, if any. */
   viewer?: SessionViewer | null;
 };
 
-/** The expected heartbeat interval until the `hello` frame provides the real one. */
+/** The heartbeat interval to assume until the proxy sends the actual one in its `hello` message. */
 const DEFAULT_BEAT_MS = 2000;
 /** While polling, retry SSE at this interval, because the cause of the fallback may be gone. */
 const SSE_RETRY_INTERVAL_MS = 5 * 60_000;
@@ -93,7 +93,7 @@ export function createLive(deps: LiveDeps): Live {
   let isOutdated = false;
   let isClockSynced = false;
   let transport: StreamTransport = 'stream';
-  /** Whether the current connection has received a frame. */
+  /** Whether the current connection has received a message. */
   let hasFrames = false;
   let retryTimer: ReturnType<typeof setTimeout> | undefined;
   let trialTimer: ReturnType<typeof setTimeout> | undefined;
@@ -118,15 +118,15 @@ export function createLive(deps: LiveDeps): Live {
     const everConnected = lastFrameAtMs !== null;
     if ((viewer !== null || !everConnected) && cause === 'silent') onPossibleLogout(everConnected);
     failures += 1;
-    // If SSE failed before its first frame, polling may still work.
+    // If SSE failed before its first message, polling may still work.
     const next = transport === 'stream' && !hasFrames ? 'asked' : 'stream';
     retryTimer = setTimeout(() => start(next), backOffMs(failures, random()));
     setConnection({ state: 'lost', sinceMs: lastFrameAtMs, cause });
   };
 
   /**
-   * The first sync can make the clock jump. Shift the time of the last frame with it, so that the timeout is
-   * unaffected.
+   * The first synchronization can make the clock jump. Shift `lastActivityMs` by the same amount, so that the
+   * jump does not affect the timeout.
    */
   const setClock = (proxyMs: number): void => {
     isClockSynced = true;
@@ -149,7 +149,7 @@ export function createLive(deps: LiveDeps): Live {
       if (trial === opened) start('stream');
     });
     opened.addEventListener('error', () => opened.close());
-    // Close a silent trial, because it occupies a connection that other tabs may need.
+    // Close the trial connection if it receives no message, because other tabs may need the connection.
     trialTimer = setTimeout(() => {
       opened.close();
       trialTimer = setTimeout(() => tryStream(streamUrl), SSE_RETRY_INTERVAL_MS);
@@ -181,7 +181,7 @@ export function createLive(deps: LiveDeps): Live {
       beatMs = frame.beatMs;
       viewer = frame.viewer ?? null;
       setClock(frame.nowMs);
-      // After a proxy upgrade, this page may not be able to parse the frames.
+      // After a proxy upgrade, this page may not be able to parse the proxy's messages.
       if (build !== null && frame.build !== null && frame.build !== build) {
         isOutdated = true;
         onOutdated(false);
@@ -191,8 +191,8 @@ export function createLive(deps: LiveDeps): Live {
     });
     on('clusters', STREAM_EVENTS.clusters, (frame) => {
       applyClustersFrame({ queryClient, clock }, frame);
-      // Reset here and not on `hello`, so that the backoff still applies if the proxy sends invalid frames
-      // after it.
+      // Reset the failure count here and not on `hello`, so that the backoff still grows if the proxy sends
+      // invalid messages after `hello`.
       failures = 0;
       return true;
     });
@@ -247,8 +247,8 @@ export function createLive(deps: LiveDeps): Live {
     },
     check() {
       if (source === null || clock.nowMs() - lastActivityMs <= MAX_MISSED_POLLS * beatMs) return;
-      // A stream with no frames yet may be buffered, and a hidden tab polls late. Neither means that the
-      // proxy is down, so poll now.
+      // Two kinds of timeout do not mean that the proxy is down: an SSE stream with no messages yet may be
+      // buffered, and a hidden tab delays its polls. In both cases, poll immediately.
       if (hasFrames === (transport === 'asked')) start('asked');
       else markLost('silent');
     },

@@ -45,7 +45,7 @@ export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
     ...CACHE_OPTIONS,
   });
 
-/** The range ends at `at`. */
+/** Queries a member's metrics for the time range that ends at `at`. */
 export const seriesQuery = (cluster: string, member: string, range: SeriesRange, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'series', member, range),

@@ -16,8 +16,8 @@ const MAX_WINDOW_MS = 300 * 24 * 3_600_000;
 const PAGE_SIZE = 1000;
 
 /**
- * `firstMs` is the start of the history. `last` is the ID of the latest change, so that a new change triggers
- * a refetch.
+ * `firstMs` is the start of the recorded history. `last` is the ID of the latest change, and is part of the
+ * query key so that a new change triggers a refetch.
  */
 type NextChangeParams = { atMs: number; firstMs: number | null; nowMs: number; last: number | null };
 

@@ -16,7 +16,8 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   const invalidate = (topic: string, ...rest: string[]): void =>
     invalidateKey(queryClient, ['cluster', key, topic, ...rest]);
   const [previousPolls, nextPolls] = [before.snapshot.rings, after.snapshot.rings];
-  // Denied or unsupported data has no timestamp that could change, so compare the poll status too.
+  // If a poll is denied or unsupported, its data has no timestamp that could change, so compare the poll
+  // status too.
   const statusChanged = (name: keyof SlowPolls): boolean =>
     previousPolls[name].status !== nextPolls[name].status;
   const [stateChanged, resourcesChanged] = [
@@ -72,7 +73,9 @@ function statusHistoryGrew(before: ClusterView, after: ClusterView): boolean {
   });
 }
 
-/** A comparable summary of the member's reported status and probe at the time of the snapshot. */
+/**
+ * Encodes the member's reported status and probe result as a string, so that two snapshots can be compared.
+ */
 const sourceStates = (member: Member, snapshot: ClusterSnapshot): string => {
   const atMs = snapshot.observedAtMs;
   const { state, slow } = probeStatusOf(member.probe, snapshot, atMs);

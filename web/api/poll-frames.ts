@@ -1,4 +1,4 @@
-/** Polls for stream frames when the page cannot keep an SSE connection open. */
+/** Polls for stream messages when the page cannot keep an SSE connection open. */
 
 const POLL_INTERVAL_MS = 2000;
 const TIMEOUT_MS = 10_000;
@@ -7,7 +7,7 @@ const TIMEOUT_MS = 10_000;
 const FRAME = /^event: (.+)\n(?:id: (.+)\n)?data: (.+)$/gm;
 
 /**
- * Polls the stream's `url` and calls `onFrame` for each frame until `closed` aborts. Rejects on a network
+ * Polls the stream's `url` and calls `onFrame` for each message until `closed` aborts. Rejects on a network
  * error, timeout or error status.
  */
 export async function pollFrames(

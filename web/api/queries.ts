@@ -11,8 +11,8 @@ import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 
 /**
- * The stream updates only the clusters on the page, so evict the others before they could be mistaken for
- * live data.
+ * The stream updates only the clusters on the current page. Evict other clusters from the cache quickly, so
+ * that their old data is never shown as live.
  */
 const GC_TIME_MS = 5000;
 
@@ -28,7 +28,10 @@ export const clustersQuery = (at: At = 'live') =>
     gcTime: Infinity,
   });
 
-/** A live or historical cluster view. `moment` describes the quality of historical data. */
+/**
+ * A cluster's live or historical state. For historical data, `moment` indicates whether Rollcall was
+ * recording at that time.
+ */
 export type ClusterViewAt = ClusterView & { moment?: HistoryPoint | null };
 
 export const clusterQuery = (key: string, at: At = 'live') =>

@@ -1,4 +1,3 @@
-/** The data for the Settings page. Operators only. */
 import { queryOptions } from '@tanstack/react-query';
 import { SettingsResponse } from '~wire/settings.ts';
 import { ProxyFailure, get } from './client.ts';

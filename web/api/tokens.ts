@@ -10,7 +10,7 @@ const KEY = ['tokens'];
 
 const invalidate = (client: QueryClient): Promise<void> => client.invalidateQueries({ queryKey: KEY });
 
-/** Newest first. */
+/** Queries the API tokens, newest first. */
 export const tokensQuery = () =>
   queryOptions({
     queryKey: KEY,

@@ -7,7 +7,6 @@ export type Updates = {
   hold(): () => void;
   /** When the pending update was detected, or null if there is none. */
   waitingSinceMs(): number | null;
-  /** Reloads immediately. */
   apply(): void;
 };
 

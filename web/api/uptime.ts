@@ -7,8 +7,8 @@ import { get } from './client.ts';
 import { keyOf } from './queries.ts';
 
 /**
- * The poll interval grows with the recorded time, because one more minute matters in the first hour but not
- * after a day.
+ * The refetch interval grows with the length of the history, because one more minute changes the uptime
+ * visibly in the first hour but not after a day.
  */
 const MAX_INTERVAL_MS = 5 * 60_000;
 const MIN_INTERVAL_MS = 5000;

@@ -24,7 +24,8 @@ const NONE: readonly RecordedEvent[] = [];
 
 /** Status changes and lifecycle events, newest first. */
 export function ActivityFeed({ changes, events = NONE, nowMs, member, className = '' }: ActivityFeedProps) {
-  // Fold before filtering: the events of one move come from two members.
+  // Merge the events of each instance move before filtering by member, because they come from two different
+  // members.
   const shown = useMemo(
     () => foldMoves(events).filter((event) => member === undefined || involvesMember(event, member)),
     [events, member],
@@ -90,7 +91,7 @@ function Events({ events, member, nearby }: EventsProps) {
 function EventOrigin({ event, member }: { event: RecordedEvent; member: string | undefined }) {
   const { action, source, location, project, requestor, movedTo } = event;
   const actor = actorOf(event);
-  // The label of an instance includes its project.
+  // Do not show the project for an instance, because the instance's label already includes it.
   const projectLabel = project === 'default' || source.startsWith('/1.0/instances/') ? null : project;
   const otherMember = location === member || (action === MIGRATED && movedTo === undefined) ? null : location;
   if (actor === null && projectLabel === null && otherMember === null) return null;

@@ -103,7 +103,6 @@ export function AppHeader() {
   );
 }
 
-/** The Rollcall logo. */
 function Logo() {
   return (
     <svg aria-hidden="true" viewBox="0 0 16 16" className="size-5">

@@ -2,7 +2,7 @@ import { CopyButton } from '../ui/CopyButton.tsx';
 
 type CommandLineProps = {
   description: string;
-  /** Null if a name in the command contains control characters. */
+  /** The command text, or null if it cannot be shown safely because a name contains control characters. */
   command: string | null;
 };
 

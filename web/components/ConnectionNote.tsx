@@ -6,8 +6,8 @@ import { StatusShape } from './StatusShape.tsx';
 type ConnectionNoteProps = {
   observedAtMs: number | null;
   /**
-   * `probes` means that the member list is stale but the probes are live, as during a leader election. `past`
-   * means that the page shows history.
+   * How current the data is. The value is `probes` if the member list is stale but probe results are current,
+   * as during a leader election, and `past` if the page shows history.
    */
   freshness: 'live' | 'probes' | 'old' | 'past';
   nowMs: number;

@@ -12,7 +12,7 @@ const group = 'flex items-center rounded-sm border border-line p-px text-sm';
 const choice =
   'flex h-6 items-center rounded-[2px] px-1.5 text-soft hover:bg-hover hover:text-ink aria-pressed:bg-accent-tint aria-pressed:text-accent';
 
-/** The time zone and theme switches. */
+/** Lets the user choose the time zone and the theme. */
 export function DisplaySwitches() {
   const display = useDisplay();
   return (

@@ -11,8 +11,8 @@ import { pagePaths } from '../url/paths.ts';
 type DownInstancesProps = { cluster: string; member: Member; memberLabel: ReactNode };
 
 /**
- * Counts the instances that were running when a member went offline. Uses history, because the cluster soon
- * reports all of them as Error.
+ * Counts the instances that were running when a member went offline. The count comes from the history,
+ * because the cluster soon reports all instances of an offline member as Error.
  */
 export function DownInstances({ cluster, member, memberLabel }: DownInstancesProps) {
   const display = useDisplay();

@@ -19,7 +19,7 @@ export function Fact({ label, children }: { label: string; children: ReactNode }
   );
 }
 
-/** A value that is untrusted text from the cluster. */
+/** A labeled value that contains untrusted text from the cluster. */
 export function TextFact({ label, text }: { label: string; text: string | null }) {
   return (
     <Fact label={label}>

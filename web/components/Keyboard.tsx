@@ -24,8 +24,9 @@ const LOAD_ERROR = 'Failed to load: Rollcall is unreachable. Reload the page whe
 const NOTICE_DURATION_MS = 8000;
 
 /**
- * Handles the global keyboard shortcuts and lazy-loads their dialogs. `pressed` contains the events that
- * occurred while this module was loading. `onRead` is called once its own listeners are attached.
+ * Handles the global keyboard shortcuts and lazy-loads their dialogs. It first replays the events in
+ * `pressed`, which occurred while this module was loading, and calls `onRead` once its listeners are
+ * attached.
  */
 export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRead(): void }) {
   const navigate = useNavigate();
@@ -141,7 +142,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   const act = useEffectEvent(runShortcut);
   const tryBufferKey = useEffectEvent(bufferKey);
 
-  // These run here because this module loads after the first page and they are not urgent.
+  // Icon preloading and notifications are not urgent, so they start in this lazy-loaded component.
   useEffect(preloadIcons, []);
   useNotifications();
 

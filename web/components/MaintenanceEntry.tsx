@@ -10,7 +10,7 @@ const MAX_VISIBLE_STEPS = 8;
 type MaintenanceEntryProps = {
   group: MaintenanceGroup;
   nearby: NearbyInstances;
-  /** The member whose page this is. Its name is omitted. */
+  /** Set on a member's page, so that the entry does not repeat the member's name. */
   member: string | undefined;
 };
 

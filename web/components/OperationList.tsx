@@ -15,7 +15,7 @@ type OperationListProps = {
   operations: readonly Operation[];
   cluster: string;
   nowMs: number;
-  /** The member whose page this is. Its name is omitted. */
+  /** Set on a member's page, so that the list does not repeat the member's name. */
   member?: string;
 };
 

@@ -7,7 +7,7 @@ type PollStatusNoteProps = {
   part: PartState;
   cluster: ClusterIdentity;
   nowMs: number;
-  /** Overrides the topic's default noun in the message, for example "load". */
+  /** Replaces the default name of the missing data in the message, for example with "load". */
   subject?: string;
   className?: string;
 };

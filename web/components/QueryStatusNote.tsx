@@ -4,11 +4,13 @@ import type { PollTopic } from '../lib/poll-messages.ts';
 import { PollStatusNote } from './PollStatusNote.tsx';
 
 export type QueryStatusNoteProps = {
-  /** The query to the proxy. `part` is the poll state in its response. */
+  /**
+   * The browser's request to the proxy. The status of the proxy's own request to the cluster is in `part`.
+   */
   query: Pick<UseQueryResult, 'error' | 'data'>;
   part: PartState | undefined;
   topic: PollTopic;
-  /** Overrides the topic's default noun in the message. */
+  /** Replaces the default name of the missing data in the message. */
   subject?: string;
   cluster: ClusterIdentity;
   nowMs: number;

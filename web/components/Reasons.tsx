@@ -12,7 +12,7 @@ type ReasonsProps = {
   className: string;
 };
 
-/** The reasons for a verdict. Notices are muted. */
+/** Lists the reasons for a health verdict. Informational reasons are shown in a muted color. */
 export function Reasons({ reasons, nowMs, ofMember = false, className }: ReasonsProps) {
   if (reasons.length === 0) return null;
   return (

@@ -9,7 +9,7 @@ type RevokeDialogProps<T> = {
   of: { id: string; name: string };
   revoke: UseMutationOptions<T, Error, { id: string }>;
   onClose(): void;
-  /** Describes the consequences. */
+  /** Text that explains the consequences of the revocation. */
   children: ReactNode;
 };
 

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 
 type SparklineProps = {
-  /** Oldest first. Null means that the step has no data. */
+  /** One value per time step, oldest first. Null means that there is no data for that step. */
   values: readonly (number | null)[];
-  /** The lowest allowed maximum of the y-axis, so that small variations look small. */
+  /** The y-axis extends at least to this value, so that small variations look small. */
   atLeast: number;
   className?: string;
 };

@@ -4,7 +4,7 @@ import { Timestamp } from './Timestamp.tsx';
 import { StatusShape } from './StatusShape.tsx';
 import type { ClusterDashboard } from './useDashboard.ts';
 
-/** With these reasons there is no data yet, so it cannot be stale. */
+/** These reason codes mean that no data has arrived yet, so there is no stale data to warn about. */
 const NO_DATA_YET_CODES: ReadonlySet<ReasonCode> = new Set(['waiting', 'not-clustered']);
 
 /** Warns that the data is stale, with the time of the last update and the connection that failed. */

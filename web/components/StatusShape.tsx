@@ -54,7 +54,7 @@ export const probeShape = ({ state, slow }: ProbeStatus): StatusShapeKind =>
 
 type StatusShapeProps = { shape: StatusShapeKind; past?: boolean; className?: string };
 
-/** A status icon, gray if `past` is set. It needs a text label next to it. */
+/** Draws a status icon, in gray if `past` is set. Always show a text label next to the icon. */
 export function StatusShape({ shape, past = false, className = 'size-3.5' }: StatusShapeProps) {
   const tone = TONES[past ? 'unknown' : shape];
   return (

@@ -16,7 +16,7 @@ export function Timestamp({ atMs, nowMs }: TimestampProps) {
   );
 }
 
-/** The start time of a reason or verdict. Renders nothing if the start is unknown. */
+/** Shows when a problem or status began. Renders nothing if the start time is unknown. */
 export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: ReasonStart; nowMs: number }) {
   if (sinceMs === null || sinceMs > nowMs) return null;
   return (

@@ -5,11 +5,14 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { uptimeQuery } from '../api/uptime.ts';
 import { useAt } from '../url/at.tsx';
 
-/** The precision of the displayed percentages. Smaller data gaps are not mentioned. */
+/**
+ * Data gaps below this fraction are not mentioned, because they are smaller than the precision of the
+ * displayed percentages.
+ */
 const MIN_GAP_SHARE = 0.0001;
 /**
- * A range is omitted unless the history exceeds the previous range by this factor, because its value would be
- * almost the same.
+ * A longer time range is shown only if the history exceeds the next shorter range by this factor. Otherwise
+ * both would show almost the same uptime.
  */
 const MIN_RANGE_FACTOR = 1.05;
 

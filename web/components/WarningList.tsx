@@ -15,11 +15,11 @@ type WarningListProps = {
   members: readonly Member[];
   cluster: string;
   nowMs: number;
-  /** The member whose page this is. Its name is omitted. */
+  /** Set on a member's page, so that the list does not repeat the member's name. */
   member?: string;
 };
 
-/** A triangle, hollow for low severity. Unknown severities are treated as moderate. */
+/** Draws a warning triangle, which is hollow for low severity. Unknown severities are treated as moderate. */
 function SeverityShape({ severity }: { severity: string }) {
   const tone = severity === 'low' ? 'tone-unknown' : severity === 'high' ? 'tone-offline' : 'tone-attention';
   return (

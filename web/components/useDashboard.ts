@@ -11,7 +11,10 @@ import { type At, useAt } from '../url/at.tsx';
 export type ClusterDashboard = {
   view: ClusterViewAt;
   verdict: Verdict;
-  /** The data is too old to show the current state. Fresh data with an unknown verdict is not stale. */
+  /**
+   * True if the data is too old to show the current state. An unknown verdict does not by itself make the
+   * data stale.
+   */
   stale: boolean;
   nowMs: number;
   proxyLost: boolean;

@@ -23,7 +23,9 @@ const UNREACHABLE_AFTER_MS = 60_000;
  */
 export type NotificationState = 'on' | 'off' | 'blocked' | 'impossible';
 
-/** Android browsers reveal the missing support only by throwing in the constructor. */
+/**
+ * Set when the `Notification` constructor throws, which is the only way to detect missing support on Android.
+ */
 let isUnsupported = false;
 
 function readState(): NotificationState {

@@ -10,7 +10,10 @@ export function runPieces(run: ActionRun): SentencePart[] {
   return splitAtNames(describeAction({ ...run, ...parts }), [run.by ?? '', parts.what]);
 }
 
-/** The progress suffix of a running action: `, 3 of 7; db-1 moves to node-2`. */
+/**
+ * Returns the progress text to append to the description of a running action, such as `, 3 of 7; db-1 moves
+ * to node-2`.
+ */
 export function progressPieces({ state, progress, moving }: ActionRun): SentencePart[] {
   if (state !== 'running') return [];
   const count = progress === null || progress.total === 0 ? '' : `, ${progress.done} of ${progress.total}`;

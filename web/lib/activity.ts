@@ -15,7 +15,10 @@ export type Activity =
 /** Events with the same action, actor and member within this window share a line. */
 export const FOLD_WINDOW_MS = 60_000;
 
-/** A line shows one actor, member and project, so its events must share them. Each move has its own line. */
+/**
+ * Events can share a line only if they have the same actor, member and project. Instance moves are never
+ * grouped.
+ */
 const foldKey = ({ id, action, requestor, location, project }: RecordedEvent): string =>
   JSON.stringify([
     action,
@@ -46,7 +49,7 @@ function fold(newestFirst: readonly RecordedEvent[]): Fold[] {
   return folds;
 }
 
-/** Newest first. At equal times, changes come before events. */
+/** Merges changes and events, newest first. At equal times, changes come before events. */
 export function mergeActivity(
   changes: readonly RecordedChange[],
   events: readonly RecordedEvent[],

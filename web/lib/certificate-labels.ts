@@ -19,7 +19,7 @@ export function describeGrant(grant: Grant | null): { label: string; needsAttent
   return { label: kind, needsAttention: true };
 }
 
-/** The same threshold that the verdict uses. */
+/** Matches the threshold at which the cluster verdict warns about an expiring certificate. */
 const EXPIRY_WARNING_MS = 30 * DAY_MS;
 
 /** Returns null unless the certificate has expired or expires soon. */

@@ -1,7 +1,7 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
 import type { Action } from '~wire/action.ts';
 
-/** Null defaults to the `lxc` client. */
+/** The server product. If it is null (unknown), commands use the `lxc` client. */
 type Product = 'lxd' | 'incus' | null;
 
 /** The terminal interprets control characters before the shell sees them, so quoting cannot protect them. */
@@ -37,8 +37,8 @@ function commandWithName(client: string, before: readonly string[], name: string
 }
 
 /**
- * Filters `list` by member. The value is a regular expression. Commas and spaces would start another filter,
- * so they are replaced with `.`. Verified on LXD 5.0.2 and Incus 6.0.4.
+ * Builds the argument that filters `lxc list` by member. The value is a regular expression. Commas and spaces
+ * would start another filter, so they are replaced with `.`. Verified on LXD 5.0.2 and Incus 6.0.4.
  */
 const locationFilter = (member: string): string =>
   `location=${member.replaceAll(/[[\](){}+*?^$|\\]/g, String.raw`\$&`).replaceAll(/[\s,]/g, '.')}`;
@@ -103,7 +103,7 @@ export function commandFor(action: Action, product: Product): string | null | un
     commandWithName(client, ['cluster', ...args], name);
   switch (action.kind) {
     case 'evacuate':
-      // A retry may have to restore the member first.
+      // A retried evacuation may have to restore the member first, so it has no single equivalent command.
       return action.retry === true ? undefined : commandsOf(product).evacuate(action.member, action.mode);
     case 'move-back':
       return undefined;

@@ -28,7 +28,9 @@ export type ProxyClock = {
   nowMs(): number;
   /** The proxy's time at the last tick. It is stable until the next tick. */
   tickMs(): number;
-  /** Ticks immediately, for when the timer is late, as after a sleep. */
+  /**
+   * Updates the time immediately. Use it when the timer is late, for example after the computer was asleep.
+   */
   tick(): void;
   /** Calls `listener` once per second. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;

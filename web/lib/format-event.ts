@@ -5,10 +5,16 @@ import { MIGRATED, describeMove } from '~domain/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
 import { decodePathSegment } from './untrusted-text.ts';
 
-/** `name` is untrusted text from the cluster and may be empty. `before` and `after` surround it. */
+/**
+ * An event description, split around the resource name so that the name can be rendered as untrusted text.
+ * The name may be empty.
+ */
 export type EventDescription = { before: string; name: string; after: string };
 
-/** The instances that are listed nearby. A name that several of them share is shown with its project. */
+/**
+ * The other instances in the same list. If several of them have the same name, that name is shown with its
+ * project.
+ */
 export type NearbyInstances = readonly Pick<Instance, 'project' | 'name'>[];
 
 /** Maps the last part of an action name to a verb. */
@@ -24,7 +30,10 @@ const VERBS: ReadonlyMap<string, string> = new Map([
   ['updated', 'changed'],
 ]);
 
-/** Maps the resource type to a noun. Instances are the default subject and need none. */
+/**
+ * Maps a resource type to the noun used in messages. The noun for instances is empty, because their names appear
+ * without a noun.
+ */
 const NOUNS: ReadonlyMap<string, string> = new Map([
   ...[
     ...['certificate', 'cluster-group', 'cluster-link', 'identity', 'image', 'image-alias', 'network'],

@@ -59,7 +59,7 @@ function cached(options: Intl.DateTimeFormatOptions): (zone: Zone) => Intl.DateT
 const dateTimeFormat = cached(OPTIONS);
 const offsetFormat = cached({ timeZoneName: 'longOffset' });
 
-/** Table rows format the same few timestamps every second. */
+/** Formatted times are cached because table rows format the same few timestamps every second. */
 const cache = new Map<string, Parts>();
 const MAX_CACHE_SIZE = 500;
 
@@ -82,7 +82,7 @@ function readParts(atMs: number, zone: Zone): Parts {
   };
 }
 
-/** `03:12:07`. Use it only next to a time zone label. */
+/** Formats a time as `03:12:07`. Use it only next to a time zone label. */
 export const formatClock = (atMs: number, zone: Zone): string => partsOf(atMs, zone).time;
 
 /**
@@ -91,13 +91,13 @@ export const formatClock = (atMs: number, zone: Zone): string => partsOf(atMs, z
  */
 export const zoneName = (atMs: number, zone: Zone): string => partsOf(atMs, zone).zone;
 
-/** `22 Nov 2026`, or null on the same day as `nowMs`. */
+/** Formats a date as `22 Nov 2026`. Returns null if it is the same day as `nowMs`. */
 export function formatDay(atMs: number, zone: Zone, nowMs: number): string | null {
   const { day } = partsOf(atMs, zone);
   return day === partsOf(nowMs, zone).day ? null : day;
 }
 
-/** `03:12:07 UTC` on the same day as `nowMs`, otherwise `22 Nov 2026, 03:12:07 UTC`. */
+/** Formats a time as `03:12:07 UTC` on the same day as `nowMs`, otherwise as `22 Nov 2026, 03:12:07 UTC`. */
 export function formatInstant(atMs: number, zone: Zone, nowMs: number): string {
   const { time, zone: name } = partsOf(atMs, zone);
   const day = formatDay(atMs, zone, nowMs);
@@ -111,8 +111,8 @@ export function formatFull(atMs: number, zone: Zone): string {
 }
 
 /**
- * `between 03:10:04 and 03:12:01 UTC`. The dates and the first zone appear only if they differ between the
- * two times.
+ * Formats a range as `between 03:10:04 and 03:12:01 UTC`. The dates and the first zone appear only if they
+ * differ between the two times.
  */
 export function formatBetween(sinceMs: number, atMs: number, zone: Zone): string {
   const { day, time, zone: name } = partsOf(sinceMs, zone);
@@ -123,7 +123,7 @@ export function formatBetween(sinceMs: number, atMs: number, zone: Zone): string
 
 const OFFSET = /([+-])(\d\d):(\d\d)(?::(\d\d))?$/;
 
-/** Positive for zones ahead of UTC. */
+/** Returns the UTC offset, which is positive for zones ahead of UTC. */
 export function zoneOffsetMs(atMs: number, zone: Zone): number {
   if (zone === 'utc') return 0;
   const [, sign, hours, minutes, seconds = 0] = OFFSET.exec(offsetFormat(zone).format(atMs)) ?? [];

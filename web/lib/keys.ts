@@ -99,8 +99,8 @@ export const LANE_SHORTCUTS: (typeof SHORTCUTS)[number] = {
 };
 
 /**
- * A keydown event. `command` is true with Ctrl or Cmd, `typing` is true in a text field, and `atMs` is
- * monotonic.
+ * A keydown event, timed with the monotonic clock. `command` means that Ctrl or Cmd is held, and `typing`
+ * means that a text field has focus.
  */
 export type Keystroke = { key: string; command: boolean; typing: boolean; atMs: number };
 

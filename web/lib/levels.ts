@@ -3,7 +3,9 @@ import type { Level } from '~wire/verdict.ts';
 
 type LevelStyle = { label: string; shape: StatusShapeKind; glyph: string };
 
-/** `glyph` is the text form of the shape, for the document title. */
+/**
+ * The label and icon for each health level. `glyph` is a text version of the icon, for the document title.
+ */
 export const LEVEL_STYLES: Readonly<Record<Level, LevelStyle>> = {
   ok: { label: 'OK', shape: 'online', glyph: '●' },
   degraded: { label: 'Degraded', shape: 'attention', glyph: '▲' },

@@ -6,7 +6,10 @@ import type { RecordedEvent } from '~wire/event.ts';
 import { type NearbyInstances, nameOf } from './format-event.ts';
 
 export type MaintenanceGroup = {
-  /** The start and the end. They are the same change while it runs, or if the start is no longer listed. */
+  /**
+   * The changes that started and ended the maintenance. Both are the same change if it is still running or if
+   * its start is no longer in the list.
+   */
   first: RecordedChange;
   last: RecordedChange;
   /** Oldest first. */
@@ -16,7 +19,10 @@ export type MaintenanceGroup = {
 const oldestFirst = (a: { atMs: number; id: number }, b: { atMs: number; id: number }): number =>
   a.atMs - b.atMs || a.id - b.id;
 
-/** `ungrouped`: the events that belong to no group. */
+/**
+ * Groups changes and events by evacuation or restore. Events that belong to no group are returned in
+ * `ungrouped`.
+ */
 export function groupMaintenance(
   changes: readonly RecordedChange[],
   events: readonly RecordedEvent[],
@@ -43,7 +49,7 @@ export type InstanceStep = { key: string; label: string; outcome: string };
 
 const STOP_EVENTS: ReadonlySet<string> = new Set(['instance-shutdown', 'instance-stopped']);
 
-/** The net effect on each instance. Stopping, moving and starting it again is one move. */
+/** Returns the net effect on each instance. For example, a stop, a move and a restart count as one move. */
 export function instanceSteps(events: readonly RecordedEvent[], nearby: NearbyInstances): InstanceStep[] {
   const byInstance = Map.groupBy(events, (event) => {
     const instance = instanceOf(event);

@@ -15,12 +15,12 @@ export type MissingDataCause = 'proxy' | 'witness' | null;
 
 type CachedVerdict = { nowMs: number; missing: MissingDataCause; verdict: Verdict };
 
-/** Several components request the same verdict on each clock tick. */
+/** Verdicts are cached because several components compute the same one on each clock tick. */
 const verdictCache = new WeakMap<ClusterSnapshot, CachedVerdict>();
 
 /**
- * Assesses a snapshot at `nowMs`. If it is stale for one of the `MissingDataCause` reasons, the verdict has
- * no reasons, because the cluster itself may be healthy.
+ * Evaluates the cluster's health at `nowMs`. If the data is stale because the proxy is unreachable or was not
+ * recording, the verdict lists no problems, because the cluster itself may be healthy.
  */
 export function pageVerdict(snapshot: ClusterSnapshot, nowMs: number, missing: MissingDataCause): Verdict {
   const before = verdictCache.get(snapshot);

@@ -8,7 +8,7 @@ type TopicInfo = {
   subject: string;
   /** The API extension that the data requires. */
   extension: string;
-  /** How to get read access, and the write access that comes with it. */
+  /** The permission needed to read the data, and the write access that it also grants. */
   grant: RequiredGrant;
 };
 
@@ -43,7 +43,8 @@ function serverLabel({ product, serverVersion }: ClusterIdentity): string {
 }
 
 /**
- * Returns null if the poll fully succeeded. `subject` overrides the topic's noun, for example with "load".
+ * Explains why polled data is missing, or returns null if the poll succeeded. `subject` replaces the default
+ * name of the data, for example with "load".
  */
 export function pollStatusMessage(
   topic: PollTopic,

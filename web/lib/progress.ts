@@ -1,4 +1,4 @@
-/** Extracts the progress and subjects of an LXD operation. */
+/** Extracts the progress of an LXD operation and the resources that it affects. */
 import { instanceLabel } from '~domain/instance.ts';
 import { isMoveCopy } from '~domain/instance-events.ts';
 import type { Operation } from '~wire/operation.ts';
@@ -21,7 +21,9 @@ export function progressShare(progress: string | null): number | null {
 export const subjectName = (path: string): string =>
   decodePathSegment(path.split('?', 1)[0]?.split('/').at(-1) ?? '') || path;
 
-/** The names of an operation's subjects. Instances are formatted with `instanceLabel`. */
+/**
+ * Returns the names of the resources that an operation affects. Instances are formatted with `instanceLabel`.
+ */
 export function subjectLabels({ subjects, project = 'default' }: Operation): string[] {
   const labels = subjects.map((path) => {
     const name = subjectName(path);

@@ -1,4 +1,3 @@
-/** Filters and sorts table rows. */
 import { compareNatural } from './natural.ts';
 
 /** A null `column` selects the table's default order, such as worst first. */
@@ -39,7 +38,7 @@ export const filterRows = <Row>(
       (text.trim() === '' || hasWords(searchableFields(row).join('\n'), text)),
   );
 
-/** Case-insensitive. `words` is separated by whitespace. */
+/** Whether `text` contains all of the whitespace-separated `words`, ignoring case. */
 export function hasWords(text: string, words: string): boolean {
   const low = text.toLowerCase();
   return words

@@ -2,7 +2,7 @@ const RTL_CHARACTERS = '\\u0590-\\u08ff\\u200f\\u202a-\\u202e\\u2066-\\u2069\\uf
 const RTL_WORD = new RegExp(`[^\\s,:]*[${RTL_CHARACTERS}][^\\s,:]*(?<!\\.)`, 'gu');
 
 /**
- * Finds words with right-to-left or bidi control characters. Use it to isolate them in a sentence whose names
- * are unknown.
+ * Finds words that contain right-to-left or bidi control characters, so that they can be isolated when it is
+ * not known which words are names.
  */
 export const findRtlTokens = (sentence: string): string[] => sentence.match(RTL_WORD) ?? [];

@@ -5,8 +5,8 @@ import { instantsOf } from './zone-clock.ts';
 import { DAY_MS } from '~domain/time.ts';
 
 /**
- * A daylight saving change can repeat a time (`twice`, with both instants in order) or skip it (`never`).
- * `senseless` means that the input is invalid.
+ * The result of parsing a time. A daylight saving change can make a local time occur `twice` (both timestamps
+ * are given, in order) or `never`. Invalid input has the kind `senseless`.
  */
 export type ParsedTime =
   | { kind: 'at'; atMs: number }
@@ -55,7 +55,7 @@ export function parseTimeInput(input: string, zone: Zone, nowMs: number): Parsed
   return classify(instantsOf(dayMs + timeMs, zone), nowMs);
 }
 
-/** Uses today if that time has passed, otherwise yesterday. */
+/** Returns the most recent occurrence of a time of day: today if it has passed, otherwise yesterday. */
 function lastTime(timeMs: number | null, zone: Zone, nowMs: number): ParsedTime {
   if (timeMs === null) return { kind: 'senseless' };
   const clockMs = nowMs + zoneOffsetMs(nowMs, zone);

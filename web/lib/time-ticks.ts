@@ -12,7 +12,7 @@ const STEPS_MS: readonly number[] = [
   ...[1, 2, 7, 14, 28].map((days) => days * DAY_MS),
 ];
 
-/** `midnight` refers to the display time zone. */
+/** A tick on the time axis. `midnight` is true if it falls on midnight in the display time zone. */
 export type Tick = { atMs: number; midnight: boolean };
 
 export type Ticks = { stepMs: number; ticks: Tick[] };

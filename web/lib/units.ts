@@ -5,10 +5,13 @@ const SPACE = '\u00a0';
 const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'] as const;
 const COUNTS = new Intl.NumberFormat('en');
 
-/** Values from here on round to four digits. */
+/** Values at or above this limit would round to four digits. */
 const THREE_DIGITS = 999.5;
 
-/** `1.00`, `12.4` or `124`, for a nearly constant width. The value must be below 999.5. */
+/**
+ * Formats with three significant digits (`1.00`, `12.4`, `124`), so that the width is nearly constant. The
+ * value must be below 999.5.
+ */
 const threeDigits = (value: number): string => value.toPrecision(3);
 
 /**
@@ -28,7 +31,7 @@ export function formatBytes(bytes: number): string {
   return `${digits}${SPACE}${BYTE_UNITS[unit]}`;
 }
 
-/** `5,000`. */
+/** Formats a number with thousands separators, such as `5,000`. */
 export const formatCount = (count: number): string => COUNTS.format(count);
 
 /**
@@ -42,13 +45,16 @@ export function formatShare(share: number): string {
   return `${Math.round(percent)}%`;
 }
 
-/** `800 MHz`, `3.40 GHz`. */
+/** Formats a frequency, such as `800 MHz` or `3.40 GHz`. */
 export const formatMegahertz = (megahertz: number): string =>
   megahertz < THREE_DIGITS
     ? `${Math.round(megahertz)}${SPACE}MHz`
     : `${(megahertz / 1000).toFixed(2)}${SPACE}GHz`;
 
-/** `100 Mbit/s`, `2.5 Gbit/s`. No rounding is needed, because link speeds are round numbers. */
+/**
+ * Formats a link speed, such as `100 Mbit/s` or `2.5 Gbit/s`. Link speeds are round numbers, so no rounding
+ * is needed.
+ */
 export const formatMegabits = (megabits: number): string =>
   megabits < 1000 ? `${megabits}${SPACE}Mbit/s` : `${megabits / 1000}${SPACE}Gbit/s`;
 

@@ -43,8 +43,8 @@ export function visibleRows(
 }
 
 /**
- * Extends the range of fully rendered rows by up to `limit` rows, within the mounted range. If the two ranges
- * do not overlap, it restarts at the first visible row.
+ * Adds up to `limit` rows to the range of rows that render all their cells (`full`), staying within
+ * `mounted`. If the two ranges do not overlap, the range restarts at the first visible row.
  */
 export function extendFullRows(
   full: RowRange,

@@ -62,7 +62,6 @@ function Page() {
  */
 const NavigationIndicator = () => useNavigation().state === 'loading' && <Loading />;
 
-/** Applies the theme to the root element. */
 function Theme() {
   const { theme } = useDisplay();
   useLayoutEffect(() => {

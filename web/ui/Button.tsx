@@ -4,17 +4,19 @@ import type { ComponentProps } from 'react';
 const SOLID =
   'h-8 rounded-sm border border-transparent px-3 font-semibold text-surface enabled:hover:opacity-90 disabled:border-line disabled:bg-hover disabled:text-faint';
 
-/**
- * `primary` submits a dialog, and `destructive` replaces it when something is lost. `plain` is for forms, `tool` for panel
- * headers, `small` for table rows and `link` for running text.
- */
 const LOOKS = {
+  /** For the submit button of a dialog. */
   primary: `${SOLID} bg-accent`,
+  /** For the submit button of a dialog whose action causes a loss, such as a deletion. */
   destructive: `${SOLID} bg-offline`,
+  /** For buttons in forms. */
   plain: 'h-8 rounded-sm border border-control px-3 hover:bg-hover disabled:text-faint',
+  /** For buttons in panel headers. */
   tool: 'flex h-7 items-center gap-1.5 rounded-sm border border-line px-2 text-sm text-soft hover:bg-hover hover:text-ink disabled:text-faint aria-pressed:border-accent aria-pressed:bg-accent-tint aria-pressed:text-ink',
+  /** For buttons in table rows. */
   small:
     'flex h-6 items-center rounded-sm border border-line px-1.5 text-sm text-soft hover:border-edge hover:bg-hover hover:text-ink',
+  /** For buttons inside a sentence. */
   link: 'text-accent hover:underline',
 } as const;
 

@@ -13,7 +13,6 @@ export type ChartLine = {
   color: string;
   /** Dash and gap lengths in pixels. The default is a solid line. */
   dash?: readonly number[];
-  /** Fills the area below the line. */
   filled?: boolean;
 };
 
@@ -22,7 +21,7 @@ type ChartProps = {
   timesMs: readonly number[];
   lines: readonly ChartLine[];
   zone: Zone;
-  /** The lowest allowed maximum of the y-axis. */
+  /** The y-axis extends at least to this value. */
   atLeast: number;
   /** The allowed y-axis tick intervals. Defaults to round decimal numbers. */
   increments?: readonly number[];

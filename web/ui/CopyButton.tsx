@@ -4,7 +4,7 @@ import { Icon } from './Icon.tsx';
 import { Button } from './Button.tsx';
 
 type CopyButtonProps = {
-  /** A function is evaluated on each click. */
+  /** The text to copy, or a function that returns it on each click. */
   text: string | (() => string);
   /** The accessible name and tooltip, such as "Copy name". */
   label: string;

@@ -13,11 +13,11 @@ type LongTableProps<Row, Name extends string> = {
   columnDefs: Readonly<Record<Name, TableColumn<Row>>>;
   /** The column that provides the row headers. */
   head: Name;
-  /** Omit it if no cell shows a relative time. */
+  /** The current time. Omit it if no cell shows a relative time. */
   nowMs?: number;
   rowClassName?: (row: Row) => string;
   extraCells?: (row: Row, columns: number) => ReactNode;
-  /** Omit it if the table is not sortable. */
+  /** The current sort order. Omit it if the table is not sortable. */
   sort?: Sort<Name | null>;
   onSort?: (column: Name) => void;
   /** The estimated row height, used until the row is measured. `stacked` is true on narrow screens. */
@@ -32,15 +32,15 @@ type LongTableProps<Row, Name extends string> = {
   className?: string;
 };
 
-/** Longer tables are virtualized. */
+/** Tables with more rows than this are virtualized. */
 const MAX_STATIC_ROWS = 60;
 
 /** The virtualization code is loaded only for long tables. */
 const VirtualRows = lazy(async () => ({ default: (await import('./VirtualRows.tsx')).VirtualRows }));
 
 /**
- * A ref for the initial rows. When the virtualized rows replace them, it moves the focus to the new row at
- * the same index.
+ * A ref callback for the body that is shown before virtualization. When the virtualized rows replace it,
+ * focus moves to the new row at the same index.
  */
 const keepFocus = (body: HTMLElement | null) => (): void => {
   const table = body?.parentNode;

@@ -11,8 +11,8 @@ export const useHydrating = (): boolean =>
   );
 
 /**
- * Like React's Suspense, but adds no boundary around server-rendered content. Hydration then waits for the
- * lazy children. A boundary would replace them with its fallback on the first update.
+ * Like React's Suspense, but adds no boundary around server-rendered content, so hydration waits for lazy
+ * children. With a boundary, the first update would replace that content with the fallback.
  */
 export function Suspense(props: SuspenseProps) {
   const hydrating = useHydrating();

@@ -25,7 +25,7 @@ export type RowConfig<Row> = {
 export type TableRowProps<Row> = {
   row: Row;
   rowConfig: RowConfig<Row>;
-  /** Zero-based, among all rows. */
+  /** The zero-based index in the whole table, including rows that are not rendered. */
   index: number;
   /** The row's offset in a virtualized table. Omit it for normal flow. */
   topPx?: number;

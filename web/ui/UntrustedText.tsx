@@ -1,6 +1,8 @@
 import { clip } from '../lib/untrusted-text.ts';
 
-/** More than fits on any line. The member page shows the full text. */
+/**
+ * Text is truncated to this length, which is more than fits on one line. The member page shows the full text.
+ */
 const MAX_LENGTH = 300;
 
 type UntrustedTextProps = {

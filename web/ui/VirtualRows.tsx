@@ -14,8 +14,8 @@ type VirtualRowsProps<Row> = Pick<TableRowProps<Row>, 'rowConfig'> & {
 const STACKED = '(width < 56rem)';
 
 /**
- * A row takes 4 ms to render on a slow machine. Without a limit, a late frame would have more rows to render
- * and delay the next one further.
+ * Limits the rows that are fully rendered per animation frame. A row takes 4 ms on a slow machine, so without
+ * a limit each late frame would have more rows to render and delay the next one further.
  */
 const FULL_ROWS_PER_FRAME = 4;
 /** More than one screen of rows, so that the initial view is fully rendered immediately. */

@@ -6,7 +6,7 @@ import { useLocation } from 'react-router';
 import { formatRfc3339, parseRfc3339 } from '../lib/rfc3339.ts';
 import { type Param, withParam } from './param.ts';
 
-/** Timestamps are in ms since the epoch. */
+/** The time that a page shows: `live`, or a timestamp in Unix milliseconds. */
 export type At = 'live' | number;
 
 /** A missing or invalid timestamp means live. */

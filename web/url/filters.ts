@@ -1,6 +1,6 @@
 /**
- * Filter for members and instances. All terms in `?q=` must match, and any status or probe state in
- * `?status=`.
+ * The URL filter for members and instances. A row must match all terms in `?q=` and one of the statuses or
+ * probe states in `?status=`.
  */
 import type { Filter } from '../lib/rows.ts';
 import { formatList, parseList } from './lists.ts';

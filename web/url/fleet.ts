@@ -13,7 +13,8 @@ const GROUPING: Param<string> = {
 export const useGrouping = () => useParam(GROUPING);
 
 /**
- * Matches the level after a change, the cluster key and a `name:value` label. Empty fields match all changes.
+ * Filters changes by the resulting health level, the cluster key and a `name:value` label. An empty field
+ * matches all changes.
  */
 export type FleetFilter = { level: Level | ''; cluster: string; label: string };
 

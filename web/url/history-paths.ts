@@ -15,7 +15,7 @@ const pageQuery = (range: TimeRange, limit: number, cursor: string | null): stri
   `${rangeQuery(range)}&limit=${limit}${cursor === null ? '' : `&cursor=${segment(cursor)}`}`;
 
 export const historyApiPaths = {
-  /** Status history. Defaults to all members and the last 24 hours. */
+  /** The status history URL. Defaults to all members and the last 24 hours. */
   trails: (cluster: string, member?: string, range?: TimeRange): string => {
     const query = [
       ...(member === undefined ? [] : [`member=${segment(member)}`]),

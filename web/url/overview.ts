@@ -29,7 +29,7 @@ export const DEFAULT_COLUMNS: readonly Column[] = COLUMNS.slice(0, COLUMNS.index
 const withName = (columns: readonly string[]): Column[] =>
   COLUMNS.filter((column) => column === 'name' || columns.includes(column));
 
-/** `?columns=name,status` */
+/** The visible columns of the members table, such as `?columns=name,status`. */
 export const VISIBLE_COLUMNS: Param<readonly Column[]> = {
   read(params) {
     const text = params.get('columns');
@@ -41,7 +41,7 @@ export const VISIBLE_COLUMNS: Param<readonly Column[]> = {
   },
 };
 
-/** `?sort=name` or `?sort=-name`. The default is by severity, then by name. */
+/** The sort order, such as `?sort=name` or `?sort=-name`. The default is by severity, then by name. */
 export const SORT = sortParam('sort', COLUMNS, { column: null, descending: false }, [
   'load',
   'memory',
@@ -50,11 +50,11 @@ export const SORT = sortParam('sort', COLUMNS, { column: null, descending: false
   'uptime',
 ]);
 
-/** `?view=domains`, `?view=groups` */
+/** The layouts of the member list, selected with a parameter such as `?view=domains`. */
 export const ARRANGEMENTS = ['table', 'domains', 'groups'] as const;
 export type Arrangement = (typeof ARRANGEMENTS)[number];
 export const ARRANGEMENT = enumParam('view', ARRANGEMENTS);
 
-/** `?activity=changes`, `?activity=events` */
+/** The filters of the activity feed, selected with a parameter such as `?activity=events`. */
 export const ACTIVITY_KINDS = ['all', 'changes', 'events'] as const;
 export const ACTIVITY = enumParam('activity', ACTIVITY_KINDS);

@@ -13,7 +13,7 @@ export type Period = { kind: 'last'; range: Range } | { kind: 'between'; fromMs:
 
 const DEFAULT_RANGE: Range = '1h';
 
-/** `?range=24h`, or `?from=` and `?to=`. */
+/** The timeline's time range, given either as `?range=24h` or as `?from=` and `?to=`. */
 export const PERIOD: Param<Period> = {
   read(params) {
     const [fromMs, toMs] = [parseRfc3339(params.get('from')), parseRfc3339(params.get('to'))];
@@ -30,7 +30,10 @@ export const PERIOD: Param<Period> = {
 /** The time range that the user selected for a summary. Null if there is no selection. */
 export type Selection = { fromMs: number; toMs: number } | null;
 
-/** `?sel=2026-11-20T03:10:00Z..2026-11-20T03:20:00Z`. The `..` separator cannot occur in a timestamp. */
+/**
+ * The selected range, such as `?sel=2026-11-20T03:10:00Z..2026-11-20T03:20:00Z`. The `..` separator cannot
+ * occur in a timestamp.
+ */
 export const SELECTION: Param<Selection> = {
   read(params) {
     const [from = null, to = null, ...rest] = params.get('sel')?.split('..') ?? [];
@@ -42,7 +45,7 @@ export const SELECTION: Param<Selection> = {
   }),
 };
 
-/** `?as=table` */
+/** The timeline is drawn as a chart by default, or as a table with `?as=table`. */
 export const FORMS = ['lanes', 'table'] as const;
 export const FORM = enumParam('as', FORMS);
 
@@ -64,7 +67,7 @@ export type TimelineView = {
   setFilter(filter: TimelineFilter): void;
 };
 
-/** No `flushSync`, because the lanes are slow to render and should not block input. */
+/** `flushSync` is not used here, because the timeline is slow to render and should not block input. */
 const REPLACE_OPTIONS = { replace: true, preventScrollReset: true };
 
 export function useTimelineView(): TimelineView {

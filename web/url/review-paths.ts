@@ -40,7 +40,9 @@ const page = (cluster: string, pageName: string, params: [string, string][], at:
   `/clusters/${segment(cluster)}/${pageName}?${withAt(new URLSearchParams(params), at)}`;
 
 export const reviewPaths = {
-  /** If `fromMs` is null, the page prompts for it. A null `toMs` means now. */
+  /**
+   * The URL of the comparison page. If `fromMs` is null, the page prompts for it. A null `toMs` means now.
+   */
   compare: (cluster: string, fromMs: number | null, toMs: number | null): string =>
     page(cluster, 'compare', [
       ...(fromMs === null ? [] : [['from', formatRfc3339(fromMs)] satisfies [string, string]]),

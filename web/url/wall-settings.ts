@@ -25,7 +25,7 @@ export type WallSettings = {
   show: readonly WallPart[];
   /** The hours when the screen is dimmed. Null disables dimming. */
   night: NightHours | null;
-  /** Plays a chime when the level changes. */
+  /** Whether to play a chime when the health level changes. */
   sound: boolean;
   /** Periodically shifts the image slightly to prevent burn-in. */
   shift: boolean;
@@ -96,7 +96,7 @@ const SETTINGS: { [Name in keyof WallSettings]: Setting<WallSettings[Name]> & { 
   shift: { name: 'shift', ...onOff(WALL_DEFAULTS.shift) },
 };
 
-/** In the order that they appear in the URL. */
+/** The setting names, in the order in which they appear in the URL. */
 const KEYS = ['theme', 'contrast', 'zone', 'rotateMs', 'scale', 'show', 'night', 'sound', 'shift'] as const;
 const NAMES: readonly string[] = Object.values(SETTINGS).map(({ name }) => name);
 

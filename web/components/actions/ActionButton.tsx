@@ -3,9 +3,9 @@ import { Button } from '../../ui/Button.tsx';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer } from './offers.ts';
 
-/** Opens the dialog for one action. The caller checks `useCanAct`. */
+/** A button that opens the dialog for one action. Render it only if `useCanAct` returns true. */
 export function ActionButton({ offer, look = 'link' }: { offer: Offer; look?: 'link' | 'plain' }) {
-  // A copy, so that a cluster update cannot change the action while its dialog is open.
+  // Store a copy of the offer, so that a cluster update cannot change the action while its dialog is open.
   const [opened, setOpened] = useState<Offer | null>(null);
   return (
     <>

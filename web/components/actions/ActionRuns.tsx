@@ -15,7 +15,8 @@ export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; now
       aria-label="Actions"
       className="action-runs panel sticky bottom-3 z-10 max-h-[50dvh] shrink-0 overflow-y-auto rounded-md border border-edge bg-surface px-5 py-2.5 shadow-[0_0_20px_rgb(0_0_0/0.22)] max-md:bottom-16"
     >
-      {/* Omits the progress, so that screen readers announce only the start and the end. */}
+      {/* This live region omits progress updates, so that screen readers announce only the start and end
+          of an action. */}
       <p role="status" className="sr-only">
         {runs.map(
           (run) =>

@@ -6,7 +6,9 @@ import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer, OfferContext } from './offers.ts';
 
 type ActionsMenuProps = {
-  /** The subject, for the accessible name: `node-3`. */
+  /**
+   * The name of the object that the actions apply to, such as `node-3`. Used in the menu's accessible name.
+   */
   about: string;
   getOffers(context: OfferContext): readonly Offer[];
   footer?: ReactNode;
@@ -14,7 +16,7 @@ type ActionsMenuProps = {
   small?: boolean;
 };
 
-/** A menu of actions. The caller checks `useCanAct`. */
+/** A menu of actions. Render it only if `useCanAct` returns true. */
 export function ActionsMenu({ about, getOffers, footer, small = false }: ActionsMenuProps) {
   const { cluster = '' } = useParams();
   const id = useId();
@@ -52,7 +54,7 @@ export function ActionsMenu({ about, getOffers, footer, small = false }: Actions
             cluster={cluster}
             getOffers={getOffers}
             onSelect={(offer) => {
-              // Moves focus to the menu button, so that the dialog returns it there on close.
+              // Hiding the menu moves focus to its button, so the dialog returns focus there when it closes.
               menu.current?.hidePopover();
               setSelected(offer);
             }}
@@ -85,7 +87,7 @@ function MenuItems({ cluster, getOffers, onSelect }: MenuItemsProps) {
         </button>
       );
     }
-    // Actions with the same reason share one entry.
+    // Actions that are unavailable for the same reason share one menu entry.
     const sameReason = offers.filter((each) => each.disabledReason === disabledReason);
     if (sameReason.at(-1) !== offers[index]) return null;
     return (

@@ -12,7 +12,10 @@ import { ActionsMenu } from './ActionsMenu.tsx';
 import { clusterOffers, groupOffers, memberOffers } from './offers.ts';
 import { useCanAct } from './useCanAct.ts';
 
-/** Hidden if the user may not act. The member's Commands panel shows the reason. */
+/**
+ * The actions menu for a member. It is hidden if the user may not start actions, and the member's Commands
+ * panel explains why.
+ */
 export function MemberActions({ member: name, inRow = false }: { member: string; inRow?: boolean }) {
   const { cluster = '' } = useParams();
   if (!useCanAct(cluster)) return null;
@@ -27,7 +30,8 @@ export function MemberActions({ member: name, inRow = false }: { member: string;
       footer={<LastRun member={name} />}
     />
   );
-  // Sticks to the visible end of the row when the table scrolls sideways. Other clicks pass through to the row's link.
+  // The menu button stays at the visible end of the row when the table scrolls sideways. Clicks outside the
+  // button reach the row's link.
   return inRow ? (
     <td role="cell" className="pointer-events-none absolute inset-0 flex justify-end">
       <div className="pointer-events-auto sticky right-0 mt-1.5 pr-1 h-6 max-md:mt-7 rounded-sm bg-surface min-[88rem]:bg-transparent">

@@ -26,7 +26,6 @@ type InstanceListProps = {
   nowMs: number;
   columns: readonly InstanceColumn[];
   title?: string;
-  /** The message for an empty list. */
   emptyMessage: string;
   /** Shown above the table. */
   note?: ReactNode;
@@ -132,7 +131,6 @@ function isColumnUseful(column: InstanceColumn, all: readonly Instance[]): boole
 
 type InstanceFiltersProps = { all: readonly Instance[]; filter: Filter; onFilter(filter: Filter): void };
 
-/** The text filter and the status filters with their counts. */
 function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   const counts = countStatuses(all);
   const absentStatuses = filter.statuses.filter((status) => !counts.some(([hasData]) => hasData === status));

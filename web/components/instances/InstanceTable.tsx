@@ -51,7 +51,7 @@ export function InstanceTable(props: InstanceTableProps) {
       columns={columns}
       columnDefs={looks}
       head="name"
-      // Rounded, so that rows do not re-render on every clock tick.
+      // Round the time, so that rows do not re-render on every clock tick.
       nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
       sort={sort}
       onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
@@ -60,7 +60,7 @@ export function InstanceTable(props: InstanceTableProps) {
   );
 }
 
-/** Unique, because project and instance names cannot contain a slash. */
+/** The key is unique because project and instance names cannot contain a slash. */
 export const keyOf = ({ project, name }: Instance): string => `${project}/${name}`;
 
 const guessPx = (_instance: Instance, stacked: boolean): number => (stacked ? 63 : 35);

@@ -71,9 +71,9 @@ const textCell = (text: string): ReactNode => (text === '' ? <Unknown /> : <Untr
 const ago = (atMs: number | null, nowMs: number): ReactNode =>
   atMs === null ? <Unknown /> : <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} focusable={false} />;
 
-/** Dimmed unless the instance has been running since that start. */
+/** Shows when the instance last started. The time is dimmed if the instance is no longer running. */
 function LastStart({ instance, nowMs }: { instance: Instance; nowMs: number }) {
-  // LXD reports neither time for an instance on an offline member.
+  // For an instance on an offline member, LXD reports neither the creation time nor the last start time.
   if (instance.lastUsedAtMs === null) {
     return instance.createdAtMs === null ? <Unknown /> : <span className="text-faint">never</span>;
   }

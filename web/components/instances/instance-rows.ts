@@ -1,4 +1,3 @@
-/** Filters and sorts instances. */
 import type { Instance } from '~wire/instance.ts';
 import { compareNatural } from '../../lib/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
@@ -51,7 +50,7 @@ export function sortInstances(
   return sortRows(byName, KEYS[column], descending);
 }
 
-/** Most frequent status first. */
+/** Counts the instances per status, with the most frequent status first. */
 export function countStatuses(instances: readonly Instance[]): [status: string, count: number][] {
   const counts = new Map<string, number>();
   for (const { status } of instances) counts.set(status, (counts.get(status) ?? 0) + 1);

@@ -4,7 +4,7 @@ import { type Bounds, type ValueInterval, toPx, within } from '../../lib/interva
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { Bands } from './bands.ts';
 
-/** On a narrower interval, the label would cover the whole outage. */
+/** Intervals narrower than this get no label, because the label would hide the whole interval. */
 const MIN_WIDTH_PX = 140;
 
 type ChipsProps<T> = {

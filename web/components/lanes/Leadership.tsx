@@ -9,7 +9,10 @@ type LeadershipProps = {
   topPx: number;
 };
 
-/** Draws a line along the lane of the database leader, with a step at each leader change. */
+/**
+ * Draws a line along the timeline row of the database leader. The line moves to another row when the leader
+ * changes.
+ */
 export function Leadership({ leaders, rows, bounds, widthPx, rowPx, topPx }: LeadershipProps) {
   const lanes = new Map(rows.map(({ name }, index) => [name, index]));
   const yOf = (index: number): number => topPx + index * rowPx + 3;

@@ -10,12 +10,10 @@ export type VisibleSources = { status: boolean; ours: boolean };
 
 type MemberLaneProps = {
   lane: Lane;
-  /**
-   * The end of the lane. The next two times are the last observation from each source, capped at the end of
-   * the drawn range.
-   */
   endMs: number;
+  /** When the reported status was last observed, capped at the end of the drawn range. */
   lxdMs: number;
+  /** When the probe result was last observed, capped at the end of the drawn range. */
   oursMs: number;
   events: readonly { atMs: number }[];
   shown: VisibleSources;
@@ -25,8 +23,8 @@ type MemberLaneProps = {
 };
 
 /**
- * One member's history: the reported status as a band, the probe result as a line below it, and events as
- * ticks.
+ * Draws one member's timeline row: a band for the reported status, a line below it for the probe result, and
+ * tick marks for events.
  */
 export const MemberLane = memo(function MemberLane({
   lane,

@@ -3,7 +3,7 @@ import type { Tick } from '../../lib/time-ticks.ts';
 
 type GridProps = { ticks: readonly Tick[]; firstMs: number; bounds: Bounds; widthPx: number };
 
-/** The width needed for the label of the range before recording started. */
+/** The minimum width at which the time before the first record gets a label. */
 const LABEL_WIDTH_PX = 160;
 
 /** The grid lines behind the lanes, and the start of the recorded history. */

@@ -28,7 +28,7 @@ type TrackProps = { pieces: ReadonlyMap<StatusShapeKind | null, readonly PixelSe
  */
 export const PatternScope = createContext<'timeline' | 'paper'>('timeline');
 
-/** Draws a track with one path per status. Must be rendered inside an `<svg>`. */
+/** Draws a horizontal status bar, using one SVG path per status. Must be rendered inside an `<svg>`. */
 export function Track({ pieces, bands }: TrackProps) {
   const scope = use(PatternScope);
   return ORDER.map((shape) => {

@@ -1,4 +1,4 @@
-/** The vertical layout of a lane, in pixels. */
+/** The vertical layout of a member's timeline row, in pixels. */
 import type { StatusShapeKind } from '~domain/member-status.ts';
 
 export type Band = { top: number; height: number };
@@ -33,5 +33,5 @@ export function probeBands(rowPx: number): Bands {
 export const minWidthPx = (shape: StatusShapeKind | null): number =>
   shape === 'online' || shape === null ? 0 : 2;
 
-/** Events closer together than this share one tick. */
+/** Events closer together than this are drawn as one tick mark. */
 export const MIN_TICK_GAP_PX = 4;

@@ -1,6 +1,6 @@
 /**
- * Builds the timeline lanes from reported statuses and probe results. An interval never extends past its last
- * observation.
+ * Builds each member's timeline row (lane) from its reported statuses and probe results. An interval never
+ * extends past its last observation.
  */
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { StatusSpan } from '~wire/series.ts';
@@ -49,10 +49,13 @@ export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>
   };
 }
 
-/** The time of the last observation from each source. */
+/** When the reported status and the probe result were last observed. */
 export type LastSeen = { lxdMs: number; oursMs: number };
 
-/** Returns `nowMs` for a fresh source and the time of the last observation for a stale one. */
+/**
+ * Returns the time up to which the reported status and the probe result are each known: `nowMs` if the value
+ * is fresh, otherwise its last observation.
+ */
 export function lastSeen(member: Member, snapshot: ClusterSnapshot, nowMs: number): LastSeen {
   const { stale } = reportedStatusOf(member, snapshot, nowMs);
   const isProbeStale = probeStatusOf(member.probe, snapshot, nowMs).state === 'unknown';
@@ -63,8 +66,8 @@ export function lastSeen(member: Member, snapshot: ClusterSnapshot, nowMs: numbe
 }
 
 /**
- * Ends a lane at `endMs`. Each source is unknown after its last observation, unless the member has left the
- * cluster.
+ * Ends a member's timeline row at `endMs`. The reported status and the probe result become unknown after
+ * their last observation, unless the member has left the cluster.
  */
 export function endLane({ name, status, ours }: Lane, { lxdMs, oursMs }: LastSeen, endMs: number): Lane {
   const left = status.at(-1)?.value === ABSENT;
@@ -112,7 +115,10 @@ export const intervalAt = <S extends Bounds>(stretches: readonly S[], atMs: numb
 
 const PROBLEM_SHAPES: ReadonlySet<StatusShapeKind> = new Set(['offline', 'evacuated', 'attention']);
 
-/** Whether neither source shows a problem within `bounds`. Unknown intervals do not count as problems. */
+/**
+ * Whether neither the reported status nor the probe shows a problem within `bounds`. Unknown intervals do not
+ * count as problems.
+ */
 export const isQuiet = ({ status, ours }: Lane, bounds: Bounds): boolean =>
   !within(status, bounds).some(({ value }) => PROBLEM_SHAPES.has(statusShape(value))) &&
   !within(ours, bounds).some(({ value }) => PROBLEM_SHAPES.has(laneProbeShape(value)));

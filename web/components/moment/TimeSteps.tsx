@@ -27,8 +27,8 @@ const STEPS = [
 ] as const;
 
 /**
- * Steps by a fixed interval or to the previous or next change. A step beyond the current time returns to live
- * data.
+ * Buttons that move the selected time by a fixed interval or to the previous or next change. Moving past the
+ * current time returns to live data.
  */
 export function TimeSteps({ atMs, presentMs, cluster, view }: TimeStepsProps) {
   const { data: now } = useQuery({ ...clusterQuery(cluster ?? ''), enabled: false });
@@ -71,12 +71,14 @@ const stepClass = 'flex h-8 items-center gap-1 px-2 whitespace-nowrap';
 type StepProps = {
   toMs: number;
   presentMs: number;
-  /** The accessible name of an icon-only step. */
+  /** The accessible name, for a button that shows only an icon. */
   label?: string;
   children: ReactNode;
 };
 
-/** Replaces the history entry, so that Back does not replay every step. */
+/**
+ * A link to another time. It replaces the browser history entry, so that Back does not revisit every step.
+ */
 function Step({ toMs, presentMs, label, children }: StepProps) {
   const [params] = useSearchParams();
   return (

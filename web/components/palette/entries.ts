@@ -1,4 +1,3 @@
-/** Builds and searches the command palette's entries. */
 import type { InstanceMatch } from '~wire/search.ts';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/rank.ts';
 import type { Offer } from '../actions/offers.ts';
@@ -42,7 +41,10 @@ export type PaletteEntry = {
 };
 
 type PaletteSources = {
-  /** The current cluster lists all its members. Other clusters list only the search results. */
+  /**
+   * The clusters to search. `members` is complete for the current cluster, and contains only the search
+   * matches for other clusters.
+   */
   clusters: readonly { key: string; name: string; members: readonly string[] }[];
   /** All instances of the current cluster, plus the search results from other clusters. */
   instances: readonly InstanceMatch[];
@@ -133,7 +135,8 @@ const clusterEntries = ({ clusters, paths }: PaletteSources): PaletteEntry[] =>
 
 /** Members of the current cluster come first. */
 function memberEntries({ clusters, here, actions, paths }: PaletteSources): PaletteEntry[] {
-  // If actions are unavailable, these terms lead to the member page, which shows the equivalent CLI commands.
+  // If the user cannot start actions, these search terms find the member page, which shows the equivalent CLI
+  // commands.
   const keywords = actions === null ? 'commands evacuate restore' : '';
   const currentFirst = clusters.toSorted(
     (a, b) =>
@@ -195,7 +198,7 @@ const ACTIONS: readonly PaletteEntry[] = [
   action('Keyboard shortcuts', 'help', 'help'),
 ];
 
-/** Entries preprocessed for a search on every keystroke. */
+/** Entries that are preprocessed so that searching is fast enough to run on every keystroke. */
 export type PaletteIndex = readonly { entry: PaletteEntry; target: RankTarget }[];
 
 export const toIndex = (entries: readonly PaletteEntry[]): PaletteIndex =>
@@ -212,7 +215,7 @@ export type PaletteResults = { groups: { value: PaletteGroup; items: PaletteEntr
 
 /** Breaks ties when results are truncated: small groups take priority over large ones. */
 const GROUP_PRIORITY: readonly PaletteGroup[] = ['Pages', 'Actions', 'Clusters', 'Members', 'Instances'];
-/** The order of groups with equal rank, as with an empty query. */
+/** The display order of groups that match equally well, for example when the query is empty. */
 const GROUP_ORDER: readonly PaletteGroup[] = ['Pages', 'Clusters', 'Members', 'Actions', 'Instances'];
 
 /** Returns the matches, best first within each group. Groups are ordered by their best match. */

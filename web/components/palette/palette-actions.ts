@@ -13,8 +13,8 @@ import {
 } from '../actions/offers.ts';
 
 /**
- * `context` is the kind or location of the subject. Actions with `suggested` set are listed before the user
- * types.
+ * An action in the command palette. `context` is secondary text, such as "group" or an instance's member.
+ * Suggested actions are listed before the user types.
  */
 export type PaletteAction = { offer: Offer; context: string; suggested: boolean };
 

@@ -41,7 +41,7 @@ export function useEntries(typed: string): Entries {
   });
   const searchResults = typed.trim() === '' ? undefined : search.data;
   const memberNames = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
-  // The view changes with every update, but the names rarely do.
+  // The cluster data changes with every update but the names rarely do, so keep this array stable.
   const clusters = useStableValue(
     summaries.map(({ key, name }) => ({
       key,

@@ -29,7 +29,10 @@ export function compare(before: SnapshotAtTime, after: SnapshotAtTime): Differen
   ];
 }
 
-/** The sentences contain durations, which always differ, so compare the underlying data instead. */
+/**
+ * Returns the verdict's values to compare. Its sentences contain durations, which always differ, so the
+ * underlying data is compared instead.
+ */
 function verdictFacts({ snapshot, moment = null }: SnapshotAtTime): Fact[] {
   const { level, sentence, reasons, quorum } =
     moment === null ? assess(snapshot, snapshot.observedAtMs) : assessAtTime(snapshot, moment);
@@ -106,8 +109,8 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
 }
 
 /**
- * Flags a member list that was already stale at the time of the snapshot, even if it was fetched
- * successfully.
+ * Returns the poll status for one section of a snapshot. A member list that was already stale is labeled as
+ * such, even if it was fetched successfully.
  */
 function partStatusLabel(snapshot: ClusterSnapshot, part: keyof ClusterSnapshot['parts']): string {
   const { status, observedAtMs } = snapshot.parts[part];

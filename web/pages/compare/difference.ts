@@ -1,7 +1,7 @@
-/** Compares two snapshots that have been flattened into lists of facts. */
+/** Compares two snapshots that have been flattened into lists of labeled values. */
 
 export type FactValue = {
-  /** Null if the value is absent. */
+  /** The display text, or null if the value is absent. */
   text: string | null;
   /** Compared instead of `text`, when the text has too much or too little detail. */
   data?: unknown;
@@ -13,7 +13,10 @@ export type FactValue = {
   kind?: 'number';
 };
 
-/** `path` identifies the same fact in both snapshots. `member` is absent for cluster-wide facts. */
+/**
+ * One labeled value from a snapshot. `path` identifies the same value in both snapshots, and `member` is
+ * absent for cluster-wide values.
+ */
 export type Fact = FactValue & { path: readonly string[]; label: string; member?: string };
 
 /** `before` and `after` are display text, or null if the value was absent at that time. */
@@ -26,7 +29,7 @@ export type Difference = {
   after: string | null;
 };
 
-/** Returns the differences in the order of `after`, followed by the facts that were removed. */
+/** Returns the differences in the order of `after`, followed by the values that exist only in `before`. */
 export function differences(before: readonly Fact[], after: readonly Fact[]): Difference[] {
   const [previous, next] = [byPath(before), byPath(after)];
   return [...new Set([...next.keys(), ...previous.keys()])].flatMap((key): Difference[] => {

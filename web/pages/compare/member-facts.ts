@@ -1,4 +1,4 @@
-/** Lists a member's comparable facts: its LXD fields, probe results and metrics. */
+/** Lists the values of a member that the comparison covers: its LXD fields, probe results and metrics. */
 import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } from './difference.ts';
 import { totalInstances } from '~domain/instance.ts';
 import { plainMessage } from '~domain/plain-message.ts';
@@ -13,7 +13,7 @@ import {
   shapeOf,
 } from '~domain/member-status.ts';
 
-/** `config` is compared key by key. */
+/** `config` is excluded here because it is compared key by key. */
 const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'config');
 
 const REACHABLE_LABELS: Readonly<Record<ProbeStatus['state'], string | null>> = {
@@ -37,7 +37,10 @@ const isSignificantLatencyChange = (previous: number, next: number): boolean =>
   Math.max(previous, next) >= LATENCY_RATIO_THRESHOLD * Math.min(previous, next) &&
   Math.abs(next - previous) >= LATENCY_THRESHOLD_MS;
 
-/** `other` is the same member in the other snapshot. `name` is the name to list the facts under. */
+/**
+ * Returns the member's values to compare, listed under `name`. `other` is the same member in the other
+ * snapshot.
+ */
 export function memberFacts(member: Member, frame: SnapshotFrame, other: Member, name: string): Fact[] {
   const { probe, vitals } = member;
   const config = new Map(Object.entries(member.config));
@@ -57,7 +60,7 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
       text: REACHABLE_LABELS[probeStatusOf(probe, frame, frame.observedAtMs).state],
       measured: true,
     }),
-    // A timeout is already covered by the "reachable" fact.
+    // Omit timeouts, because the "reachable" row already shows them.
     fact(['probe', 'failure'], 'probe error', { text: failure === failureLabel('timeout') ? null : failure }),
     fact(['probe', 'version'], 'server version', { text: probe.version, measured: true }),
     fact(['vitals', 'cpuThreads'], 'logical CPUs', {
@@ -119,7 +122,10 @@ function messageOf({ status, message }: Member): string | null {
   return shape === 'online' || shape === 'evacuated' ? null : plainMessage(message);
 }
 
-/** A different pool counts as a change, regardless of its usage. */
+/**
+ * Returns the usage of the fullest pool. If a different pool is now the fullest, that counts as a change
+ * regardless of usage.
+ */
 function poolValue(pool: Member['vitals']['fullestPool']): FactValue {
   const factValue = measuredShare(pool && share(pool.usedBytes, pool.totalBytes));
   return pool === null

@@ -5,7 +5,9 @@ import { usePaths } from '../../url/paths.ts';
 import { RestartInstructions } from './RestartInstructions.tsx';
 import { withBasePath } from '../../url/base-path.ts';
 
-/** Reloading normally takes one or two seconds, but can take longer on a busy machine. */
+/**
+ * The proxy normally reloads its configuration in one or two seconds, but can take longer on a busy machine.
+ */
 const OVERDUE_AFTER_MS = 20_000;
 
 type OverviewRedirectProps = {

@@ -18,7 +18,8 @@ export function MemberHeader() {
   const { snapshot } = view;
   const paths = usePaths();
   const verdict = assessMember(member, snapshot, clusterVerdict.quorum, nowMs);
-  // If the cluster status is unknown, so is the member's. The cluster's sentence also includes the duration.
+  // If the cluster's status is unknown, so is the member's. Show the cluster's status sentence, which also
+  // states for how long.
   const sentence =
     missing !== null && clusterVerdict.level === 'unknown' ? clusterVerdict.sentence : verdict.sentence;
   const lxd = reportedStatusOf(member, snapshot, nowMs);

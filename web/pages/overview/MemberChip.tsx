@@ -10,7 +10,7 @@ type MemberChipProps = {
   member: Member;
   snapshot: ClusterSnapshot;
   nowMs: number;
-  /** The roles that get a tag. Omit a role that all chips in the list share. */
+  /** The database roles to show as a tag. Omit a role that all members in the list have. */
   tagged: readonly DatabaseRole[];
 };
 

@@ -71,7 +71,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
   );
 }
 
-/** Minimum lane height, with all members on one line. */
+/** The height of a group whose members fit on one line, which is the minimum. */
 const estimateHeightPx = (): number => 64;
 
 const LOSS_SHAPES: Readonly<Record<DomainLossEffect, StatusShapeKind | null>> = {
@@ -89,7 +89,7 @@ const LOSS_LABELS: Readonly<Record<DomainLossEffect, string>> = {
 
 function SpreadNote({ spread: { sentence, domains, sound } }: { spread: VoterSpread }) {
   const fragile = domains.some(({ loss }) => loss === 'stops' || loss === 'stops-now');
-  // Most clusters have a single failure domain, so that case is not a warning.
+  // Do not warn about a single failure domain, because most clusters have only one.
   const shape = sound ? 'online' : fragile && domains.length > 1 ? 'attention' : 'unknown';
   return (
     <p className="flex shrink-0 items-baseline gap-2.5 border-b border-line bg-sunken px-5 py-2.5">
@@ -137,7 +137,10 @@ function LaneHeader({ lane, quorum, group }: LaneHeaderProps) {
   );
 }
 
-/** Unhealthy members and voters sort first, so they are the last to be cut off. */
+/**
+ * The maximum number of members shown per group. Unhealthy members and voters sort first, so they are the
+ * last to be hidden.
+ */
 const MAX_CHIPS = 60;
 const TAGGED = ['leader', 'voter', 'stand-by'] as const;
 

@@ -22,7 +22,6 @@ type MemberTableProps = {
 /** How long a changed row stays highlighted. */
 const HIGHLIGHT_MS = 5000;
 
-/** The link in each name cell covers the whole row. */
 export function MemberTable({ snapshot, members, changes, columns, sort, onSort, nowMs }: MemberTableProps) {
   const changed = new Set(
     changes.filter(({ atMs }) => nowMs - atMs < HIGHLIGHT_MS).map(({ member }) => member),

@@ -94,7 +94,7 @@ export function OverviewPage() {
   );
 }
 
-/** Height of a lane with one line of members, in table rows. */
+/** The height of a member group with one line of members, in table rows. */
 const LANE_ROWS = 2.3;
 
 /** Returns the minimum height of the member list, in table rows. The groups view has no header row. */

@@ -71,7 +71,7 @@ const BAR = 'w-10 max-sm:hidden [&>span]:bg-soft';
 
 type FigureProps = {
   label: string;
-  /** The number of members included. Null if the value covers all members or is unknown. */
+  /** The number of members that the total includes. Null if it includes all members or is unknown. */
   of: { of: number } | null;
   members: number;
   children: ReactNode;

@@ -9,7 +9,10 @@ const LEADER = ['leader'] as const;
 
 type VoterStripProps = { snapshot: ClusterSnapshot; verdict: Verdict; nowMs: number };
 
-/** Shows the database voters, the quorum headroom, and the stand-by and spare members. */
+/**
+ * Shows the database voters, how many more can fail before quorum is lost, and the stand-by and spare
+ * members.
+ */
 export function VoterStrip({ snapshot, verdict, nowMs }: VoterStripProps) {
   const withRole = (role: ReturnType<typeof databaseRole>): Member[] =>
     snapshot.members

@@ -1,4 +1,3 @@
-/** Column definitions for the members table. */
 import type { ReactNode } from 'react';
 import { Link, useParams } from 'react-router';
 import { type StatusShapeKind, formatLatency } from '~domain/member-status.ts';

@@ -28,7 +28,7 @@ const roleOrder = ({ roles }: Member): number => ROLE_ORDER[databaseRole(roles)]
 const byName = (a: MemberGroup, b: MemberGroup): number =>
   Number(a.name === null) - Number(b.name === null) || compareNatural(a.name ?? '', b.name ?? '');
 
-/** Sorts the lanes and their members, and drops empty lanes. */
+/** Sorts the groups and their members, and drops empty groups. */
 function visibleLanes(
   lanes: readonly MemberGroup[],
   snapshot: ClusterSnapshot,

@@ -20,7 +20,7 @@ export type MemberRow = {
   databaseRole: ReturnType<typeof databaseRole>;
   /** Explains a disagreement between the reported status and the probe. Null if they agree. */
   contradiction: string | null;
-  /** State of the slow polls that supply the metrics. */
+  /** The status of the low-frequency polls that fetch the metrics. */
   rings: SlowPolls;
   /** True if the member changed in the last few seconds. */
   changed: boolean;

@@ -79,7 +79,7 @@ export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-/** Shows a percentage, with the verdict's warning icon if it is nearly full. */
+/** Shows a usage percentage, with a warning icon if the resource is nearly full. */
 function Share({ used }: { used: number }) {
   if (!isNearlyFull(used)) return <span className="shrink-0">{formatShare(used)}</span>;
   return (

@@ -16,7 +16,7 @@ export type ClusterTotals = {
   members: number;
   /** Member count per displayed status, most frequent first. */
   statuses: { word: string; shape: StatusShapeKind; count: number }[];
-  /** Logical CPUs. This count never becomes stale. */
+  /** The number of logical CPUs. Old readings are included, because this count does not become stale. */
   cpu: Sum<{ threads: number }> | null;
   /** One-minute load average. Includes only members with a known CPU count. */
   load: Sum<{ load: number; threads: number }> | null;

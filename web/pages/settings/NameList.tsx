@@ -1,6 +1,6 @@
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
-/** Longer lists scroll. */
+/** A list with more names than this gets a scrollbar. */
 const MAX_VISIBLE = 6;
 
 type NameListProps = { names: readonly string[]; label: string; mono?: boolean };

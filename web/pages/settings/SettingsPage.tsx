@@ -22,7 +22,7 @@ export const loadSettings =
     try {
       await queryClient.fetchQuery(settingsQuery());
     } catch (error) {
-      // The page renders its own message for viewers.
+      // Ignore permission errors here, because the page shows its own message to users who are not operators.
       if (!isOperatorOnlyError(error)) throw error;
     }
     return null;

@@ -19,7 +19,7 @@ import { type Cursor, type CursorEntry, cursorMs, eventsNear, stateAt } from './
 import type { TimelineEvent } from './timeline-event.ts';
 import type { TimelineMemberRow, TimelineData } from './timeline-data.ts';
 
-/** Events within this distance of the cursor are included in the readout. */
+/** Events within this distance of the cursor are included in its description. */
 const NEAR_PX = 6;
 
 type CursorValueProps = {

@@ -34,7 +34,7 @@ type LanesProps = {
   timeline: TimelineData;
   cluster: string;
   view: TimelineView;
-  /** The view's period, resolved against the current time. */
+  /** The start and end of the visible time range. */
   bounds: Bounds;
   extent: HistoryExtent;
   /** The selected time. */
@@ -47,7 +47,9 @@ type LanesProps = {
 const LABEL_PX = { wide: 184, narrow: 112 } as const;
 const NARROW_PX = 640;
 
-/** Renders one lane per member below the cluster-wide rows. The lanes are virtualized. */
+/**
+ * Renders one timeline row (lane) per member, below the cluster-wide rows. The member rows are virtualized.
+ */
 export function Lanes({
   timeline,
   cluster,
@@ -140,7 +142,10 @@ export function Lanes({
     }
     return true;
   };
-  /** Each press of Escape clears one piece of state, starting with the most transient. */
+  /**
+   * Each press of Escape clears the first of these that exists: a selection in progress, the selected range,
+   * the selected time, the cursor.
+   */
   const dismiss = (): void => {
     if (gestures.brush !== null) gestures.cancel();
     else if (anchorMs !== null) setAnchorMs(null);

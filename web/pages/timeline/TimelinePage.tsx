@@ -40,10 +40,10 @@ export const loadTimeline =
     return null;
   };
 
-/** Loaded lazily so that the lanes render first. */
+/** Loaded lazily so that the timeline itself renders first. */
 const Review = lazy(async () => ({ default: (await import('./review/Review.tsx')).Review }));
 
-/** How often the review is recomputed while the range follows the current time. */
+/** How often the summary and availability are recomputed while the range follows the current time. */
 const REVIEW_STEP_MS = 10_000;
 
 /** Shows a cluster's history: member status, database leader and cluster status on one time axis. */

@@ -20,7 +20,7 @@ type TracksProps = {
   topPx: number;
 };
 
-/** Draws the member lanes and the leader line. */
+/** Draws each member's status history and the line that marks the database leader. */
 export const Tracks = memo(function Tracks(props: TracksProps) {
   const { line, timeline, ticks, visibleLanes, sources, leader, firstMs, rowPx, topPx } = props;
   return (

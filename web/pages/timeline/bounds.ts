@@ -1,4 +1,4 @@
-/** Resolves a period to time bounds, and computes the pan and zoom steps. */
+/** Converts the time range in the URL to start and end timestamps, and computes pan and zoom steps. */
 import type { Bounds } from '../../lib/intervals.ts';
 import type { Period, Range } from '../../url/period.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
@@ -20,8 +20,8 @@ const MIN_RANGE_MS = 10_000;
 export type HistoryExtent = { firstMs: number; nowMs: number };
 
 /**
- * Resolves a period to the visible range. A preset starts no earlier than the first record, but spans at
- * least a minute.
+ * Returns the start and end of the visible range. A relative range such as "last hour" starts no earlier than
+ * the first record, but spans at least a minute.
  */
 export function boundsOf(period: Period, { firstMs, nowMs }: HistoryExtent): Bounds {
   if (period.kind === 'between') return { fromMs: period.fromMs, toMs: period.toMs };

@@ -48,12 +48,12 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   maintenance: 'operations',
 };
 
-/** These changes are drawn as intervals on the lanes, so they are not listed as events. */
+/** The timeline draws these kinds of change as intervals, so they are not also listed as events. */
 const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'leader', 'verdict']);
 
 /**
- * An event about a member goes on that member's lane. Other events go on the lane of the member that handled
- * them.
+ * An event about a member is drawn in that member's row. Other events are drawn in the row of the member that
+ * handled them.
  */
 const MEMBERS_PATH = '/1.0/cluster/members/';
 

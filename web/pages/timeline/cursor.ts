@@ -1,4 +1,4 @@
-/** Looks up the data under the cursor and the stops for keyboard navigation. */
+/** Looks up the data under the timeline cursor, and the times that the arrow keys jump to. */
 import {
   type Bounds,
   type ValueInterval,
@@ -75,7 +75,7 @@ export function stopsOf(
   return [...new Set([...starts, ...eventTimes])].toSorted((a, b) => a - b);
 }
 
-/** Returns the previous (-1) or next (1) stop, or `atMs` if there is none. */
+/** Returns the previous (-1) or next (1) time in `stops`, or `atMs` if there is none. */
 export function nextStop(stops: readonly number[], atMs: number, direction: -1 | 1): number {
   const next = direction === 1 ? stops.find((stop) => stop > atMs) : stops.findLast((stop) => stop < atMs);
   return next ?? atMs;

@@ -9,8 +9,8 @@ const MAX_RANGE_MS = 400 * 24 * HOUR_MS;
 const SETTLE_DELAY_MS = 2 * 60_000;
 
 /**
- * `closed` is the part that can no longer change. `tail` is the part that extends to now and keeps growing.
- * They do not overlap, and each is null if it is not needed.
+ * The range to request, split into past history that can no longer change (`closed`) and recent history that
+ * is still growing (`tail`). The two do not overlap, and each is null if it is not needed.
  */
 export type FetchRange = { closed: Bounds | null; tail: { fromMs: number } | null };
 

@@ -7,7 +7,7 @@ export const DRAG_PX = 6;
 /** Holding a touch for this long starts a selection. */
 export const LONG_PRESS_MS = 450;
 
-/** The action of a mouse drag when no modifier key is held. */
+/** Whether dragging with the mouse selects a range (`mark`) or pans (`move`) when no modifier key is held. */
 export type DragMode = 'mark' | 'move';
 
 /** A touch starts as `wait`, until it turns out to be a tap, pan, pinch or long press. */

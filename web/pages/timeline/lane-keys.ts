@@ -1,4 +1,4 @@
-/** Maps key presses on the lanes to actions. */
+/** Maps key presses on the timeline to actions. */
 import type { Bounds } from '../../lib/intervals.ts';
 import type { Period } from '../../url/period.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from './bounds.ts';

@@ -1,6 +1,6 @@
 /**
- * Computes the CSS transform that pans and zooms already rendered content, which avoids a re-render per
- * frame.
+ * Computes the CSS transform that pans and zooms already rendered content, so that React does not re-render
+ * on every animation frame.
  */
 import type { Bounds } from '../../lib/intervals.ts';
 
@@ -25,7 +25,7 @@ export function withOverscan({ bounds: { fromMs, toMs }, widthPx }: TimelineScal
   };
 }
 
-/** Scale from the left edge first, then translate. */
+/** A CSS transform that first scales from the left edge and then translates. */
 export type SlideTransform = { movePx: number; scale: number };
 
 const lengthOf = ({ fromMs, toMs }: Bounds): number => toMs - fromMs;

@@ -90,10 +90,13 @@ export type TimelineData = {
   eventsIn(row: HeadRow): readonly TimelineEvent[];
   /** Returns the times of the member's latest reported status and latest probe. */
   lastSeen(row: TimelineMemberRow): LastSeen;
-  /** Returns the member's lane, extended to `endMs`. */
+  /** Returns the member's status history, extended to `endMs`. */
   laneOf(row: TimelineMemberRow): Lane;
   rowCount: number;
-  /** Index 0 is the first cluster-wide row. Returns null if the index is out of range. */
+  /**
+   * Returns the row at `index`, counting from the first cluster-wide row, or null if the index is out of
+   * range.
+   */
   rowAt(index: number): TimelineRow | null;
 };
 

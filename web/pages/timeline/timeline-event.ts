@@ -2,20 +2,20 @@ import type { StatusShapeKind } from '~domain/member-status.ts';
 import type { Bounds } from '../../lib/intervals.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 
-/**
- * An event on the timeline. `endMs` equals `atMs` for an instantaneous event and is null for an ongoing one.
- * If the event was detected after a data gap, `sinceMs` is the last observation before it. `member` is null
- * for a cluster-wide event. `by` is the requester, if known. `shape` is set only for a problem.
- */
 export type TimelineEvent = {
   key: string;
   kind: TimelineKind;
   atMs: number;
+  /** Equals `atMs` for an instantaneous event, and is null for an ongoing one. */
   endMs: number | null;
+  /** If the event was detected after a data gap, the time of the last observation before the gap. */
   sinceMs: number | null;
+  /** Null for a cluster-wide event. */
   member: string | null;
   text: string;
+  /** The user who caused the event, or null if that is unknown. */
   by: string | null;
+  /** The status icon, or null if the event is not a problem. */
   shape: StatusShapeKind | null;
 };
 

@@ -32,8 +32,8 @@ export type SlideState = {
 export const SLIDE_ATTRIBUTE = 'data-slid';
 
 /**
- * Pans and zooms the timeline with CSS transforms, and re-renders only when the rendered range no longer
- * suffices. `committed` is `period` resolved against the current time.
+ * Pans and zooms the timeline with CSS transforms, and re-renders only when the rendered content no longer
+ * covers the view. `committed` is the start and end of the time range in the URL.
  */
 export function useSlide(
   element: RefObject<HTMLElement | null>,

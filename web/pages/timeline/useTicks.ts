@@ -3,7 +3,7 @@ import { type Ticks, timeTicks } from '../../lib/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import type { TimelineScale } from './slide.ts';
 
-/** Wide enough for a time with seconds. */
+/** The width of an axis label, which fits a time with seconds. */
 export const TICK_LABEL_PX = 88;
 
 export function useTicks({ bounds, widthPx }: TimelineScale): Ticks {

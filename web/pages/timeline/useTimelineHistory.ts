@@ -19,19 +19,18 @@ import type { FetchRange } from './fetch-range.ts';
 import type { EventSources } from './collect-events.ts';
 import { joinStatusHistory } from './review/join-status-history.ts';
 
-/**
- * The loaded history of a time range. If the response was truncated, entries before `cutAtMs` may be missing.
- * `unreadable` counts the changes and events that the proxy could not parse. `pending` and `failure` apply if
- * any of the requests is loading or has failed.
- */
 export type LoadedHistory = {
   trails: StatusHistory | null;
   /** Whether the range extends to now and continues with live data. */
   live: boolean;
   sources: EventSources;
+  /** Entries before this time may be missing. Null if the response was not truncated. */
   cutAtMs: number | null;
+  /** The number of changes and events that the proxy could not parse. */
   unreadable: number;
+  /** True while any of the history requests is loading. */
   pending: boolean;
+  /** The error of a failed history request, or null if none has failed. */
   failure: Error | null;
 };
 
@@ -54,7 +53,8 @@ export function useTimelineHistory(
   );
   const { changes, events } = view;
   const { operations, warnings, actions } = view.snapshot;
-  // Only warnings need the members. The array changes on every poll, which would invalidate the memo below.
+  // Only warnings need the member list. It changes on every poll, so omit it when possible to keep the
+  // `useMemo` below valid.
   const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
   const reachesNow = tail !== null;
   const { data: alerts = NO_ALERTS } = useQuery(clusterAlertsQuery(cluster));
@@ -107,7 +107,7 @@ type HistoryPart = {
 
 const EMPTY_RANGE: QueryRange = { fromMs: 0, toMs: 0, tail: null };
 
-/** A null range disables the queries. */
+/** Loads the history of one time range. A null range disables the queries. */
 function useHistoryPart(cluster: string, requested: QueryRange | null): HistoryPart {
   const enabled = requested !== null;
   const range = requested ?? EMPTY_RANGE;
@@ -132,11 +132,17 @@ function useHistoryPart(cluster: string, requested: QueryRange | null): HistoryP
   };
 }
 
-/** If the newer list is truncated, it does not connect to the older one, so its cutoff applies. */
+/**
+ * Returns the time before which entries may be missing. If the newer list is truncated, there is a hole
+ * between the two lists, so its cutoff applies.
+ */
 const cutOf = (older: PagedList<unknown> | undefined, newer: PagedList<unknown> | undefined): number | null =>
   newer?.cutAtMs ?? older?.cutAtMs ?? null;
 
-/** Minimum interval between refetches of the live tail. The event stream delivers updates in between. */
+/**
+ * The minimum interval between refetches of the most recent history. The event stream delivers updates in
+ * between.
+ */
 const REFETCH_INTERVAL_MS = 10_000;
 
 /** Returns a key that changes whenever there may be new history to fetch. */

@@ -7,8 +7,8 @@ export const RefitContext = createContext<unknown>(null);
 
 type FittingTextProps = {
   /**
-   * Alternatives from longest to shortest. End with an empty string to show no text instead of a truncated
-   * one.
+   * Alternative texts, from longest to shortest. Make the last one empty to show no text instead of a
+   * truncated one.
    */
   texts: readonly string[];
   className?: string;
@@ -16,7 +16,7 @@ type FittingTextProps = {
   plain?: boolean;
 };
 
-/** Longer than any line that fits on screen. */
+/** Text is cut to this length, which is more than fits on one line of any screen. */
 const MAX_LENGTH = 300;
 
 /** Shows the first text that fits on one line. If none fits, the last is truncated in the middle. */

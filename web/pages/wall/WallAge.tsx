@@ -10,8 +10,8 @@ import { useZone } from '../../url/display.tsx';
 const OVERDUE_INTERVALS = 1.5;
 
 /**
- * Shows the age of the data as text and as a bar. The bar is full while member lists arrive on time, drains
- * when one is overdue, and is empty when the data is stale. A CSS animation drains it, so it keeps moving if
+ * Shows the age of the data as text and as a bar. The bar is full while updates arrive on time, shrinks when
+ * one is overdue, and is empty when the data is stale. It uses a CSS animation, so it keeps shrinking if
  * scripts stop. Only new data restarts the animation.
  */
 export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: ClusterDashboard }) {

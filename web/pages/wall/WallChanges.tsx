@@ -28,8 +28,8 @@ export function WallChanges({ view, nowMs }: WallChangesProps) {
             {member !== null && (
               <FittingText texts={subjectsOf(each)} className="max-w-[40%] shrink-0 font-semibold" />
             )}{' '}
-            {/* Truncating the middle could make the previous state read as the new one, so fall back to
-                the first clause. */}
+            {/* If the text is too long, show only its first clause. Truncating the middle could make the
+                previous state look like the new one. */}
             <FittingText texts={[text, ...text.split(', ', 1)]} />
           </li>
         );

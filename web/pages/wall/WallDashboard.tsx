@@ -72,7 +72,7 @@ function WallNight({ board: { view, verdict, nowMs } }: { board: ClusterDashboar
   const levels = [verdict.level, ...(data?.clusters ?? []).map(({ level }) => level)];
   const changedAtMs = view.changes[0]?.atMs ?? null;
   if (!isDimmed({ night, zone, nowMs, levels, changedAtMs })) return null;
-  // The overlay extends past the edges to cover the pixel shift.
+  // The overlay extends past the screen edges, because burn-in protection shifts the page by a few pixels.
   return (
     <div aria-hidden="true" data-dimmed className="wall-night pointer-events-none fixed -inset-2 z-20" />
   );

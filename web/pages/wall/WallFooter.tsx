@@ -14,7 +14,7 @@ import { toWallMembers } from './wall-members.ts';
 
 const FOOTER_STYLE = { gap: '0.6em 1.5em', padding: '0.5em min(0.75em, 5cqw)' } as const;
 
-/** Shows recent changes, quorum headroom, the clock and the data age, as space allows. */
+/** Shows recent changes, the quorum status, the clock and the age of the data, as space allows. */
 export function WallFooter({ board }: { board: ClusterDashboard }) {
   const { view, verdict, stale, nowMs } = board;
   const { show } = useWallDisplay();

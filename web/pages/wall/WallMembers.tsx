@@ -56,8 +56,8 @@ const kindsOf = (members: readonly WallMember[]): WallMetricKind[] =>
   );
 
 /**
- * Minimum and maximum share of the area for the problem list above or beside the grid, and its preferred size
- * in em.
+ * Size limits for the problem list when it is above or beside the member grid. `min` and `max` are fractions
+ * of the available area.
  */
 const ABOVE = { min: 0.34, max: 0.5, preferredEm: 3 } as const;
 const BESIDE = { min: 0.2, max: 0.36, namePaddingEm: 3 } as const;
@@ -67,8 +67,8 @@ const BOLD_WIDTH_FACTOR = 1.05;
 type MemberArea = { widthPx: number; heightPx: number; nameEm: number };
 
 /**
- * Estimates used before the first measurement: the share of the screen between the verdict and the footer,
- * and the character width.
+ * Estimates for use before the first measurement. The width and height are fractions of the screen, and
+ * `letterEm` is the width of one character.
  */
 const ESTIMATE = { width: 0.97, height: 0.5, letterEm: 0.62 } as const;
 

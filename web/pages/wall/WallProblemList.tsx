@@ -4,7 +4,7 @@ import { FittingText } from './FittingText.tsx';
 import { type WallMember, problemLabels } from './wall-members.ts';
 import { shortName } from './wall-names.ts';
 
-/** More than fit on any screen. */
+/** Limits the number of rendered entries. No screen can fit this many. */
 const MAX_ENTRIES = 100;
 
 /** Rows grow to two lines if there is room. */
@@ -17,8 +17,8 @@ const ROWS = {
 type WallProblemListProps = { members: readonly WallMember[]; domain: string };
 
 /**
- * Lists as many members with problems as fit, worst first. Entries use two lines if there is room for all of
- * them to do so.
+ * Lists the members that have problems, worst first, up to the number that fit. Entries use two lines if
+ * there is room for all of them.
  */
 export function WallProblemList({ members, domain }: WallProblemListProps) {
   const past = members.every(({ worse }) => worse.past);

@@ -12,8 +12,8 @@ type WallScreenProps = { settings: WallSettings; notes: ReactNode; children: Rea
 
 /**
  * Fills the window, keeps the screen awake, hides the idle cursor and shifts pixels to prevent burn-in.
- * `notes` are notices about the screen itself. They reduce the space for the content but not its font size,
- * because the viewing distance is the same.
+ * Notices in `notes` take space from the content but do not reduce its font size, because the viewing
+ * distance stays the same.
  */
 export function WallScreen({ settings, notes, children }: WallScreenProps) {
   useWakeLock();

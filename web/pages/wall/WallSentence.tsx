@@ -14,7 +14,7 @@ export function WallSentence({ text }: { text: string }) {
   );
 }
 
-/** Keeps numbered names on one line if they fit. */
+/** Prevents a line break inside a name such as "node-4", if the name fits on one line. */
 function Plain({ text }: { text: string }) {
   return text.split(NUMBERED).map((part, index) =>
     index % 2 === 0 ? (

@@ -7,7 +7,10 @@ import { type WallSummary, sidebarSummary, countByStatus } from './wall-summary.
 
 type WallSplitViewProps = { worst: WallSummary; others: readonly WallSummary[] };
 
-/** More than fit in the sidebar. Additional clusters are only counted. */
+/**
+ * The sidebar renders at most this many clusters, which is more than can fit. The rest appear only as a
+ * count.
+ */
 const MAX_LISTED = 12;
 
 /** Shows the dashboard of the worst cluster, with the other clusters in a sidebar. */

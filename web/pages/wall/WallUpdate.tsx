@@ -20,7 +20,8 @@ export function WallUpdate() {
     const clusters = data?.clusters ?? [];
     const levels = clusters.map(({ key, level }) => `${key} ${level}`).join('\n');
     const { levels: before } = lastLevelChange.current;
-    // For clusters whose dashboard has not been shown, level changes are the only available sign of activity.
+    // For clusters whose dashboard has not been shown, a change in health level is the only available sign of
+    // activity.
     if (levels !== before) lastLevelChange.current = { levels, atMs: before === '' ? -Infinity : nowMs };
     const sinceMs = updates.waitingSinceMs();
     if (sinceMs === null || !live) return;

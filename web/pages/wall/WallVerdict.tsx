@@ -37,8 +37,8 @@ const DEFAULT_HEIGHT = '27cqh';
 const PAD = 'min(0.7em, 5cqw)';
 
 /**
- * Returns the start of the current status, as on the overview page. For stale data without one, uses the time
- * of the last member list.
+ * Returns when the current status began. If that is unknown and the data is stale, returns the time of the
+ * last member list.
  */
 function sinceOf({ view, verdict, stale }: ClusterDashboard): ReasonStart {
   const since = levelSince(verdict);
@@ -49,7 +49,8 @@ function sinceOf({ view, verdict, stale }: ClusterDashboard): ReasonStart {
 function verdictText({ verdict, view }: ClusterDashboard): { sentence: string; below: string | null } {
   const { quorum } = verdict;
   const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
-  // If there is exactly one other problem, spell it out, because a wall has no details to expand.
+  // If there is exactly one other problem, show its full text, because viewers of a wall display cannot
+  // expand details.
   const isEvacuating = verdict.reasons.some(({ code }) => code === 'evacuating');
   const showBoth = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
   return {

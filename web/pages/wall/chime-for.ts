@@ -4,7 +4,10 @@ import type { Chime } from './chime.ts';
 
 const MIN_INTERVAL_MS = 10_000;
 
-/** The level and time of the last chime, and the most recent level other than `unknown`. */
+/**
+ * The cluster's health level at the last chime and the time of that chime. `lastKnown` is the most recent
+ * level other than `unknown`.
+ */
 export type ChimeState = { level: Level; lastKnown: Level | null; atMs: number };
 
 /**
@@ -22,7 +25,8 @@ export function chimeFor(
   const known = knownOf(level);
   const next: ChimeState = { level, lastKnown: known ?? state.lastKnown, atMs: nowMs };
   if (known === null) return { chime: 'blind', state: next };
-  // When data returns, play `better` unless the level is worse than the last known one.
+  // When data arrives again after an outage, play the `better` chime unless the health level is worse than
+  // the last known one.
   const worse = LEVEL_RANK[level] > LEVEL_RANK[state.lastKnown ?? level];
   return { chime: worse ? 'worse' : 'better', state: next };
 }

@@ -35,8 +35,8 @@ export function createTextMeasurer(element: Element): (text: string) => number {
 }
 
 /**
- * Share of a truncated name taken from its start. The end gets more because member names usually differ
- * there.
+ * The fraction of a truncated name that is taken from its start. More is taken from the end, where member
+ * names usually differ.
  */
 const HEAD_SHARE = 0.35;
 

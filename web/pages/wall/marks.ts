@@ -8,7 +8,7 @@ import type { Member } from '~wire/snapshot.ts';
 
 /** How long a change is highlighted. */
 const FRESH_MS = 60_000;
-/** A member's mark is removed after this long without a change. */
+/** A member is no longer marked as changed after this long without a change. */
 export const STEADY_MS = 10 * 60_000;
 
 /** `changedAtMs` is the time of the latest change. `flapping` is null unless the member is flapping. */
@@ -26,8 +26,8 @@ const TILE_CHANGE_KINDS: ReadonlySet<ChangeKind> = new Set<ChangeKind>([
 ]);
 
 /**
- * Returns marks by member name, omitting stable members. `changes` must be newest first. If that list is
- * truncated, the status and probe timestamps in `members` fill in the missing changes.
+ * Returns the recently changed members by name. `changes` must be sorted newest first. If that list is
+ * truncated, older changes are inferred from the status and probe timestamps in `members`.
  */
 export function marksOf(
   changes: readonly RecordedChange[],

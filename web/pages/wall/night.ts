@@ -5,7 +5,7 @@ import type { NightHours } from '../../url/wall-settings.ts';
 /** The screen stays bright for this long after a change. */
 const AWAKE_MS = 5 * 60_000;
 
-/** Levels that prevent dimming. */
+/** The screen is not dimmed while any cluster has one of these health levels. */
 const BRIGHT_LEVELS: readonly Level[] = ['critical', 'unknown'];
 
 /** Whether the local time in `zone` is within the night hours. The end is exclusive. */

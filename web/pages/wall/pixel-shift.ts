@@ -13,7 +13,7 @@ const SIDE = 2 * SHIFT_PX + 1;
  */
 export function shiftAt(nowMs: number): { xPx: number; yPx: number } {
   const step = Math.floor(nowMs / INTERVAL_MS) % (2 * SIDE * SIDE);
-  // Walk the path forward, then in reverse.
+  // Visit all positions in order and then in reverse, so that the image never jumps.
   const position = step < SIDE * SIDE ? step : 2 * SIDE * SIDE - 1 - step;
   const row = Math.floor(position / SIDE);
   const column = row % 2 === 0 ? position % SIDE : SIDE - 1 - (position % SIDE);

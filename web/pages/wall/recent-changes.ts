@@ -29,8 +29,8 @@ const GROUP_WINDOW_MS = 5000;
 const MAX_FLAPPING_LINES = 2;
 
 /**
- * A line under construction. `others` collects the members found with the same change. If `otherCount` is not
- * null, it overrides the size of that set.
+ * A line of the change list while it is being built. `others` collects the other members with the same
+ * change. If `otherCount` is not null, it is used instead of the size of that set.
  */
 type Line = {
   key: string;
@@ -89,7 +89,7 @@ const findMatchingLine = (lines: Iterable<Line>, { member, text, atMs }: Line): 
       each.atMs - atMs <= GROUP_WINDOW_MS,
   );
 
-/** Returns the collapsed line for a change that is part of flapping, or null for any other change. */
+/** Returns the summary line for a change of a flapping member, or null for any other change. */
 function flappingLine(
   { kind, member, atMs }: RecordedChange,
   flappers: ReadonlyMap<string | null, Flapping>,

@@ -13,8 +13,8 @@ import { pagePath } from '../../url/base-path.ts';
 const initialClocks = readBrowserClocks();
 
 /**
- * Uses the clock that advanced more. The monotonic clock stops during sleep, and the wall clock can be set
- * back.
+ * Returns the elapsed time according to the browser clock that advanced further. The monotonic clock stops
+ * during sleep, and the system clock can be set back.
  */
 function elapsedMs(): number {
   const { monotonicMs, wallMs } = readBrowserClocks();

@@ -2,12 +2,16 @@ import { createContext, use } from 'react';
 import type { Size } from '../../ui/useSize.ts';
 import { WALL_DEFAULTS, type WallSettings } from '../../url/wall-settings.ts';
 
-/**
- * `area` is the space available for dashboards. `unitPx` is the smallest readable font size, and all
- * dashboard sizes are multiples of it. `unit` is the same size as a CSS length. `fonts` counts font loads, to
- * trigger new measurements.
- */
-export type WallDisplay = WallSettings & { area: Size; unitPx: number; unit?: string; fonts?: number };
+export type WallDisplay = WallSettings & {
+  /** The space available for dashboards. */
+  area: Size;
+  /** The smallest readable font size. All dashboard sizes are multiples of it. */
+  unitPx: number;
+  /** The smallest readable font size as a CSS length. */
+  unit?: string;
+  /** Increases whenever a font loads, so that text is measured again. */
+  fonts?: number;
+};
 
 /** Describes the screen being rendered: either the real wall or the preview on the setup page. */
 export const WallDisplayContext = createContext<WallDisplay>({

@@ -1,34 +1,36 @@
 /** Chooses the most detailed member layout that is still readable in the available area. */
 import type { Size } from '../../ui/useSize.ts';
 
-/**
- * A `tile` shows the name, reported status, probe result and any metrics that fit. A `pair` shows the name
- * and reported status, and a `line` only the name. `heat` shows only an icon, and members with problems are
- * listed separately.
- */
 type CellLayout = {
-  form: 'tile' | 'pair' | 'line' | 'heat';
   /**
-   * Maximum number of metrics, in total and per row. If all fit in one row, the status and probe result also
-   * share a row.
+   * How much of a member the cell shows:
+   * - `tile`: the name, reported status, probe result and any metrics that fit.
+   * - `pair`: the name and reported status.
+   * - `line`: only the name.
+   * - `heat`: only an icon. Members with problems are listed separately.
    */
+  form: 'tile' | 'pair' | 'line' | 'heat';
+  /** The maximum number of metrics in a cell. */
   metricCount: number;
+  /** The number of metrics per row. If all fit in one row, the status and probe result also share a row. */
   perRow: number;
   /** Whether a cell has room to describe the member's problem. */
   showsProblem: boolean;
-  /** Minimum cell width, padding around the name and cell height, relative to the name's font size. */
+  /** The minimum cell width. All `Em` sizes are relative to the font size of the member's name. */
   widthEm: number;
+  /** The horizontal space around the member's name. */
   paddingEm: number;
   heightEm: number;
-  /**
-   * Minimum font size and cell height, as multiples of `unitPx`. The height leaves room for a problem label
-   * of one unit.
-   */
+  /** The minimum font size, as a multiple of `unitPx`. */
   minFontUnits: number;
+  /** The minimum cell height, as a multiple of `unitPx`. It leaves room for a readable problem label. */
   minHeightUnits?: number;
 };
 
-/** Relative font size of the lines below the name. These lines must also be readable. */
+/**
+ * The font size of the lines below a member's name, relative to the name. These lines must also be readable
+ * from a distance.
+ */
 export const SECONDARY_EM = { tile: 0.78, pair: 0.9 } as const;
 
 const TILE = {
@@ -78,11 +80,13 @@ export type MemberGrid = CellLayout & {
 
 /** Maximum font size, as a multiple of `unitPx`. */
 const MAX_FONT_UNITS = 3.2;
-/** Score penalty for empty cells. Full rows look better than a slightly larger font. */
+/**
+ * The penalty for empty cells when scoring a grid, because full rows look better than a slightly larger font.
+ */
 const EMPTY_CELL_PENALTY = 0.5;
 /** Longer names are truncated instead of shrinking the whole grid. */
 const MAX_NAME_EM = 17;
-/** A screen narrower than this many units is assumed to be viewed from closer up. */
+/** A screen narrower than this multiple of `unitPx` is assumed to be viewed from a shorter distance. */
 const NARROW_UNITS = 45;
 
 /** `nameEm` is the width of the longest name, and `metricCount` is the number of metrics per member. */

@@ -33,7 +33,7 @@ export type WallMember = {
   status: string;
   /** The status without its duration. */
   shortStatus: string;
-  /** Short and long labels for the latest probe result. */
+  /** The short label for the latest probe result. `probeDetail` is the long version. */
   probeLabel: string;
   probeDetail: string;
   probeState: ProbeStatus['state'];
@@ -224,9 +224,9 @@ const probeProblemOf = (state: Probe['state'] | 'unknown'): ProbeProblem =>
   state === 'silent' || state === 'wrong' ? state : null;
 
 /**
- * Returns a lookup for probe failures while the member list is stale. If no member responds, Rollcall has
- * probably lost its connection to the cluster, so only failures that started before the last member list
- * count.
+ * Returns a function that finds a member's probe failure while the member list is stale. If no member
+ * responds, Rollcall has probably lost its connection to the cluster, so it counts only failures that began
+ * before the list was last fetched.
  */
 function lastProbeProblem(snapshot: ClusterSnapshot): (probe: Probe) => ProbeProblem {
   const anyReachable = snapshot.members.some(({ probe }) => probe.state === 'answering');

@@ -32,8 +32,8 @@ export const staleAtMs = ({ clusters, nowMs }: ClustersResponse): number =>
   nowMs + Math.max(0, ...clusters.map(staleAfterMs));
 
 /**
- * Returns the icon and label for a cluster's level. A problem known only from stale data reads, for example,
- * `was Degraded`.
+ * Returns the icon and label for a cluster's health level. If a problem is known only from stale data, the
+ * label is in the past tense, such as `was Degraded`.
  */
 export function levelAppearance({
   level,

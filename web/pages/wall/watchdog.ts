@@ -21,7 +21,8 @@ export type Watchdog = {
 };
 
 /**
- * Added to the staleness limit (three poll intervals), so that an on-time frame never triggers the overlay.
+ * Extra time added to the staleness limit (three poll intervals), so that an update that arrives on time
+ * never triggers the overlay.
  */
 const SLACK_MS = 1000;
 const CHECK_INTERVAL_MS = 500;

@@ -48,7 +48,8 @@ export function ActionForm({
   const form = useActionForm({ cluster, action, debounce, etag, onStarted });
   const { preview, previewError } = form;
 
-  // The preview lists the fields that this server does not support. Waiting for it avoids showing and then removing them.
+  // The preview lists the fields that this server does not support. Hide all fields until it loads, so that
+  // unsupported ones do not appear briefly.
   const [opensComplete] = useState(action !== null);
   const [unsupported, setUnsupported] = useState<readonly string[] | null>(opensComplete ? null : []);
   if (preview !== undefined && preview.fixed !== unsupported) setUnsupported(preview.fixed);

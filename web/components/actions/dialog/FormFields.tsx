@@ -5,7 +5,7 @@ import { type FieldValue, type FormValues, asNames } from './form-values.ts';
 
 const CONTROL = 'rounded-sm border border-control bg-surface px-2';
 
-/** Longer choices use a select. */
+/** A field with more options than this is rendered as a dropdown instead of radio buttons. */
 const MAX_RADIOS = 6;
 
 type FormFieldsProps = {

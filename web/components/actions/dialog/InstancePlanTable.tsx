@@ -18,11 +18,14 @@ const COLUMNS = [
   { header: 'Reason', width: '' },
 ];
 
-/** `plans` is sorted worst first. On narrow screens each row becomes a block of lines. */
+/**
+ * Shows how an action will affect each instance. `plans` must be sorted by outcome, worst first. On narrow
+ * screens, the cells of a row are stacked.
+ */
 export function InstancePlanTable({ plans }: { plans: readonly InstancePlan[] }) {
   const [selected, setSelected] = useState<InstanceOutcome | null>(null);
   const [showsAll, setShowsAll] = useState(false);
-  // A filter must not hide rows that the user has not seen yet.
+  // Reset the filter when the rows change, so that it cannot hide rows that the user has not seen yet.
   const rowsKey = plans.map(({ project, name, outcome }) => `${project}/${name}:${outcome}`).join();
   const [filteredKey, setFilteredKey] = useState(rowsKey);
   if (filteredKey !== rowsKey) {

@@ -16,11 +16,11 @@ export function Preview({ preview, isOutdated, worsened, nowMs }: PreviewProps) 
   const { instances, observedAtMs } = preview;
   const section = useRef<HTMLElement>(null);
   const newRisks = worsened ? JSON.stringify(preview.risks) : null;
-  // The worst rows are at the top, which may be scrolled out of view.
+  // When new risks appear, scroll to the top of the preview, where the most severe rows are listed.
   useEffect(() => {
     if (newRisks !== null) section.current?.scrollIntoView({ block: 'start' });
   }, [newRisks]);
-  // Summaries repeat the table in sentences, for API clients.
+  // Summary effects are meant for API clients. Hide them when the instance table shows the same information.
   const effects = preview.effects.filter(({ summary }) => summary !== true || instances.length === 0);
   if (effects.length === 0 && instances.length === 0) return null;
   return (

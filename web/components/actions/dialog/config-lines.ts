@@ -1,9 +1,12 @@
-/** Configuration as editable `key=value` lines. */
+/** Converts a configuration to and from editable `key=value` lines. */
 
-/** Null removes a key. */
+/** Changes to a configuration. A null value removes the key. */
 export type ConfigPatch = Record<string, string | null>;
 
-/** Omits multi-line values, which an edit therefore leaves unchanged. */
+/**
+ * Formats a configuration as `key=value` lines. Multi-line values are omitted, so an edit leaves them
+ * unchanged.
+ */
 export const formatConfig = (config: Readonly<Record<string, string>>): string =>
   Object.entries(config)
     .filter(([, value]) => !/[\r\n]/.test(value))

@@ -1,4 +1,7 @@
-/** The user's confirmation of a preview. It is discarded when the action changes or the preview gets worse. */
+/**
+ * Tracks the user's confirmation of an action preview. The confirmation is reset when the action changes or
+ * the preview shows new risks.
+ */
 import type { ActionPreview, Risks } from '~wire/action.ts';
 
 export type Confirmation = {
@@ -8,7 +11,10 @@ export type Confirmation = {
   risks: Risks | null;
   worsened: boolean;
   typed: string;
-  /** The checkbox that confirms a worsened preview if there is nothing to type. */
+  /**
+   * Whether the user checked the box that accepts new risks. The box is shown if the action requires no typed
+   * confirmation.
+   */
   reviewed: boolean;
 };
 
@@ -25,7 +31,7 @@ export const requireReview = ({ actionKey, risks }: Confirmation): Confirmation 
   worsened: true,
 });
 
-/** Returns `confirmation` itself if nothing changed. */
+/** Updates the confirmation for the latest preview. Returns the same object if there is no change. */
 export function trackPreview(
   confirmation: Confirmation,
   actionKey: string,

@@ -47,7 +47,7 @@ export function editFields(current: CurrentSettings, snapshot: ClusterSnapshot):
         snapshot.members.map(({ server_name }) => server_name),
       ),
     );
-  // Incus groups have a config too, but `edit-group` cannot change it.
+  // Incus cluster groups also have a config, but the `edit-group` action cannot change it.
   if (config !== undefined && members === undefined)
     fields.push({
       type: 'config',

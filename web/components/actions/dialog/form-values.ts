@@ -23,7 +23,10 @@ function isChanged(field: Field, values: FormValues): boolean {
   return names.length !== field.initial.length || names.some((name) => !field.initial.includes(name));
 }
 
-/** Null if the form is incomplete, or is an edit without changes. An edit contains only the changed fields. */
+/**
+ * Builds the action from the form values. An edit includes only the changed fields. Returns null if the form
+ * is incomplete or an edit has no changes.
+ */
 export function toAction(offer: Offer, values: FormValues): Action | null {
   const fields = isEdit(offer) ? offer.fields.filter((field) => isChanged(field, values)) : offer.fields;
   if (isEdit(offer) && fields.length === 0) return null;

@@ -25,7 +25,7 @@ type ActionFormOptions = {
 export type ActionFormState = {
   preview: ActionPreview | undefined;
   previewError: Error | null;
-  /** The preview on screen is being replaced, or could not be refreshed. */
+  /** True if the displayed preview is being replaced or could not be refreshed. */
   isOutdated: boolean;
   confirmation: Confirmation;
   setConfirmation(confirmation: Confirmation): void;
@@ -38,7 +38,7 @@ export type ActionFormState = {
   start(): void;
 };
 
-/** Rejections which show that the preview no longer matches the cluster. */
+/** Error codes that mean that the cluster has changed since the preview was loaded. */
 const OUTDATED_PREVIEW_CODES = new Set(['preview-changed', 'would-crash-daemon', 'busy']);
 
 const codeOf = (error: Error | null): string => (error instanceof ProxyFailure ? (error.code ?? '') : '');
@@ -65,7 +65,8 @@ export function useActionForm({
 
   const actionKey = JSON.stringify(action);
   const [stored, setConfirmation] = useState(() => newConfirmation(actionKey));
-  // Derived while rendering, so that a worse preview is never on screen together with an enabled button.
+  // Compute the confirmation during render, so that the submit button is disabled as soon as a preview with
+  // new risks appears.
   const confirmation = trackPreview(
     stored,
     actionKey,
@@ -88,7 +89,8 @@ export function useActionForm({
     if (rejectionCode === 'preview-changed') setConfirmation(requireReview);
     const { data } = await query.refetch();
     setRefetching(false);
-    // The refusal replaces the error, and unlike the error it disappears with its cause.
+    // If the new preview explains why the action is blocked, clear the start error. The explanation
+    // disappears once the cause is resolved, but the error would stay.
     if (typeof data?.refusal === 'string') mutation.reset();
   };
 
@@ -111,7 +113,7 @@ export function useActionForm({
     isOutdated,
     confirmation,
     setConfirmation,
-    // These two have their own notices.
+    // A changed preview and an edit conflict have their own notices, so they are not shown as errors.
     startError: code === 'preview-changed' || code === 'edit-conflict' ? null : mutation.error,
     isResponseLost,
     hasEditConflict,

@@ -10,7 +10,10 @@ import type { OfferContext } from './offer.ts';
 export const whyClusterReadOnly = ({ verdict }: OfferContext): string | null =>
   verdict.quorum.state === 'lost' ? 'The cluster has lost quorum and accepts no changes.' : null;
 
-/** Also detects an evacuation or restore that was started outside Rollcall. */
+/**
+ * Returns a message if an action is already running on the member, including an evacuation or restore that
+ * was started outside Rollcall.
+ */
 export function whyMemberBusy(member: Member, snapshot: ClusterSnapshot): string | null {
   const name = member.server_name;
   const run = snapshot.actions?.find(
@@ -25,7 +28,10 @@ export function whyMemberBusy(member: Member, snapshot: ClusterSnapshot): string
   return `${name} is being ${running === 'evacuate' ? 'evacuated' : 'restored'}.`;
 }
 
-/** For actions that the member's own daemon performs, such as an evacuation. */
+/**
+ * Returns a message if the member is unreachable. Use it for actions that the member's own daemon performs,
+ * such as an evacuation.
+ */
 export function whyMemberUnreachable(
   member: Member,
   snapshot: ClusterSnapshot,

@@ -1,4 +1,4 @@
-/** Offers for the cluster itself and for its groups, operations and warnings. */
+/** Defines the actions for the cluster itself and for its groups, operations and warnings. */
 import type { Operation } from '~wire/operation.ts';
 import type { ClusterGroup } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
@@ -47,7 +47,7 @@ export function groupOffers({ name }: ClusterGroup, context: OfferContext): Offe
   ];
 }
 
-/** An unused token is an operation too, and canceling that operation revokes the token. */
+/** The server represents an unused token as an operation, so canceling that operation revokes the token. */
 export const cancelOffer = (operation: Operation): Offer => ({
   ...(operation.class === 'token'
     ? { label: 'Revoke', name: 'the token' }

@@ -3,10 +3,10 @@ import type { Instance } from '~wire/instance.ts';
 import { whyClusterReadOnly } from './availability.ts';
 import type { Field, Offer, OfferContext } from './offer.ts';
 
-/** Ready is a running instance that has reported the end of its boot. */
+/** The status Ready means that a running instance has finished booting. */
 const RUNNING = ['Running', 'Ready'];
 
-/** The limit of the `Action` schema. */
+/** The `Action` schema accepts at most this many instances. */
 const MAX_INSTANCES = 100;
 
 const FORCE: Field = {
@@ -24,7 +24,10 @@ const STATE_CHANGES = [
   { label: 'Unfreeze', change: 'unfreeze', statuses: ['Frozen'], fields: [] },
 ];
 
-/** Each offer covers the selected instances whose status allows it. `others` disambiguates names in the title. */
+/**
+ * Returns the actions for the selected instances. Each action applies only to the instances whose status
+ * allows it. `others` is used to detect ambiguous names in the dialog title.
+ */
 export function instanceOffers(
   selected: readonly Instance[],
   context: OfferContext,

@@ -1,4 +1,7 @@
-/** A member's recent evacuations and restores, from Rollcall's runs and from the cluster's operations. */
+/**
+ * Finds a member's recent evacuations and restores in Rollcall's action history and in the cluster's
+ * operations.
+ */
 import { type MaintenanceKind, maintenanceOf } from '~domain/operation.ts';
 import type { Action, ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
@@ -23,21 +26,23 @@ export const maintenanceOperations = (
 
 export type MaintenanceAttempt = {
   kind: MaintenanceAction['kind'];
-  /** Failed, was canceled, or has an unknown result. */
+  /** True if the attempt failed, was canceled or has an unknown result. */
   unsuccessful: boolean;
-  /** Null if it was started outside Rollcall. */
+  /** The Rollcall action that started the attempt, or null if it was started outside Rollcall. */
   run: ActionRun | null;
 };
 
 export function lastMaintenance(member: string, snapshot: ClusterSnapshot): MaintenanceAttempt | null {
   const [latestRun] = (snapshot.actions ?? [])
-    // Without an operation, the server rejected the request and nothing changed.
+    // Skip failed actions that have no operation: the server rejected the request, so the member did not
+    // change.
     .filter(({ state, operation }) => state !== 'failed' || operation !== null)
     .flatMap((run) =>
       isMaintenance(run.action) && run.action.member === member ? [{ run, kind: run.action.kind }] : [],
     )
     .toSorted((a, b) => b.run.startedAtMs - a.run.startedAtMs);
-  // A run can have several operations, so only those created after it ended are separate attempts.
+  // One action can create several operations, so only operations created after the action ended count as
+  // separate attempts.
   const runEndedAtMs = latestRun === undefined ? -Infinity : (latestRun.run.endedAtMs ?? Infinity);
   const [later] = maintenanceOperations(member, snapshot)
     .filter(

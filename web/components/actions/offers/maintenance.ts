@@ -1,4 +1,4 @@
-/** Evacuate, restore, and the recovery from a failed evacuation. */
+/** Defines the actions that evacuate or restore a member, or recover from a failed evacuation. */
 import { isEvacuationIncomplete } from '~domain/maintenance.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { whyClusterReadOnly, whyMemberBusy, whyMemberUnreachable } from './availability.ts';
@@ -45,7 +45,10 @@ export function evacuateOrRestoreOffer(member: Member, context: OfferContext): O
   };
 }
 
-/** Finishes or undoes an incomplete evacuation. Empty if there is none. */
+/**
+ * Returns the actions that finish or undo an incomplete evacuation, or an empty array if there is no such
+ * evacuation.
+ */
 export function recoveryOffers(member: Member, context: OfferContext): Offer[] {
   const { server_name: name, status } = member;
   // While an evacuation runs, LXD already reports Evacuated although instances are still running.

@@ -3,7 +3,7 @@ import { whyClusterReadOnly, whyMemberBusy } from './availability.ts';
 import { evacuateOrRestoreOffer, recoveryOffers } from './maintenance.ts';
 import type { Offer, OfferContext } from './offer.ts';
 
-/** The most common action comes first. */
+/** Returns the actions for a member, with the most common one first. */
 export function memberOffers(member: Member, context: OfferContext): Offer[] {
   const { server_name: name, status } = member;
   const { snapshot } = context;

@@ -13,11 +13,14 @@ export type Field = { name: string; label: string } & (
   | { type: 'config'; initial: string }
 );
 
-/** An action before the user has filled in its form. Plain data, because the palette compares offers as JSON. */
+/**
+ * An action that the user can choose, with the form fields that it needs. It must be plain data, because the
+ * command palette compares offers as JSON.
+ */
 export type Offer = {
-  /** The label of the menu item or button: `Evacuate`. */
+  /** The label of the menu item or button, such as `Evacuate`. */
   label: string;
-  /** Follows `label` in the dialog title: `node-3`. */
+  /** The name of the action's target, such as `node-3`. The dialog title shows it after `label`. */
   name: string;
   /** Defaults to `label`. */
   submitLabel?: string;
@@ -25,7 +28,7 @@ export type Offer = {
   disabledReason: string | null;
   /** The properties of the action that the form does not set. */
   preset: { kind: ActionKind } & Readonly<Record<string, unknown>>;
-  /** Empty for edits, whose fields are built from the server's current settings. */
+  /** The form fields. Empty for edit actions, whose fields are built from the server's current settings. */
   fields: readonly Field[];
 };
 

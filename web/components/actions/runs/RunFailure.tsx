@@ -14,7 +14,7 @@ import { type PlacementGroup, groupPlacements, powerOffRisk } from './placements
 
 const INITIAL_NAMES = 8;
 
-/** The error of an unsuccessful run, the state that it left, and the ways to recover. */
+/** Shows why an action failed, the state in which it left the instances, and how to recover. */
 export function RunFailure({ run }: { run: ActionRun }) {
   const { cluster = '' } = useParams();
   const { view, verdict, nowMs } = useDashboard(cluster);
@@ -23,7 +23,7 @@ export function RunFailure({ run }: { run: ActionRun }) {
   const { action, message, progress, placements = [] } = run;
   const name = memberOfAction(action);
   const member = snapshot.members.find(({ server_name }) => server_name === name);
-  // After a later attempt, the advice for this one no longer applies.
+  // Show recovery advice only for the latest attempt, because a later attempt makes the advice obsolete.
   const isLatest = member !== undefined && lastMaintenance(member.server_name, snapshot)?.run?.id === run.id;
   const risk = isLatest && action.kind === 'evacuate' ? powerOffRisk(run, member) : null;
   const offers = isLatest && mayAct ? recoveryOffers(member, { snapshot, verdict, nowMs }) : [];

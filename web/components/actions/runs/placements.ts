@@ -1,11 +1,11 @@
-/** Describes where a failed run left the instances. */
+/** Describes where the instances are located after a failed action. */
 import { instanceLabel } from '~domain/instance.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Member } from '~wire/snapshot.ts';
 
 export type PlacementGroup = { location: string; status: string; labels: string[] };
 
-/** Groups by member and status. The groups of `member` come first. */
+/** Groups the instances by member and status, starting with those on `member`. */
 export function groupPlacements(
   placements: NonNullable<ActionRun['placements']>,
   member: string | null,
@@ -27,8 +27,9 @@ export function groupPlacements(
 }
 
 /**
- * Why the member must stay powered on after a failed evacuation, or null. A current count of 0 does not clear the warning,
- * because the polling certificate may see fewer projects than the one that acted.
+ * Returns the reason why the member must stay powered on after a failed evacuation, or null. A current
+ * instance count of 0 does not clear the warning, because the certificate used for polling may have access to
+ * fewer projects than the one used for actions.
  */
 export function powerOffRisk({ placements }: ActionRun, { server_name, vitals }: Member): string | null {
   const activeAtEnd = placements?.filter(

@@ -16,7 +16,7 @@ function subscribe(onChange: () => void): () => void {
   return () => window.removeEventListener('storage', onChange);
 }
 
-/** The IDs of the failed runs that were dismissed in this browser. Other users still see them. */
+/** Tracks the failed actions that the user dismissed in this browser. Other users still see them. */
 export function useDismissedRuns(): { dismissed: readonly string[]; dismiss(id: string): void } {
   // The server renders without storage, and hydration must match it.
   const stored = useSyncExternalStore(subscribe, readStored, () => '');
@@ -27,7 +27,7 @@ export function useDismissedRuns(): { dismissed: readonly string[]; dismiss(id: 
     try {
       localStorage.setItem(STORAGE_KEY, [id, ...dismissed].slice(0, MAX_STORED_IDS).join(' '));
     } catch {
-      // Storage is blocked or full. The run reappears after a reload.
+      // Storage is blocked or full, so the dismissed action will reappear after a reload.
     }
   };
   return { dismissed, dismiss };

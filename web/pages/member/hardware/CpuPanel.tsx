@@ -76,7 +76,7 @@ function SocketFacts({ socket }: { socket: Socket }) {
   );
 }
 
-/** Shows the current core frequency and its limits. */
+/** Shows the current core frequency, with the minimum and turbo frequencies. */
 function Frequency({ socket }: { socket: Socket }) {
   const clocks = frequencyRangeOf(socket);
   const { frequency, frequency_minimum: minimum, frequency_turbo: turbo } = socket;

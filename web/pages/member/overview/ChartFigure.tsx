@@ -53,7 +53,7 @@ export function ChartFigure({ chart, timesMs, at, onMove }: ChartFigureProps) {
             ))}
           </p>
           <div className="relative rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
-            {/* Exposes the crosshair to keyboard and screen reader users. */}
+            {/* This slider lets keyboard and screen reader users move the chart's crosshair. */}
             <input
               type="range"
               aria-label={`${chart.title} over time`}

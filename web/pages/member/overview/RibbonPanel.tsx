@@ -17,7 +17,7 @@ import { StatusRibbon, describeSpan } from './StatusRibbon.tsx';
 import { useMember } from '../member-context.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 
-/** The value used for a data gap. */
+/** The placeholder status for intervals in which no data was recorded. */
 const DATA_GAP: StatusSpan = { fromMs: 0, status: null, ours: 'unknown' };
 
 /** Shows the member's recorded status history for the last 24 hours. */

@@ -24,7 +24,10 @@ import { useZone } from '../../../url/display.tsx';
 type StatusRibbonProps = {
   name: string;
   trails: StatusHistory;
-  /** Intervals of combined reported status and probe state, oldest first, up to the current time. */
+  /**
+   * The member's status history up to the current time, oldest first. Each interval has a reported status and
+   * a probe result.
+   */
   spans: readonly ValueInterval<StatusSpan>[];
   /** The time of the latest data. */
   knownUntilMs: number;
@@ -42,7 +45,10 @@ export function describeSpan(span: StatusSpan, product: string): string {
   return `${reported}; ${laneProbeLabel(probeStateOf(span))}`;
 }
 
-/** Shows one member's timeline lane. Hovering or using the arrow keys shows the details of an interval. */
+/**
+ * Shows one member's status history as a bar. Hovering or using the arrow keys shows the details of an
+ * interval.
+ */
 export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, product }: StatusRibbonProps) {
   const zone = useZone();
   const at = useAt();
@@ -79,7 +85,7 @@ export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, produc
         onPointerLeave={() => setSelected(null)}
         className="relative cursor-crosshair rounded-sm bg-sunken outline-offset-2 outline-accent has-focus-visible:outline-2"
       >
-        {/* Exposes the intervals to keyboard and screen reader users. */}
+        {/* This slider lets keyboard and screen reader users step through the intervals. */}
         <input
           type="range"
           aria-label="Status over time"

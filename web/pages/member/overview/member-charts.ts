@@ -11,7 +11,7 @@ export type MemberChart = {
   key: ChartKey;
   title: string;
   lines: ChartLine[];
-  /** Lower bound for the maximum of the y-axis. */
+  /** The y-axis extends at least to this value. */
   atLeast: number;
   increments?: readonly number[];
   format(value: number): string;
@@ -19,17 +19,16 @@ export type MemberChart = {
   note: string | null;
 };
 
-/**
- * Capacities for the reference lines (null if unknown), and the poll interval of each metric, which can be
- * longer than a step.
- */
 export type MemberChartScale = {
+  /** The CPU count, drawn as a reference line. Null if it is unknown. */
   cpuThreads: number | null;
+  /** The total memory, drawn as a reference line. Null if it is unknown. */
   memoryTotalBytes: number | null;
+  /** The poll interval of each metric, which can be longer than the time between two chart points. */
   everyMs: { state: number; resources: number; pools: number };
 };
 
-/** Limited by the number of distinguishable line styles. */
+/** A chart shows at most this many pools, because there are no more distinguishable line styles. */
 const MAX_POOLS = 4;
 const MIN_LATENCY_SCALE_MS = 5;
 const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + power));
@@ -102,7 +101,7 @@ export function chartsOf(
   series: Series,
   { cpuThreads, memoryTotalBytes, everyMs }: MemberChartScale,
 ): MemberChart[] {
-  // Bridge gaps until the previous sample would be considered stale.
+  // Draw the line across missing samples until the last sample would count as stale.
   const maxGap = (intervalMs: number): number =>
     Math.ceil((MAX_MISSED_POLLS * intervalMs) / series.stepMs) - 1;
   const limit = (label: string, value: number | null): ChartLine[] =>
@@ -195,7 +194,7 @@ export const hasValues = ({ lines }: MemberChart): boolean =>
   );
 
 /**
- * Formats the value of each line at step `at`, or the latest value if `at` is null. Missing values become a
+ * Formats the value of each line at index `at`, or the latest value if `at` is null. Missing values become a
  * dash.
  */
 export function readingOf(
@@ -209,8 +208,8 @@ export function readingOf(
 }
 
 /**
- * Returns the value at step `at`, using the previous sample within a bridged gap, or null if there is no
- * data. If `at` is null, returns the latest value.
+ * Returns the value at index `at`, or the latest value if `at` is null. In a gap that the chart draws across,
+ * returns the previous sample. Returns null if there is no data.
  */
 export function valueAt(values: readonly ChartValue[], at: number | null): number | null {
   if (at === null) return values.findLast((value) => typeof value === 'number') ?? null;

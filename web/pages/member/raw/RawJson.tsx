@@ -4,7 +4,7 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 type RawJsonProps = {
   title: string;
-  /** The source of the data. */
+  /** A caption that explains where the data comes from. */
   note: string;
   /** Undefined if there is no data. */
   value: unknown;

@@ -5,7 +5,7 @@ import type { Bounds } from '../../../lib/intervals.ts';
 export type NotePin = Pick<Note, 'fromMs' | 'toMs'>;
 
 export const PIN_KINDS = ['kept', 'moment', 'selection', 'view'] as const;
-/** `kept` is the existing pin of the note being edited. */
+/** The choices for a note's time. `kept` leaves the time of an edited note unchanged. */
 export type PinKind = (typeof PIN_KINDS)[number];
 
 export type NotePinOptions = ReadonlyMap<PinKind, NotePin>;
@@ -17,7 +17,7 @@ const roundBounds = ({ fromMs, toMs }: Bounds): NotePin => ({
   toMs: Math.round(toMs),
 });
 
-/** Returns the available pins, most likely choice first. */
+/** Returns the times and ranges that a note can be attached to, with the most likely choice first. */
 export function pinsOf({ current, selectedMs, selection, bounds }: PinTargets): NotePinOptions {
   const pins = new Map<PinKind, NotePin>();
   if (current !== undefined) pins.set('kept', { fromMs: current.fromMs, toMs: current.toMs });

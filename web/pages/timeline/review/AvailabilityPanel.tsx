@@ -63,7 +63,7 @@ export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: Av
 
 const LEVELS = ['degraded', 'critical', 'unknown'] as const;
 
-/** Shows cluster-wide availability, based on the verdict. */
+/** Shows the availability of the whole cluster, computed from its recorded health levels. */
 export function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
   const { levels, unrecordedMs, availableShare, recordedShare } = stats;
   if (availableShare === null) return null;

@@ -45,7 +45,7 @@ export function PrintReport(props: PrintReportProps) {
   );
 }
 
-/** Keeps the report readable. The export contains every entry. */
+/** Limits the length of the printed report. The downloadable export contains every entry. */
 const MAX_ENTRIES = 1000;
 
 function ReportDocument({ name, product, history, notes, lines, range, link, nowMs }: PrintReportProps) {

@@ -1,4 +1,4 @@
-/** Status shapes and labels for one day of a member's or the cluster's availability. */
+/** Status icons and labels for one day in the availability calendar. */
 import { type ClusterAvailability, type MemberAvailability, formatShare } from '~domain/availability.ts';
 import { formatPreciseDuration } from '~domain/duration.ts';
 import type { StatusShapeKind } from '~domain/member-status.ts';

@@ -2,9 +2,9 @@ import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 
 /**
- * Joins the status histories of consecutive ranges, given in chronological order. Skips missing parts and
- * returns null if all are missing. If the last part reaches the present, its final state is extended to
- * `untilMs`.
+ * Joins the status histories of consecutive time ranges, given in chronological order. Skips missing
+ * histories and returns null if all are missing. If the last one reaches the present, its final state is
+ * extended to `untilMs`.
  */
 export function joinStatusHistory(
   parts: readonly (StatusHistory | undefined)[],
@@ -34,7 +34,8 @@ export function joinStatusHistory(
 }
 
 /**
- * A part's first item can start before the part does. Clamp it, because the previous part covers that time.
+ * The first interval of a history can start before its time range. Clamp that start, because the previous
+ * history already covers the earlier time.
  */
 const concatIntervals = <S extends { fromMs: number }>(
   parts: readonly StatusHistory[],
@@ -46,7 +47,7 @@ const concatIntervals = <S extends { fromMs: number }>(
       : of(part).map((item) => ({ ...item, fromMs: Math.max(item.fromMs, part.fromMs) })),
   );
 
-/** Merges data gaps that continue across a part boundary. */
+/** Merges data gaps that continue from one time range into the next. */
 function joinGaps(parts: readonly StatusHistory[]): DataGap[] {
   const gaps: DataGap[] = [];
   for (const { blind, fromMs: partMs } of parts) {

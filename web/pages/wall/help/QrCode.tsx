@@ -8,7 +8,7 @@ const MIN_SIZE_PX = 192;
 export function QrCode({ text, label }: { text: string; label: string }) {
   const code = useMemo(() => qrCode(text), [text]);
   if (code === null) return <p className="text-soft">The link is too long for a QR code.</p>;
-  // Use a whole number of pixels per module, because uneven modules are hard to scan.
+  // Use a whole number of pixels for each square of the code, because uneven squares are hard to scan.
   const sidePx = code.size * Math.max(MIN_MODULE_PX, Math.ceil(MIN_SIZE_PX / code.size));
   return (
     <svg

@@ -10,8 +10,8 @@ import { withBasePath } from '../../../../url/base-path.ts';
 type NewDisplayLinkProps = { created: CreateDisplayResponse; choice: WallChoice; onDone(): void };
 
 /**
- * Shows a new display link, whose token is available only once. The settings follow the form, but the
- * clusters are fixed at creation.
+ * Shows a new display link, whose token is available only once. The link's settings update with the form, but
+ * the clusters that it can access are fixed at creation.
  */
 export function NewDisplayLink({ created: { display, token }, choice, onDone }: NewDisplayLinkProps) {
   const { name, clusters } = display;
