@@ -22,9 +22,9 @@ export type AppDeps = Omit<FeatureDeps, 'audit' | 'acceptUpgrades'>;
 
 type UpgradeMatcher = (request: IncomingMessage) => boolean;
 
-/** Twice the limit on streams, to leave room for ordinary requests. */
+/** Twice the maximum number of event streams, to leave room for ordinary requests. */
 const MAX_CONNECTIONS = 4000;
-/** A browser opens up to six connections. */
+/** A browser opens up to six connections, so this allows dozens of users behind one address. */
 const MAX_CONNECTIONS_PER_ADDRESS = 400;
 const TIMEOUTS = { requestTimeout: 30_000, keepAliveTimeout: 72_000 };
 const TIMEOUT_CHECK_INTERVAL_MS = 5000;
@@ -79,11 +79,12 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
 function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatcher): FastifyInstance {
   const { root } = access;
   const httpOptions = {
-    // The host plugin checks this header and returns a more helpful error.
+    // The host plugin checks the Host header instead, and returns a more helpful error.
     requireHostHeader: false,
     connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS,
     shouldUpgradeCallback(request: IncomingMessage) {
-      // Upgrades bypass `rewriteUrl`, so strip the base path here. A rejected upgrade continues with the stripped URL.
+      // WebSocket upgrades bypass `rewriteUrl`, so strip the base path here. A request that is not upgraded
+      // is then routed with the stripped URL.
       request.url = stripBasePath(root, request.url ?? '');
       return shouldUpgrade(request);
     },
@@ -112,7 +113,10 @@ function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatch
   return app;
 }
 
-/** The factory creates the server. The empty `https` option only makes Fastify report an `https://` address. */
+/**
+ * `serverFactory` creates the HTTPS server. The empty `https` option only makes Fastify report an `https://`
+ * address.
+ */
 function tlsServerOptions(tls: TlsServer, options: ServerOptions) {
   return { https: {}, serverFactory: (handler: RequestListener) => tls.serve(handler, options) };
 }
@@ -131,7 +135,9 @@ async function registerOpenApi(app: FastifyInstance, { access: { root }, version
   );
 }
 
-/** Later versions add fields, so generated clients must accept unknown ones. */
+/**
+ * Later API versions may add fields, so clients generated from the OpenAPI document must accept unknown ones.
+ */
 function allowAdditionalProperties({ jsonSchema }: { jsonSchema: { additionalProperties?: unknown } }): void {
   if (jsonSchema.additionalProperties === false) delete jsonSchema.additionalProperties;
 }

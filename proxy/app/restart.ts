@@ -16,7 +16,10 @@ export function createRestarter<Settings, Run extends { close(): Promise<void> }
   serve: (settings: Settings) => Promise<Run>,
 ): Restarter<Settings, Run> {
   let last: Promise<Run | null> = Promise.resolve(null);
-  /** Used to skip duplicates: enrollment and the file watcher can both request the same restart. */
+  /**
+   * The most recently requested configuration. Used to skip duplicate restarts, because enrollment and the
+   * file watcher can both request the same one.
+   */
   let requested: Settings | null = null;
   let closed = false;
 
@@ -26,7 +29,8 @@ export function createRestarter<Settings, Run extends { close(): Promise<void> }
       await (await previous)?.close();
       return next();
     })();
-    // The caller receives the error through `run`. A failed start leaves no service to close.
+    // Ignore the error here, because the caller receives it from `run`. After a failed start there is no
+    // service to close.
     last = run.catch(() => {
       requested = null;
       return null;

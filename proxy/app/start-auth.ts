@@ -19,7 +19,7 @@ const REVOCATION_CHECK_INTERVAL_MS = 2000;
 export type StartAuthDeps = {
   config: Config;
   store: HistoryStore;
-  /** Null unless the database is shared. */
+  /** The other Rollcall processes that share the database. Null if the database is not shared. */
   peers: Peers | null;
   /** In demo mode, session keys are not saved to disk. */
   demo: boolean;

@@ -4,7 +4,7 @@ import { DAY_MS, HOUR_MS } from '../domain/time.ts';
 
 export type Account = {
   name: string;
-  /** A hash in the format of `parsePasswordHash`. Never log it. */
+  /** The password hash, in the format that `parsePasswordHash` accepts. Never log it. */
   password: string;
   role: Role;
   /** Keys of the clusters that the account can access. Defaults to all clusters. */

@@ -32,7 +32,10 @@ export function createClientOf(trusted: readonly string[], publicUrl: string | n
   };
 }
 
-/** Each proxy appends its peer to `X-Forwarded-For`, so the last untrusted address is the client. */
+/**
+ * Each proxy appends its client's address to `X-Forwarded-For`, so the last untrusted address is the real
+ * client.
+ */
 function findClientAddress(
   peer: string,
   chain: readonly string[],
@@ -48,7 +51,7 @@ function findClientAddress(
   return address;
 }
 
-/** Some proxies include the port: `10.0.0.1:1234`, `[::1]:1234`. */
+/** Parses a forwarded address. Some proxies include the port, as in `10.0.0.1:1234` or `[::1]:1234`. */
 function parseAddress(text: string): string | null {
   const [, bracketed, bare] = /^(?:\[([^\]]+)\]|([^:]+))(?::\d+)?$/.exec(text) ?? [];
   const address = normalizeAddress(isIPv6(text) ? text : (bracketed ?? bare ?? ''));

@@ -79,7 +79,8 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
   const standings: GrantResolvers = {
     ...(passwords !== null && { account: requireRevocationList(passwords.standing) }),
     ...(oidc !== null && { oidc: requireRevocationList(oidc.standing) }),
-    // These need no such guard, because a token's revocation is stored with the token itself.
+    // Display links and API tokens do not need the revocation list, because each token stores its own
+    // revocation.
     display: tokens.standing,
     token: tokens.standing,
   };
@@ -117,8 +118,8 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
       const headerResult = headerAuth?.(request) ?? null;
       if (headerResult === null) return sessionIn(request);
       if (headerResult.ok) return headerResult.value;
-      // A user with no role may still have a session from another login method. A malformed header is always
-      // rejected.
+      // If the trusted header names a user without a role, fall back to the session cookie. A malformed
+      // header is always rejected.
       return headerResult.error === 'no-role' ? sessionIn(request) : null;
     },
     headerAuthError(request) {

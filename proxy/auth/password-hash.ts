@@ -2,7 +2,9 @@
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { type Result, err, ok } from '../result.ts';
 
-/** The OWASP recommendation (2023). Each attempt takes 128 MiB and a few hundred milliseconds. */
+/**
+ * The scrypt parameters that OWASP recommends (2023). Each hash takes 128 MiB and a few hundred milliseconds.
+ */
 const COST = { log2N: 17, r: 8, p: 1 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
@@ -49,7 +51,7 @@ function derive(
 ): Promise<Buffer> {
   const options = { N: 2 ** cost.log2N, r: cost.r, p: cost.p, maxmem: memoryOf(cost) + 2 ** 20 };
   return new Promise((resolve, reject) => {
-    // The same characters can have several Unicode representations.
+    // Normalize the password, because the same characters can have several Unicode representations.
     scrypt(password.normalize('NFC'), salt, length, options, (error, key) => {
       if (error === null) resolve(key);
       else reject(error);

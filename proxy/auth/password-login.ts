@@ -27,7 +27,7 @@ export type Passwords = {
   standing(claims: SessionClaims): SessionGrant | null;
 };
 
-/** Each attempt takes a few hundred milliseconds. */
+/** The maximum number of queued login attempts. Each takes a few hundred milliseconds to verify. */
 const MAX_WAITING = 8;
 
 export function createPasswords(

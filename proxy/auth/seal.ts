@@ -1,7 +1,7 @@
 /**
- * Encrypts and authenticates cookie contents as compact JWE with `dir` and `A256GCM` (RFC 7516, 7518). JOSE
- * libraries run asynchronously in the thread pool. Sessions are checked synchronously on every request and
- * WebSocket upgrade, and must not queue behind password hashing.
+ * Encrypts and authenticates cookie contents as compact JWE with `dir` and `A256GCM` (RFC 7516, 7518). A JOSE
+ * library is not used because those run asynchronously in the thread pool. Sessions are checked synchronously
+ * on every request and WebSocket upgrade, and must not queue behind password hashing.
  */
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import * as z from 'zod/mini';

@@ -34,8 +34,8 @@ export type Sessions = {
   /** Starts a session. `sealed` is the encrypted cookie value. */
   begin(identity: Identity): { viewer: Viewer; sealed: string };
   /**
-   * For clients that authenticate on every request and have no session. Returns null if the identity is not
-   * valid.
+   * Returns the viewer for a client that authenticates on every request and has no session. Returns null if
+   * the identity is not valid.
    */
   viewerOf(identity: Identity): Viewer | null;
   /** Returns null unless the cookie belongs to a valid session. */
@@ -129,8 +129,8 @@ export function createSessions({
       const everywhere = ended.get(
         keyOf({ kind: 'everywhere', subject: userKeyOf(identity.by, identity.name) }),
       );
-      // Start after the user's last "log out everywhere", even within the same millisecond or if the clock
-      // was set back.
+      // The start time must be later than the user's last "log out everywhere", even if that was in the same
+      // millisecond or the clock was set back.
       const startedAtMs = Math.max(now(), (everywhere?.atMs ?? -1) + 1);
       const claims: SessionClaims = { ...identity, id: randomUUID(), startedAtMs, usedAtMs: startedAtMs };
       const standing = grantOf(claims);
@@ -184,7 +184,7 @@ export function createSessions({
   };
 }
 
-/** The same name can refer to different users under different login methods. */
+/** Includes the login method, because the same name can refer to different users under different methods. */
 const userKeyOf = (by: AuthMethod, name: string): string => `${by} ${name}`;
 
 const keyOf = ({ kind, subject }: Pick<SessionRevocation, 'kind' | 'subject'>): string =>

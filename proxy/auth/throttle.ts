@@ -13,7 +13,10 @@ const MAX_WAIT_MS = { address: 15 * 60_000, account: 30_000 } as const;
 const RESET_AFTER_MS = 60 * 60_000;
 /** Maximum number of tracked addresses, and of accounts. The least recently used entry is evicted. */
 const MAX_BUCKETS = 10_000;
-/** Maximum number of user names per address whose failures a successful login can clear. */
+/**
+ * A successful login clears that user's failures from the address's count. This limits how many user names
+ * are tracked per address for that purpose.
+ */
 const MAX_NAMES = 64;
 
 type Bucket = { failures: number; lastAtMs: number; byName: Map<string, number> };
@@ -28,8 +31,8 @@ export type Attempt = {
 
 export type Throttle = {
   /**
-   * Counts the attempt as a failure up front, so parallel requests cannot bypass the limit. The error is the
-   * delay in ms.
+   * Counts the attempt as a failure up front, so parallel requests cannot bypass the limit. If the attempt is
+   * throttled, the error is the time to wait in ms.
    */
   admit(name: string, address: string): Result<Attempt, number>;
 };

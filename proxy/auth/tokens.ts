@@ -1,7 +1,7 @@
 /**
- * Manages display links and API tokens. A display link can read the walls of its clusters, and an API token
- * has a role. Tokens are long and random, so storing only their SHA-256 digests is safe and guessing is
- * impractical.
+ * Manages display links and API tokens. A display link grants read access to the wall dashboard of its
+ * clusters, and an API token has a role. Tokens are long and random, so storing only their SHA-256 digests is
+ * safe and guessing is impractical.
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import type { StoredToken, StoreFailure, StoreResult } from '../history/store.ts';
@@ -21,7 +21,7 @@ import { DAY_MS } from '../domain/time.ts';
 const IDLE_MS = 400 * DAY_MS;
 /** A display session ends only when its link is revoked or it reaches the idle timeout. */
 export const DISPLAY_LIMITS: SessionLimits = { idleMs: IDLE_MS, longestMs: 1000 * IDLE_MS };
-/** Revoked tokens are retained for as long as their cookies can still appear. */
+/** Revoked tokens are retained for as long as browsers may still send their cookies. */
 const REVOKED_RETENTION_MS = IDLE_MS;
 const TOKEN_BYTES = 32;
 /** Maximum number of valid display links and API tokens combined. */
@@ -47,7 +47,7 @@ export type CreateTokenError =
 export type IssuedToken = Omit<StoredToken, 'tokenSha256'>;
 
 export type Tokens = {
-  /** Newest first. Null if the tokens could not be loaded. */
+  /** Lists the tokens, newest first. Returns null if they could not be loaded. */
   list(): readonly IssuedToken[] | null;
   /** Resolves once the token is stored. This is the only time that the secret is available. */
   create(
@@ -55,8 +55,8 @@ export type Tokens = {
     by: string | null,
   ): Promise<Result<{ issued: IssuedToken; secret: string }, CreateTokenError>>;
   /**
-   * Takes effect immediately and is idempotent. On an error the revocation was not saved, so it is lost on
-   * restart.
+   * Revokes a token immediately. Idempotent. An error means that the revocation was not saved and will be
+   * lost on restart.
    */
   revoke(issued: IssuedToken): Promise<Result<IssuedToken, { message: string }>>;
   /** Returns null if the API token is not valid. */

@@ -14,7 +14,10 @@ export type HeaderAuthConfig = {
   name: string;
   /** Lowercase name of the header that contains comma-separated groups. Null ignores groups. */
   groups: string | null;
-  /** Addresses and CIDR ranges, matched against the socket's remote address rather than the browser's. */
+  /**
+   * The addresses and CIDR ranges of the reverse proxies that may send the header. They are matched against
+   * the socket's remote address, not the browser's.
+   */
   from: readonly string[];
   operators: readonly string[];
   operatorGroups: readonly string[];
@@ -29,7 +32,7 @@ export type HeaderAuth = (
   request: Pick<IncomingMessage, 'rawHeaders' | 'socket'>,
 ) => Result<Viewer, HeaderAuthRejection> | null;
 
-/** Stop reporting after this many addresses, which no longer suggest a configuration mistake. */
+/** Report at most this many untrusted addresses. More than that is unlikely to be a configuration mistake. */
 const MAX_REPORTED = 1000;
 
 /** `onUntrusted` is called once for each untrusted address that sends the header. */
@@ -63,7 +66,7 @@ export function createHeaderAuth(
       report(address);
       return null;
     }
-    // One of the duplicates may have come from the browser, and there is no way to know which.
+    // Reject duplicate headers, because one of them may have been forged by the client.
     if (sent.length > 1 || sentGroups.length > 1) return err('doubled-header');
     const [text = ''] = sent;
     // Some proxies send an empty header for anonymous users.

@@ -19,7 +19,7 @@ export type Session = {
   endsAtMs: number;
 };
 
-/** The viewer of every request when login is disabled. */
+/** The identity used for every request when login is disabled. */
 export const OPEN_VIEWER: Viewer = {
   name: null,
   role: 'operator',

@@ -4,7 +4,7 @@ import { send } from '../features/alerts/send.ts';
 import type { CommandArgs } from './command-line.ts';
 import { EXIT, type Output, successOutput, errorOutput } from './output.ts';
 
-/** Runs `rollcall alerts test`. It sends directly, so the server does not need to be running. */
+/** Runs `rollcall alerts test`. It sends the messages itself, so the server does not need to be running. */
 export async function testAlerts({ alerts }: Config, { operand }: CommandArgs): Promise<Output> {
   const selected = alerts.channels.filter(({ name }) => operand === null || name === operand);
   if (selected.length === 0) {

@@ -6,7 +6,7 @@ import type { CommandArgs } from './command-line.ts';
 import { toColumns } from './history/columns.ts';
 import type { Output } from './output.ts';
 
-/** As in other commands, 2 means an error that retrying will not fix. */
+/** As in other commands, exit code 2 means an error that retrying will not fix. */
 const EXIT_CODE_BY_LEVEL: Record<Level, number> = { ok: 0, note: 0, warning: 1, problem: 2 };
 
 export type DoctorReport = {

@@ -1,6 +1,9 @@
 import { escapeControlCharacters } from '../escape-control-characters.ts';
 
-/** The result of a command, which `main.ts` prints. Each text is empty or ends with a newline. */
+/**
+ * The result of a command, which `main.ts` prints. `stdout` and `stderr` are each empty or end with a
+ * newline.
+ */
 export type Output = { exitCode: number; stdout: string; stderr: string };
 
 /** Exit code 2 means an invalid configuration or command line, which a restart will not fix. */
@@ -8,7 +11,6 @@ export const EXIT = { ok: 0, failed: 1, wrongSettings: 2 } as const;
 
 export const successOutput = (stdout: string, stderr = ''): Output => ({ exitCode: EXIT.ok, stdout, stderr });
 
-/** A one-line error message. */
 export const errorOutput = (line: string, exitCode: number = EXIT.wrongSettings): Output => ({
   exitCode,
   stdout: '',

@@ -25,7 +25,10 @@ export function hostNameOf(host: string): string[] {
   return name?.ok === true ? [name.value] : [];
 }
 
-/** The path is inserted unescaped into pages, headers and cookies. */
+/**
+ * Allow only safe characters in the base path, because it is inserted unescaped into pages, headers and
+ * cookies.
+ */
 const PLAIN_PATH = /^(?:\/[\w.~-]+)*$/;
 
 /** Parses an origin with an optional base path. */

@@ -2,8 +2,8 @@ import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import type { ConfigDiagnostics, ConfigLocation } from './problems.ts';
 
 /**
- * Parses a PEM certificate, or reports a problem and returns null. Expiry is only a warning: the servers may
- * keep working for a while, and the UI must be able to show it.
+ * Parses a PEM certificate, or reports a problem and returns null. An expired certificate is only a warning,
+ * because the connection may still work and the UI must be able to show the expiry.
  */
 export function parseCertificate(
   pem: string,

@@ -95,7 +95,7 @@ function readLabels(section: ClusterSection): Record<string, string> | undefined
   );
 }
 
-/** No group or other permission bits are allowed on a client key. */
+/** A client key must not be accessible to the group or to other users. */
 const OWNER_ONLY = 0;
 
 type PairSettings = { clientCert: string; clientKey: string };

@@ -124,7 +124,9 @@ function plainKey(step: PropertyKey): string {
   return /^\w{1,40}$/.test(String(step)) ? String(step) : quote(String(step));
 }
 
-/** Replaces the parser's messages, which can quote the source text and so leak a key. */
+/**
+ * These messages replace those of the YAML parser, which can quote the source text and so leak a private key.
+ */
 const YAML_ERROR_MESSAGES: Record<ErrorCode, string> = {
   ALIAS_PROPS: 'an alias (*) with properties of its own',
   BAD_ALIAS: 'an alias (*) that names no anchor',

@@ -25,7 +25,10 @@ export type ClusterConfig = ClientPair & {
   from: 'file' | 'environment' | 'demo';
   /** Unique origins in configured order, as `https://host:port` without a trailing slash. */
   endpoints: string[];
-  /** Probe addresses by member name. Other members are probed at their listed or discovered address. */
+  /**
+   * The address to probe for each member, by name. Other members are probed at their listed or discovered
+   * address.
+   */
   members?: Record<string, string>;
   /** Used to group and filter clusters, for example `site: vienna`. */
   labels?: Record<string, string>;
@@ -104,9 +107,9 @@ export type AlertChannel = {
   /** `to` and `from` apply only to email. */
   to: string;
   from: string;
-  /** The key that signs webhook requests. Null sends them unsigned. */
+  /** The key used to sign webhook requests. If null, requests are not signed. */
   secret: string | null;
-  /** For each of these three filters, null matches all alerts. */
+  /** `levels`, `clusters` and `members` filter the alerts. A null filter matches all alerts. */
   levels: readonly Level[] | null;
   clusters: readonly string[] | null;
   members: readonly string[] | null;
@@ -125,7 +128,7 @@ export type Config = {
   listen: ListenAddress;
   /** Allowed host names, in lowercase. IP addresses and `localhost` are always allowed. */
   hosts: string[];
-  /** Null serves plain HTTP. */
+  /** If null, Rollcall serves plain HTTP. */
   tls: TlsConfig | null;
   /** The external URL: an origin and an optional base path. Null if not configured. */
   publicUrl: string | null;
@@ -139,13 +142,16 @@ export type Config = {
   insecureListen: boolean;
   /** The absolute path of the directory for all files that Rollcall writes. It might not exist yet. */
   dataDir: string;
-  /** Null stores the history in a SQLite file in `dataDir`. Contains a password, so never log it. */
+  /**
+   * The PostgreSQL database for the history, or null to use a SQLite file in `dataDir`. Contains a password,
+   * so never log it.
+   */
   store: PostgresLocation | null;
   logLevel: LogLevel;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
   history: { retention: Retention };
-  /** An empty list starts the demo. */
+  /** If the list is empty, Rollcall starts in demo mode. */
   clusters: ClusterConfig[];
   /** The absolute path of the configuration file, or null if there is none. */
   file: string | null;

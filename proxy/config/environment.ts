@@ -5,8 +5,8 @@ import type { ConfigOrigin } from './section.ts';
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Maps configuration paths to environment variables. The environment can define one cluster. Map values can
- * be set only in the file.
+ * Maps configuration paths to environment variables. The environment can define only one cluster, and cannot
+ * set options whose value is a map.
  */
 const VARIABLES: ReadonlyMap<string, string> = new Map([
   ['clusters.0.name', 'LXD_CLUSTER_NAME'],
@@ -60,8 +60,8 @@ export const environmentSource = (env: Environment, directory: string): ConfigOr
     // Items are separated by commas or whitespace. Empty items are ignored.
     return LISTS.includes(name) ? (read(env, name)?.match(/[^\s,]+/g) ?? undefined) : read(env, name);
   },
-  // A list item maps to the list's variable. An error about the whole cluster means a missing pin, so it maps
-  // to LXD_SERVER_CERT.
+  // Report an error in a list item on the list's variable. An error about the whole cluster means that no
+  // server certificate or fingerprint is set, so report it on LXD_SERVER_CERT.
   spot: (path) =>
     variable(
       VARIABLES.get(path.join('.')) ?? VARIABLES.get(path.slice(0, -1).join('.')) ?? 'LXD_SERVER_CERT',

@@ -34,7 +34,10 @@ export function cacheUntilFilesChange<T>(
   };
 }
 
-/** Returns the result, or a comparable string for an error code. */
+/**
+ * Returns the result of `check`. If it throws, returns the error code as a string, so that outcomes can be
+ * compared.
+ */
 function outcomeOf(check: () => unknown): unknown {
   try {
     return check();

@@ -114,7 +114,8 @@ export function reportShape(file: ConfigFile, findings: ConfigDiagnostics): void
     return;
   }
   const issues = Settings.safeParse(file.data).error?.issues ?? [];
-  // Report only the first issue per path: zod may also call a value of the wrong type too short.
+  // Report only the first issue per path, because zod can report one value as both the wrong type and too
+  // short.
   const firstOf = new Map(issues.toReversed().map((issue) => [JSON.stringify(issue.path), issue]));
   for (const issue of issues) {
     if (firstOf.get(JSON.stringify(issue.path)) === issue) reportIssue(issue, file, findings);

@@ -49,7 +49,7 @@ export function readText(
   }
 }
 
-/** Shell expansions, which are not applied to a path that is quoted or written in a file. */
+/** Matches `~` and shell variables, which are not expanded in a path that is quoted or read from a file. */
 const SHELL_EXPANSION = /^~|\$\{?\w|%\w+%/;
 
 const reasonOf = (code: string, path: string): string =>
@@ -92,8 +92,8 @@ export function readPemFile(
 const OWNER_AND_GROUP = 0o040;
 
 /**
- * Returns the content of a secret file, or reports a problem and returns null. `thing` names the content in
- * the message.
+ * Returns the content of a secret file, or reports a problem and returns null. `kind` describes the content
+ * in error messages.
  */
 export function readSecretFile(
   configured: ConfiguredPath,
@@ -115,7 +115,10 @@ export function readSecretFile(
   return null;
 }
 
-/** Also returns null if the file was deleted after it was read. The next read reports that. */
+/**
+ * Returns the permission bits, or null if they are unavailable. If the file was just deleted, the next read
+ * reports the error.
+ */
 function modeOf(files: Files, path: string): number | null {
   try {
     return files.mode(path);

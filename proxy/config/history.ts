@@ -11,7 +11,10 @@ const MAX_RETENTION_MS = 3650 * DAY_MS;
 const MIN_BYTES = 64 * 10 ** 6;
 const MAX_BYTES = 16 * 2 ** 40;
 
-/** Ordered from finest to coarsest. Each tier must be retained at least as long as the previous one. */
+/**
+ * The metric resolutions, from finest to coarsest. Each must be retained at least as long as the previous
+ * one.
+ */
 const TIERS = [
   { key: 'raw', field: 'rawMs' },
   { key: 'minutes', field: 'minuteMs' },

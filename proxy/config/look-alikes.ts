@@ -16,15 +16,18 @@ const NAMES: ReadonlyMap<string, string> = new Map([
 
 /** Any space character except U+0020. */
 const BLANK = String.raw`(?! )[\p{Zs}\u200b\ufeff]`;
-/** Positions where YAML requires the ASCII character. Inside a value, any character is allowed. */
+/**
+ * Each pattern matches a look-alike character in a position where YAML requires ASCII. Inside a value, any
+ * character is allowed.
+ */
 const PATTERNS: readonly (readonly [place: RegExp, plain: string, usually: string])[] = [
-  // In the indentation, on either side of a key's colon, and after a list hyphen.
+  // Unusual spaces in the indentation, on either side of a key's colon, or after a list hyphen.
   [
     new RegExp(String.raw`^(?:[ \t]*(?:- +)*[\w"']+(?:[ \t]*:)?|[ \t]*-|[ \t]*)(?<odd>${BLANK})`, 'u'),
     'space',
     'Unicode space',
   ],
-  // List hyphens, key colons and opening quotes. A name may contain curly quotes.
+  // Look-alikes of list hyphens, key colons and opening quotes. A `name` value may start with a curly quote.
   [/^\s*(?<odd>[\u2010\u2011\u2013\u2014\u2022])\s/u, 'hyphen', 'dash'],
   [/^\s*(?:- +)*\w+(?<odd>\uff1a)/u, 'colon', 'colon'],
   [/^\s*(?:- +)*(?:(?!name:)\w+: +)?(?<odd>[\u2018-\u201f])/u, 'quote', 'curly quote'],

@@ -70,7 +70,8 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
   const isUnread = source === null && findings.problems.length > before;
   const inEnvironment = environment.environmentSource(env, cwd);
   const envSection = new Section<Settings>(inEnvironment, findings);
-  // Without a file, use the environment section, in which file-only keys are unset.
+  // If there is no configuration file, read from the environment instead. Options that only the file supports
+  // are then unset.
   const file = source?.settings ?? envSection;
   const sectionFor = (key: 'listen' | 'hosts' | 'data') => (envSection.has(key) ? envSection : file);
 
@@ -153,7 +154,10 @@ function readSource({ flags, cwd, files }: ConfigSources, findings: ConfigDiagno
   return { settings: new Section(file, findings), shown, path };
 }
 
-/** Common misnamings of the file. Without a warning, the demo would start with no explanation. */
+/**
+ * Common mistakes in the name of the configuration file. Without a warning, the demo would start with no
+ * explanation.
+ */
 const OTHER_NAMES = ['rollcall.yml', 'rollcall.yaml.txt'];
 
 function warnIfMisnamed(cwd: string, files: Files, findings: ConfigDiagnostics): void {
@@ -213,8 +217,8 @@ function rejectAnonymousActions(source: Source | null, isLocalOnly: boolean): vo
 }
 
 /**
- * `access` is true if login is configured, `encrypted` if browsers use HTTPS (directly or through a reverse
- * proxy), and `insecure` if --insecure-listen was passed.
+ * `access` is true if login is configured. `encrypted` is true if browsers use HTTPS, directly or through a
+ * reverse proxy. `insecure` is true if --insecure-listen was passed.
  */
 type ListenSecurity = { access: boolean; encrypted: boolean; insecure: boolean };
 

@@ -2,10 +2,11 @@
  * A configuration error or warning. Pass values through `quote`, so that messages never contain key material.
  */
 export type Problem = {
-  /** For example `rollcall.yaml:7`, `environment` or `command line`. */
+  /** The source of the option, such as `rollcall.yaml:7`, `environment` or `command line`. */
   where: string;
   /**
-   * For example `clusters[0].clientKey` or `LXD_CLIENT_KEY`. Empty if the problem concerns the whole file.
+   * The option's name, such as `clusters[0].clientKey` or `LXD_CLIENT_KEY`. Empty if the problem concerns the
+   * whole file.
    */
   key: string;
   /** Describes the problem, including the invalid value. */
@@ -38,7 +39,7 @@ export function formatProblem({ where, key, what, remedy }: Problem): string {
 const MAX_QUOTED_LENGTH = 120;
 const LIKE_KEY_MATERIAL = /-----|^[A-Za-z0-9+/=_-]{48,}$|[^\x20-\x7e\u00a0-\uffff]/;
 
-/** Whether the text could be all or part of a misplaced key. */
+/** Whether the text could be all or part of a private key that was pasted by mistake. */
 export const isLikeKeyMaterial = (text: string): boolean => LIKE_KEY_MATERIAL.test(text);
 
 /** Quotes a value for an error message. Hides pasted key material and passwords in URLs. */

@@ -2,7 +2,7 @@ import type { ConfiguredPath } from './files.ts';
 import type { ConfigDiagnostics, ConfigLocation } from './problems.ts';
 import type { Parsed } from './values.ts';
 
-/** For example `['clusters', 0, 'name']`. */
+/** The path to an option, such as `['clusters', 0, 'name']`. */
 export type SettingPath = readonly PropertyKey[];
 
 /** The configuration file or the environment. */

@@ -125,7 +125,10 @@ function decoded(text = ''): string {
   }
 }
 
-/** Hides every part that could be a password, which may contain any character or be in the wrong position. */
+/**
+ * Hides every part of the URL that could be a password. A password may contain any character, and a malformed
+ * URL may have it in the wrong position.
+ */
 const redactUrl = (text: string): string =>
   text === '' || /^\w+:\/\//.test(text)
     ? quote(text.replace(/\/\/.*@/s, '//***@').replace(/\?.*/s, ''))

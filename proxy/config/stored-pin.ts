@@ -1,6 +1,7 @@
 /**
- * A certificate pin that Rollcall adopted at runtime and stored in the data directory. It applies only while
- * the configured pin is unchanged, so editing the configuration always overrides it.
+ * Reads the server certificate fingerprint that Rollcall accepted at runtime and stored in the data
+ * directory. It applies only while the configured fingerprint is unchanged, so editing the configuration
+ * always overrides it.
  */
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -36,7 +37,7 @@ function textOf(files: Files, path: string): string | null {
   try {
     return files.read(path);
   } catch {
-    // Fall back to the configured pin.
+    // Ignore the error, so that the configured fingerprint is used.
     return null;
   }
 }

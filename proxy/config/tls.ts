@@ -15,7 +15,9 @@ import { DAY_MS } from '../domain/time.ts';
 const VARIABLES = { cert: 'ROLLCALL_TLS_CERT', key: 'ROLLCALL_TLS_KEY' } as const;
 /** Server keys are often group-readable, as with Debian's ssl-cert group. */
 const OWNER_AND_GROUP = 0o040;
-/** Renewal is overdue by this point: certbot renews 30 days before expiry. */
+/**
+ * A certificate this close to expiry is overdue for renewal, because certbot renews 30 days before expiry.
+ */
 const EXPIRES_SOON_MS = 14 * DAY_MS;
 
 type TlsSection = Section<NonNullable<Settings['tls']>>;
@@ -140,7 +142,10 @@ function isUsableForTls(certPem: string, keyPem: string): boolean {
   }
 }
 
-/** Applies to every issuer. Source: support.apple.com/103769, "Requirements for trusted certificates". */
+/**
+ * Apple's limit on certificate validity, which applies to every issuer. Source: support.apple.com/103769,
+ * "Requirements for trusted certificates".
+ */
 const MAX_VALIDITY_DAYS = 825;
 
 /** All browsers support these curves, and Chromium supports no others. */
@@ -163,7 +168,7 @@ function browserRejection({ publicKey, keyUsage, raw }: X509Certificate): string
     const name = kind === 'ec' ? `on the curve ${details?.namedCurve ?? '(custom)'}` : `of type ${kind}`;
     return `has a key ${name}, which browsers reject (ERR_SSL_VERSION_OR_CIPHER_MISMATCH)`;
   }
-  // `keyUsage` is undefined without the extension, despite its type.
+  // Despite its type, `keyUsage` is undefined if the certificate lacks that extension.
   const usages: readonly string[] = keyUsage ?? [];
   if (usages.length > 0 && !usages.some((usage) => SERVER_USAGES.includes(usage)))
     return 'is not a server certificate (extendedKeyUsage), so browsers reject it';

@@ -79,7 +79,7 @@ export function formatDuration(ms: number): string {
   return inLargestUnit(ms, MS_PER_UNIT);
 }
 
-/** Decimal and binary units, as in LXD. Largest first. */
+/** The decimal and binary size units that LXD accepts, largest first. */
 const BYTES_PER_UNIT = new Map([
   ['TiB', 2 ** 40],
   ['TB', 10 ** 12],
@@ -204,7 +204,7 @@ const FINGERPRINT_OF = /^([0-9a-f]{64})\s.*$/i;
 export function parseFingerprint(text: string): Parsed<string> {
   const digits = text
     .trim()
-    // Windows prepends an invisible text direction mark.
+    // Remove the invisible text direction mark that Windows adds to a copied fingerprint.
     .replaceAll(/\p{Cf}/gu, '')
     .replace(FINGERPRINT_LABEL, '')
     .replace(FINGERPRINT_OF, '$1')

@@ -11,6 +11,9 @@ export type Enroller = {
   enroll(
     draft: EnrollmentDraft,
   ): Promise<Result<Enrollment, { kind: 'settings' | 'server'; what: string; remedy: string }>>;
-  /** Replaces the demo with the enrolled cluster, unless that requires a restart. Call it after the response is sent. */
+  /**
+   * Replaces the demo with the enrolled cluster, unless that requires a process restart. Call it after the
+   * response is sent.
+   */
   apply(): void;
 };

@@ -29,7 +29,10 @@ export type FeatureLifecycle = {
 export type FeatureDeps = {
   config: Config;
   clusters: Clusters;
-  /** The current configuration of each cluster. Unlike `config.clusters`, it includes reloads and the demo. */
+  /**
+   * Returns the current configuration of each cluster. Unlike `config.clusters`, it reflects reloads and
+   * includes the demo cluster.
+   */
   clusterConfigs(): readonly ClusterConfig[];
   store: HistoryStore;
   /** Null for an in-memory store. */
@@ -37,7 +40,7 @@ export type FeatureDeps = {
   /** Other Rollcall processes on the same database. Null unless the store is PostgreSQL. */
   peers: Peers | null;
   access: Authenticator;
-  /** Each of these three login methods is null unless it is configured. */
+  /** `passwords`, `oidc` and `tokens` are each null unless that login method is configured. */
   passwords: Passwords | null;
   oidc: Oidc | null;
   tokens: Tokens | null;
@@ -46,7 +49,7 @@ export type FeatureDeps = {
   enroller: Enroller | null;
   /** Null when serving plain HTTP. */
   tls: TlsServer | null;
-  /** The directory of the built web app. Null serves only the API. */
+  /** The directory of the built web app. If null, only the API is served. */
   staticDir: string | null;
   /** Routes matching requests to the server's `upgrade` event. Other upgrade requests are handled as plain HTTP. */
   acceptUpgrades(matches: (request: IncomingMessage) => boolean): void;

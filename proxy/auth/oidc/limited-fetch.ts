@@ -1,11 +1,12 @@
 import type { CustomFetch } from 'openid-client';
 import { Unreachable } from './errors.ts';
 
-/** Key sets and claims are normally a few kilobytes. */
+/** The response size limit. Provider responses, such as key sets and claims, are normally a few kilobytes. */
 const MAX_BYTES = 1024 * 1024;
 
 /**
- * A fetch with a response size limit and one deadline shared by all its requests. Throws only `Unreachable`.
+ * Creates a `fetch` with a response size limit and one deadline for all its requests. It throws only
+ * `Unreachable` errors.
  */
 export function createLimitedFetch(deadline: AbortSignal): CustomFetch {
   return async (url, { body, method, headers, redirect }) => {
@@ -37,7 +38,10 @@ async function readText(response: Response): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-/** Prefers a system or TLS error code, such as `ECONNREFUSED` or `SELF_SIGNED_CERT_IN_CHAIN`. */
+/**
+ * Describes a fetch error, preferably by its system or TLS code, such as `ECONNREFUSED` or
+ * `SELF_SIGNED_CERT_IN_CHAIN`.
+ */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown';
   if (error.name === 'TimeoutError') return 'the request timed out';

@@ -48,12 +48,15 @@ export type OidcDeps = {
 const DEADLINE_MS = 10_000;
 /** Maximum number of callbacks processed concurrently. */
 const MAX_CONCURRENT = 16;
-/** Limits the replay cache. Adding an entry requires a callback with a state that we issued. */
+/**
+ * The size limit of the cache that detects replayed callbacks. Only callbacks with a state that Rollcall
+ * issued add an entry.
+ */
 const MAX_USED_STATES = 10_000;
 
 /**
- * Contents of the state cookie. It shares keys with session cookies, but neither schema accepts the other's
- * data.
+ * The contents of the OIDC state cookie. It is encrypted with the same keys as session cookies, but the
+ * schemas differ, so one cannot be used as the other.
  */
 const Pending = z.object({
   kind: z.literal('log-in'),

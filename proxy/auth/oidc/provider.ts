@@ -63,12 +63,15 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
       throw isIssuerMismatch(error) ? new IssuerMismatchError() : error;
     });
     const server = config.serverMetadata();
-    // The library allows an issuer mismatch for some multi-tenant providers, which would admit users of any
-    // tenant.
+    // Check the issuer again. openid-client allows a mismatch for some multi-tenant providers, which would
+    // admit users of any tenant.
     if (new URL(server.issuer).href !== new URL(issuer).href) throw new IssuerMismatchError();
     return server;
   };
-  /** Concurrent callers share one request. Failures are not cached. */
+  /**
+   * Returns the provider's cached discovery document. Concurrent callers share one request, and failures are
+   * not cached.
+   */
   const metadata = (): Promise<ServerMetadata> => {
     if (cached !== null && Math.abs(now() - cached.atMs) < METADATA_TTL_MS) return cached.metadata;
     const entry = { metadata: discover(), atMs: now() };
@@ -78,7 +81,10 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
     });
     return entry.metadata;
   };
-  /** Each login gets a new configuration and so refetches the signing keys, which makes key rotation safe. */
+  /**
+   * Create a new configuration for each login. This refetches the provider's signing keys, so key rotation
+   * does not break logins.
+   */
   const connect = async (deadline: AbortSignal): Promise<Configuration> => {
     const server = await metadata();
     const config = new Configuration(server, clientId, client, authentication(server, clientSecret));
@@ -136,7 +142,10 @@ export function createProvider({ settings, deadlineMs, now }: ProviderOptions): 
   };
 }
 
-/** The issuer is the only attribute that the library compares during discovery. */
+/**
+ * The issuer is the only attribute that openid-client compares during discovery, so this error code implies
+ * an issuer mismatch.
+ */
 const isIssuerMismatch = (error: unknown): boolean =>
   error instanceof ClientError && error.code === 'OAUTH_JSON_ATTRIBUTE_COMPARISON_FAILED';
 

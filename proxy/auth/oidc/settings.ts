@@ -6,11 +6,11 @@ export type OidcSettings = {
   /** The provider's name on the login page. */
   label: string;
   clientId: string;
-  /** Never log it. Null for a public client, which relies only on PKCE. */
+  /** Null for a public client, which relies only on PKCE. Never log this value. */
   clientSecret: string | null;
   /** Always includes `openid`. */
   scopes: readonly string[];
-  /** Both claim names can be dotted paths, such as `realm_access.roles`. */
+  /** `nameClaim` and `rolesClaim` can be dotted paths, such as `realm_access.roles`. */
   nameClaim: string;
   rolesClaim: string;
   /** The values of `rolesClaim` that grant each role. */

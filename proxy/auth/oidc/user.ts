@@ -35,8 +35,8 @@ export function userFromClaims(
 const MAX_LOGGED_CLAIMS = 20;
 
 function explainMissingRole(claims: UserClaims, rolesClaim: string): string {
-  // If the token would be too large, providers send a reference (OpenID Connect Core 1.0, 5.6.2) or a flag
-  // instead.
+  // If the groups would make the token too large, providers replace them with a reference (OpenID Connect
+  // Core 1.0, 5.6.2) or a flag.
   if (getClaim(claims, '_claim_names') !== undefined || claims['hasgroups'] !== undefined) {
     return (
       `the provider omitted ${rolesClaim} because the user is in too many groups: configure it to send only the groups ` +
@@ -51,7 +51,7 @@ function explainMissingRole(claims: UserClaims, rolesClaim: string): string {
 
 const toArray = (claim: unknown): unknown[] => (Array.isArray(claim) ? claim : [claim]);
 
-/** If a required claim is missing, the UserInfo endpoint may still provide it. */
+/** Whether the name and roles claims are present. If not, the UserInfo endpoint may still provide them. */
 export const hasRequiredClaims = (claims: UserClaims, { nameClaim, rolesClaim }: OidcSettings): boolean =>
   [nameClaim, rolesClaim].every((claim) => getClaim(claims, claim) !== undefined);
 

@@ -5,7 +5,6 @@ import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatBytes } from '../../config/values.ts';
 import { writeFileAtomically } from './atomic-file.ts';
 
-/** Runs `rollcall history backup FILE`. */
 export function backupTo(to: string, place: StoreLocation, force: boolean): Promise<Output> {
   return writeFileAtomically(to, force, async (scratch) => {
     const backedUp = await backUp(place, scratch);

@@ -1,6 +1,6 @@
 /**
- * Aligns rows into columns. The first column is left-aligned. The others are right-aligned if they contain
- * numbers.
+ * Aligns rows into columns. The first column is left-aligned, and the others are right-aligned unless
+ * `others` is `words`.
  */
 export function toColumns(
   rows: readonly (readonly string[])[],

@@ -15,7 +15,7 @@ type ExportOptions = {
   /** Output file, or null to write to `out`. */
   to: string | null;
   force: boolean;
-  /** Undefined exports all clusters. */
+  /** The cluster to export, or undefined for all. */
   cluster: string | undefined;
   out: Writable;
 };

@@ -24,7 +24,7 @@ type HistoryCommandContext = {
   given: CommandArgs;
   pid: number;
   cwd: string;
-  /** Receives an export when no file is given. */
+  /** The stream that an export is written to if no file is given. */
   out: Writable;
 };
 
@@ -36,7 +36,7 @@ export async function history(
   if (command === 'history import')
     return importFrom(named ?? '', configuredLocation(config), config.dataDir, pid);
   if (command === 'history' && !switches.has('size')) return usageOutput();
-  // The source is always the file, even if the configuration already points to the database.
+  // `history move` always reads from the SQLite file, even if the configuration already points to PostgreSQL.
   if (command === 'history move') return moveTo(values, historyFile(config.dataDir), cwd);
   const { place } = await resolveActiveLocation(config);
   if (typeof place === 'string' && !existsSync(place)) return noHistory(place);

@@ -62,5 +62,5 @@ export function sizeAsText({ file, size, forecast: full, maxBytes }: SizeReport)
   ].join('\n');
 }
 
-/** Tables without a forecast stay small. */
+/** Show a dash for tables that have no forecast because they stay small. */
 const inBytes = (bytes: number | undefined): string => (bytes === undefined ? '-' : formatBytes(bytes));

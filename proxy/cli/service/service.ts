@@ -14,7 +14,9 @@ export const isServiceCommand = (command: CommandName): command is ServiceComman
 const CONFIG_FILE = `${CONFIG_DIR}/rollcall.yaml`;
 const UNIT_FILE = '/etc/systemd/system/rollcall.service';
 
-/** The paths of the running Node and Rollcall, and the caller's user ID (undefined on Windows). */
+/**
+ * The paths of the running Node.js and Rollcall executables, and the current user ID (undefined on Windows).
+ */
 export type ServiceInstallation = { node: string; program: string; uid: number | undefined };
 
 class ServiceError extends Error {}

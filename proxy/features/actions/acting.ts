@@ -24,27 +24,33 @@ const ListedInstance = z.object({
   config: stringMap,
 });
 
-/** Null for a request that completed synchronously: its metadata is null or an empty map. */
+/**
+ * The background operation that a write request started. Null if the request completed synchronously, in
+ * which case the response metadata is null or an empty map.
+ */
 export type StartedOperation = z.infer<typeof StartedOperation>;
 const StartedOperation = z.object({ id: z.string(), metadata: z.unknown() }).nullable().catch(null);
 
 export type WithEtag<T> = { value: T; etag: string | null };
 
 export type Acting = {
-  /** `GET path`, with the response's `metadata` parsed by `schema`. */
+  /** Sends a GET request to `path` and parses the `metadata` field of the response with `schema`. */
   read<T>(path: string, schema: z.core.$ZodType<T>): Promise<Result<T, Failure>>;
   readWithEtag<T>(path: string, schema: z.core.$ZodType<T>): Promise<Result<WithEtag<T>, Failure>>;
   server(): Promise<Result<ServerInfo, Failure>>;
   members(): Promise<Result<LxdMember[], Failure>>;
-  /** The instances of all projects. */
+  /** Lists the instances of all projects. */
   instances(): Promise<Result<ListedInstance[], Failure>>;
   instance(name: Pick<ListedInstance, 'project' | 'name'>): Promise<Result<ListedInstance, Failure>>;
   operation(id: string): Promise<Result<Operation, Failure>>;
-  /** The join tokens that are still valid. */
+  /** Lists the join tokens that are still valid. */
   joinTokens(): Promise<Result<JoinTokens['tokens'], Failure>>;
-  /** Why the certificate may not change the cluster, or null if no restriction is known. `product` prefixes the server's message. */
+  /**
+   * Returns the reason why the certificate may not modify the cluster, or null if no restriction is known.
+   * Server error messages are prefixed with `product`.
+   */
   refusal(server: ServerInfo, product: string): Promise<string | null>;
-  /** Never retried. `product` prefixes the server's error message. */
+  /** Sends a write request once, without retries. Server error messages are prefixed with `product`. */
   write(request: WriteRequest, product: string): Promise<Result<StartedOperation, Failure>>;
 };
 
@@ -97,7 +103,8 @@ export function actAs(calls: ClusterCalls): Acting {
           return mayEdit ? null : NOT_GRANTED;
         }
       }
-      // A restricted certificate can neither read warnings nor change the cluster.
+      // Test for a restricted certificate by reading the warnings. A certificate that cannot read them cannot
+      // modify the cluster either.
       const response = await calls.get(at`warnings`);
       if (!response.ok) return null;
       const { body, status } = response.value;

@@ -1,4 +1,7 @@
-/** Starts each requested action once and follows it to its end, whether or not a client is still connected. */
+/**
+ * Starts each requested action once and tracks it until it ends, even if the client disconnects. One
+ * execution of an action is called a run.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
@@ -26,11 +29,11 @@ import { createRunPublisher } from './visible-runs.ts';
 type StartResult = Result<ActionStarted, Rejection>;
 
 export type Actions = {
-  /** The running actions of a cluster and those of the last day, newest first. */
+  /** Lists a cluster's running actions and those that ended in the last day, newest first. */
   runs(cluster: string): ActionRun[];
   /** Repeating a request with the same `id` returns the existing run. */
   start(cluster: Cluster, request: ActionRequest, requester: Requester): Promise<StartResult>;
-  /** A `busy` error if another run involves the same member, group or instance. */
+  /** Returns a `busy` error if a running action involves the same member, group or instance. */
   conflictWith(cluster: string, action: Action): ApiError | null;
   /** Loads the stored runs, resumes the unfinished ones and starts publishing their progress. */
   startTracking(): Promise<void>;
@@ -43,19 +46,25 @@ export type ActionsDeps = {
   audit: Audit;
   log: Pick<FastifyBaseLogger, 'error' | 'info'>;
   now(): number;
-  /** Null unless the database is shared. */
+  /** The other Rollcall processes that share the database. Null if the database is not shared. */
   peers: Peers | null;
 };
 
 const POLL_INTERVAL_MS = SECOND_MS;
-/** How long the response waits for a removal, so that an immediate failure is returned directly. */
+/**
+ * How long to wait for a member removal before responding, so that an immediate failure is included in the
+ * response.
+ */
 const REMOVAL_GRACE_MS = 2 * SECOND_MS;
 
 export function createActions(deps: ActionsDeps): Actions {
   const { clusters, audit, log, now, peers } = deps;
   const stopping = new AbortController();
   const runs = createRunStore(deps);
-  /** Requests that have no response yet, by run id. They lock their subjects, but are not shown until they are stored. */
+  /**
+   * Start requests that are still being processed, by run ID. They already block conflicting actions, but are
+   * not listed until they are stored.
+   */
   const starting = new Map<string, { stored: StoredRun; result: Promise<StartResult> }>();
   const publishRuns = createRunPublisher(now);
 
@@ -175,7 +184,10 @@ function newRun(
   return { cluster, run, requester, plan: [], stepsLeft: 0, memberStatus: null };
 }
 
-/** An empty plan gives null, because it can also mean that the instances were unreadable. */
+/**
+ * Returns null (progress unknown) for an empty plan, because the plan is also empty if the instances could
+ * not be read.
+ */
 function initialProgress(action: Action, { steps, plan }: PreparedAction): ActionRun['progress'] {
   if (hasStepPerInstance(action)) return { done: 0, total: steps.length };
   return plan.length === 0 ? null : { done: 0, total: countedInstances(plan).length };

@@ -1,9 +1,12 @@
-/** The audit log entries for the start and the end of a run. */
+/** Writes audit log entries when an action starts and when it ends. */
 import { partsOfAction } from '../../domain/action.ts';
 import type { Audit } from '../../http/audit.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** The audit page pairs the two entries of a run by this prefix of its id. */
+/**
+ * The audit page matches the start and end entries of an action by this many leading characters of the run
+ * ID.
+ */
 const ID_PREFIX_LENGTH = 8;
 
 export function writeAudit(audit: Audit, { cluster, run, requester }: StoredRun): void {

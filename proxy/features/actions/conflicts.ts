@@ -1,4 +1,4 @@
-/** Conflicts between runs that Rollcall started. Pure. */
+/** Detects conflicts between actions that Rollcall started. */
 import { describeAction, memberOfAction, partsOfAction } from '../../domain/action.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import type { Action, ActionRun } from '../../wire/action.ts';
@@ -6,7 +6,7 @@ import type { ApiError } from '../../wire/api.ts';
 import type { StoredRun } from './stored-run.ts';
 import { instanceKey } from './tracked-instances.ts';
 
-/** The members, groups and instances that an action needs exclusively. */
+/** Returns the members, groups and instances that an action needs exclusive access to. */
 export function subjectsOf(action: Action): string[] {
   const member = memberOfAction(action);
   if (member !== null) return [`member ${member}`];
@@ -14,7 +14,7 @@ export function subjectsOf(action: Action): string[] {
   return 'instances' in action ? action.instances.map(instanceKey) : [];
 }
 
-/** A `busy` error if one of `others` is running with a subject of the action. */
+/** Returns a `busy` error if a running action in `others` involves the same member, group or instance. */
 export function findConflict(others: readonly StoredRun[], cluster: string, action: Action): ApiError | null {
   const subjects = new Set(subjectsOf(action));
   const conflict = others.find(
@@ -26,7 +26,10 @@ export function findConflict(others: readonly StoredRun[], cluster: string, acti
   return conflict === undefined ? null : busyError(conflict.run);
 }
 
-/** Between two steps of a move-back the server has no running operation that would reveal a conflict. */
+/**
+ * A move-back also locks its instances, because between two of its steps the server has no running operation
+ * that would reveal a conflict.
+ */
 const lockedBy = ({ run, plan }: StoredRun): string[] => [
   ...subjectsOf(run.action),
   ...(run.action.kind === 'move-back' ? plan.map(instanceKey) : []),

@@ -10,7 +10,7 @@ import {
 } from './tracked-instances.ts';
 
 const BATCH_SIZE = 10;
-/** Polling takes at most this share of the time. */
+/** The maximum fraction of time spent polling instances. */
 const DUTY_CYCLE = 0.25;
 
 type CounterDeps = {
@@ -22,7 +22,9 @@ type CounterDeps = {
 
 export type Counter = {
   lastSeen: InstanceStates;
-  /** Polls the next batch, unless one is in flight or the last one was too recent. */
+  /**
+   * Polls the next batch of instances. Does nothing if a poll is in progress or the last one was too recent.
+   */
   poll(): void;
 };
 
@@ -41,7 +43,7 @@ export function createCounter({ plan, acting, now, onCount }: CounterDeps): Coun
       for (const [key, state] of states) lastSeen.set(key, state);
       remaining = remaining.filter((other) => other !== planned);
       if (!isKnown || !hasReachedOutcome(planned, states)) remaining.push(planned);
-      // Each request for an instance on an unreachable member takes 10 s.
+      // Stop the batch early, because each request for an instance on an unreachable member takes 10 s.
       if (!isKnown) break;
     }
     nextPollAtMs = startedAtMs + (now() - startedAtMs) / DUTY_CYCLE;

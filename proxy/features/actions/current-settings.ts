@@ -20,7 +20,7 @@ const MemberSettings = z.object({
 const GroupSettings = z.object({
   description: text(),
   members: strings,
-  /** Only Incus has it. */
+  /** Only Incus returns this field. */
   config: z.record(z.string(), z.string()).nullish(),
 });
 
@@ -48,7 +48,7 @@ export function assignableRoles({ product, version, apiExtensions }: ServerVersi
     const hasControlPlane = apiExtensions.has('clustering_control_plane') || isAtLeast6(8);
     return [hasControlPlane ? 'control-plane' : 'event-hub', 'ovn-chassis'];
   }
-  // Added in 6.18 and backported to 6.0.6.
+  // Incus added the `database-client` role in 6.18 and backported it to 6.0.6.
   const hasDatabaseClient = isAtLeast6(18) || (major === 6 && minor === 0 && patch >= 6);
   return [...(hasDatabaseClient ? ['database-client'] : []), 'event-hub', 'ovn-chassis'];
 }

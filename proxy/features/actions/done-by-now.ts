@@ -1,4 +1,7 @@
-/** Infers from the cluster's state whether an action succeeded, when the end of its operation was not observed. Pure. */
+/**
+ * Infers from the cluster's state whether an action succeeded. Used when Rollcall missed the end of the
+ * action's operation.
+ */
 import { shapeOf } from '../../domain/member-status.ts';
 import type { Action } from '../../wire/action.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';
@@ -11,7 +14,7 @@ import {
 } from './tracked-instances.ts';
 
 export type Evidence = {
-  /** For actions with one operation per instance: the index of the current instance. */
+  /** The index of the current instance, for actions that run one operation per instance. */
   step: number;
   plan: readonly TrackedInstance[];
   members: readonly Pick<LxdMember, 'server_name' | 'status'>[];
@@ -21,7 +24,7 @@ export type Evidence = {
 const RUNNING = ['Running', 'Ready'];
 const STATUS_AFTER = { start: RUNNING, stop: ['Stopped'], freeze: ['Frozen'], unfreeze: RUNNING };
 
-/** Null if the state is inconclusive. */
+/** Returns whether the action succeeded, or null if the cluster's state is inconclusive. */
 export function isDoneByNow(action: Action, { step, plan, members, states }: Evidence): boolean | null {
   const isPlanComplete = countedInstances(plan).every((each) => hasReachedOutcome(each, states));
   switch (action.kind) {
@@ -31,13 +34,14 @@ export function isDoneByNow(action: Action, { step, plan, members, states }: Evi
       if (member === undefined) return null;
       const isEvacuated = shapeOf(member.status) === 'evacuated';
       if (isEvacuated !== (action.kind === 'evacuate')) return false;
-      // LXD reports Evacuated from the start, and LXD 6 also after a failure.
+      // Check the instances too, because LXD reports the member as Evacuated as soon as an evacuation starts,
+      // and LXD 6 keeps that status after a failure.
       const isLeftRunning = plan.some((each) => {
         const current = states.get(instanceKey(each));
         return current?.location === action.member && current.status !== 'Stopped';
       });
       if (isEvacuated && isLeftRunning) return false;
-      // LXD also reports Online from the start of a restore.
+      // Likewise, LXD reports the member as Online as soon as a restore starts.
       const isLeftAway = countedInstances(plan).some((each) => {
         const current = states.get(instanceKey(each));
         return current !== undefined && current.location !== action.member;
@@ -52,7 +56,8 @@ export function isDoneByNow(action: Action, { step, plan, members, states }: Evi
       const current = instance && states.get(instanceKey(instance));
       // Stopping an ephemeral instance deletes it.
       if (current === undefined) return action.change === 'stop' ? true : null;
-      // A running instance may not have restarted yet, and Error means that its member is unreachable.
+      // The status is inconclusive for a restart, because the instance is Running both before and after. The
+      // status Error only means that its member is unreachable.
       return action.change === 'restart' || current.status === 'Error'
         ? null
         : STATUS_AFTER[action.change].includes(current.status);

@@ -1,4 +1,4 @@
-/** Executes the steps of one run and follows their operations. No request is ever retried. */
+/** Sends the requests of one action and tracks the resulting operations. Requests are never retried. */
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -18,9 +18,12 @@ import { type Step, hasStepPerInstance } from './steps.ts';
 import type { StoredRun } from './stored-run.ts';
 
 export type ExecutionDeps = {
-  /** Looked up on each use, because a configuration reload can replace or remove the cluster. */
+  /**
+   * Returns the current cluster object. It is not cached, because a configuration reload can replace or
+   * remove the cluster.
+   */
   cluster(): Cluster | undefined;
-  /** False once another Rollcall has taken the run over. */
+  /** Returns false once another Rollcall process has taken over the run. */
   isOwner(): boolean;
   onChange(): void;
   onEnd(): void;
@@ -28,7 +31,7 @@ export type ExecutionDeps = {
   log: Pick<FastifyBaseLogger, 'info'>;
   now(): number;
   pollIntervalMs: number;
-  /** Aborted when Rollcall stops. The run then stays unfinished, and the next start resumes it. */
+  /** Aborted when Rollcall shuts down. The run is left unfinished and is resumed at the next startup. */
   signal: AbortSignal;
 };
 
@@ -45,7 +48,7 @@ export class Execution {
       acting: () => this.#acting(),
       now: deps.now,
       onCount: (done, total) => {
-        // After a restart the counter starts from zero again.
+        // Never lower the stored progress: the counter starts from zero again after Rollcall restarts.
         const isHigher = done > (stored.run.progress?.done ?? 0);
         if (stored.run.endedAtMs === null && isHigher) this.#update({ progress: { done, total } });
       },
@@ -73,7 +76,7 @@ export class Execution {
     return null;
   }
 
-  /** Follows a run that an earlier process or another Rollcall started. Its remaining steps are not sent. */
+  /** Resumes tracking a run that another Rollcall process started. The remaining steps are not executed. */
   async resume(): Promise<void> {
     const { action, operation } = this.#stored.run;
     if (action.kind === 'remove-member') return this.#finishRemoval(action.member);
@@ -88,7 +91,7 @@ export class Execution {
     const acting = this.#acting();
     const { memberStatus = null, ...result } =
       acting === null ? {} : await readResult(acting, stored, outcome, this.#counter.lastSeen);
-    // The reads may have been cut short by the shutdown.
+    // Shutdown may have interrupted the requests above, so do not store a possibly incomplete result.
     if (signal.aborted && stored.plan.length > 0) return;
     const total = stored.run.progress?.total;
     const completed = outcome.state === 'done' && total !== undefined && { progress: { done: total, total } };
@@ -141,7 +144,8 @@ export class Execution {
 
   async #send(step: Step, laterSteps: readonly Step[]): Promise<Result<StartedOperation, Failure>> {
     const response = await this.#write(step);
-    // The result of an optional step must not decide the run after a restart, so its operation is not recorded.
+    // Do not record the operation of an optional step, or its failure would fail the whole run after a
+    // restart.
     if (response.ok && step.optional !== true) {
       this.#stored.stepsLeft = laterSteps.filter(({ optional }) => optional !== true).length;
       this.#update({ operation: response.value?.id ?? this.#stored.run.operation });
@@ -155,12 +159,12 @@ export class Execution {
     return (await this.#acting()?.write(step, product)) ?? err(NO_CERTIFICATE);
   }
 
-  /** The operation of a join token runs until the token is used, so it is not followed. */
+  /** Do not wait for the operation of a join token, because it keeps running until the token is used. */
   #mustFollow(operation: string | null): operation is string {
     return operation !== null && this.#stored.run.action.kind !== 'add-member';
   }
 
-  /** Null if Rollcall stops first. */
+  /** Waits for the operation to end. Returns null if Rollcall shuts down first. */
   async #awaitOperation(id: string | null): Promise<Outcome | null> {
     const stored = this.#stored;
     const { cluster, now, pollIntervalMs, signal } = this.#deps;
@@ -201,6 +205,9 @@ export class Execution {
   }
 }
 
-/** A port that was already refusing connections may just be on a network that Rollcall cannot reach. */
+/**
+ * Whether the member started refusing connections after `sinceMs`. Earlier refusals do not count, because
+ * Rollcall may never have been able to reach the member.
+ */
 const wentDownSince = ({ probe }: Pick<Member, 'probe'>, sinceMs: number): boolean =>
   probe.state === 'silent' && probe.failure?.kind === 'refused' && probe.since.atMs >= sinceMs;

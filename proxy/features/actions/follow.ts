@@ -8,27 +8,31 @@ import type { Failure } from '../../wire/snapshot.ts';
 import type { Acting } from './acting.ts';
 import type { Outcome } from './outcome.ts';
 
-/** Longer than a leader election or a member restart. */
+/** This timeout is longer than a leader election or a member restart takes. */
 const UNREACHABLE_TIMEOUT_MS = 2 * MINUTE_MS;
 
 const MIN_POLL_INTERVAL_MS = 50;
 
 export type FollowDeps = {
-  /** Null if the actions certificate was removed from the configuration. */
+  /**
+   * Returns the client for actions, or null if the actions certificate was removed from the configuration.
+   */
   acting(): Acting | null;
   /**
-   * The operation's state from regular monitoring. The server lists an operation for only a few seconds after
-   * it ends.
+   * Returns the operation as last seen by regular cluster polling. This is a fallback, because the server
+   * deletes an operation a few seconds after it ends.
    */
   observedOperation(): Operation | undefined;
   /**
-   * The member that ran the operation, if it has gone down since. `last` is the operation's last known state.
+   * Returns the name of the member that ran the operation if it has since gone down, otherwise null. `last`
+   * is the operation's last known state.
    */
   wentDown(last: Operation | undefined): string | null;
   /** Whether the cluster's state shows that the action succeeded. Null if it is inconclusive. */
   isDoneByNow(): Promise<Result<boolean | null, Failure>>;
   /**
-   * Called after each poll. It is not awaited, because the final state is available for only a few seconds.
+   * Called after each poll. It is not awaited, because a delay could miss the operation's final state, which
+   * the server retains for only a few seconds.
    */
   onPoll(operation: Operation | undefined): void;
   now(): number;
@@ -50,13 +54,14 @@ export async function followOperation(id: string, deps: FollowDeps): Promise<Out
       last = result.value;
       if (isFinal(last)) return outcomeOf(last);
     } else {
-      // Requests for an operation hang while its member is down, so they never return not-found.
+      // Check the member separately: while it is down, requests for its operations hang instead of returning
+      // 404.
       const down = wentDown(last);
       const isGone = result?.error.kind === 'not-found' || down !== null;
       const isTimedOut = now() - lastResponseMs > UNREACHABLE_TIMEOUT_MS;
       const observed = isGone ? observedOperation() : undefined;
       if (observed !== undefined && isFinal(observed)) return outcomeOf(observed);
-      // This request can fail too, right after a member goes down.
+      // Reading the cluster's state can also fail right after a member goes down.
       const byNow = isGone || isTimedOut ? await isDoneByNow() : null;
       if (byNow?.ok === true && byNow.value === true) return { state: 'done', message: null };
       if (byNow?.ok === true && isGone)

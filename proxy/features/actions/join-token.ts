@@ -25,8 +25,8 @@ export function joinTokenOf(metadata: unknown): string | null {
 const MIN_FINAL_STATUS_CODE = 200;
 
 /**
- * Parses `GET /1.0/operations?recursion=1`. A token is a running operation until it is used, is canceled or
- * expires.
+ * Parses `GET /1.0/operations?recursion=1`. The server represents each join token as an operation that runs
+ * until the token is used, canceled or expired.
  */
 export const JoinTokensResponse = z
   .record(

@@ -1,11 +1,10 @@
-/** How a run ends. */
 import type { Failure, FailureKind } from '../../wire/snapshot.ts';
 
 export type Outcome = { state: 'done' | 'failed' | 'unknown'; message: string | null };
 
 export const DONE: Outcome = { state: 'done', message: null };
 
-/** The request never reached the server. */
+/** Failures in which the request never reached the server. */
 const NOT_DELIVERED: ReadonlySet<FailureKind> = new Set([
   'refused',
   'unreachable',
@@ -13,7 +12,7 @@ const NOT_DELIVERED: ReadonlySet<FailureKind> = new Set([
   'pin-mismatch',
   'tls-timeout',
 ]);
-/** The server may have received and executed the request. */
+/** Failures in which the server may still have received and executed the request. */
 const NO_RESPONSE: ReadonlySet<FailureKind> = new Set(['timeout', 'reset', 'garbage']);
 
 export function outcomeOfFailure({ kind, message }: Failure): Outcome {

@@ -1,4 +1,7 @@
-/** Decides which Rollcall executes a run when several share one database. All of them show it. */
+/**
+ * Decides which Rollcall process executes an action when several share one database. Every process displays
+ * the action.
+ */
 import type { FastifyBaseLogger } from 'fastify';
 import { apiError } from '../../http/plugins/errors.ts';
 import { findConflict, subjectsOf } from './conflicts.ts';
@@ -7,7 +10,7 @@ import type { RunStore } from './run-store.ts';
 import type { StoredRun } from './stored-run.ts';
 
 export type Peers = {
-  /** Calls `listener` when another Rollcall may have written a record. */
+  /** Calls `listener` when another Rollcall process may have written a record. */
   listen(table: 'records', listener: () => unknown): void;
   claims: {
     claim(name: string): Promise<boolean>;
@@ -18,15 +21,23 @@ export type Peers = {
 };
 
 export type Ownership = {
-  /** False once another Rollcall has taken the run over, because this one was frozen or disconnected. */
+  /**
+   * Returns false once another process has taken over the run, which happens if this one hangs or loses its
+   * database connection.
+   */
   owns(stored: StoredRun): boolean;
-  /** Claims and stores a new run. Returns null if it may start. */
+  /**
+   * Takes ownership of a new run and stores it. Returns null on success, or the reason why the run may not
+   * start.
+   */
   claimRun(stored: StoredRun): Promise<Rejection | null>;
-  /** Saves a run that this Rollcall owns, and releases it if it has ended. */
+  /** Saves a run that this process owns, and releases ownership if the run has ended. */
   saveRun(stored: StoredRun): Promise<void>;
   /** Loads the stored runs, and resumes the unfinished ones that have no owner. */
   syncRuns(): Promise<void>;
-  /** Whether an unfinished run belongs to another Rollcall, which may die. */
+  /**
+   * Whether another process owns an unfinished run. If that process crashes, this one may have to take over.
+   */
   hasForeignRuns(): boolean;
 };
 
@@ -51,12 +62,12 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
     const { id, endedAtMs } = stored.run;
     if (executing.has(id) && (await claim(id))) return;
     executing.delete(id);
-    // The record may have been read just before the run ended.
+    // Do not overwrite a finished run: the stored record may have been read just before the run ended.
     if ((runs.get(id)?.run.endedAtMs ?? null) !== null) return;
     runs.set(stored);
     if (endedAtMs !== null || !(await claim(id)) || executing.has(id)) return;
     executing.add(id);
-    // A concurrent sync may have replaced it while the claim was pending.
+    // Set the run again, because a concurrent `syncRuns` may have replaced it during the claim.
     runs.set(stored);
     resumeRun(stored);
   };
@@ -69,11 +80,13 @@ export function createOwnership({ runs, peers, log, onSynced, resumeRun }: Owner
 
   const storeUnlessBusy = async (stored: StoredRun): Promise<Rejection | null> => {
     const { cluster, run } = stored;
-    // Only one Rollcall at a time may start an action on a subject.
+    // Lock the affected members, groups and instances, so that two processes cannot start conflicting actions
+    // at once.
     const locks = subjectsOf(run.action).map((subject) => `${cluster} ${subject}`);
     if ((await peers?.claims.claimAll(locks)) === false) return SIMULTANEOUS;
     try {
-      // A run that another Rollcall just started is stored by now, but its notification may not have arrived.
+      // Reload the runs, because another process may have just stored one whose notification has not arrived
+      // yet.
       if (peers !== null) await syncRuns();
       const conflict = findConflict(runs.list(), cluster, run.action);
       if (conflict !== null) return { status: 409, error: conflict };

@@ -1,4 +1,6 @@
-/** Checks an action against the current state of the cluster and builds its steps. Changes nothing. */
+/**
+ * Validates an action against the current state of the cluster and builds its requests, without sending them.
+ */
 import type { Cluster } from '../../cluster/cluster.ts';
 import { shapeOf } from '../../domain/member-status.ts';
 import { type Result, err, ok } from '../../result.ts';
@@ -20,7 +22,7 @@ export type Rejection = { status: 400 | 409 | 503; error: ApiError };
 export type PreparedAction = {
   steps: Step[];
   plan: TrackedInstance[];
-  /** The run is recorded and fails at once with this error. */
+  /** If set, the run is recorded as failed with this error and no request is sent. */
   failure?: Failure;
 };
 
@@ -75,13 +77,13 @@ async function buildSteps(
   if (action.kind === 'edit-member' || action.kind === 'edit-group') {
     const current = await readCurrentSettings(acting, action, server);
     if (!current.ok) {
-      // As for every other action on a group, a missing group gives a failed run.
+      // Record a missing group as a failed run, to be consistent with the other group actions.
       const isMissingGroup = action.kind === 'edit-group' && current.error.kind === 'not-found';
       return isMissingGroup
         ? ok({ steps: [], plan, failure: current.error })
         : err(unreachable(current.error));
     }
-    // Not every server checks If-Match on groups.
+    // Compare the ETag here, because some servers ignore If-Match for cluster groups.
     if (etag !== undefined && etag !== current.value.etag)
       return err(editConflict(action.kind === 'edit-member' ? action.member : `The group ${action.group}`));
     return ok({ steps: stepsOf(action, { current: current.value }), plan });
@@ -90,7 +92,8 @@ async function buildSteps(
     const members = await acting.members();
     if (!members.ok) return err(unreachable(members.error));
     const member = members.value.find(({ server_name }) => server_name === action.member);
-    // A server that cannot restore without instances gets a plain evacuation.
+    // To retry an evacuation, first restore the member without moving its instances back. Skip that step if
+    // the server does not support it.
     const restoreFirst =
       member !== undefined &&
       shapeOf(member.status) === 'evacuated' &&
@@ -98,7 +101,8 @@ async function buildSteps(
     return ok({ steps: stepsOf(action, { restoreFirst }), plan });
   }
   if (action.kind === 'move-back') {
-    // The steps come from the preview, and the server has no equivalent request that it could reject.
+    // Rollcall implements move-back itself, so the server cannot validate it. Enforce the preview's refusal
+    // here.
     if (preview.refusal !== null) return err(unsupported(preview.refusal));
     const instances = await acting.instances();
     if (!instances.ok) return err(unreachable(instances.error));

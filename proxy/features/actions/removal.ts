@@ -8,12 +8,18 @@ import { DONE, type Outcome, outcomeOfFailure } from './outcome.ts';
 
 type RemovalResponse = Promise<Result<unknown, Failure>>;
 
-/** How long a member may stay listed after the connection was lost. The server may have been about to finish. */
+/**
+ * After a lost connection, wait this long for the member to leave the member list, because the removal may
+ * have been almost complete.
+ */
 const SETTLE_MS = 30 * SECOND_MS;
-/** How long a response stays available to a service that is still starting. */
+/** How long a removal's response is retained, so that a service that is restarting can still read it. */
 const HANDOVER_MS = MINUTE_MS;
 
-/** By run id. This is module state because a configuration reload replaces the whole service while the request continues. */
+/**
+ * Removal responses by run ID. They are stored at module level because a configuration reload restarts the
+ * service while the request continues.
+ */
 const responses = new Map<string, RemovalResponse>();
 
 export function trackRemoval(runId: string, response: RemovalResponse): void {
@@ -28,7 +34,10 @@ export type RemovalDeps = {
   signal: AbortSignal;
 };
 
-/** Without a response, as after a restart, the member list decides. Null if Rollcall stops first. */
+/**
+ * Waits for the removal to finish. If its response is unavailable, as after a restart, checks the member list
+ * instead. Returns null if Rollcall shuts down first.
+ */
 export async function awaitRemoval(
   runId: string,
   member: string,

@@ -1,4 +1,4 @@
-/** The allow-list of write requests, and the actions that a server supports. Pure. */
+/** Defines the allowed write requests, and checks which actions a server supports. */
 import * as z from 'zod/mini';
 import type { WriteRequest } from '../../cluster/calls.ts';
 import { rulesFor } from '../../domain/placement/rules.ts';
@@ -62,7 +62,7 @@ export const ALLOWED = {
     'cluster/groups',
     z.strictObject({ name: text, description: text, members: texts }),
   ),
-  // On LXD 5.21 and Incus, PATCH fails unless the group has exactly one member.
+  // Use PUT, because on LXD 5.21 and Incus, PATCH fails unless the group has exactly one member.
   editGroup: row(
     'PUT',
     'cluster/groups/*',
@@ -97,7 +97,7 @@ export const ALLOWED = {
 export const at = (parts: readonly string[], ...names: readonly string[]): string =>
   `/1.0/${parts.map((part, index) => part + encoded(names[index] ?? '')).join('')}`;
 
-/** Also encodes the apostrophe, which URL parsers treat inconsistently. */
+/** Like `encodeURIComponent`, but also encodes apostrophes, which URL parsers treat inconsistently. */
 const encoded = (name: string): string => encodeURIComponent(name).replaceAll("'", '%27');
 
 /** `names` has one entry for each `*` in the path. Throws if the body is not allowed. */
@@ -110,7 +110,7 @@ export function buildRequest<Body extends object | undefined>(
   return { method, path: at(path.split('*'), ...names), ...(json === undefined ? {} : { json }) };
 }
 
-/** The reason why this server does not support the action, or null if it does. */
+/** Returns the reason why this server does not support the action, or null if it does. */
 export function notOffered(action: Action, server: ServerVersion): string | null {
   const invalid = namesIn(action).find((name) => !isName(name));
   if (invalid !== undefined) return `${JSON.stringify(invalid.slice(0, 80))} is not a valid name.`;
@@ -123,13 +123,16 @@ const EVACUATION_MODE_EXTENSION = 'clustering_evacuation_mode';
 const canRestoreWithoutInstances = (server: ServerVersion): boolean =>
   server.apiExtensions.has('clustering_restore_skip_mode') || rulesFor(server).restoreWithoutInstances;
 
-/** The fields of the action for which this server offers no choice. */
+/** Returns the action's options that cannot be changed, because this server does not support them. */
 export function fixedIn({ kind }: Action, server: ServerVersion): string[] {
   if (kind === 'evacuate' && !server.apiExtensions.has(EVACUATION_MODE_EXTENSION)) return ['mode'];
   return kind === 'restore' && !canRestoreWithoutInstances(server) ? ['moveBack'] : [];
 }
 
-/** Completes the sentence "The server cannot ...". */
+/**
+ * Returns a phrase that completes the message "The server cannot ...", or null if the server supports the
+ * action.
+ */
 function missingCapability(action: Action, server: ServerVersion): string | null {
   const unless = (extension: string, capability: string): string | null =>
     server.apiExtensions.has(extension) ? null : capability;
@@ -153,7 +156,7 @@ function missingCapability(action: Action, server: ServerVersion): string | null
   }
 }
 
-/** The names that become part of a request path. */
+/** Returns the names in an action that are inserted into request paths. */
 const namesIn = (action: Action): string[] => [
   ...('member' in action ? [action.member] : []),
   ...('group' in action ? [action.group] : []),

@@ -27,7 +27,7 @@ export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: A
 
 /** Large enough for 100 instance names or a member's configuration. */
 const BODY_LIMIT = 128 * 1024;
-/** A start request also carries `acceptedRisks`, with a few entries per instance. */
+/** A start request needs a higher limit, because its `acceptedRisks` field has a few entries per instance. */
 const START_BODY_LIMIT = 2 * 1024 * 1024;
 const CSRF_NOTE =
   ' The body is JSON. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';

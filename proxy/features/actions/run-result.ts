@@ -1,4 +1,4 @@
-/** Reads the state in which a run has left the cluster. */
+/** Reads the state of the cluster after an action has ended. */
 import { memberOfAction } from '../../domain/action.ts';
 import { type Result, ok } from '../../result.ts';
 import type { ActionRun } from '../../wire/action.ts';
@@ -47,7 +47,7 @@ export async function readResult(
   const changes = countChanges(plan, states);
   if (counted.length > 0 || Object.values(changes).some((count) => count > 0)) result.instances = changes;
   result.stopped = stoppedInstances(plan, states).slice(0, MAX_STOPPED_NAMES);
-  // The count from polling may be slightly out of date.
+  // Count the finished instances again, because the last polled count may be out of date.
   if (!succeeded)
     result.progress = {
       done: counted.filter((each) => hasReachedOutcome(each, states)).length,
@@ -56,7 +56,10 @@ export async function readResult(
   return result;
 }
 
-/** Whether the run's current operation succeeded, judging by the cluster's state. Null if that is inconclusive. */
+/**
+ * Infers from the cluster's state whether the run's current operation succeeded. Returns null if the state is
+ * inconclusive.
+ */
 export async function inferSuccess(
   acting: Acting,
   { run, plan }: StoredRun,

@@ -1,4 +1,4 @@
-/** The runs of all clusters, in memory and in the history store. */
+/** Stores the action runs of all clusters, both in memory and in the history store. */
 import type { FastifyBaseLogger } from 'fastify';
 import type { HistoryStore } from '../../history/store.ts';
 import { type Result, err, ok } from '../../result.ts';
@@ -8,7 +8,7 @@ export type RunStore = {
   get(id: string): StoredRun | undefined;
   /** Adds or replaces a run in memory only. */
   set(stored: StoredRun): void;
-  /** The runs of the last day, newest first. */
+  /** Lists the runs of the last day, newest first. */
   list(): StoredRun[];
   /** Returns false, and logs the reason, if the write failed. */
   saveRun(stored: StoredRun): Promise<boolean>;
@@ -37,7 +37,7 @@ export function createRunStore({ store, log, now }: RunStoreDeps): RunStore {
     },
     async saveRun(stored) {
       const record = toRecord(stored);
-      // Serialized, so that an older state cannot overwrite a newer one.
+      // Chain the writes, so that an older state cannot overwrite a newer one.
       const write = lastWrite.then(() => store.putRecords([record], now()));
       lastWrite = write;
       const written = await write;

@@ -1,4 +1,4 @@
-/** Turns an action into a sequence of write requests. Pure. */
+/** Converts an action into a sequence of write requests. */
 import type { WriteRequest } from '../../cluster/calls.ts';
 import { isStandby, isVoter } from '../../domain/roles.ts';
 import { HOUR_MS } from '../../domain/time.ts';
@@ -13,11 +13,14 @@ export type Step = WriteRequest & { optional?: true };
 
 /** The cluster state that some actions depend on. */
 export type StepInputs = {
-  /** For edits. */
+  /** The current settings of the member or group being edited. */
   current?: CurrentSettings;
-  /** For the retry of an evacuation that left the member Evacuated. */
+  /**
+   * Whether to restore the member before evacuating it. Needed if a failed evacuation left its status as
+   * Evacuated.
+   */
   restoreFirst?: boolean;
-  /** For `move-back`. */
+  /** The planned instance moves. Used only by `move-back`. */
   plan?: readonly InstancePlan[];
   instances?: readonly ListedInstance[];
 };
@@ -32,10 +35,11 @@ export function stepsOf(action: Action, inputs: StepInputs = {}): Step[] {
   const { current, restoreFirst = false, plan = [], instances = [] } = inputs;
   switch (action.kind) {
     case 'evacuate': {
-      // The API has no mode "auto": it is the absence of a mode.
+      // The API has no "auto" mode. Omitting the mode selects the automatic behavior.
       const mode = action.mode === 'auto' ? {} : { mode: action.mode };
       const evacuate = buildRequest(ALLOWED.evacuate, [action.member], { action: 'evacuate', ...mode });
-      // Restoring without instances keeps their origin and last power state, so a later restore also undoes the first attempt.
+      // Restoring the member without moving its instances back preserves their recorded origin and power
+      // state, so a later restore also undoes the first evacuation attempt.
       return restoreFirst ? [restore(action.member, false), evacuate] : [evacuate];
     }
     case 'restore':
@@ -103,7 +107,10 @@ function moveBack(row: InstancePlan, member: string, listed: ListedInstance | un
   }
 }
 
-/** Keeps a later restore from acting on a stale origin. PATCH erases the description unless it is repeated. */
+/**
+ * Clears the instance's evacuation origin, so that a later restore does not move it again. The description is
+ * included because PATCH would otherwise erase it.
+ */
 function clearOrigin({ project, name, description }: ListedInstance): Step {
   const body = { description, config: { [ORIGIN_KEY]: '' } } as const;
   return { ...buildRequest(ALLOWED.clearOrigin, [name, project], body), optional: true };
@@ -111,7 +118,10 @@ function clearOrigin({ project, name, description }: ListedInstance): Step {
 
 const isDatabaseRole = (role: string): boolean => isVoter([role]) || isStandby([role]);
 
-/** PUT replaces every field, and the server rejects any change to the database roles. */
+/**
+ * Sends the unchanged settings too, because PUT replaces every field and the server rejects any change to the
+ * database roles.
+ */
 function editMember(action: Extract<Action, { kind: 'edit-member' }>, current: CurrentSettings): Step {
   const { roles: currentRoles = [], etag } = current;
   const config = Object.entries({ ...current.config, ...action.config });

@@ -1,4 +1,4 @@
-/** The stored form of a run: a record of kind `action`. */
+/** Converts action runs to and from history records of kind `action`. */
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../domain/time.ts';
 import type { StoredRecord } from '../../history/store.ts';
@@ -19,9 +19,12 @@ export type StoredRun = {
   cluster: string;
   run: ActionRun;
   requester: Requester;
-  /** Emptied when the run ends. */
+  /** The instances that the action affects. Cleared when the run ends. */
   plan: TrackedInstance[];
-  /** The required steps after the current one. The steps themselves are not stored, so a restart abandons them. */
+  /**
+   * The number of required steps after the current one. The steps themselves are not stored, so they are not
+   * executed after a restart.
+   */
   stepsLeft: number;
   /** The member's status after an unsuccessful evacuation, restore or move-back. Null if it is not known. */
   memberStatus: string | null;
@@ -41,7 +44,7 @@ const RecordBody = z.object({
   plan: z.optional(
     z.array(z.extend(InstanceState, { outcome: z.enum(INSTANCE_OUTCOMES), moves: z.boolean() })),
   ),
-  /** Earlier versions wrote this instead of `plan`. */
+  /** Earlier Rollcall versions stored this field instead of `plan`. */
   fated: z._default(
     z.array(z.object({ fate: z.enum(['moves', 'restarts', 'stops', 'starts']), instance: InstanceState })),
     [],
@@ -57,7 +60,7 @@ export function toRecord({ requester, ...stored }: StoredRun): StoredRecord {
   return { kind: RECORD_KIND, id, atMs: startedAtMs, untilMs, body: { ...stored, asker: requester } };
 }
 
-/** Null if the body is unreadable. */
+/** Returns null if the record's body cannot be parsed. */
 export function fromRecord({ body }: StoredRecord): StoredRun | null {
   const parsed = RecordBody.safeParse(body);
   if (!parsed.success) return null;

@@ -1,4 +1,4 @@
-/** Compares the planned outcome of each instance with its current state. Pure. */
+/** Compares the planned outcome of each instance with its current state. */
 import { instanceLabel } from '../../domain/instance.ts';
 import type { Action } from '../../wire/action.ts';
 import type { InstanceOutcome, InstancePlan } from '../../wire/instance-plan.ts';
@@ -8,7 +8,7 @@ import { ORIGIN_KEY } from './requests.ts';
 
 export type InstanceState = { project: string; name: string; location: string; status: string };
 
-/** `location` and `status` are from before the action. */
+/** An instance and its planned outcome. `location` and `status` are the values from before the action. */
 export type TrackedInstance = InstanceState & { outcome: InstanceOutcome; moves: boolean };
 
 export function trackInstance(row: InstancePlan): TrackedInstance {
@@ -23,16 +23,19 @@ export const countedInstances = (plan: readonly TrackedInstance[]): TrackedInsta
 export const instanceKey = ({ project, name }: Pick<InstanceState, 'project' | 'name'>): string =>
   `${project}/${name}`;
 
-/** By `instanceKey`. */
+/** Instance states, keyed by `instanceKey`. */
 export type InstanceStates = ReadonlyMap<string, InstanceState>;
 export const indexStates = (instances: readonly InstanceState[]): InstanceStates =>
   new Map(instances.map((each) => [instanceKey(each), each]));
 
 const NOT_RUNNING: ReadonlySet<string> = new Set(['Stopped', 'Error', '']);
-/** Like the servers, this includes Frozen and Ready. */
+/** Frozen and Ready instances count as running, as they do in LXD and Incus. */
 const isRunning = ({ status }: InstanceState): boolean => !NOT_RUNNING.has(status);
 
-/** Instances on an unreachable member are listed as Error. This substitutes their last observed state. */
+/**
+ * The server reports instances on an unreachable member with the status Error. Replaces those entries with
+ * their last known state.
+ */
 export const withLastSeen = (states: InstanceStates, lastSeen: InstanceStates): InstanceStates =>
   new Map(
     [...states].map(([key, current]) => {
@@ -63,7 +66,7 @@ export function hasReachedOutcome(planned: TrackedInstance, states: InstanceStat
   }
 }
 
-/** The labels of the instances that were running and are now stopped on the same member. */
+/** Returns the display names of the instances that were running and are now stopped on the same member. */
 export const stoppedInstances = (plan: readonly TrackedInstance[], states: InstanceStates): string[] =>
   plan
     .filter((before) => {
@@ -91,7 +94,10 @@ export type MaintenanceAction = Extract<Action, { kind: 'evacuate' | 'restore' |
 export const isMaintenance = (action: Action): action is MaintenanceAction =>
   action.kind === 'evacuate' || action.kind === 'restore' || action.kind === 'move-back';
 
-/** The current state of the affected instances, including those that an earlier attempt moved. Deleted ones are omitted. */
+/**
+ * Returns the current state of the affected instances, including those moved by an earlier attempt. Deleted
+ * instances are omitted.
+ */
 export function placementsAfter(
   { kind, member }: MaintenanceAction,
   plan: readonly TrackedInstance[],

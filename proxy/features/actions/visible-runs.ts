@@ -10,26 +10,26 @@ import type { StoredRun } from './stored-run.ts';
 const RESULT_VISIBLE_MS = 30 * SECOND_MS;
 const FAILURE_VISIBLE_MS = HOUR_MS;
 
-/** The server rejected the first request, so the run changed nothing. */
+/** Whether the server rejected the first request, in which case the cluster is unchanged. */
 const wasRejected = ({ state, operation }: ActionRun): boolean => state === 'failed' && operation === null;
 
-/** The member may be half evacuated. */
+/** Whether the run failed in a way that may have left the member partly evacuated. */
 const needsRecovery = (run: ActionRun): boolean =>
   (run.action.kind === 'evacuate' || run.action.kind === 'move-back') &&
   run.state !== 'done' &&
   !wasRejected(run);
 
-/** `runs` are those of the given cluster, newest first. */
+/** `runs` must contain only the runs of `cluster`, newest first. */
 export type PublishRuns = (
   cluster: Pick<Cluster, 'view' | 'showActions'>,
   runs: readonly StoredRun[],
 ) => void;
 
-/** The returned function updates the snapshot only if the selection has changed. */
+/** Returns a function that publishes the visible runs to the cluster's snapshot whenever they change. */
 export function createRunPublisher(now: () => number): PublishRuns {
   const createdAtMs = now();
   const published = new WeakMap<object, readonly ActionRun[]>();
-  /** Failures stay hidden even if the member returns to the status that it had after them. */
+  /** Failed runs whose member has since changed status. They stay hidden even if the status changes back. */
   const outdated = new WeakSet<StoredRun>();
 
   const isVisible = (stored: StoredRun, all: readonly StoredRun[], snapshot: ClusterSnapshot): boolean => {
@@ -52,14 +52,14 @@ export function createRunPublisher(now: () => number): PublishRuns {
   };
 }
 
-/** A later run counts once the server has accepted it. */
+/** A later run on the same member replaces an earlier one, but only after the server has accepted it. */
 const supersedes = (later: ActionRun, run: ActionRun): boolean =>
   later.startedAtMs > run.startedAtMs &&
   memberOfAction(later.action) === memberOfAction(run.action) &&
   (later.operation !== null || later.state === 'done');
 
 function hasStatusChanged({ run, memberStatus }: StoredRun, { members, parts }: ClusterSnapshot): boolean {
-  // A member list from before the end of the run still has the status from during the evacuation.
+  // Ignore a member list that was fetched before the run ended, because its statuses are out of date.
   if (memberStatus === null || (parts.members.observedAtMs ?? 0) <= (run.endedAtMs ?? 0)) return false;
   const name = memberOfAction(run.action);
   return members.find(({ server_name }) => server_name === name)?.status !== memberStatus;

@@ -30,7 +30,7 @@ export type Alerts = {
   unsilence(silence: Silence): void;
   /** Sends a test message to one channel, or to all if `channel` is null, and returns the results. */
   test(channel: string | null): Promise<AlertTestResponse>;
-  /** Reloads the records that other proxies may have written. */
+  /** Reloads the alert records, which other Rollcall processes may have changed. */
   refresh(): Promise<void>;
   stop(): void;
 };
@@ -46,15 +46,17 @@ export type AlertsDeps = {
   send: Send;
   log: Pick<FastifyBaseLogger, 'error' | 'warn'>;
   now(): number;
-  /** False if another proxy evaluates and sends alerts, and this one only serves the stored state. */
+  /**
+   * Whether this process evaluates and sends alerts. If false, another Rollcall process does, and this one
+   * only serves the stored state.
+   */
   looks?: boolean;
-  /** The interval between checks of the clusters. */
   checkIntervalMs?: number;
   /** The delay before the first retry of a failed delivery. */
   retryDelayMs?: number;
 };
 
-/** Resolved alerts are retained up to this age and count. */
+/** Resolved alerts are deleted once they exceed this age or `MAX_RESOLVED` in number. */
 const RETENTION_MS = 30 * DAY_MS;
 const MAX_RESOLVED = 200;
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { Alert } from '../../wire/alerts.ts';
 import { type Problem, isOutageKey } from './problems.ts';
 
-/** `keys` identifies the problems that the alert covers. */
+/** `keys` lists the keys of the problems that the alert covers. */
 export type TrackedAlert = Alert & { keys: string[] };
 
 export type Outages = {
@@ -22,8 +22,8 @@ export type Outages = {
 type ProblemTimes = { sinceMs: number; lastMs: number };
 
 /**
- * A problem must last for `afterMs` to raise an alert, and be absent for as long to resolve. `open` lists the
- * unresolved alerts from the previous run.
+ * A problem raises an alert after it has lasted for `afterMs`, and the alert resolves after the problem has
+ * been absent for `afterMs`. `open` lists the alerts that were unresolved when Rollcall last stopped.
  */
 export function createOutages(
   cluster: string,

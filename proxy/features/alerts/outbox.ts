@@ -28,8 +28,8 @@ const MAX_RETRY_DELAY_MS = 5 * 60_000;
 const STUCK_MS = 60 * 60_000;
 const MAX_MESSAGE_AGE_MS = 7 * 86_400_000;
 /**
- * A clock jump can make every message look expired. Retry for this long first, by which time the clock is
- * usually correct again.
+ * Retry for at least this long before discarding a message as expired. A clock jump can make every message
+ * look expired, and the clock is usually corrected within this time.
  */
 const MIN_RETRY_PERIOD_MS = 60 * 60_000;
 
@@ -44,7 +44,7 @@ export function createOutbox({ channels, send, onDone, onStuck, now, retryDelayM
 
   const drain = async (channel: AlertChannel, queue: Queue): Promise<void> => {
     let failures = 0;
-    /** Uses the monotonic clock. */
+    /** Use the monotonic clock, so that system clock changes do not affect the retry period. */
     let failingSinceMs = performance.now();
     let isReported = false;
     for (;;) {
@@ -73,7 +73,7 @@ export function createOutbox({ channels, send, onDone, onStuck, now, retryDelayM
         onStuck(channel.name, message, reason);
       }
       const nextMs = waitMs ?? Math.min(retryDelayMs * 2 ** failures, MAX_RETRY_DELAY_MS);
-      // Stopping aborts the delay, and the next iteration returns.
+      // `stop()` aborts this delay, and the loop then exits on its next iteration.
       await pause(nextMs, undefined, { signal }).catch(() => {});
       failures += 1;
     }

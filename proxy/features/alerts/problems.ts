@@ -31,7 +31,10 @@ const SEPARATE_ALERT_DELAYS: Partial<Record<ReasonCode, number>> = {
   slow: 5 * MINUTE_MS,
 };
 
-/** These reasons, like all with the level `unknown`, hide whether a member has recovered. */
+/**
+ * While one of these reasons (or any reason with the level `unknown`) applies, Rollcall cannot determine
+ * whether a member has recovered.
+ */
 const STATUS_UNKNOWN_REASONS: ReadonlySet<ReasonCode> = new Set([
   'quorum-lost',
   'electing',
@@ -42,19 +45,20 @@ const STATUS_UNKNOWN_REASONS: ReadonlySet<ReasonCode> = new Set([
 const OUTAGE = 'outage/';
 export const isOutageKey = (key: string): boolean => key.startsWith(OUTAGE);
 
-/** Sorted by severity, most severe first. */
+/** Returns the cluster's problems, most severe first. */
 export function problemsOf(snapshot: ClusterSnapshot, nowMs: number): Problem[] {
   const evacuated = new Set(snapshot.members.filter(isManuallyEvacuated).map((member) => member.server_name));
   const problems = reasonsAt(snapshot, nowMs).flatMap(({ code, level, members, text }): Problem[] => {
     if (level === 'notice' && code !== 'slow') return [];
-    // Waiting for the first response never raises an alert. The failure that follows does, with its cause.
+    // Never alert while waiting for the cluster's first response. If that request fails, the failure raises
+    // its own alert.
     const afterMs = code === 'waiting' ? Number.POSITIVE_INFINITY : (SEPARATE_ALERT_DELAYS[code] ?? 0);
     const kind = code in SEPARATE_ALERT_DELAYS ? `${code}/` : OUTAGE;
     const common = { level: level === 'notice' ? ('degraded' as const) : level, text, afterMs };
     if (members.length === 0) {
       const hidesMemberStatus = level === 'unknown' || STATUS_UNKNOWN_REASONS.has(code);
-      // These reasons often follow each other, so they share a key. Only an escalation to critical raises a
-      // new alert.
+      // Reasons that hide member status often occur in sequence, so they share one key to avoid repeated
+      // alerts. Only an escalation to critical raises a new alert.
       const key = `${kind}cluster/${hidesMemberStatus ? `blind ${level === 'critical'}` : code}`;
       return [{ key, member: null, hidesMemberStatus, ...common }];
     }

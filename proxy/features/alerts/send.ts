@@ -18,7 +18,7 @@ export type Send = (
 
 const TIMEOUT_MS = 10_000;
 
-/** Loaded on demand because it uses 16 MB of memory and only alert delivery needs it. */
+/** undici is loaded on demand because it uses 16 MB of memory and only alert delivery needs it. */
 const loadUndici = (): Promise<typeof undici> => import('undici');
 
 /** Sends a GET request and discards the response. Rejects if the URL is unreachable. */
@@ -67,7 +67,7 @@ async function sendMail(
     greetingTimeout: timeoutMs,
     socketTimeout: timeoutMs,
   };
-  // Loaded on demand because only email channels need it.
+  // Load nodemailer on demand, because only email channels need it.
   const { createTransport } = await import('nodemailer');
   const transport = createTransport({ url, ...timeouts, disableFileAccess: true, disableUrlAccess: true });
   try {
@@ -84,7 +84,7 @@ function parseRetryAfter(header: string | string[] | undefined): number | null {
   return Number.isFinite(seconds) && seconds > 0 ? Math.min(seconds, 3600) * 1000 : null;
 }
 
-/** Uses only the error code, because error messages may contain the URL. */
+/** Describes an error by its code only, because error messages may contain the secret URL. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown error';
   if (error.name === 'TimeoutError') return 'the request timed out';

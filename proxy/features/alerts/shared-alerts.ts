@@ -1,20 +1,20 @@
 /**
- * Alerting for several proxies that share a database. One proxy evaluates and sends alerts, and the others
- * serve the stored state. A silence created on any proxy applies to all.
+ * Alerting for several Rollcall processes that share a database. One process evaluates and sends alerts, and
+ * the others serve the stored state. A silence created on any process applies to all.
  */
 import { type Alerts, type AlertsDeps, startAlerts } from './alerts.ts';
 
 export type AlertPeers = {
-  /** Calls the listener when another proxy may have written to the table. */
+  /** Calls the listener when another Rollcall process may have written to the table. */
   listen(table: 'records', listener: () => unknown): void;
-  /** Calls the listener when this proxy gains or loses responsibility for alerting. */
+  /** Calls the listener when this process gains or loses responsibility for alerting. */
   onRoleChange(listener: (isActive: boolean) => void): void;
 };
 
 export async function startSharedAlerts(deps: AlertsDeps, peers: AlertPeers): Promise<Alerts> {
   let last: Awaited<ReturnType<typeof deps.store.records>> | undefined;
   const store: AlertsDeps['store'] = {
-    // Fall back to the last successful read, so a proxy that takes over during a database outage does not
+    // Fall back to the last successful read, so a process that takes over during a database outage does not
     // resend alerts.
     async records() {
       const loaded = await deps.store.records();

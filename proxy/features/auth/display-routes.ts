@@ -1,6 +1,6 @@
 /**
- * `/api/displays` manages display links, which give a screen read-only access to the walls of selected
- * clusters.
+ * `/api/displays` manages display links, which give an unattended screen read-only access to the wall
+ * dashboard of selected clusters.
  */
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Authenticator } from '../../auth/authenticator.ts';
@@ -127,8 +127,8 @@ export function registerDisplays(
         }
         return sendDisplayLoginError(reply, result.error);
       }
-      // Revoke a user's existing session. A display session is only replaced, which happens each time a kiosk
-      // starts.
+      // If a user is logged in, revoke their session. An existing display session needs no revocation and is
+      // simply replaced, which happens each time a kiosk starts.
       if (request.viewer !== null && request.viewer.by !== 'display') {
         access.endSession(request.raw, request.viewer, 'this');
       }

@@ -23,7 +23,7 @@ const Query = z.object({ next: OptionalParam, anew: OptionalParam, moved: Option
 const RESPONSES = { 303: z.null(), 404: ApiError };
 
 export function registerOidcLogin(app: FastifyInstance, { access, oidc, audit }: OidcRoutesDeps): void {
-  /** The target can contain login state, so the redirect must not be cached. */
+  /** The redirect URL can contain login state, so the response must not be cached. */
   const redirect = (reply: FastifyReply, url: string): FastifyReply =>
     reply.header('cache-control', 'no-store').redirect(url, 303);
   const { root } = access;

@@ -76,7 +76,8 @@ export function registerTokens(
     async (request, reply) => {
       if (tokens === null) return reply.code(404).send(LOGIN_DISABLED);
       const viewer = viewerOf(request);
-      // Otherwise, a leaked token could create another one that survives its revocation.
+      // API tokens may not create tokens. Otherwise a leaked token could create another one that outlives its
+      // revocation.
       if (viewer.by === 'token') return reply.code(403).send(NOT_ALLOWED);
       const { role, forMs, ...rest } = TokenDraft.parse(request.body);
       const draft = validateTokenDraft(rest, allKeys(), viewer.clusters);

@@ -24,7 +24,7 @@ export type MemberRoutesDeps = { clusters: Clusters; now(): number };
 const MemberParams = z.object({ cluster: z.string(), member: z.string() });
 const SeriesQuery = z.object({ range: z._default(SeriesRange, 'hour'), at: SingleParam });
 
-/** Live and historical readers for a single member. */
+/** Functions that read one member's live or historical data. */
 type MemberReaders<T> = {
   live(cluster: Cluster, member: string): ReturnType<LiveOrHistoricalReaders<T>['live']>;
   past(past: HistoryReader, member: string, atMs: number): ReturnType<LiveOrHistoricalReaders<T>['past']>;

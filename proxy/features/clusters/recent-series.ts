@@ -6,7 +6,7 @@ import { fillGaps, stepsOf } from '../../history/series.ts';
 import type { Series } from '../../wire/series.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-/** If the disk is slow, respond with the in-memory samples only. */
+/** If reading the history takes longer than this, respond with the in-memory samples only. */
 const HISTORY_TIMEOUT_MS = 1000;
 
 /** Returns undefined for an unknown member. */

@@ -27,7 +27,7 @@ export type ClusterRoutesDeps = {
 type CachedResponse = { view: ClusterView; etag: string; body: Buffer };
 
 export function registerClusters(app: FastifyInstance, { clusters, run, now }: ClusterRoutesDeps): void {
-  /** Each response is serialized once per view and shared by all requests until the next poll. */
+  /** Caches the serialized response of each cluster, so that all requests share it until the next poll. */
   const cache = new Map<string, CachedResponse>();
   const responseFor = ({ key, view: viewNow }: Cluster): CachedResponse => {
     const view = viewNow();

@@ -1,4 +1,3 @@
-/** Checks certificate expiry. */
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { toDay } from '../../config/certificates.ts';
@@ -26,8 +25,8 @@ export function examineClientCertificate(cluster: ClusterConfig, nowMs: number):
 }
 
 /**
- * `notAfterMs` comes from the presented or the configured certificate. Rollcall itself checks only the
- * fingerprint.
+ * Checks the expiry of the cluster's certificate, as presented by a server or read from the configuration.
+ * Rollcall's own connections check only the fingerprint.
  */
 export const examineClusterCertificate = (name: string, notAfterMs: number, nowMs: number): Finding =>
   checkExpiry(reporterFor(name, name), 'cluster-certificate', notAfterMs, nowMs, {
@@ -56,7 +55,8 @@ function checkExpiry(
 }
 
 /**
- * Reports only a valid HTTPS certificate. Errors and upcoming expiry are reported by the configuration check.
+ * Returns a finding only if the HTTPS certificate is valid. The configuration check already reports errors
+ * and upcoming expiry.
  */
 export function examineHttpsCertificate({ pair, written }: TlsConfig, nowMs: number): Finding[] {
   const { names, notAfterMs } = pair;

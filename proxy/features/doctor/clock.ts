@@ -31,7 +31,10 @@ export function skewOf(samples: readonly ClockSample[]): Skew | null {
   return { skewMs: (from + to) / 2, uncertaintyMs: (to - from) / 2 };
 }
 
-/** The server read its clock between request and response, and truncated the value to whole seconds. */
+/**
+ * Returns the possible range of the skew. The server read its clock at some point during the request and
+ * truncated the value to whole seconds.
+ */
 const rangeOf = ({ sentAtMs, receivedAtMs, dateMs }: ClockSample): [number, number] => [
   dateMs - receivedAtMs,
   dateMs + 1000 - sentAtMs,

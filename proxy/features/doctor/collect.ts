@@ -28,8 +28,8 @@ export async function collect(
 }
 
 /**
- * Resolves to null if `promise` takes longer than `ms`. The operation is not canceled, so it must not keep
- * the process alive.
+ * Resolves to null if `promise` takes longer than `ms`. The underlying work is not canceled, so it must not
+ * keep the process alive.
  */
 export async function within<T>(ms: number, promise: Promise<T>): Promise<T | null> {
   const late = Promise.withResolvers<null>();

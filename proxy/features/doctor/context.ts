@@ -16,17 +16,19 @@ export type DoctorTimeouts = {
   totalMs: number;
   dnsMs: number;
   tcpMs: number;
-  /** Includes the TCP connection. */
+  /** Timeout for the TLS handshake, including the TCP connection. */
   tlsMs: number;
-  /** For a server's first response. */
+  /** Timeout for a server's first response. */
   responseMs: number;
-  /** For each clock sample. */
+  /** Timeout for each request that samples a server's clock. */
   clockMs: number;
   /** Delay between clock samples, chosen to spread them across one second. */
   sampleIntervalMs: number;
-  /** For the member list and the permission checks. */
+  /** Timeout for fetching the member list and checking permissions. */
   listMs: number;
-  /** Shorter than `totalMs`, so that a slow provider gets a specific finding. */
+  /**
+   * Timeout for the OIDC provider. It is shorter than `totalMs`, so that a slow provider is reported as such.
+   */
   providerMs: number;
 };
 

@@ -58,7 +58,7 @@ export function nearestExisting(directory: string): string {
   return existsSync(directory) || above === directory ? directory : nearestExisting(above);
 }
 
-/** `rollcall start` creates a missing directory if it has permission. */
+/** Checks whether `rollcall start` would have permission to create the missing directory. */
 async function missing(dataDir: string): Promise<Finding> {
   const reporter = reporterFor(dataDir);
   const nearest = nearestExisting(dataDir);
@@ -86,8 +86,8 @@ async function writeErrorCode(dataDir: string): Promise<string | null> {
 }
 
 /**
- * Briefly acquires the lock, but only if the lock file exists. A new file owned by this user could block the
- * service user.
+ * Tests the lock by briefly acquiring it. A missing lock file is not created, because a file owned by the
+ * current user could lock out the service user.
  */
 function checkLock(dataDir: string, pid: number): Finding {
   const reporter = reporterFor(dataDir);

@@ -23,7 +23,7 @@ const TYPICAL_CLUSTER = { members: 3, poolsPerMember: 1 };
 
 export type DoctorOptions = {
   settings: ConfigResult;
-  /** Absolute path. The file may not exist. */
+  /** The absolute path of the configuration file, which may not exist. */
   settingsFile: string;
   pid: number;
   now(): number;
@@ -56,7 +56,7 @@ export async function runChecks({
     collect(reporterFor(settingsFile), signal, async (report) => {
       for (const finding of await examineFiles(settingsFile, clusters, tls)) report(finding);
     }),
-    // The simulated cluster does not write to disk.
+    // Skip the disk checks in demo mode, which does not write to disk.
     ...(writes
       ? [
           collect(reporterFor(dataDir), signal, async (report) => {

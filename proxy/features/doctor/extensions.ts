@@ -1,7 +1,7 @@
 /** Checks that the servers support the API extensions that Rollcall uses. */
 import { type Finding, reporterFor } from './finding.ts';
 
-/** Maps each extension to the effect of its absence. */
+/** Maps each API extension that Rollcall uses to the consequence of a server not supporting it. */
 const USED: ReadonlyMap<string, string> = new Map([
   ['clustering', 'it cannot be in a cluster'],
   ['cluster_member_state', 'no member load or memory, and storage pools are read individually'],

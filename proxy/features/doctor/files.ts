@@ -8,7 +8,7 @@ import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const OPEN_TO_OTHERS = 0o077;
-/** For example, Debian's ssl-cert group. */
+/** The HTTPS key may be group-readable, for example by Debian's ssl-cert group. */
 const READ_BY_GROUP = 0o040;
 const WRITTEN_BY_OTHERS = 0o022;
 
@@ -38,7 +38,8 @@ async function checkTlsFiles({ written: { directory, cert, key } }: TlsConfig): 
 }
 
 /**
- * Skips a key with permission bits beyond `allowed`, because the configuration check already warns about it.
+ * Checks a key file. Keys with group or other permissions beyond `allowed` are skipped, because the
+ * configuration check already warns about them.
  */
 async function checkKeyFile(path: string, cluster: string | null, allowed = 0): Promise<Finding[]> {
   const mode = await modeOf(path);
@@ -49,7 +50,10 @@ async function checkKeyFile(path: string, cluster: string | null, allowed = 0): 
   ];
 }
 
-/** Write access to these files controls which servers Rollcall trusts and which identity it uses. */
+/**
+ * Reports files that other users can modify, which would let them change the servers that Rollcall trusts or
+ * the identity that it uses.
+ */
 async function writableByOthers(paths: readonly string[], cluster: string | null): Promise<Finding[]> {
   const findings = paths.map(async (path) => {
     const mode = await modeOf(path);

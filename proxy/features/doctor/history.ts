@@ -16,7 +16,7 @@ import { nearestExisting } from './data-directory.ts';
 import { formatMode, modeOf } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
-/** Below this, the disk could fill up within minutes. */
+/** With less free space than this, the disk could fill up within minutes. */
 const MIN_FREE_BYTES = 100_000_000;
 const EMPTY_SIZE: StoreSize = { bytes: 0, rows: {}, clusters: [] };
 

@@ -26,7 +26,9 @@ export async function examineEach(
   context: MemberCheckContext,
 ): Promise<Finding[]> {
   const { endpoints, set, examine, find, respondsAtEndpoint, reporter } = context;
-  /** Members reachable only at an unlisted address, and members that are unreachable. */
+  /**
+   * `elsewhere` collects the members that respond only at an address other than the one in the member list.
+   */
   const [elsewhere, unreachable]: [string[], string[]] = [[], []];
 
   const examineOne = async ({ server_name: name, url }: (typeof members)[number]): Promise<Finding[]> => {
@@ -79,7 +81,7 @@ export async function examineEach(
   ];
 }
 
-/** True unless the finding is a problem beyond the connection (DNS, TCP or TLS). */
+/** Returns false only for a problem that is not a DNS, TCP or TLS failure. */
 const isAtMostConnectionProblem = ({ check, finding }: Finding): boolean =>
   finding !== 'problem' || CONNECTION_CHECKS.has(check);
 const CONNECTION_CHECKS: ReadonlySet<Check> = new Set(['dns', 'tcp', 'tls']);

@@ -21,7 +21,7 @@ const IDENTITY = `for more read access without write access, enroll as an identi
 /** `hasIdentities` is true if the server supports fine-grained authorization. */
 type Server = { product: 'lxd' | 'incus'; hasIdentities: boolean };
 
-/** `grant` is null if the server does not report it. */
+/** `grant` describes the certificate's access, and is null if the server does not report it. */
 export function evaluatePermissions(
   cluster: string,
   { reads, writes }: PermissionReport,
@@ -52,8 +52,8 @@ export function evaluatePermissions(
     if (changes === '' && unknownWrites !== '')
       return reporter.note('rights', `${scope}; unknown whether it can change ${unknownWrites}`, null);
     if (changes === '') return reporter.ok('rights', `${scope}, and is read-only`);
-    // Read access to a project also grants write access to it, so only permissions outside projects are a
-    // warning.
+    // The server cannot grant read-only access to a project, so warn only about write permissions outside
+    // projects.
     const beyond = listOf(
       writes.filter(({ what }) => !IN_PROJECTS.has(what)),
       'allowed',

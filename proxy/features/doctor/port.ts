@@ -48,7 +48,7 @@ export async function examinePort(
   }
 }
 
-/** Sends an unencrypted request without credentials. */
+/** Detects plain HTTP by sending an unencrypted request, which contains no credentials. */
 export async function speaksPlainHttp(address: Address, timeoutMs: number): Promise<boolean> {
   const response = await exchange(
     address,

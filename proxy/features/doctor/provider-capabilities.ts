@@ -3,13 +3,16 @@
  * section 3).
  */
 
-/** `field` is the relevant field of the discovery document. */
+/** `field` names the discovery document field that shows the capability to be missing. */
 export type MissingCapability = { kind: 'endpoint' | 'code-flow' | 'pkce'; field: string };
 
 type DiscoveryDocument = Readonly<Record<string, unknown>>;
 
 const ENDPOINTS = ['authorization_endpoint', 'token_endpoint', 'jwks_uri'] as const;
-/** Values that a list must contain if it is present. Many providers omit these lists. */
+/**
+ * Each of these fields must include the given value. Many providers omit the fields entirely, which is
+ * accepted.
+ */
 const LISTED = [
   { kind: 'code-flow', field: 'response_types_supported', value: 'code' },
   { kind: 'code-flow', field: 'grant_types_supported', value: 'authorization_code' },

@@ -1,15 +1,17 @@
-/** Checks the Rollcall instances that share a database: one must be polling, and their clocks must agree. */
+/** Checks the Rollcall processes that share a database: one must be polling, and their clocks must agree. */
 import { formatPreciseDuration } from '../../domain/duration.ts';
 import { type PostgresLocation, formatLocation } from '../../history/location.ts';
 import { type RegisteredProxy, readProxies } from '../../history/proxies.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
-/** Clock skew distorts the age of data recorded by another instance by the same amount. */
+/**
+ * If the clocks of two Rollcall processes differ, each shows the wrong age for data that the other recorded.
+ */
 const MAX_SKEW_MS = 2000;
 
 /**
- * Returns no findings if no instance is running or the database is unreadable. The history check reports the
- * latter.
+ * Returns no findings if no Rollcall process is running or the database is unreadable. The history check
+ * reports the latter.
  */
 export async function examineProxies(place: PostgresLocation): Promise<Finding[]> {
   const found = await readProxies(place);

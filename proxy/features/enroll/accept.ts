@@ -15,11 +15,11 @@ import { withPin } from './edit-config.ts';
 
 export type AcceptRequest = {
   name: string;
-  /** Unparsed user input. */
+  /** The fingerprint as the user entered it, not yet validated. */
   fingerprint: string;
   /** Absolute path. */
   configPath: string;
-  /** Used to find the stored pin. Null if unknown. */
+  /** The data directory, which may contain a stored certificate fingerprint. Null if unknown. */
   dataDir?: string | null;
   place: EnrollFileSystem;
   pause(ms: number): Promise<void>;
@@ -29,7 +29,7 @@ export type AcceptedCertificate = {
   name: string;
   fingerprint: string;
   oldFingerprint: string;
-  /** Origins that present the certificate. `unreachable` lists those that did not respond. */
+  /** The servers that present the new certificate. */
   presenting: string[];
   unreachable: string[];
   /** Absolute path of the updated file. */
@@ -59,7 +59,7 @@ export async function accept(request: AcceptRequest): Promise<Result<AcceptedCer
     // Read the configuration again, in case it was edited in the meantime.
     const text = cluster.files.serverCert === null ? place.read(configPath) : null;
     place.replace(file, text === null ? certPem : withPin(text, name, fingerprint.value));
-    // The accepted certificate supersedes any stored pin.
+    // Delete any stored fingerprint, so that it cannot override the accepted certificate.
     if (dataDir !== null) place.remove(storedPinFile(dataDir, cluster.id));
   } catch (error) {
     return err(

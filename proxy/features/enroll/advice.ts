@@ -6,8 +6,8 @@ export const listOf = (tried: readonly PermissionCheck[], right: PermissionResul
   labelsWithResult(right, tried).join(', ') || 'nothing';
 
 /**
- * `warning` is set if the certificate has write access, which a stolen key would expose. `better` suggests an
- * identity with more read access and no write access, if the server supports one.
+ * Returns a `warning` if the certificate has write access, because a stolen key could then modify the
+ * cluster. If the server supports read-only identities, `better` recommends one.
  */
 export function adviceFor({ rights, grant, hasIdentities }: Enrolled): {
   warning: string | null;

@@ -15,8 +15,8 @@ export type EnrollingDeps = {
   /** Absolute path. */
   configFile: string;
   /**
-   * False if configured clusters are already being served. The configuration watcher then picks up the new
-   * one.
+   * Whether the demo is running and will be replaced. Otherwise, the configuration watcher picks up the new
+   * cluster.
    */
   endsDemo: boolean;
   enroll(draft: EnrollmentDraft): Promise<Result<Enrolled, EnrollFailure>>;
@@ -34,7 +34,10 @@ export type ServerHandover = {
   serveNext(next: Config): void;
 };
 
-/** Checks for every predictable failure while the demo server is still running and can report it. */
+/**
+ * The new configuration is validated before the demo server stops, so that errors can still be reported to
+ * the browser.
+ */
 export function createBrowserEnrollment(deps: EnrollingDeps): Enroller {
   let next: Config | null = null;
   return {

@@ -6,9 +6,9 @@ import type { CertifiedKey } from '../../self-signed.ts';
 export const fingerprintOf = (certPem: string): string => toFingerprint(new X509Certificate(certPem));
 
 /**
- * Creates a client certificate. `name` is its common name, which is visible in the cluster's trust store.
- * Like those of the LXD and Incus clients, it is valid for 10 years, so an unattended display does not fail
- * because of a missed renewal.
+ * Creates a client certificate. `name` is its common name, which is visible in the cluster's trust store. It
+ * is valid for 10 years, like the certificates of the LXD and Incus clients, so an unattended display does
+ * not fail because of a missed renewal.
  */
 export async function makeClientPair(name: string, nowMs: number): Promise<CertifiedKey> {
   // Loaded lazily because the certificate library is large.

@@ -12,7 +12,7 @@ import { clusterIn } from './edit-config.ts';
 
 export type ConfiguredCluster = {
   name: string;
-  /** URL-safe, so it can be used in suggested commands. */
+  /** The cluster ID is URL-safe, so suggested shell commands can include it without quoting. */
   id: string;
   endpoints: string[];
   /** The effective SHA-256 fingerprint of the cluster certificate, as 64 lowercase hex digits. */
@@ -23,7 +23,10 @@ export type ConfiguredCluster = {
 
 export type ClientFiles = Pick<ConfiguredCluster['files'], 'clientCert' | 'clientKey'>;
 
-/** `dataDir` is used to find a stored pin that overrides the configured one. Null if unknown. */
+/**
+ * `dataDir` may contain a stored fingerprint that overrides the configured one. Pass null if the directory is
+ * unknown.
+ */
 export function findCluster(
   place: EnrollFileSystem,
   configPath: string,
@@ -80,7 +83,6 @@ function certificatePin(place: EnrollFileSystem, path: string): string | null {
   }
 }
 
-/** Reads a required file. */
 function readRequired(place: EnrollFileSystem, path: string): Result<string, EnrollFailure> {
   try {
     const text = place.read(path);

@@ -14,14 +14,14 @@ export type DiscoveredCluster = Pick<ServerInfo, 'product' | 'version'> & {
    * The origin of every member, starting with the one that was contacted. A standalone server has only one.
    */
   endpoints: string[];
-  /** Null if the server does not report it. */
+  /** The certificate's access level, or null if the server does not report it. */
   grant: Grant | null;
   extensions: ReadonlySet<string>;
   /** Whether the server supports fine-grained authorization. */
   hasIdentities: boolean;
 };
 
-/** A longer connect timeout, because waiting is cheaper than restarting an enrollment. */
+/** Enrollment uses a longer connect timeout, because waiting is better than making the user start over. */
 export const ENROLL_CLIENT_OPTIONS = { connectTimeoutMs: 5000 };
 
 const OPTIONS = { deadlineMs: 10_000 };

@@ -3,7 +3,7 @@ import { type Document, isMap, isSeq, parseDocument } from 'yaml';
 import { idFromName } from '../../config/values.ts';
 import { type Result, err, ok } from '../../result.ts';
 
-/** Paths are written to the file unchanged. */
+/** A cluster to add to the configuration file. Its paths are written exactly as given. */
 export type NewCluster = {
   name: string;
   endpoints: readonly string[];
@@ -14,7 +14,7 @@ export type NewCluster = {
 
 const FIRST_LINES = '# Rollcall configuration; see docs/configuration.md.\n';
 
-/** Lists the clusters in the file, or returns a message if the file cannot be edited. */
+/** Lists the clusters in the file, or returns an error message if the file cannot be edited. */
 export function clustersIn(text: string | null): Result<Names[], string> {
   if (text === null || text.trim() === '') return ok([]);
   const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
@@ -47,7 +47,7 @@ type Names = { name: string; id: string };
 const indexOf = (known: readonly Names[], nameOrId: string): number =>
   known.findIndex(({ name, id }) => name === nameOrId || id === nameOrId);
 
-/** Finds a cluster by name or ID. Returns a message if the file is invalid or has no such cluster. */
+/** Finds a cluster by name or ID. Returns an error message if the file is invalid or has no such cluster. */
 export function clusterIn(text: string, name: string): Result<ClusterEntry, string> {
   const known = clustersIn(text);
   if (!known.ok) return known;
@@ -109,6 +109,6 @@ export function withCluster(text: string | null, cluster: NewCluster): string {
   return `${isNew ? FIRST_LINES : ''}${written(document, text ?? '')}`;
 }
 
-/** Keeps the file's bracket style: `[ a, b ]` or `[a, b]`. */
+/** Serializes the document in the file's existing bracket style: `[ a, b ]` or `[a, b]`. */
 const written = (document: Document, before: string): string =>
   document.toString({ lineWidth: 0, flowCollectionPadding: /[[{] /.test(before) });

@@ -17,7 +17,7 @@ export type EnrollActionsRequest = {
   name: string;
   /** Absolute path. */
   configPath: string;
-  /** Used to find the stored pin. Null if unknown. */
+  /** The data directory, which may contain a stored certificate fingerprint. Null if unknown. */
   dataDir?: string | null;
   nowMs: number;
   place: EnrollFileSystem;

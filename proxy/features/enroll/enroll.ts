@@ -16,7 +16,7 @@ export type EnrollRequest = {
   token: string;
   /** Absolute path. */
   configPath: string;
-  /** Null names the cluster after its product. */
+  /** The cluster name. If null, it is derived from the product (`lxd` or `incus`). */
   name: string | null;
   nowMs: number;
   place: EnrollFileSystem;
@@ -100,7 +100,10 @@ const filesFor = (config: string, name: string): EnrolledFiles => {
   };
 };
 
-/** Runs after the certificate is trusted. Later failures are reported but not rolled back. */
+/**
+ * Completes the enrollment once the cluster trusts the certificate. Failures from here on are reported but
+ * not rolled back.
+ */
 async function finishEnrollment(
   request: EnrollRequest,
   { client, identity, origin, files: { name, ...files } }: TrustedClient<EnrolledFiles>,

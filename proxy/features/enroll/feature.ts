@@ -8,8 +8,9 @@ export const enrollFeature: Feature = (app, { config, enroller }) => {
 };
 
 /**
- * Enrollment writes files, so remote clients must not reach it. An extra host name implies a reverse proxy, and therefore
- * remote clients. Clusters from environment variables would override a cluster that is added to the file.
+ * Enrollment writes files, so it is enabled only if remote clients cannot reach Rollcall. A configured host
+ * name suggests a reverse proxy, and therefore remote clients. It is also disabled if environment variables
+ * define a cluster, because they would override the file.
  */
 const allowsEnrollment = ({ clusters, access, hosts, listen }: Config): boolean =>
   clusters.every(({ from }) => from === 'file') &&

@@ -9,7 +9,10 @@ import type { Failure } from '../../wire/snapshot.ts';
 export const PKI_HINT =
   'if the cluster is in PKI mode (server.ca), it trusts only client certificates signed by its CA: see "PKI mode" in docs/enrollment.md';
 
-/** Returns the remedy for a failure after the cluster accepted a new certificate. Only `untrusted` can be caused by PKI mode. */
+/**
+ * Adds the PKI hint to `remedy` if the cluster accepted the new certificate but does not trust it. PKI mode
+ * causes no other kind of failure.
+ */
 export const remedyAfterAcceptance = ({ kind }: Failure, remedy: string): string =>
   kind === 'untrusted' ? `${remedy}; ${PKI_HINT}` : remedy;
 

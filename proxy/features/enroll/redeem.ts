@@ -6,7 +6,10 @@ import type { Failure } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { EnrollToken } from './token.ts';
 
-/** Only Incus 7 hides its API extensions from untrusted clients, so a null list means Incus. */
+/**
+ * The API extensions to assume if the server returns null. Only Incus 7 hides its extensions from untrusted
+ * clients.
+ */
 const INCUS = ['certificate_description'];
 const Server = z.object({
   api_extensions: z
@@ -18,9 +21,9 @@ const Server = z.object({
 type Redemption = { path: string; body: object };
 
 /**
- * Builds the request for each server version. `explicit_trust_token` (LXD 5.21 and later) and
- * `certificate_description` (Incus, which has no dedicated extension) indicate support for the `trust_token`
- * field. LXD 5.0 ignores that field and expects the token as the trust password.
+ * Builds the request that redeems the token. LXD 5.21 and later (extension `explicit_trust_token`) and Incus
+ * expect it in the `trust_token` field. Incus has no extension for this, so it is detected by
+ * `certificate_description`. LXD 5.0 ignores that field and expects the token as the trust password.
  */
 export function redemptionOf({ text, forIdentity }: EnrollToken, extensions: readonly string[]): Redemption {
   if (forIdentity && extensions.includes('access_management_tls')) {

@@ -27,11 +27,11 @@ import { replaceCertificate } from './replace-certificate.ts';
 export type RenewRequest = {
   /** The cluster's name in the configuration. */
   name: string;
-  /** Null authenticates with the old certificate instead. */
+  /** A trust token. If null, the old certificate authorizes the renewal. */
   token: string | null;
   /** Absolute path. */
   configPath: string;
-  /** Used to find the stored pin. Null if unknown. */
+  /** The data directory, which may contain a stored certificate fingerprint. Null if unknown. */
   dataDir?: string | null;
   nowMs: number;
   place: EnrollFileSystem;
@@ -44,7 +44,10 @@ export type RenewedCertificate = {
   by: 'certificate' | 'token' | 'earlier';
   grant: Grant | null;
   notAfterMs: number;
-  /** SHA-256 of the new certificate. `oldFingerprint` is null if the old file was unreadable. */
+  /**
+   * The SHA-256 fingerprint of the new certificate. `oldFingerprint` is null if the old certificate was
+   * unreadable.
+   */
   fingerprint: string;
   oldFingerprint: string | null;
   files: ClientFiles;
@@ -110,7 +113,7 @@ function stagePair(
 ): Result<null, EnrollFailure> {
   const { clientCert, clientKey } = stagedFiles(files);
   try {
-    // Write the key first: the next attempt could not use a certificate without it.
+    // Write the key first, so that an interruption cannot leave a certificate without its key.
     place.create(clientKey, next.clientKeyPem);
     place.create(clientCert, next.clientCertPem);
     return ok(null);
@@ -176,7 +179,8 @@ async function renewWithCertificate(
     return err({ settled: true, failure });
   }
   const { origin, extensions } = trusting.value;
-  // In PKI mode, replacing a CA-signed certificate with a self-signed one would lock Rollcall out. A token leaves the old one trusted.
+  // In PKI mode, replacing a CA-signed certificate with a self-signed one would lock Rollcall out. Renewing
+  // with a token is safe, because the old certificate stays trusted.
   if (isSignedByCa(old.clientCertPem)) {
     const what = `the certificate for ${cluster.name} is signed by a CA, and its replacement would be self-signed`;
     return err({ settled: true, failure: serverFailure(what, `${PKI_HINT}; otherwise ${withToken}`) });

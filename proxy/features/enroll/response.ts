@@ -1,4 +1,3 @@
-/** Builds the API response for an enrollment. */
 import { idFromName } from '../../config/values.ts';
 import type { Enrollment } from '../../wire/enrollment.ts';
 import type { Enrolled } from './enroll.ts';

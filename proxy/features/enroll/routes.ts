@@ -73,7 +73,8 @@ export function registerEnrollment(app: FastifyInstance, enrolling: Enroller | n
           .code(kind === 'settings' ? 400 : 502)
           .send(apiError('not-enrolled', sentence(what), sentence(remedy)));
       } finally {
-        // Stay busy if the service is about to restart, so that a second single-use token is not wasted.
+        // Keep rejecting requests if the service is about to restart, so that a second single-use token is
+        // not wasted.
         busy = restarting;
       }
     },

@@ -12,7 +12,7 @@ import { decodeText } from '../../config/files.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 
 const OWNER_ONLY = 0o600;
-/** A new configuration file contains no secrets yet, but may later. */
+/** Only the owner can read a new configuration file, because secrets may be added to it later. */
 const NEW_CONFIG_MODE = 0o600;
 
 /** The real file system. Writes are flushed to disk before they return. */

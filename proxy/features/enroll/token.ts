@@ -14,7 +14,7 @@ export type EnrollToken = {
   clientName: string;
   /** SHA-256 of the server certificate (DER), as 64 lowercase hex digits. */
   fingerprint: string;
-  /** Every origin of the issuing member. */
+  /** All addresses of the member that issued the token, as URL origins. */
   origins: string[];
   /**
    * True for a fine-grained identity token, which uses a different endpoint (LXD extension

@@ -23,7 +23,9 @@ export type TrustRequest<Files> = {
   filesFor(issuer: TokenIssuer): Files;
 };
 
-/** The state after the token is accepted. Later failures are reported but not rolled back. */
+/**
+ * The state after the cluster has accepted the token. Failures from here on are reported but not rolled back.
+ */
 export type TrustedClient<Files> = {
   client: LxdClient;
   identity: PinnedIdentity;
@@ -75,7 +77,7 @@ export async function becomeTrusted<Files extends PairFiles, T>(
   }
 }
 
-/** Runs before the token is redeemed, so a full disk does not waste it. */
+/** Writes the files before the token is redeemed, so that a full disk does not waste the single-use token. */
 function writeAll(place: EnrollFileSystem, texts: ReadonlyMap<string, string>): Result<null, EnrollFailure> {
   const done: string[] = [];
   for (const [path, text] of texts) {

@@ -50,7 +50,10 @@ export async function collectExportData(
   });
 }
 
-/** The limit per list. A larger export would be slow to generate and too long to read. */
+/**
+ * The maximum number of items in each exported list. A larger export would be slow to generate and too long
+ * to read.
+ */
 const MAX_ITEMS = 20_000;
 const PAGE_ITEMS = 1000;
 

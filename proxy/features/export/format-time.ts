@@ -1,6 +1,6 @@
 /** Formats timestamps on the server, in UTC or a given time zone. */
 
-/** `2026-11-20 03:12:07.480`. */
+/** Formats a timestamp in UTC, such as `2026-11-20 03:12:07.480`. */
 export const formatUtc = (atMs: number): string =>
   new Date(atMs).toISOString().replace('T', ' ').slice(0, -1);
 

@@ -39,7 +39,10 @@ function summarizeActions({ happenings, fromMs, toMs }: Incident): string {
 const dayOf = (atMs: number): string => formatUtc(atMs).slice(0, 10);
 const timeOf = (atMs: number): string => formatUtc(atMs).slice(11, 19);
 
-/** `From 03:05:00 to 03:07:12 UTC ana evacuated node-3: 5 instances moved, 2 stopped (db-1 and mail).` */
+/**
+ * Describes an action, for example: `From 03:05:00 to 03:07:12 UTC ana evacuated node-3: 5 instances moved, 2
+ * stopped (db-1 and mail).`
+ */
 function summarizeAction(
   { atMs, action }: Extract<Occurrence, { kind: 'action' }>,
   isOneDay: boolean,
@@ -81,7 +84,8 @@ function summarizeOutage({ outage, fromMs, toMs, happenings }: Incident): string
 }
 
 /**
- * For example `from 2026-11-20 03:01:00 to 03:02:00`. A long list is reduced to its first and last period.
+ * Formats periods as `from 2026-11-20 03:01:00 to 03:02:00`. A long list is reduced to its first and last
+ * period.
  */
 function formatPeriods(periods: readonly Period[]): string {
   let day = '';
@@ -99,6 +103,6 @@ function formatPeriods(periods: readonly Period[]): string {
   return isLong ? `first ${first}, last ${others.join()}` : [first, ...others].join(', ');
 }
 
-/** `03:05:00 node-1: Migrating instance: Failure`. */
+/** Formats an entry as `03:05:00 node-1: Migrating instance: Failure`. */
 const formatEntry = ({ atMs, member, text }: ChronicleEntry): string =>
   `${formatUtc(atMs).slice(11, 19)} ${markdownText(`${member === null ? '' : `${member}: `}${text}`)}`;

@@ -14,7 +14,10 @@ import type { ChangeKind } from '../../wire/change.ts';
 import type { StatusSpan, StatusHistory } from '../../wire/series.ts';
 import type { Level } from '../../wire/verdict.ts';
 
-/** `ms` excludes data gaps. `began` and `ended` are true if the start and the end were observed. */
+/**
+ * One period of an outage. `ms` is its duration, excluding data gaps. `began` and `ended` are true if
+ * Rollcall observed the start and the end.
+ */
 export type Period = Range & { ms: number; began: boolean; ended: boolean };
 
 export type Outage = {
@@ -26,7 +29,7 @@ export type Outage = {
   others: string[];
   /** The number of instances running on the affected members when the outage started, or 0 if unknown. */
   running: number;
-  /** Oldest first. Periods are not clipped to the range. */
+  /** The outage's periods, oldest first. They may extend beyond the requested time range. */
   periods: Period[];
   /** The events that preceded the outage, oldest first. */
   before: ChronicleEntry[];
@@ -85,7 +88,7 @@ export const isChange = (entry: ChronicleEntry): boolean =>
       (entry.item.kind === 'operation' && entry.item.operation.status_code === FAILED)));
 
 const SYMPTOM_KINDS: ReadonlySet<ChangeKind> = new Set(['status', 'answering', 'message', 'part']);
-/** The reported status and the probe both detect an outage within this time. */
+/** Both the cluster and Rollcall's probe detect an outage within this time. */
 const DETECTION_WINDOW_MS = 30 * SECOND_MS;
 
 /** Whether the entry is a symptom of the outage rather than a preceding event. */
@@ -103,7 +106,7 @@ function isSymptom(entry: ChronicleEntry, affected: readonly string[], beganMs: 
 
 type OutageCandidate = Omit<Outage, 'running' | 'before'> & { affected: string[] };
 
-/** Ignores the brief unknown status right after the proxy starts. */
+/** Shorter periods are ignored, such as the brief unknown status right after Rollcall starts. */
 const MIN_DURATION_MS = SECOND_MS;
 
 function findWorst(trails: StatusHistory, happenings: RangeHistory, range: Range): OutageCandidate | null {
@@ -154,8 +157,8 @@ function findWorst(trails: StatusHistory, happenings: RangeHistory, range: Range
   const [worst] = down.toSorted((a, b) => compareOutages(a.periods, b.periods, range));
   if (worst !== undefined) {
     const { member, periods, isSilent, isEvacuated } = worst;
-    // In a long range most members are down at some point, so count only those that were down during the
-    // longest period.
+    // Over a long time range most members are down at some point, so count only those that were down during
+    // the longest outage period.
     const affected = downDuring([longestOf(periods)]);
     const others = affected.filter((name) => name !== member);
     const headline = `${member} ${isEvacuated ? 'was evacuated and ' : ''}${isSilent ? 'did not respond' : 'was offline'}`;
@@ -178,8 +181,8 @@ const OTHER_LEVELS = [
 ] as const;
 
 /**
- * Prefers the probe result, which detects an outage sooner, and falls back to the reported status. Returns
- * null if neither is known.
+ * Whether the member was down. Prefers the probe result, which detects an outage sooner, over the reported
+ * status. Returns null if neither is known.
  */
 function isDown({ ours, status }: StatusSpan): boolean | null {
   if (ours === 'pending' || ours === 'unknown') return status === null ? null : status === 'Offline';
@@ -207,8 +210,8 @@ const overlapOf = (periods: readonly Period[], range: Range): number =>
   periods.reduce((sum, period) => sum + overlap(period, range), 0);
 
 /**
- * Sorts the longest outage first. A member that was down both before and after the range sorts last, because
- * it is not part of this incident.
+ * Sorts the longest outage first. An outage that spans the entire range sorts last, because it is not part of
+ * this incident.
  */
 function compareOutages(a: readonly Period[], b: readonly Period[], range: Range): number {
   const isOld = (periods: readonly Period[]): boolean =>

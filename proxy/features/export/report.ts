@@ -56,8 +56,8 @@ export function incidentReport(incident: Incident): string {
 }
 
 /**
- * Formats times in UTC and, if it differs, the report's time zone. `cells` is for tables and `both` is for
- * sentences.
+ * Formats times in UTC and, if it differs, in the report's time zone. Use `cells` in tables and `both` in
+ * running text.
  */
 type Clock = {
   titles: string[];
@@ -80,7 +80,7 @@ function clockOf(zone: string): Clock {
 
 const section = (title: string, body: string): string => (body === '' ? '' : `## ${title}\n\n${body}`);
 
-/** Cells must already be escaped. */
+/** Formats a Markdown table. The cells must already be escaped. */
 function table(titles: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   return [line(titles), line(titles.map(() => '---')), ...rows.map(line)].join('\n');

@@ -143,7 +143,7 @@ function toExportResponse({
   };
 }
 
-/** One row per entry. The `data` column contains the full record as JSON. */
+/** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
 function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
   const rows = chronicle(happenings, fromMs, toMs).map((entry) => [
     timeCell(entry.atMs),
@@ -174,8 +174,8 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Incident): Csv {
 const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
 
 /**
- * For example `rollcall-prod-20261120T0300Z-20261120T0330Z.md`. Uses only characters that never need
- * escaping.
+ * Returns a name such as `rollcall-prod-20261120T0300Z-20261120T0330Z.md`, using only characters that never
+ * need escaping.
  */
 function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): string {
   const name = cluster.replaceAll(/[^\w.-]+/g, '-').slice(0, 60);

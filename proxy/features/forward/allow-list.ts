@@ -30,7 +30,9 @@ type Kind = (typeof ENDPOINTS)[number][0];
  */
 export type Resource = { kind: Exclude<Kind, 'events'>; name: string | null };
 
-/** `project` selects that project's events and events without a project. Null selects all projects. */
+/**
+ * A `project` filter matches that project's events and events without a project. Null matches all projects.
+ */
 export type EventFilter = { types: ReadonlySet<string>; project: string | null };
 
 /** The cluster key in `/lxd/:cluster/1.0`. Null for `/1.0`, which refers to the first cluster. */
@@ -52,10 +54,10 @@ export type ParsedForward =
   | { ok: true; request: ForwardRequest | EventsRequest }
   | { ok: false; rejection: ForwardRejection };
 
-/** The only characters and percent escapes that these endpoint paths need. */
+/** Accepts only the characters and percent escapes that the forwarded endpoints need. */
 const PLAIN_PATH = /^(?:\/(?:[A-Za-z0-9._~!$'()*+,;=:@-]|%[0-9A-Fa-f]{2})+)+$/;
 
-/** Matches LXD's default. */
+/** The event types that LXD sends by default. */
 const DEFAULT_TYPES = 'lifecycle,operation';
 const DEFAULT_PROJECT = 'default';
 
@@ -108,7 +110,10 @@ function decodeName(segment = ''): string | null {
   }
 }
 
-/** Fixed segments must match literally, without percent-encoding. The returned `path` is normalized. */
+/**
+ * Finds the endpoint for a path and returns the normalized path. Fixed segments must match literally, without
+ * percent-encoding.
+ */
 function endpointOf(
   segments: readonly string[],
 ): { kind: Kind; name: string | null; path: string; parameters: readonly Parameter[] } | null {

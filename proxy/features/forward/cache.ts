@@ -33,7 +33,7 @@ export function createResponseCache<T>(
   const isValid = ({ atMs, ttlMs }: Entry<T>): boolean =>
     atMs === null || (now() >= atMs && now() - atMs < ttlMs);
   return {
-    /** Whether `get` would be served without a new request. */
+    /** Whether `get` would return a cached response instead of sending a request. */
     has(key: string): boolean {
       const cached = entries.get(key);
       return cached !== undefined && isValid(cached);

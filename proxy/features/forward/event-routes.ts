@@ -29,9 +29,9 @@ export type EventsEndpoint = {
 
 const MAX_SOCKETS = 200;
 const MAX_SOCKETS_PER_ADDRESS = 50;
-/** Matches LXD's interval. */
+/** LXD pings its clients at the same interval. */
 const PING_INTERVAL_MS = 10_000;
-/** Enough for a few hundred events. */
+/** The send buffer limit per client, enough for a few hundred events. */
 const MAX_BUFFERED_BYTES = 1024 * 1024;
 /** LXD's response to a request without a WebSocket upgrade. */
 const BAD_REQUEST: ForwardRejection = { status: 400, error: 'Bad Request' };

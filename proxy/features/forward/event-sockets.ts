@@ -34,7 +34,7 @@ export type EventSockets = {
 /** Clients are not expected to send messages. A larger message closes the connection. */
 const MAX_MESSAGE_BYTES = 1024;
 const CLOSING_GRACE_MS = 1000;
-/** Matches LXD's limit. */
+/** LXD disconnects a client after the same number of missed pongs. */
 const MAX_MISSED_PONGS = 2;
 const GOING_AWAY = 1001;
 const POLICY_VIOLATION = 1008;

@@ -14,8 +14,8 @@ export type Forwarder = { forward(request: ForwardRequest): Promise<ForwardRespo
 export type ForwarderDeps = { cluster: Pick<Cluster, 'view' | 'get'>; now(): number };
 
 /**
- * Names are validated against the member list, so the entry limit matters only while that list is
- * unavailable. The size limit bounds requests with many different filters.
+ * Member names are validated against the member list, so `maxEntries` is reached only while that list is
+ * unavailable. `maxBytes` limits memory use if clients send many different filters.
  */
 const CACHE_LIMITS = { maxEntries: 512, maxBytes: 64 * 1024 * 1024 };
 const MAX_IN_FLIGHT = 16;

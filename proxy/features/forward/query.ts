@@ -15,8 +15,8 @@ const EVENT_TYPES = ['lifecycle', 'operation'];
 
 /** Normalizes each parameter's value. An empty result means that the parameter is omitted. */
 const PARSERS: Record<Parameter, (value: string) => Result<string, string>> = {
-  // Level 2 only adds instance details, which are not forwarded. It is accepted because the LXD UI uses it to
-  // list members.
+  // Treat `recursion=2` as 1, because it only adds instance details, which are not forwarded. The LXD UI uses
+  // it to list members.
   recursion: (value) =>
     /^[012]$/.test(value) ? ok(value === '0' ? '' : '1') : err('recursion must be 0, 1 or 2'),
   filter: (value) =>

@@ -29,7 +29,7 @@ export function registerForward(app: FastifyInstance, { clusters, events, now }:
     return forwarder;
   };
 
-  // A hook rejects all other methods before the body is parsed.
+  // Reject methods other than GET and HEAD before the body is parsed.
   app.addHook('onRequest', async (request, reply) => {
     const { method, url = '' } = request.raw;
     if (method === 'GET' || method === 'HEAD' || !isLxdPath(url)) return;

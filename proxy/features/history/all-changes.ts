@@ -10,7 +10,7 @@ import type { Level } from '../../wire/verdict.ts';
 type ChangesQuery = Parameters<HistoryReader['changes']>[0];
 type Page = { changes: ClusterChange[]; next: string | null; unreadable: number };
 
-/** Newest first. Change IDs are unique across clusters. */
+/** Sorts newest first. Ties are broken by change ID, which is unique across clusters. */
 const compare = (a: CursorPosition, b: CursorPosition): number => b.atMs - a.atMs || b.id - a.id;
 
 /** If `level` is set, returns only verdict changes to that level. */
@@ -27,8 +27,8 @@ export async function allChanges(
   );
   const merged: ClusterChange[] = [];
   /**
-   * The last position of each cluster that has more pages. The merged page must stop at the newest of these,
-   * or it could skip changes.
+   * The position of the last fetched change for each cluster that has more pages. The merged page must end at
+   * the newest of these positions, or it could skip changes.
    */
   const ends: CursorPosition[] = [];
   let unreadable = 0;

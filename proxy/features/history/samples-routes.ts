@@ -146,7 +146,7 @@ function parseStep(step: string | undefined, { fromMs, toMs }: Range): ApiResult
 
 type SamplesPage = Range & { series: SampleColumns[] };
 
-/** Shortens the page if there are more series than estimated. */
+/** Builds one page of samples. It covers fewer steps if there are more series than estimated. */
 function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: number): SamplesPage {
   const byMember = Map.groupBy(rows, ({ member }) => member);
   const groups = [...byMember].flatMap(([member, own]) =>
@@ -181,7 +181,7 @@ function pageOf(rows: readonly SampleRow[], { fromMs, toMs }: Range, stepMs: num
   return { fromMs, toMs: fromMs + steps * stepMs, series };
 }
 
-/** One row per series and step, omitting steps without samples. */
+/** Returns one CSV row per series and step, omitting steps without samples. */
 const csvOfSamples = ({ fromMs, series }: SamplesPage, stepMs: number): Csv => ({
   header: ['at', 'member', 'metric', 'count', 'min', 'mean', 'max'],
   rows: series.flatMap(({ member, metric, count, min, mean, max }) =>

@@ -63,7 +63,10 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryR
   );
 }
 
-/** One row per interval. The last interval of each series ends at the end of the response's range. */
+/**
+ * Returns one CSV row per interval. The last interval of each series ends where the response's time range
+ * ends.
+ */
 const csvOfTrails = (trails: StatusHistory): Csv => ({
   header: ['trail', 'member', 'from', 'to', 'status', 'ours'],
   rows: [

@@ -7,7 +7,7 @@ import { METRIC_FAMILIES, type MetricsContext } from './families.ts';
 type Format = Prometheus.PrometheusContentType | Prometheus.OpenMetricsContentType;
 type Registry = Prometheus.Registry<Format>;
 
-/** Loaded on the first scrape, because most installations do not use Prometheus. */
+/** prom-client is loaded on the first scrape, because most installations do not use Prometheus. */
 type Library = typeof Prometheus;
 
 export type MetricsOutput = { type: Format; text: string };

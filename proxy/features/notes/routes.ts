@@ -225,7 +225,7 @@ const unknownNote = (id: number): ApiError =>
 const saveFailed = (failure: StoreFailure): ApiError =>
   apiError('history-unavailable', `The note could not be saved: ${failure.message}`, 'Try again later.');
 
-/** Notes are numbered from 1. */
+/** An ID that matches no note, because note IDs start at 1. */
 const NO_NOTE = 0;
 
 function idOf(request: FastifyRequest): number {

@@ -13,7 +13,10 @@ type AddResult = (response: SearchResponse) => void;
 
 export function search(clusters: readonly SearchableCluster[], text: string): SearchResponse {
   const rankOf = createRanker(text);
-  /** Bucketed by rank, in cluster order. Sorting thousands of matches by name would block the event loop. */
+  /**
+   * Group matches by rank and keep them in cluster order, because sorting thousands of them by name would
+   * block the event loop.
+   */
   const byRank: AddResult[][] = [];
   const consider = (name: string, context: string, addResult: AddResult): void => {
     const rank = rankOf(toRankTarget(name, context));

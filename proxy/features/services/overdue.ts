@@ -17,7 +17,7 @@ function runsAfter(schedule: string, afterMs: number): Date[] {
     const cron = new Cron(schedule === '@midnight' ? '@daily' : schedule, { timezone: 'UTC', paused: true });
     return cron.nextRuns(2, new Date(afterMs));
   } catch {
-    // `@startup`, `@never`, or syntax added by a later server version.
+    // The schedule has no run times (`@startup`, `@never`), or uses syntax from a newer server version.
     return [];
   }
 }

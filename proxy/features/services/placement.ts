@@ -14,8 +14,8 @@ export function instancesIn(usedBy: readonly string[], all: readonly Instance[])
 }
 
 /**
- * Describes the policy violation, or returns null if there is none. `spread` allows instances to share a
- * member if they outnumber the members.
+ * Describes the policy violation, or returns null if there is none. The `spread` policy lets instances share
+ * a member if there are more instances than members.
  */
 export function policyViolation(
   policy: string,

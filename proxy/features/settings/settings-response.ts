@@ -19,7 +19,10 @@ export type RuntimeState = {
   pair: TlsPair | null;
   /** The bound port, which the OS may have chosen. Null until the server is listening. */
   port: number | null;
-  /** The path of the history file, or the database URL with a null size. Null for an in-memory store. */
+  /**
+   * The path and size of the history file. For PostgreSQL, `path` is the database URL and `bytes` is null.
+   * Null for an in-memory store.
+   */
   file: { path: string; bytes: number | null } | null;
 };
 

@@ -1,4 +1,4 @@
-/** Gzip for SSE streams. Each frame is compressed once and shared by all clients. */
+/** Gzip for SSE streams. Each message is compressed once and shared by all clients. */
 import { constants, deflateRawSync } from 'node:zlib';
 import type { Sink } from './hub.ts';
 
@@ -7,7 +7,10 @@ const GZIP_HEADER = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff]);
 
 const compressed = new WeakMap<Buffer, Buffer>();
 
-/** A full flush makes each frame self-contained and byte-aligned, so it fits into any client's stream. */
+/**
+ * A full flush makes each compressed message self-contained and byte-aligned, so it can be appended to any
+ * client's gzip stream.
+ */
 function compress(frame: Buffer): Buffer {
   const cached = compressed.get(frame);
   if (cached !== undefined) return cached;

@@ -1,4 +1,4 @@
-/** Frames of a server-sent events stream. Source: HTML standard, "Server-sent events". */
+/** Formats server-sent event (SSE) messages. Source: HTML standard, "Server-sent events". */
 import type { StreamEventName, StreamEvents } from '../../wire/api.ts';
 
 /**
@@ -15,8 +15,8 @@ export function sseFrame<Name extends StreamEventName>(
 }
 
 /**
- * A client's position in the stream, sent as the event ID: the server run, the cluster and the view's
- * sequence number.
+ * A client's position in the stream, sent as the SSE event ID. It consists of the server's startup ID, the
+ * cluster key and a sequence number.
  */
 export type Position = { run: string; key: string; seq: number };
 

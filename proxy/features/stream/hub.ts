@@ -1,6 +1,6 @@
 /**
- * Broadcasts cluster state to SSE clients. Each frame is serialized once and shared. A slow client receives
- * no frames until its socket drains and then gets only the latest state, so its backlog is bounded.
+ * Broadcasts cluster state to SSE clients. Each message is serialized once and shared. A slow client receives
+ * no messages until its socket drains and then gets only the latest state, so its backlog is bounded.
  */
 import { type VisibleClusters, listVisibleClusters } from '../../auth/viewer.ts';
 import type { SessionViewer } from '../../wire/session.ts';
@@ -9,11 +9,11 @@ import { formatPosition, parsePosition, sseFrame } from './frame.ts';
 import { summariesOf } from '../../domain/cluster-summary.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
-/** The part of a response that the hub needs. */
+/** The subset of an HTTP response's methods that the hub uses. */
 export type Sink = {
   /**
-   * Returns false if the frame was accepted but the caller must wait for `drain`, as with any frame larger
-   * than the buffer.
+   * Returns false if the message was queued but the caller must wait for `drain`. This always happens for a
+   * message larger than the buffer.
    */
   write(frame: Buffer): boolean;
   on(event: 'drain' | 'close', listener: () => void): unknown;
@@ -23,7 +23,7 @@ export type Sink = {
 
 export type HubDeps = {
   clusters: Clusters;
-  /** The ID of this server run. Positions from other runs are ignored. */
+  /** A random ID that changes at every server start. Event IDs from before a restart are ignored. */
   run: string;
   version: string;
   /** The build ID of the web app, or null if it is not served. */
@@ -43,17 +43,23 @@ export type StreamSubscription = {
 
 export type Hub = {
   /**
-   * Sends `hello`, the cluster list and the subscribed clusters, resuming from the client's position if
-   * possible, and then streams updates. Returns a function that disconnects the client.
+   * Sends `hello`, the cluster list and the state of the subscribed clusters, and then streams updates.
+   * Resumes from the client's last event ID if possible. Returns a function that disconnects the client.
    */
   join(sink: Sink, subscription: StreamSubscription): () => void;
-  /** Returns the initial frames of `join` in one buffer, for clients that poll instead of streaming. */
+  /**
+   * Returns the messages that `join` would send first, in one buffer, for clients that poll instead of
+   * streaming.
+   */
   framesNow(subscription: StreamSubscription): Buffer;
   readers(): number;
   close(): void;
 };
 
-/** Deltas retained for reconnecting clients. This covers one minute at the default interval. */
+/**
+ * The number of deltas retained for reconnecting clients. This covers one minute at the default poll
+ * interval.
+ */
 const MAX_BUFFERED_DELTAS = 60;
 /** A client whose socket does not drain for this long is disconnected. */
 const STUCK_MS = 60_000;
@@ -65,7 +71,7 @@ const MAX_HEARTBEAT_MS = 2000;
 /** Throttles updates of the cluster list, which changes with every snapshot of any cluster. */
 const LIST_INTERVAL_MS = 1000;
 
-/** Marks a missed cluster list. Missed views are marked by their cluster key. */
+/** The topic for updates of the cluster list. Updates of a single cluster use its key as the topic. */
 const LIST = Symbol('list');
 type Topic = string | typeof LIST;
 
@@ -73,7 +79,7 @@ type Reader = {
   sink: Sink;
   keys: ReadonlySet<string>;
   visibleClusters: VisibleClusters;
-  /** When the socket's buffer filled up, or null if it is writable. */
+  /** The time when the socket's buffer filled up, or null if it is writable. */
   fullSinceMs: number | null;
   /** Updates skipped while the buffer was full, oldest first. */
   missedWhileFull: Set<Topic>;
@@ -86,7 +92,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
   const steps = new Map<string, DeltaFrame[]>();
   const viewFrames = new Map<string, { seq: number; madeAtMs: number; frame: Buffer }>();
   let listTimer: NodeJS.Timeout | undefined;
-  /** When each cluster last had a subscriber. */
+  /** The last time each cluster had a subscriber. */
   const readAtMs = new Map<string, number>();
 
   const idOf = (key: string, seq: number): string => formatPosition({ run, key, seq });
@@ -96,7 +102,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
     if (view === undefined) return null;
     const cached = viewFrames.get(key);
     const madeAtMs = now();
-    // Frames include the server time, so a cached frame expires even if the view has not changed.
+    // Messages include the server time, so a cached message expires even if the cluster has not changed.
     if (cached?.seq === view.seq && madeAtMs - cached.madeAtMs < beatMs) return cached.frame;
     const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, view }, idOf(key, view.seq));
     viewFrames.set(key, { seq: view.seq, madeAtMs, frame });
@@ -109,14 +115,17 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       clusters: summariesOf(listVisibleClusters(clusters, visibleClusters), now()),
     });
 
-  /** Returns false if the frame was skipped because the buffer is full. */
+  /** Returns false if the message was skipped because the client's buffer is full. */
   const send = (reader: Reader, frame: Buffer): boolean => {
     if (reader.fullSinceMs !== null) return false;
     if (!reader.sink.write(frame)) reader.fullSinceMs = now();
     return true;
   };
 
-  /** Sends a frame, or marks its topic to be resent in full after the socket drains. */
+  /**
+   * Sends a message. If the client's buffer is full, marks the topic to be resent in full after the socket
+   * drains.
+   */
   const sendOrDefer = (reader: Reader, topic: Topic, frame: Buffer): void => {
     if (!send(reader, frame)) reader.missedWhileFull.add(topic);
   };
@@ -129,7 +138,7 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
     }
   };
 
-  /** Returns the deltas since `lastEventId`, or null if the client needs a full view. */
+  /** Returns the deltas since `lastEventId`, or null if the client needs the full cluster state. */
   const missedSince = (keys: ReadonlySet<string>, lastEventId: string | undefined): MissedDeltas | null => {
     const position = parsePosition(lastEventId);
     if (position === null || position.run !== run || keys.size !== 1 || !keys.has(position.key)) return null;
@@ -161,8 +170,8 @@ export function createHub({ clusters, run, version, build, beatMs, now }: HubDep
       return;
     }
     if ([...readers].some(({ keys }) => keys.has(key))) readAtMs.set(key, now());
-    // Skip deltas if the cluster has had no subscriber for the whole retention window. A returning client
-    // gets a full view.
+    // Stop buffering deltas if the cluster has had no subscriber for as long as deltas are retained. A client
+    // that reconnects later gets the full state.
     if (now() - (readAtMs.get(key) ?? -Infinity) > MAX_BUFFERED_DELTAS * beatMs) {
       steps.delete(key);
       return;

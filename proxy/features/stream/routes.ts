@@ -1,4 +1,4 @@
-/** `/api/stream`: server-sent events, see `STREAM_EVENTS`. */
+/** `/api/stream`: server-sent events. The event types are listed in `STREAM_EVENTS`. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Authenticator } from '../../auth/authenticator.ts';
@@ -20,14 +20,17 @@ export type StreamRoutesDeps = {
   quota: Quota;
 };
 
-/** Pages that show more clusters use the cluster list, which every stream includes. */
+/**
+ * The maximum number of clusters per stream. Pages that show more use the summary list, which every stream
+ * includes.
+ */
 const MAX_KEYS = 16;
 
 const HEADERS = {
   ...SECURITY_HEADERS,
   'content-type': 'text/event-stream; charset=utf-8',
   'cache-control': 'no-store',
-  // A buffering reverse proxy would hold the frames back.
+  // Disable buffering in reverse proxies, which would delay the events.
   'x-accel-buffering': 'no',
 };
 

@@ -19,7 +19,7 @@ export const FALLBACK_PLACEHOLDER = '<!-- first words -->';
 /** Placeholder for the hydration data, which must precede the scripts. */
 const DATA_PLACEHOLDER = '<!-- first page -->';
 
-/** Reloads live pages in browsers without JavaScript. */
+/** Makes browsers without JavaScript reload a live page every 10 s. */
 const NOSCRIPT_REFRESH = '<noscript><meta http-equiv="refresh" content="10"></noscript>';
 
 type PageStreamOptions = {
@@ -38,7 +38,7 @@ export async function* streamPage(
   const htmlAttributes = Object.entries(attributes).map(([name, value]) => `${name}="${value}" `);
   const refresh = page.cluster?.moment === undefined ? NOSCRIPT_REFRESH : '';
   yield head.replace('<html ', `<html ${htmlAttributes.join('')}`) + refresh;
-  // Rendering blocks the event loop, so let the head be sent first.
+  // Rendering blocks the event loop, so yield first to let the HTML head be sent.
   await nextTurn();
   const rendered = await render();
   if (rendered === null) return yield body.replace(FALLBACK_PLACEHOLDER, fallback);

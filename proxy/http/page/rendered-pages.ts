@@ -15,15 +15,17 @@ import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/vi
 /** Resolves to null if the URL is not server-rendered for this viewer, or if rendering fails. */
 type Renderer<Result> = (request: FastifyRequest) => Promise<Result | null>;
 
-/** Matches the cluster list, cluster overviews, member pages and walls. */
+/**
+ * Matches the server-rendered pages: the cluster list, cluster overviews, member pages and wall dashboards.
+ */
 const RENDERED_PATHS = /^\/(?:clusters\/([^/]+)(?:\/members\/[^/]+)?|wall(?:\/([^/]+))?)?$/;
 const APPEARANCE_COOKIE = /(?:^|; ?)rollcall-appearance=([^;]*)/;
 
 /** Identical requests share a response for this long, unless a cluster changes. */
 const CACHE_TTL_MS = 1000;
 /**
- * Rendering may use this share of the time, in bursts of up to `burstMs`. Further requests get the page
- * without server rendering.
+ * Limits server rendering to this fraction of the time, in bursts of up to `burstMs`. Requests over the limit
+ * are rendered in the browser instead.
  */
 const RENDER_BUDGET = { share: 0.25, burstMs: 2000 } as const;
 const TIMEOUT_MS = 3000;
@@ -99,8 +101,8 @@ type RenderBudget = {
 };
 
 /**
- * A token bucket of rendering time. It stops a client that requests many different pages from starving the
- * others.
+ * Rate-limits rendering time with a token bucket, so that a client that requests many different pages cannot
+ * starve the others.
  */
 function createRenderBudget(): RenderBudget {
   let leftMs: number = RENDER_BUDGET.burstMs;
@@ -140,7 +142,8 @@ async function firstPageOf(
   const [matched, pageKey, wallKey] = RENDERED_PATHS.exec(path) ?? [];
   const isWall = path.startsWith('/wall');
   const params = new URLSearchParams(query);
-  // Legacy URLs contain appearance parameters, which the browser removes.
+  // Skip server rendering for legacy URLs with `zone` or `theme` parameters, because the browser rewrites
+  // those URLs.
   if (matched === undefined || (!isWall && (params.has('zone') || params.has('theme')))) return null;
   const visible = listVisibleClusters(clusters, viewer.clusters);
   const list = { nowMs, clusters: summariesOf(visible, nowMs) };

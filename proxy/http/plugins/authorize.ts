@@ -100,7 +100,7 @@ export function registerAuthorization(
     if (named.length > 0) throw new Error(`no access is declared for ${named.join(', ')}`);
   });
 
-  // Vary on the cookie so that the Back button cannot show cached data after logout.
+  // Send `Vary: Cookie` so that the Back button cannot show cached data after logout.
   app.addHook('onSend', async ({ viewer }, reply) => {
     if (viewer === null || viewer.session === null) return;
     const vary = reply.getHeader('vary');
@@ -126,7 +126,9 @@ export function registerAuthorization(
   });
 }
 
-/** Display links get a specific error, because a wall is often unattended and must show the cause itself. */
+/**
+ * Display links get a specific error, because they run on unattended screens that must show why access ended.
+ */
 function rejectUnauthenticated(
   request: FastifyRequest,
   reply: FastifyReply,

@@ -6,7 +6,10 @@ import type { Quota } from '../quota.ts';
 /** An address reserved for documentation (RFC 5737), so no real client has it. */
 const SENTINEL_ADDRESS = '192.0.2.1';
 
-/** Returns null for a trusted proxy, whose address is shared by many clients. */
+/**
+ * Returns the address that the connection counts against. Returns null for a trusted proxy, whose address is
+ * shared by many clients.
+ */
 function countedAddress(socket: Socket, clientOf: ClientOf): string | null {
   const isProxy =
     clientOf({ socket, headers: { 'x-forwarded-for': SENTINEL_ADDRESS } }).address === SENTINEL_ADDRESS;

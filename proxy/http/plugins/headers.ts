@@ -29,7 +29,10 @@ export const policyWith = (scripts: readonly string[], styles: readonly string[]
     (sources) => sources + hashesOf(styles),
   );
 
-/** Also allows styles with this nonce, for styles that are not yet known when the headers are sent. */
+/**
+ * Extends a policy to allow styles with this nonce. A hash cannot be used for styles that are generated after
+ * the headers are sent.
+ */
 export const withNonce = (policy: string, nonce: string): string =>
   policy.replace("style-src 'self'", (sources) => `${sources} 'nonce-${nonce}'`);
 
@@ -69,7 +72,9 @@ const UNUSED = [
   'usb',
   'xr-spatial-tracking',
 ];
-/** Needed to copy links, and for the wall to go full screen and keep the screen on. */
+/**
+ * Browser features that the app needs: to copy links, and to keep the wall dashboard full screen and awake.
+ */
 const USED = ['clipboard-write', 'fullscreen', 'screen-wake-lock'];
 
 /**
@@ -92,7 +97,7 @@ const isLocal = (hostname: string): boolean => /(?:^|\.)localhost\.?$/i.test(hos
 export function registerHeaders(app: FastifyInstance, { https } = { https: false }): void {
   app.addHook('onRequest', async (request, reply) => {
     void reply.headers(SECURITY_HEADERS);
-    // Set it on the raw response so that the SSE stream, which writes its own headers, includes it.
+    // Set HSTS on the raw response so that the SSE stream, which writes its own headers, includes it.
     if (https && !isLocal(request.hostname))
       reply.raw.setHeader('strict-transport-security', STRICT_TRANSPORT);
   });

@@ -22,7 +22,7 @@ export function registerRouteDefaults(app: FastifyInstance): void {
 
 function applyDefaults(route: RouteOptions): void {
   const { schema, config } = route;
-  // Pages and forwarded LXD requests have their own rules.
+  // Skip routes without a response schema. Pages and forwarded LXD requests do their own validation.
   if (typeof schema?.response !== 'object' || schema.response === null) return;
   const names = [...route.url.matchAll(/:(\w+)/g)].flatMap(([, name]) => name ?? []);
   const writes = [route.method].flat().some((method) => method !== 'GET' && method !== 'HEAD');

@@ -16,7 +16,7 @@ import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/h
 import { createRenderer } from '../page/rendered-pages.ts';
 import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 
-/** Valid page paths. Other paths get the app with status 404, and it shows its not-found page. */
+/** Valid page paths. Any other path gets the app with status 404, and the app shows its not-found page. */
 const PAGE_PATHS = [
   /^\/$/,
   /^\/clusters\/[^/]+(?:\/(?:instances|timeline|compare))?$/,
@@ -55,7 +55,7 @@ export async function registerStatic(
 ): Promise<void> {
   const built = staticDir !== null && existsSync(indexPath(staticDir));
   if (built) {
-    // @fastify/static has no option to configure its route.
+    // Mark the static route as public in a hook, because @fastify/static has no option for route config.
     app.addHook('onRoute', (route) => {
       if (route.url === '/*') route.config = { ...route.config, access: 'public' };
     });
@@ -113,7 +113,9 @@ export async function registerStatic(
         .type('text/html; charset=utf-8')
         .send(html.replace(FALLBACK_PLACEHOLDER, () => fallback ?? ''));
     };
-    /** Returns null for an unauthenticated client or a request for history. */
+    /**
+     * Returns the plain HTML status summary, or null for an unauthenticated client or a request for history.
+     */
     const fallbackFor = ({ viewer, url }: FastifyRequest): string | null => {
       if (viewer === null || /[?&]at=/.test(url)) return null;
       const visible = summariesOf(listVisibleClusters(clusters, viewer.clusters), now());

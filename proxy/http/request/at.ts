@@ -54,5 +54,5 @@ export const historyUnavailable = (failure: StoreFailure): ApiError =>
     'Live data is still available.',
   );
 
-/** The failure for a configured cluster that has no history. */
+/** The error to return for a configured cluster that has no history. */
 export const NO_HISTORY: StoreFailure = { kind: 'failed', message: 'there is no data from this cluster' };

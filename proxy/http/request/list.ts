@@ -31,7 +31,7 @@ const MAX_TEXT = 200;
 
 export type ListParams<Kind> = Range & {
   member: string | undefined;
-  /** Undefined matches all kinds. */
+  /** The kinds to include, or undefined for all. */
   kinds: Kind[] | undefined;
   text: string | undefined;
   limit: number;

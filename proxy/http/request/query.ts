@@ -8,7 +8,10 @@ export type ApiResult<T> = Result<T, ApiError>;
 
 const MAX_VALUES = 64;
 
-/** `SingleParam` appears at most once. `MultiParam` can be repeated or comma-separated. */
+/**
+ * Query parameter schemas. A `SingleParam` may appear at most once, and a `MultiParam` may be repeated or
+ * comma-separated.
+ */
 export const SingleParam = z.optional(z.string());
 export const MultiParam = z.optional(
   z.union([z.string(), z.array(z.string()).check(z.maxLength(MAX_VALUES))]),

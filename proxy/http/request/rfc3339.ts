@@ -1,4 +1,4 @@
-/** Timestamps in URLs. A time zone is required. Source: RFC 3339, 5.6. */
+/** Parses and formats timestamps in URLs. A time zone is required. Source: RFC 3339, 5.6. */
 
 /** Accepts a space as the offset sign, because an unescaped `+` in a URL decodes to a space. */
 const INSTANT =

@@ -8,14 +8,14 @@ import type { TlsPair } from '../../config/config.ts';
 export type TlsServer = {
   /** Creates the server for Fastify's `serverFactory` option. Call it only once. */
   serve(handler: RequestListener, options: ServerOptions): Server;
-  /** Applies to new handshakes. Open connections are not affected. */
+  /** Replaces the certificate for new connections. Open connections are not affected. */
   setCertificate(pair: TlsPair): void;
   currentCertificate(): TlsPair;
   /** Closes all connections, including those still in the handshake, which the HTTP server does not track. */
   closeAll(): void;
 };
 
-/** Applies both to the wait for the first byte and to the handshake itself. */
+/** This timeout applies separately to the client's first byte and to the TLS handshake. */
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 
 const toSecureContextOptions = ({ certPem, keyPem }: TlsPair): SecureContextOptions => ({

@@ -16,7 +16,8 @@ export function runningMaintenance({ operations, snapshot }: Context): Maintenan
   const listed = (operations ?? snapshot.operations).flatMap((operation) =>
     isFinal(operation) ? [] : (maintenanceOf(operation) ?? []),
   );
-  // The status is only a fallback: it stays as it is if the operation was interrupted.
+  // Use member statuses only if the operations could not be read, because an interrupted operation leaves a
+  // stale status behind.
   if (operations !== null) return listed;
   const byStatus = snapshot.members.flatMap(({ server_name: member, status }) => {
     const kind = STATUS_KINDS.get(status);
@@ -28,7 +29,7 @@ export function runningMaintenance({ operations, snapshot }: Context): Maintenan
 export const describeMaintenance = ({ member, kind }: Maintenance): string =>
   `${member} is being ${kind === 'evacuate' ? 'evacuated' : 'restored'}`;
 
-/** The evacuation or restore that must finish before the action can start. */
+/** Returns the running evacuation or restore that must finish before the action can start. */
 export function blockingMaintenance(action: Action, context: Context): Maintenance | undefined {
   const members = new Set([memberOfAction(action)]);
   if (action.kind === 'move-instances') members.add(action.to);
@@ -39,17 +40,23 @@ export function blockingMaintenance(action: Action, context: Context): Maintenan
   return runningMaintenance(context).find(({ member }) => members.has(member));
 }
 
-/** Sessions that stay open for a long time and do not lock their instance. */
+/**
+ * Exec and console sessions are ignored, because they stay open for a long time and do not lock their
+ * instance.
+ */
 const SESSIONS: ReadonlySet<string> = new Set(['Executing command', 'Showing console']);
 
-/** Only a warning: a forced stop is the usual way out of a stop that hangs. */
+/**
+ * Warns about running operations on the affected instances. They do not block the action, because users need
+ * a forced stop to recover from a stop that hangs.
+ */
 export function operationsOnInstances({ instances }: Plan, { operations }: Context): Effect[] {
   if (operations === null)
     return [plain('Running operations could not be read, so a conflict cannot be ruled out.')];
   return operations.flatMap((operation) => {
     if (isFinal(operation) || SESSIONS.has(operation.description) || maintenanceOf(operation) !== null)
       return [];
-    // Not every version names the project, so the member has to tell instances of the same name apart.
+    // Some server versions omit the project, so use the member to distinguish instances with the same name.
     const affected = instances.find(
       ({ instance: { name, location } }) =>
         location === operation.location &&

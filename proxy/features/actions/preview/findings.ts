@@ -1,30 +1,39 @@
-/** The parts that a preview is assembled from. */
+/** Types and helpers for building action previews. */
 import type { PlacementState, Plan } from '../../../domain/placement/types.ts';
 import type { ServerInfo } from '../../../lxd/read/cluster.ts';
 import type { ActionPreview } from '../../../wire/action.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 
-/** `partial`: the identity may not be allowed to view all instances. `unreadable`: the request failed and may succeed later. */
+/**
+ * How much of the instance list is available. It is `partial` if permissions may hide some instances, and
+ * `unreadable` if the request failed but may succeed later.
+ */
 export type Visibility = 'all' | 'partial' | 'forbidden' | 'unreadable';
 
-/** The cluster, as it was read for one preview. */
+/** The cluster state that a preview is computed from. */
 export type Context = {
   snapshot: ClusterSnapshot;
   server: ServerInfo;
   state: PlacementState;
   visibility: Visibility;
-  /** Null: they could not be read. */
+  /** Null if the operations could not be read. */
   operations: readonly Operation[] | null;
-  /** Custom volumes in local pools of the member to remove, ready for display. Null: they could not be read. */
+  /**
+   * Display names of the custom volumes in the local pools of the member being removed. Null if the volumes
+   * could not be read.
+   */
   volumes: readonly string[] | null;
   nowMs: number;
 };
 
-/** `risk` identifies the effect across previews, since its text may contain figures that change. */
+/**
+ * `risk.key` identifies the same effect in different previews. The text cannot be used for that, because it
+ * may contain changing numbers.
+ */
 export type Effect = ActionPreview['effects'][number] & { risk?: { key: string; severity: number } };
 
-/** A refusal that also applies to callers who never requested a preview. */
+/** A reason to reject an action that is always enforced, even if the client did not request a preview. */
 export type Blocker = 'daemon-crash' | 'busy';
 
 export type Findings = { refusal?: string; blocker?: Blocker; effects?: Effect[]; plan?: Plan };
@@ -50,14 +59,16 @@ export const noSuchMember = (name: string): Findings => ({ refusal: `There is no
 
 const MAX_NAMES = 20;
 
-/** Lists more names than `nameList`, because the user decides by them. */
+/** Like `nameList`, but shows more names, because the user needs them to decide whether to proceed. */
 export function listNames(names: readonly string[]): string {
   const omitted = names.length - MAX_NAMES;
   const listed = omitted > 1 ? [...names.slice(0, MAX_NAMES), `${omitted} others`] : names;
   return new Intl.ListFormat('en-GB').format(listed);
 }
 
-/** An incomplete list of instances must not read as "no instances". */
+/**
+ * Warns if the instance list is incomplete, so that the user does not assume that no instances are affected.
+ */
 export function visibilityEffects({ visibility }: Context): Effect[] {
   if (visibility === 'all') return [];
   const text =

@@ -30,7 +30,8 @@ export function previewMaintenance(action: MaintenanceAction, context: Context):
   const member = findMember(context, action.member);
   if (member === undefined) return noSuchMember(action.member);
   const findings = findingsOf(action, member, context);
-  // The crash check comes first: a caller may ignore any other refusal and have the server decide.
+  // Check first whether the action would crash the daemon, because that refusal is always enforced. Clients
+  // may ignore the others and let the server decide.
   const crash = findings.plan === undefined ? null : crashGuard(action, findings.plan, context);
   if (crash !== null) return crash;
   const refusal = refusalOf(action, member, context);
@@ -67,7 +68,7 @@ function refusalOf(action: MaintenanceAction, member: Member, context: Context):
     return `${name} is already evacuated.`;
   if (action.kind === 'restore' && !isEvacuated) return `${name} is not evacuated.`;
   if (action.kind === 'move-back' && isEvacuated) return `${name} is evacuated. Restore it instead.`;
-  // The status Evacuated hides Offline.
+  // An evacuated member is reported as Evacuated even when it is offline, so check the probe too.
   if (status === 'Offline' || (isEvacuated && probe.state === 'silent'))
     return `${name} is down. It must be running for this action.`;
   if (action.kind === 'move-back') return null;

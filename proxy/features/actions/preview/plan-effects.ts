@@ -1,4 +1,4 @@
-/** Turns a plan of the placement model into the rows and sentences of a preview. */
+/** Converts a placement plan into the table rows and messages of a preview. */
 import { compareInstances, instanceLabel } from '../../../domain/instance.ts';
 import { isRootDisk } from '../../../domain/placement/instance.ts';
 import type {
@@ -34,7 +34,7 @@ export const rowsOf = ({ instances }: Plan): InstancePlan[] =>
 
 type Wording = { weight: Effect['weight']; one: string; many: string };
 
-/** `{to}` is replaced with the target. */
+/** In these messages, `{to}` is replaced with the target member. */
 const MOVING: Partial<Record<InstanceOutcome, Wording>> = {
   restarts: {
     weight: 'warning',
@@ -63,7 +63,9 @@ const IN_PLACE: Partial<Record<InstanceOutcome, Wording>> = {
   starts: { weight: 'plain', one: 'starts', many: 'start' },
 };
 
-/** `isStopIntended`: the user asked for the stop, so it is not a loss. */
+/**
+ * If `isStopIntended` is true, the user requested the stop, so stopped instances are not reported as a risk.
+ */
 export function effectsOfPlan(plan: Plan, state: PlacementState, isStopIntended: boolean): Effect[] {
   const plans = worstFirst(plan.instances);
   const namesOf = (group: readonly PlannedInstance[]): string =>

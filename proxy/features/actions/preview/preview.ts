@@ -1,4 +1,4 @@
-/** Predicts what an action will do, from data that is read for this request. */
+/** Predicts the effects of an action from freshly fetched cluster data. */
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { withMembers } from '../../../cluster/state/snapshot.ts';
 import { rulesFor } from '../../../domain/placement/rules.ts';
@@ -48,7 +48,8 @@ export async function assessAction(
     changesCluster ? acting.refusal(server, productName(server)) : null,
   ]);
   if (!members.ok) {
-    // Without the member list the crash check cannot run, and the database may be back by the time the request arrives.
+    // Block an evacuation that could crash the daemon. The check for that needs the member list, and the
+    // database may recover in time for the request to be executed.
     const mayCrash = action.kind === 'evacuate' && rulesFor(server).crashesOnDiskWithoutPool;
     return refused(
       `The cluster database is not responding: ${members.error.message}`,

@@ -1,4 +1,4 @@
-/** What taking a member out of service means for the cluster database. */
+/** Predicts how taking a member out of service affects database quorum. */
 import { assessQuorum } from '../../../domain/quorum.ts';
 import { nameList } from '../../../domain/reasons/phrases.ts';
 import { isStandby, isVoter } from '../../../domain/roles.ts';
@@ -6,7 +6,7 @@ import { shapeOf } from '../../../domain/member-status.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { type Context, type Effect, loss, plain, warning } from './findings.ts';
 
-/** Since this extension, LXD takes the vote from an evacuated member. */
+/** LXD servers with this API extension remove the voter role from an evacuated member. */
 const DROPS_VOTES = 'clustering_evacuation_force';
 
 const QUORUM_LOST = 3;
@@ -16,7 +16,9 @@ export const isLastVoter = (member: Member, context: Context): boolean =>
   isVoter(member.roles) &&
   !withoutVote(member, context).some(({ roles }) => isVoter(roles));
 
-/** An online standby takes over the vote. */
+/**
+ * Returns the member list after `member` loses its voter role. An online standby is promoted in its place.
+ */
 function withoutVote(member: Member, { snapshot }: Context): Member[] {
   const successor = snapshot.members.find(({ roles, status }) => isStandby(roles) && status === 'Online');
   return snapshot.members.map((each) => {
@@ -40,7 +42,7 @@ export function evacuationQuorum(member: Member, context: Context): Effect[] {
       : `Too few voters are left without ${name}: once it is shut down, the cluster database stops.`;
     return [loss('quorum', text, QUORUM_LOST)];
   }
-  // An evacuated voter counts only until it is shut down for its own maintenance.
+  // Evacuated voters still count toward quorum, but are likely to be shut down for maintenance soon.
   const evacuated = members.filter(
     ({ status, roles, probe }) =>
       shapeOf(status) === 'evacuated' && isVoter(roles) && probe.state === 'answering',

@@ -1,4 +1,4 @@
-/** Reads the inputs of a preview that cost one request per member or instance. */
+/** Fetches the capacity data for a preview, which takes one request per member or instance. */
 import { z } from 'zod';
 import { isReadingFresh } from '../../../domain/freshness.ts';
 import { isRunning, poolsOf } from '../../../domain/placement/instance.ts';
@@ -14,7 +14,7 @@ import type { Context } from './findings.ts';
 export type Read = <T>(path: string, schema: z.core.$ZodType<T>) => Promise<T | null>;
 
 const MAX_CONCURRENT_READS = 4;
-/** Beyond this, the preview names the instances that it left out of the memory check. */
+/** Memory usage is fetched for at most this many instances. The preview lists the others as unchecked. */
 const MAX_USAGE_READS = 200;
 
 const Pool = z.object({ status: z.string() });
@@ -47,7 +47,7 @@ export function readMembers(
   return Promise.all(
     snapshot.members.map(async (member): Promise<PlacementMember> => {
       const { server_name: name, status, probe, vitals } = member;
-      // A request for a member that is down takes 10 s to fail.
+      // Skip members that are down, because a request to one takes 10 s to fail.
       const isReadable =
         affected.length > 0 && isInvolved(member) && status !== 'Offline' && probe.state !== 'silent';
       const isFresh = isReadingFresh(vitals.resourcesAtMs, snapshot.rings.resources, nowMs);
@@ -72,7 +72,7 @@ export function readMembers(
   );
 }
 
-/** Adds the current usage to the running instances that will move and have no memory limit. */
+/** Adds the current memory usage to each running instance that will move and has no memory limit. */
 export function withMemoryUsage(
   unlimited: Read,
   action: Action,

@@ -1,4 +1,6 @@
-/** Reads what a preview needs, with the actions certificate. An input that cannot be read becomes null. */
+/**
+ * Fetches the data for a preview, using the actions certificate. Data that cannot be fetched is set to null.
+ */
 import { z } from 'zod';
 import { isRemote } from '../../../cluster/state/member-record.ts';
 import { memberOfAction } from '../../../domain/action.ts';
@@ -91,10 +93,13 @@ function isAffected(action: Action, { project, name, location, config }: Placeme
   return isReturning && [location, config['volatile.evacuate.origin']].includes(action.member);
 }
 
-/** The server entitlements that include the instances of all projects. */
+/** The server entitlements that allow viewing the instances of all projects. */
 const VIEWS_ALL: ReadonlySet<string> = new Set(['admin', 'viewer', 'project_manager']);
 
-/** The server silently omits instances that the caller may not view, so completeness follows from the permissions. */
+/**
+ * The server silently omits instances that the caller may not view, so check the caller's permissions to
+ * determine whether the list is complete.
+ */
 async function readInstances(
   acting: Acting,
   { apiExtensions }: ServerInfo,
@@ -164,7 +169,7 @@ async function readVolumes(read: Read, member: string, pools: Rules['pools']): P
   for (const { name: pool } of pools.filter(({ remote }) => remote !== true)) {
     const volumes = await read(at`storage-pools/${pool}/volumes?recursion=1&all-projects=true`, Volumes);
     if (volumes === null) return null;
-    // Snapshots are listed as `volume/snapshot`.
+    // Exclude snapshots, which are listed as `volume/snapshot`.
     const own = volumes.filter(
       ({ type, location, name }) => type === 'custom' && location === member && !name.includes('/'),
     );

@@ -1,4 +1,3 @@
-/** Previews the removal of a member. */
 import { instanceLabel } from '../../../domain/instance.ts';
 import { planned } from '../../../domain/placement/instance.ts';
 import type { Action } from '../../../wire/action.ts';

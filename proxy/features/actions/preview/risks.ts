@@ -3,7 +3,7 @@ import type { Risks } from '../../../wire/action.ts';
 import { INSTANCE_OUTCOMES, type InstancePlan } from '../../../wire/instance-plan.ts';
 import type { Effect } from './findings.ts';
 
-/** This outcome and the milder ones do not interrupt an instance. */
+/** `INSTANCE_OUTCOMES` is sorted by severity. Outcomes from this index on do not interrupt the instance. */
 const FIRST_HARMLESS = INSTANCE_OUTCOMES.indexOf('live-migrates');
 
 export function risksOf(effects: readonly Effect[], instances: readonly InstancePlan[]): Risks {

@@ -58,7 +58,7 @@ export function previewSettings(action: SettingsAction, context: Context): Findi
     }
     case 'remove-group': {
       if (action.group === 'default') return { refusal: 'The default group cannot be removed.' };
-      // The member list was just read, and the group list may be older.
+      // Derive the group's members from the member list, which is more recent than the group list.
       const members = snapshot.members.flatMap(({ server_name, groups }) =>
         groups.includes(action.group) ? server_name : [],
       );

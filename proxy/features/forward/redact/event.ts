@@ -11,7 +11,7 @@ type Requestor = { username: string; protocol: string; address: string };
 /** Uses LXD's field names. `name` and `project` require the `event_lifecycle_name_and_project` extension. */
 export type RedactedLifecycle = {
   action: string;
-  /** Empty if the server's value is not an API path. */
+  /** The API path of the affected resource. Empty if the server sent any other value. */
   source: string;
   context?: Record<string, string>;
   requestor?: Requestor;
@@ -20,8 +20,8 @@ export type RedactedLifecycle = {
 };
 
 /**
- * A frame of `GET /1.0/events`. `location` is absent on standalone servers, and `project` for events outside
- * any project.
+ * A WebSocket message from `GET /1.0/events`. `location` is absent on standalone servers, and `project` is
+ * absent for events outside any project.
  */
 export type RedactedFrame = { timestamp: string; location?: string; project?: string } & (
   | { type: 'lifecycle'; metadata: RedactedLifecycle }
@@ -64,10 +64,13 @@ const ALLOWED_CONTEXT_KEYS = [
   'target',
   'type',
 ];
-/** Excludes URLs, because `target` can be the server that an image was sent to. */
+/**
+ * Matches plain names only. URLs are excluded because `target` can be the address of a server that an image
+ * was sent to.
+ */
 const PLAIN_NAME = /^[\p{L}\p{N}._-]{1,255}$/u;
 
-/** Takes a parsed WebSocket frame. Returns null unless it is a valid lifecycle or operation event. */
+/** Redacts a parsed WebSocket message. Returns null unless it is a valid lifecycle or operation event. */
 export function redactFrame(raw: unknown): RedactedFrame | null {
   const parsed = Frame.safeParse(raw);
   if (!parsed.success) return null;

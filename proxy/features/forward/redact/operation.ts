@@ -8,10 +8,7 @@ import { MAX_NAME, clip, toApiPath } from './text.ts';
 
 export const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 
-/**
- * LXD's progress strings, under keys such as `download_progress`, and the parts of the structured `progress`
- * field.
- */
+/** Operation progress: strings under keys such as `download_progress`, or an object under `progress`. */
 export type Progress = Record<string, string | Record<string, string>>;
 
 /** Uses LXD's field names. `err_code` and `requestor` are present only if the server sends them. */
@@ -66,10 +63,13 @@ const MAX_PATHS = 100;
 const MAX_PROGRESS = 200;
 const KIND = /^[a-z][a-z_-]{0,39}$/;
 const PROGRESS_KEY = /^[a-z0-9_]{0,60}_progress$/;
-/** Source: shared/ioprogress and `SetProgressMetadata` of LXD and Incus. */
+/**
+ * The allowed keys of the `progress` object. Source: shared/ioprogress and `SetProgressMetadata` in LXD and
+ * Incus.
+ */
 const PROGRESS_PARTS = ['percent', 'speed', 'processed', 'stage'];
 
-/** Takes an operation from an LXD response or event. Returns null if it is invalid. */
+/** Redacts an operation from an LXD response or event. Returns null if it is invalid. */
 export function redactOperation(raw: unknown): RedactedOperation | null {
   const parsed = Raw.safeParse(raw);
   if (!parsed.success) return null;

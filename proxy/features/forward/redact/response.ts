@@ -57,7 +57,7 @@ export function redactBody(body: Buffer, redaction: Redaction): Buffer | null {
   return Buffer.from(`${JSON.stringify({ ...envelope.data, metadata })}\n`);
 }
 
-/** Returns an empty `config`, as LXD does for untrusted clients. */
+/** Redacts `GET /1.0`. The result has an empty `config`, like LXD's response to untrusted clients. */
 function redactServer(metadata: unknown): object | null {
   const fields = Fields.safeParse(metadata);
   if (!fields.success) return null;
