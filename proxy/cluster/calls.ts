@@ -28,11 +28,14 @@ export type WriteRequest = {
   method: WriteMethod;
   path: string;
   json?: object;
-  /** Sent as `If-Match`. */
+  /** The ETag to send in the `If-Match` header. */
   etag?: string | null;
-  /** A member that is about to leave. It receives the request only if there is no other. */
+  /**
+   * The name of a member that is about to leave the cluster. The request goes to it only if no other member
+   * is available.
+   */
   notBy?: string;
-  /** For requests that take longer than the default of 30 s. */
+  /** Overrides the default timeout of 30 s. */
   timeoutMs?: number;
 };
 

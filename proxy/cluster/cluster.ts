@@ -41,7 +41,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
   view(): ClusterView;
-  /** Per-member data that is not part of the view. */
+  /** Per-member data, such as hardware and instances, that `view()` does not include. */
   members: MemberDetails;
   history: HistoryReader;
   events: EventFrames;
@@ -53,13 +53,13 @@ export type ClusterDeps = {
   views: ClusterViews;
   spacing: Spacing;
   store: HistoryStore;
-  /** ID of this run of the proxy. */
+  /** The ID under which this proxy process writes history. */
   run: string;
   /** Stores discovered addresses. Null for a simulated cluster, whose addresses change with every run. */
   addresses: EndpointCache | null;
   /**
-   * Stores pins that replace the configured one. Without it, a replaced certificate is reported again after a
-   * restart.
+   * Stores the fingerprint of a renewed cluster certificate. Without this store, the renewed certificate is
+   * reported again after a restart.
    */
   pins?: PinStore;
   rollCallIntervalMs: number;
@@ -69,7 +69,7 @@ export type ClusterDeps = {
   random(): number;
 };
 
-/** One part of a cluster's current state, as shared between proxies. */
+/** One section of a cluster's current state, which the polling proxy sends to the other proxies. */
 export type SharedPart =
   | { kind: 'view'; value: ClusterView }
   | { kind: 'events'; value: RecentFrames }
@@ -87,7 +87,10 @@ export type ManagedCluster = Cluster & {
   follow(): void;
   /** Polls without recording. Used when the state shared by the leading proxy cannot be parsed. */
   pollWithoutRecording(): void;
-  /** Returns the current state for other proxies. A part's value keeps its identity until it changes. */
+  /**
+   * Returns the current state for other proxies. An unchanged section has the same `value` object on every
+   * call.
+   */
   share(): Iterable<SharedPart>;
   applyShared(part: SharedPart): void;
   /** Resolves when the published changes are written to history, or after a timeout. */
@@ -206,14 +209,14 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       random: deps.random,
     });
   };
-  /** Loads the last stored state and makes new change IDs continue after the stored ones. */
+  /** Loads the last stored state, and ensures that new changes get higher IDs than the stored ones. */
   const readRecorded = async (): Promise<SavedClusterState | undefined> => {
     const [latest, lastId] = await Promise.all([readSavedState(store, key, view()), store.lastChangeId()]);
     if (!lastId.ok) return undefined;
     views.numberFrom(lastId.value);
     return latest;
   };
-  /** Restarts polling and recording, from the stored state if it is readable. */
+  /** Restarts polling and recording. Resumes from the stored state if it can be read. */
   const resumePolling = async (next: string, canRead: boolean): Promise<void> => {
     stopPolling();
     void recording.stop();
@@ -256,7 +259,6 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     config: () => config,
     start() {
       recording.start(run, recalled);
-      // Release the loaded rows, which are no longer needed.
       recalled = undefined;
       poll(view().snapshot);
     },

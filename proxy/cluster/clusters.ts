@@ -35,10 +35,13 @@ export type ManagedClusters = Omit<Clusters, 'all'> & {
   close(): Promise<void>;
 };
 
-/** Changes that are not written in time are detected again by the next run. */
+/**
+ * How long shutdown waits for history writes. Changes that are not written in time are detected again after
+ * the next start.
+ */
 const STOP_TIMEOUT_MS = 1500;
 
-/** New change IDs continue after `lastChangeId`. */
+/** Opens all configured clusters. New changes get IDs above `lastChangeId`. */
 export async function openClusters(
   first: readonly ClusterConfig[],
   { lastChangeId, ...shared }: Omit<ClusterDeps, 'views' | 'spacing'> & { lastChangeId: number },

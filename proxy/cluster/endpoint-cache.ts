@@ -11,7 +11,10 @@ const EndpointFile = z.object({ endpoints: z.array(z.string()) });
 export type EndpointCache = {
   /** Returns an empty list if the file is missing or invalid. */
   load(key: string): Promise<string[]>;
-  /** Never rejects. The last call wins. */
+  /**
+   * Replaces the cached endpoints. The promise never rejects, and of several concurrent calls the last one
+   * wins.
+   */
   save(key: string, endpoints: readonly string[]): Promise<void>;
 };
 

@@ -1,12 +1,15 @@
-/** Broadcasts the raw frames from a cluster's event socket to local listeners. Frames are not validated. */
+/**
+ * Broadcasts the raw messages from a cluster's event WebSocket to local listeners, without validating them.
+ */
 import { randomUUID } from 'node:crypto';
 
 /**
- * The latest frames, for proxies that have no event socket. `count` is the total number received by `source`.
+ * The latest WebSocket messages, shared with proxies that have no event socket of their own. `count` is the
+ * total number of messages that the proxy `source` has received.
  */
 export type RecentFrames = { source: string; count: number; frames: readonly unknown[] };
 
-/** Exceeds the number of frames expected between two reads. */
+/** This buffer size exceeds the number of messages expected between two reads by another proxy. */
 const MAX_RECENT = 200;
 
 export type EventFrames = {
@@ -16,9 +19,9 @@ export type EventFrames = {
 
 export type EventSource = EventFrames & {
   publish(frame: unknown): void;
-  /** Returns the same object until another frame arrives. */
+  /** Returns the latest messages. The result is the same object until another message arrives. */
   recent(): RecentFrames;
-  /** Publishes the frames from another proxy that have not been relayed yet. */
+  /** Broadcasts the messages that another proxy received, skipping those that were already broadcast. */
   relay(recent: RecentFrames): void;
   end(): void;
 };
@@ -26,7 +29,7 @@ export type EventSource = EventFrames & {
 export function createEventFrames(): EventSource {
   const listeners = new Map<(frame: unknown) => void, () => void>();
   let recent: RecentFrames = { source: randomUUID(), count: 0, frames: [] };
-  /** Number of relayed frames per source. */
+  /** The number of messages already relayed from each source proxy. */
   const relayed = new Map<string, number>();
   const broadcast = (frame: unknown): void => {
     for (const listener of listeners.keys()) listener(frame);
@@ -39,7 +42,8 @@ export function createEventFrames(): EventSource {
     },
     recent: () => recent,
     relay({ source, count, frames }) {
-      // Skip the backlog of the first source, which predates this process.
+      // Skip the messages that the first source had already buffered, because they arrived before this
+      // process started.
       const before = relayed.get(source) ?? (relayed.size === 0 ? count : 0);
       relayed.set(source, count);
       for (const frame of frames.slice(Math.max(0, frames.length - (count - before)))) broadcast(frame);

@@ -1,10 +1,13 @@
-/** Persists a pin that replaces the configured one, for use after a restart. */
+/**
+ * Persists the fingerprint of a renewed cluster certificate, so that it still replaces the configured one
+ * after a restart.
+ */
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { type StoredPin, storedPinFile } from '../config/stored-pin.ts';
 
 export type PinStore = { save(key: string, pin: StoredPin): Promise<void> };
 
-/** Owner only, because write access to the file controls which server certificate is trusted. */
+/** Only the owner may access the file, because it determines which server certificate is trusted. */
 const FILE_MODE = 0o600;
 
 export const createPinStore = (dataDir: string): PinStore => ({

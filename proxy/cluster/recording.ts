@@ -38,7 +38,10 @@ export type ClusterRecording = {
   add(view: ClusterView, delta: Delta): void;
   /** Null while recording is stopped. */
   state(): Recording | null;
-  /** Resolves when all added views are written, or after a timeout short enough for a waiting reader. */
+  /**
+   * Resolves when all added views have been written to history, or after a short timeout so that a waiting
+   * request is not blocked.
+   */
   settled(): Promise<void>;
   /** Handles a jump of the system clock. `byMs` is negative for a backward jump. */
   onClockJump(byMs: number): void;
@@ -46,7 +49,9 @@ export type ClusterRecording = {
   stop(): Promise<void>;
 };
 
-/** Data older than this is assumed to be written. */
+/**
+ * Data older than this is assumed to be in the store already, so reading it does not wait for pending writes.
+ */
 const WRITTEN_AFTER_MS = 10_000;
 
 export function recordCluster(deps: RecordingDeps): ClusterRecording {
@@ -80,7 +85,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).trails(fromMs, toMs, nowMs, member),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
-      // Samples are recorded once a minute, so a write now would add none.
+      // These reads do not wait for pending writes, because samples are only recorded once a minute.
       series: past.series,
       samples: past.samples,
     },
@@ -126,7 +131,7 @@ const logStateChange =
     else log.info({ cluster }, 'history is being recorded again');
   };
 
-/** Logs only the first occurrence. The UI shows how many rows are missing. */
+/** Logs unreadable history rows only once. The UI shows how many rows are missing. */
 function logUnreadable(cluster: string, log: FastifyBaseLogger): (rows: readonly UnreadableRow[]) => void {
   let hasLogged = false;
   return ([first, ...others]) => {

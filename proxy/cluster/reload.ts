@@ -19,7 +19,8 @@ export type ReloadDeps = {
   replace(read: ConfigResult): string | null;
   log: FastifyBaseLogger;
   /**
-   * Polling interval. Needed because certificate files can be replaced in ways that the file watcher misses.
+   * How often the configuration is read again. Polling is needed because the file watcher can miss a replaced
+   * certificate file.
    */
   everyMs: number;
 };

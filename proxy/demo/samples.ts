@@ -12,7 +12,10 @@ const STEPS = [
   { fromAgoMs: HOUR_MS, stepMs: 10 * SECOND_MS },
 ];
 
-/** The finer tiers only need to cover the period that is generated at their resolution. */
+/**
+ * The demo needs high-resolution samples only for the last hour and day, so it retains them no longer than
+ * that.
+ */
 export const DEMO_RETENTION = { rawMs: HOUR_MS, minuteMs: DAY_MS };
 
 /** Yields one day at a time, newest first, because users view recent data first. */

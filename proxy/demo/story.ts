@@ -31,14 +31,14 @@ export const ABSENCES: readonly MemberAbsence[] = [
   { member: 'rowan', kind: 'silent', daysAgo: 0.2, minutes: 4 },
 ];
 
-/** Each entry is the database leader from that time on. */
+/** Each entry names the member that becomes database leader at that time. */
 export const LEADERS: readonly { member: string; daysAgo: number }[] = [
   { member: 'birch', daysAgo: 30 },
   { member: 'cedar', daysAgo: 25.3 },
   { member: 'ash', daysAgo: 11.6 },
 ];
 
-/** The used fraction (0 to 1) of elm's `local` pool from each time on. */
+/** How full the `local` pool on the member elm is (0 to 1). Each entry applies until the next one. */
 export const POOL_USAGE: readonly { share: number; daysAgo: number }[] = [
   { share: 0.78, daysAgo: 30 },
   { share: 0.86, daysAgo: 19 },

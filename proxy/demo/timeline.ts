@@ -43,14 +43,17 @@ export type DemoTimeline = {
   /** The times of all changes, in ascending order. */
   changeTimes: readonly number[];
   at(atMs: number): DemoClusterState;
-  /** Returns the used fraction of the story's pool, or null for any other pool. */
+  /**
+   * Returns the used fraction of the pool that fills up in the demo (`STORY_POOL`), or null for any other
+   * pool.
+   */
   fill(member: string, pool: string, atMs: number): number | null;
   answers(member: string, atMs: number): boolean;
 };
 
 /**
- * `now` is the cluster's state at the end of the story. It supplies every value that the story does not
- * change.
+ * `now` is the cluster's state at the end of the generated history. It supplies every value that the
+ * incidents in `story.ts` do not change.
  */
 export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTimeline {
   const firstMs = endMs - STORY_MS;
@@ -101,7 +104,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
   });
   const fills = POOL_USAGE.map(({ share, daysAgo }) => {
     const atMs = endMs - daysAgo * DAY_MS;
-    // Align to the 15 min steps of old samples.
+    // Round down to 15 min, the resolution of old samples.
     return { share, atMs: atMs - (atMs % QUARTER_MS) };
   });
 
@@ -213,7 +216,10 @@ const isIn = ({ fromMs, toMs }: DemoPeriod, atMs: number): boolean => fromMs <= 
 
 const isNotLeaderRole = (role: string): boolean => role !== 'database-leader';
 
-/** Clamps to one day, because the current uptime may be shorter than the story. */
+/**
+ * Returns the uptime in seconds at a past time. It is at least one day, because the current uptime may be
+ * shorter than the generated history.
+ */
 const pastUptime = (uptimeS: number, agoMs: number): number =>
   Math.max(Math.round(uptimeS - agoMs / SECOND_MS), DAY_MS / SECOND_MS);
 

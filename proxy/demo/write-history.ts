@@ -11,8 +11,8 @@ import { NOTES } from './story.ts';
 import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
 /**
- * Offsets of the views around each change: one before it to compare against, and one after it for delayed
- * effects such as a stale list.
+ * A snapshot is generated at each of these offsets from a change: before it as a baseline, at the change, and
+ * after it for delayed effects such as a stale member list.
  */
 const VIEW_OFFSETS_MS = [-2000, 0, 10_000];
 

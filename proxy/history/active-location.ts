@@ -5,7 +5,10 @@ import { type StoreLocation, type PostgresLocation, historyFile, configuredLocat
 import { withReadTimeout } from './saved-state.ts';
 import { attempt } from './sql/store-error.ts';
 
-/** `ignoredDatabase` is set if the file is used because the configured database has no history. */
+/**
+ * The history location in use. `ignoredDatabase` is set if a database is configured but has no history, so
+ * the file is used instead.
+ */
 export type ActiveLocation = { place: StoreLocation; ignoredDatabase: PostgresLocation | null };
 
 /**

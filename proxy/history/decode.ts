@@ -10,7 +10,9 @@ import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from './store
 import { type UnreadableRow, readRow } from './stored/read.ts';
 import { WarningFact } from './stored/warning.ts';
 
-/** The facts valid at one time, parsed and grouped by kind. Maps are keyed by member name. */
+/**
+ * The history records that are valid at one time, parsed and grouped by kind. Maps are keyed by member name.
+ */
 export type DecodedFacts = {
   frame: FrameFact | undefined;
   rings: SlowPollsFact | undefined;
@@ -22,7 +24,7 @@ export type DecodedFacts = {
   hardware: Map<string, HardwareFact>;
   instances: Instance[];
   warnings: Warning[];
-  /** Facts that failed to parse. They are missing from the other fields. */
+  /** The records that failed to parse. They are missing from the other fields. */
   unreadable: UnreadableRow[];
 };
 

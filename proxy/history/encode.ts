@@ -1,6 +1,6 @@
 /**
- * Pure functions that convert snapshots and member details to facts. Each receives the previous fact and
- * reuses its values where the change is insignificant, so that fewer facts are written.
+ * Pure functions that convert snapshots and member details to history records. Each reuses the values of the
+ * previous record where the change is insignificant, so that fewer records are written.
  */
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../domain/freshness.ts';
@@ -22,13 +22,16 @@ import type { HardwareFact } from './stored/hardware.ts';
 import type { HostFact, MemberFact, PoolsFact, ServerFact } from './stored/member.ts';
 import type { SteadySlowPoll } from './stored/part.ts';
 
-/** A slowly changing amount is rewritten once it has changed by this fraction of its total. */
+/**
+ * A slowly changing amount, such as used swap, is stored again only after it has changed by this fraction of
+ * its total.
+ */
 const AMOUNT_TOLERANCE = 0.02;
 /** The computed boot time varies this much because of clock skew and response latency. */
 const BOOT_TOLERANCE_MS = 10_000;
 /**
- * Slow poll intervals depend on response times, so they vary constantly. Changes up to this fraction are
- * ignored.
+ * Polling intervals depend on response times, so they vary constantly. Changes up to this fraction are not
+ * stored.
  */
 const INTERVAL_TOLERANCE = 0.5;
 
@@ -115,14 +118,20 @@ export function memberFact(
   };
 }
 
-/** The member's timeline entry. `status` is null if the reported status is stale. */
+/**
+ * Returns the member's current entry in the status timeline. `status` is null if the status reported by the
+ * cluster is stale.
+ */
 export function memberLaneOf(member: Member, frame: SnapshotFrame, nowMs: number): MemberLane {
   const lxd = reportedStatusOf(member, frame, nowMs);
   const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
   return { status: lxd.stale ? null : lxd.word, ours: state, ...(slow === true ? { slow } : {}) };
 }
 
-/** Keeps the previous count and last-seen time, so that a recurring warning produces no new fact. */
+/**
+ * Reuses the previous count and last-seen time, so that a recurring warning does not produce a new history
+ * record.
+ */
 export const warningFact = (warning: Warning, previous: Warning | undefined): Warning =>
   previous === undefined
     ? warning
@@ -242,7 +251,10 @@ export function hardwareFact(
   };
 }
 
-/** Cached because hardware has hundreds of parts and is encoded far more often than it is fetched. */
+/**
+ * Caches the hardware without its changing values. It has hundreds of entries and is encoded far more often
+ * than it is fetched.
+ */
 const staticHardwareCache = new WeakMap<Hardware, Hardware>();
 
 function cachedStaticHardware(hardware: Hardware): Hardware {

@@ -1,7 +1,7 @@
 /**
- * Fact kinds and names. Facts contain only values that rarely change. Values that change with every poll are
- * stored as samples, and the timestamp of regularly polled data is stored as `fresh`. The schemas are in
- * `stored/`.
+ * Defines the kinds and names of history records (see `Fact` in `store.ts`). Their schemas are in `stored/`.
+ * Records contain only values that rarely change. Values that change with every poll are stored as metric
+ * samples, and the timestamp of regularly polled data is stored as the constant `fresh`.
  */
 import type { Instance } from '../wire/instance.ts';
 

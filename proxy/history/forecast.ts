@@ -11,7 +11,10 @@ export type PlannedCluster = { members: number; poolsPerMember: number };
 
 const FIXED_METRICS = 9;
 
-/** Measured on one year of data for 50 members. Includes indexes and unused page space. */
+/**
+ * Average bytes per stored item, measured on one year of data for 50 members. Includes indexes and unused
+ * page space.
+ */
 const BYTES = { fact: 400, change: 280, occurrence: 520, point: 6.6, chunk: 110 };
 
 /** Rows per member per day, assumed until a full day has been recorded. */
@@ -43,8 +46,8 @@ export function forecast(
 }
 
 /**
- * A chunk is deleted only when its chunk in the next coarser tier has expired entirely, which adds up to one
- * day.
+ * Samples can outlive their retention by up to one day, because they are deleted only when the matching chunk
+ * of the next coarser tier has fully expired.
  */
 const bytesOfSeries = ({ stepMs, chunkMs }: Tier, retentionMs: number): number =>
   ((retentionMs + DAY_MS / 2) / stepMs) * BYTES.point + ((retentionMs + DAY_MS / 2) / chunkMs) * BYTES.chunk;
@@ -56,7 +59,10 @@ const recordedSeriesCount = ({ series, members }: StoreSize['clusters'][number])
 const plannedSeriesCount = ({ members, poolsPerMember }: PlannedCluster): number =>
   members * (FIXED_METRICS + poolsPerMember);
 
-/** The rate for all clusters combined, because row counts are per table. */
+/**
+ * Returns the rows added per day for all clusters combined, because the store counts rows per table and not
+ * per cluster.
+ */
 function rowsPerDay({ rows, clusters }: StoreSize, table: keyof typeof TYPICAL_ROWS): number {
   const members = sumOf(clusters.map((cluster) => cluster.members));
   const days = Math.max(0, ...clusters.map(({ firstMs, lastMs }) => (lastMs - firstMs) / DAY_MS));

@@ -6,7 +6,10 @@ import type { Fact } from './store.ts';
 import type { WatchFact } from './stored/cluster.ts';
 
 export type GapTracker = {
-  /** Processes the next snapshot. Returns the `watch` facts that start at or before its time. */
+  /**
+   * Processes the next snapshot. Returns the history records for data gaps that started or ended up to its
+   * time.
+   */
   observe(snapshot: ClusterSnapshot): Fact[];
   startGap(lastObservedMs: number, cause: DataGapCause): Fact[];
 };
@@ -18,10 +21,13 @@ export function createGapTracker(): GapTracker {
   let stateSinceMs = Number.NEGATIVE_INFINITY;
   let seenMs: number | null = null;
   let wokeMs = Number.NEGATIVE_INFINITY;
-  /** When the first poll of this run completed, successfully or not. */
+  /** When the first poll since startup completed, successfully or not. */
   let firstPollMs: number | null = null;
 
-  /** Keeps facts in time order, regardless of which check produced them. */
+  /**
+   * Records the start or end of a gap. The records stay in time order, regardless of which check produced
+   * them.
+   */
   const transition = (fromMs: number, next: WatchFact): Fact[] => {
     if (state !== null && JSON.stringify(state) === JSON.stringify(next)) return [];
     state = next;
@@ -43,15 +49,15 @@ export function createGapTracker(): GapTracker {
     if (list.status === 'pending') return [];
     firstPollMs ??= nowMs;
     if (isFresh(list, snapshot, nowMs)) {
-      // End the gap at this view's time, which all its facts share. An earlier end would make the data from
-      // before the gap look valid until now.
+      // End the gap at this snapshot's time, which all its history records share. An earlier end would make
+      // the data from before the gap look valid until now.
       return transition(nowMs, { state: 'watching' });
     }
     if (state?.state === 'watching') {
       return gapAfter(list.observedAtMs ?? nowMs, 'unanswered');
     }
-    // The first poll after waking up may still be in progress. Data from before this run's first poll is
-    // valid only until the end of the previous run.
+    // Wait before starting a gap, because the first poll after a system suspend may still be in progress.
+    // Data from before the first poll is valid only until the previous shutdown.
     const waited = nowMs - Math.max(watchedSinceMs, wokeMs) > staleAfterMs(snapshot);
     return waited ? transition(Math.max(firstPollMs, wokeMs), { state: 'blind', cause: 'unanswered' }) : [];
   };

@@ -18,15 +18,15 @@ export type RangeQuery = Omit<ListQuery, 'cluster'>;
 /** Reads the history of one cluster. Times are Unix milliseconds and must not be in the future. */
 export type HistoryReader = {
   /**
-   * The view has `seq` 0 and the last `MAX_CHANGES` changes and `MAX_EVENTS` events up to `atMs`. Before the
-   * first record, the cluster is empty.
+   * Returns the cluster as it was at `atMs`, with `seq` 0 and the latest changes and events up to that time.
+   * Before the start of the history, the cluster is empty.
    */
   view(atMs: number): ReadResult<{ view: ClusterView; moment: HistoryPoint }>;
   detail(member: string, atMs: number): ReadResult<MemberDetail | undefined>;
   hardware(member: string, atMs: number): ReadResult<HardwareResponse | undefined>;
   instances(member: string, atMs: number): ReadResult<InstancesResponse | undefined>;
   allInstances(atMs: number): ReadResult<InstancesResponse>;
-  /** The range ends at `atMs`. */
+  /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   trails(fromMs: number, toMs: number, nowMs: number, member?: string): ReadResult<StatusHistory | undefined>;
   changes(

@@ -21,8 +21,8 @@ const BATCH_SIZE = 500;
 export type TableRow = Record<string, unknown>;
 
 /**
- * Fails with `conflict` unless the target is new or empty. Errors in the input include the line number.
- * Returns the number of rows.
+ * Imports the lines and returns the number of rows. Fails with `conflict` unless the target is new or empty.
+ * Errors in the input include the line number.
  */
 export const importHistory = (location: StoreLocation, lines: AsyncIterable<string>): StoreResult<number> =>
   attempt(() =>

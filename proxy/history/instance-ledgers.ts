@@ -1,6 +1,6 @@
 /**
- * Tracks each member's instances as facts. There can be thousands, so they are compared only when a new list
- * has been fetched.
+ * Writes a history record for each instance that changed. There can be thousands, so they are compared only
+ * when a new list has been fetched.
  */
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';

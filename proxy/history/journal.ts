@@ -32,8 +32,8 @@ export type JournalDeps = {
   onWritten(atMs: number): void;
   onFailure(failure: StoreFailure): void;
   /**
-   * Called when the queue was discarded because it overflowed or the store was replaced. The caller must read
-   * the store again to learn its state.
+   * Called when the queue was discarded because it overflowed or the store was replaced. The caller must then
+   * reload the stored state.
    */
   onOverflow(): void;
 };
@@ -43,7 +43,7 @@ export type Journal = {
   add(atMs: number, entries: Partial<JournalEntries>): void;
   /** Sets the start of the history, even if records with earlier times exist. */
   setStart(atMs: number): void;
-  /** Sets the end of the previous run's history, or undefined if there is none. */
+  /** Sets the time at which the existing history ends, or undefined if there is no history. */
   resumeAfter(atMs: number | undefined): void;
   /** Resolves when the queue has been written or the write has failed. */
   flush(): Promise<void>;
@@ -101,7 +101,7 @@ export function createJournal(deps: JournalDeps): Journal {
       if (written.error.kind === 'forgotten') restart();
       return;
     }
-    // After an overflow, `batch` is null or a newer batch.
+    // If the queue overflowed during the write, `batch` is now null or a newer batch and must not be cleared.
     if (batch === next) batch = null;
     writtenMs = next.atMs;
     onWritten(next.atMs);

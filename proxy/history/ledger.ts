@@ -1,4 +1,4 @@
-/** Remembers the last written value of each fact of one kind, so that only changes are emitted. */
+/** Caches the last written value of each history record of one kind, so that only changes are written. */
 import { isDeepStrictEqual } from 'node:util';
 import type * as z from 'zod/mini';
 import type { Fact, Json } from './store.ts';
@@ -8,9 +8,9 @@ export type Ledger<T extends Json> = {
   kind: string;
   get(name: string): T | undefined;
   names(): string[];
-  /** Emits a fact if the value has changed. Returns true if it has. */
+  /** Emits a history record and returns true if the value has changed. */
   put(name: string, fromMs: number, value: T): boolean;
-  /** Emits a null fact, which marks the entity as deleted from `fromMs`. */
+  /** Emits a history record with a null value, which marks the entity as deleted from `fromMs`. */
   drop(name: string, fromMs: number): void;
   restore(fact: Fact): void;
   clear(): void;
@@ -21,7 +21,7 @@ export function createLedger<T extends Json>(
   schema: z.ZodMiniType<T>,
   emit: (fact: Fact) => void,
 ): Ledger<T> {
-  /** An undefined value means that the fact exists but failed to parse. */
+  /** An undefined value means that the stored record failed to parse. */
   const values = new Map<string, T | undefined>();
   return {
     kind,

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 
 export type StoreLocation = string | PostgresLocation;
 
-/** Contains a password and possibly a private key. Never log the whole object. */
+/**
+ * PostgreSQL connection settings. Never log the whole object, because it contains a password and possibly a
+ * private key.
+ */
 export type PostgresLocation = {
   /** A host name, an IP address or a Unix socket directory. */
   host: string;

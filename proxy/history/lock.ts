@@ -1,8 +1,8 @@
 /**
- * Ensures that only one process writes to a data directory. The operating system releases the lock however
- * the process exits. A PID file would survive a power failure, and containers reuse the same low PIDs. This
- * uses SQLite's locking, which works on every platform, on a file next to the history. The holder's PID is
- * stored in that file's header.
+ * Ensures that only one process writes to a data directory. It uses SQLite's portable locking on a file next
+ * to the history, and stores the holder's PID in that file's header. The operating system releases the lock
+ * however the process exits.
+ * A PID file would be unreliable, because it survives a power failure and containers reuse the same low PIDs.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,8 +35,8 @@ export function acquireLock(dataDir: string, pid: number): Result<Lock, LockErro
 }
 
 /**
- * Leaves a write transaction open, which blocks all other writers. The PID must be committed first, so the
- * loop retries if another process gets in between.
+ * Takes the lock by leaving a write transaction open, which blocks all other writers. The PID must be
+ * committed first, so the loop retries if another process writes its own PID in between.
  */
 function hold(file: Database.Database, pid: number): void {
   for (;;) {

@@ -19,7 +19,7 @@ const PAGE_SIZE = 1000;
  */
 const SECOND_PASS_AFTER_MS = 5000;
 
-/** The number of rows, which were identical in both databases as of `atMs`. */
+/** `rows` is the number of rows that were identical in both databases at `atMs`. */
 export type MoveResult = { rows: number; atMs: number };
 
 /** Fails with `conflict` unless the target is empty or contains only an unused copy from an earlier move. */

@@ -1,6 +1,6 @@
 /**
- * Converts cluster views to facts and events. Emits only changes, and skips data that the delta shows to be
- * unchanged.
+ * Converts cluster views to history records and events. Only changed values are emitted, and data that the
+ * delta shows to be unchanged is skipped.
  */
 import * as z from 'zod/mini';
 import { verdictOf } from '../domain/diff.ts';
@@ -40,8 +40,8 @@ export type MemberDataSource = {
 };
 
 /**
- * The longest delay before a poll finds a new warning. If LXD's first-seen time is within it, that time is
- * used as the start.
+ * The longest delay before a poll finds a new warning. If LXD first saw the warning within this time, LXD's
+ * timestamp is used as its start.
  */
 const WARNING_DELAY_MS = 120_000;
 const warningStartMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
@@ -50,8 +50,8 @@ const warningStartMs = ({ firstSeenAtMs }: Warning, nowMs: number): number =>
     : nowMs;
 
 /**
- * Minimum interval between `rings` facts. A slow poll that fails for only some members would otherwise change
- * status with every response.
+ * Minimum interval between history records of the polling status. A poll that fails for only some members
+ * would otherwise change status with every response.
  */
 const SLOW_POLL_FACT_INTERVAL_MS = 30_000;
 
@@ -59,8 +59,8 @@ export type NewRecords = { facts: Fact[]; occurrences: NewOccurrence[] };
 
 export type RecordWriter = {
   /**
-   * Loads the current facts from the store so that they are not written again. The next view is compared in
-   * full. `ended` lists the operations and actions whose end is already stored.
+   * Loads the current history records so that they are not written again, and makes the next view be compared
+   * in full. `ended` lists the operations and actions whose end is already stored.
    */
   restore(facts: readonly Fact[], ended?: readonly string[]): void;
   recordView(view: ClusterView, delta: Delta): NewRecords;
@@ -98,7 +98,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   let hasWarningList = false;
   let ringsAtMs = Number.NEGATIVE_INFINITY;
   /**
-   * The last recorded state of each member that can change through time alone, and so must be checked on
+   * The last recorded status of each member. It can become stale without any new data, so it is checked on
    * every view.
    */
   const lastSeen = new Map<string, MemberLane & { isFresh: boolean }>();
@@ -139,8 +139,8 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     }
   };
   /**
-   * No member list has been fetched in this run. Members from the previous run may still exist, so mark their
-   * status as unknown.
+   * Marks the status of all stored members as unknown. They may still exist, but no member list has been
+   * fetched since startup.
    */
   const markMembersUnknown = ({ observedAtMs: nowMs }: ClusterSnapshot): void => {
     for (const name of members.names()) lanes.put(memberLane(name), nowMs, { status: null, ours: 'unknown' });
@@ -159,7 +159,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     for (const warning of list) {
       const previous = warnings.get(warning.uuid);
       warnings.put(warning.uuid, nowMs, warningFact(warning, previous));
-      // Warnings in the first list started before recording did.
+      // Warnings in the first list get no start event, because they started before recording did.
       if (previous === undefined && hasWarningList)
         addEvent('began', warning, warningStartMs(warning, nowMs));
     }
@@ -203,7 +203,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       if (delta.operations !== null || isFirst) {
         occurrences.push(...operations.ended(snapshot.operations, snapshot.observedAtMs));
       }
-      // The first poll has not completed, so the view still shows data from the previous run.
+      // The first poll has not completed, so the view still shows data from before the restart.
       if (snapshot.parts.members.status === 'pending') {
         isFirst = true;
         return { facts: drainFacts(), occurrences };

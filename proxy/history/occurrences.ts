@@ -25,7 +25,7 @@ export const lifecycleOccurrences = ({ events }: Pick<Delta, 'events'>): NewOccu
   }));
 
 export type OperationTracker = {
-  /** Marks operations whose end an earlier run recorded. LXD may still list them. */
+  /** Marks operations whose end was stored before the last restart, because LXD may still list them. */
   recorded(ids: readonly string[]): void;
   /**
    * Returns the operations that have ended since the previous list. An operation that disappeared is returned
@@ -62,7 +62,10 @@ export function createOperationTracker(): OperationTracker {
   };
 }
 
-/** Returns each action once, when it has ended. Adds its id to `recorded`: a finished run may be listed for an hour. */
+/**
+ * The returned function emits one event for each action that has ended. It adds the ID to `recorded`, because
+ * a finished action may stay listed for an hour.
+ */
 export function createActionTracker(recorded: Set<string>): (runs: readonly ActionRun[]) => NewOccurrence[] {
   return (runs) => {
     const finished = runs.flatMap(({ state, endedAtMs, ...run }) =>

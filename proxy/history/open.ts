@@ -1,4 +1,4 @@
-/** Opens a SQLite or PostgreSQL history from outside the proxy that records it. */
+/** Opens a SQLite or PostgreSQL history for CLI commands, which run outside the proxy that records it. */
 import { ok } from '../result.ts';
 import type { StoreLocation, PostgresLocation } from './location.ts';
 import { openPostgres } from './postgres.ts';

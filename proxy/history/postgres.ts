@@ -25,14 +25,14 @@ export function openPostgres(location: PostgresLocation): HistoryStore {
       prepare: (client) => prepare(client, 'keep'),
     });
   const db = connect(POOL_SIZE);
-  /** A separate connection, so that recording never waits for reads. */
+  /** Recording uses a separate connection, so that it never waits for reads. */
   const recorder = connect(1);
   /** Batches are queued here, because waiting for a pool connection would time out. */
   let last = Promise.resolve();
   return createSqlStore(db, {
     bytes: () => bytesOf(db),
     exceeds: (maxBytes) => exceeds(db, maxBytes),
-    // PostgreSQL reuses free space.
+    // There is no need to shrink the database, because PostgreSQL reuses free space.
     shrink: () => false,
     reading: (work) => db.transaction().setAccessMode('read only').execute(work),
     recording({ run }, write) {

@@ -21,14 +21,16 @@ import type { UnreadableRow } from './stored/read.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { isUnrecordedGap } from '../domain/recording-gap.ts';
 
-/** Maximum age of a sample shown for a given time. The coarsest tier has 15 min steps. */
+/**
+ * Maximum age of a sample that is shown for a given time. It exceeds 15 min, the lowest stored resolution.
+ */
 const MAX_SAMPLE_AGE_MS = 20 * 60_000;
 /**
  * The recorder writes at least every 10 s. After this long without a write, the time since then counts as a
  * data gap.
  */
 const GAP_AFTER_MS = 30_000;
-/** Failed operations stay listed for 5 min. */
+/** How far back to search for finished operations. Failed operations stay listed for 5 min. */
 const ENDED_WITHIN_MS = 5 * 60_000;
 const MAX_RENAMES = 100;
 
@@ -143,8 +145,8 @@ export function createHistoryReader({
   };
 
   /**
-   * Calls `make` with the member's facts and the cluster-wide facts. Returns undefined if the member did not
-   * exist at `atMs`.
+   * Calls `make` with the history records of the member and of the cluster. Returns undefined if the member
+   * did not exist at `atMs`.
    */
   const readMember = <T>(
     member: string,
@@ -188,8 +190,8 @@ export function createHistoryReader({
       };
     });
   /**
-   * Adds the verdict sentence to the first known level, because no change within the range explains that
-   * level.
+   * Adds a summary sentence to the first known health level in the range, because the change that caused it
+   * lies before the range.
    */
   const withSentence = async (levels: StatusHistory['levels']): Promise<StatusHistory['levels']> => {
     const index = levels.findIndex(({ level }) => level !== 'unknown');

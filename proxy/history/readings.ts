@@ -4,7 +4,7 @@ import type { Sample } from './store.ts';
 
 export type Readings = {
   of(member: string, metric: FixedMetric): number | null;
-  /** Used bytes. */
+  /** Returns the pool's used space in bytes. */
   pool(member: string, pool: string): number | null;
 };
 

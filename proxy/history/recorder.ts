@@ -15,13 +15,14 @@ const TICK_MS = 1000;
 const FLUSH_TIMEOUT_MS = 500;
 const SAMPLE_FLUSH_INTERVAL_MS = 60_000;
 /**
- * Member details are checked in rotation: all members within this period, subject to the rate limit below.
+ * Members are checked for changed details in rotation. A full rotation takes this many seconds, unless
+ * `MAX_DETAIL_CHECKS_PER_S` slows it down.
  */
 const DETAIL_CYCLE_S = 10;
 const MAX_DETAIL_CHECKS_PER_S = 20;
 const READ_RETRY_MS = 5000;
 
-/** Short, because the read at startup has already failed. */
+/** The timeout is short because this read retries one that already failed at startup. */
 const READ_TIMEOUT_MS = 2000;
 
 export type RecorderDeps = {
@@ -72,12 +73,12 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const writer = createRecordWriter(memberData);
   const gaps = createGapTracker();
   let firstMs: number | null = null;
-  /** The start of the history that existed before this run. */
+  /** The start time of the history that already existed at startup. */
   let earlierMs: number | null = null;
   /**
-   * Set in the first run if the clock jumps forward by more than the recorded duration. The clock is then
-   * assumed to have been behind from the start, so the earlier timestamps are invalid. `firstMs` is the
-   * original start of the history.
+   * Set if the clock jumps forward by more than the length of a history that this process created. The clock
+   * is then assumed to have been behind from the start, so the earlier timestamps are invalid. `firstMs` is
+   * the original start of the history.
    */
   let behind: { byMs: number; firstMs: number } | null = null;
   let failure: StoreFailure | null = null;
@@ -86,14 +87,15 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   /** False while the state of the store is unknown. Observations cannot be written during that time. */
   let isSynced = false;
   /**
-   * Once true, the store may contain batches of this run, and a new recorder would reuse their sequence
-   * numbers.
+   * True once the store may contain batches from this recorder. A new recorder would then reuse their
+   * sequence numbers.
    */
   let hasSynced = false;
   let stopped = false;
   /**
-   * Changes that probes detected before this run's first member list. Their facts wait for that list, so the
-   * changes must wait too. Otherwise the next run could detect and report them again.
+   * Changes that probes detected before the first member list was fetched. They are written together with the
+   * member records, which need that list. Otherwise they could be detected and reported again after a
+   * restart.
    */
   let deferredChanges: RecordedChange[] = [];
 
@@ -101,8 +103,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   let latestMs = Number.NEGATIVE_INFINITY;
   let sampledAtMs = startedAtMs;
   /**
-   * History is looked up by time, so facts written while the clock was ahead would hide newer ones. All facts
-   * are therefore rewritten when the clock is set back, and again when it catches up.
+   * History is looked up by time, so records written while the clock was ahead would hide newer ones. All
+   * records are therefore rewritten when the clock is set back, and again when it catches up.
    */
   const handleClockChange = (nowMs: number): void => {
     const isBack = nowMs < lastMs;
@@ -111,7 +113,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     latestMs = Math.max(latestMs, nowMs);
     if (isBack || hasCaughtUp) writer.restore([]);
     if (!isBack) return;
-    // The old sampler would ignore samples until the clock had caught up.
+    // Replace the sampler, because the old one would ignore samples until the clock had caught up.
     sampler = createSampler();
     sampledAtMs = nowMs;
   };
@@ -160,7 +162,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     journal.resumeAfter(resumeState?.last.atMs);
     if (resumeState === null) return;
     const { last } = resumeState;
-    // Only if the clock was ahead. Otherwise no facts need rewriting.
+    // If the store has timestamps in the future, the clock was set back and the history records must be
+    // rewritten.
     if (resumeState.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, resumeState.latestMs];
     const before = last.atMs < startedAtMs;
     const gapFacts = before ? gaps.startGap(last.atMs, 'not-running') : [];

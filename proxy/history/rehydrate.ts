@@ -1,4 +1,6 @@
-/** Pure functions that rebuild snapshots and member details from stored facts and samples. */
+/**
+ * Pure functions that rebuild snapshots and member details from stored history records and metric samples.
+ */
 import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../wire/detail.ts';
 import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';
@@ -89,7 +91,7 @@ function memberPools(member: string, fact: PoolsFact | undefined, readings: Read
   );
 }
 
-/** A stored total is updated only when it changes by 0.1%. */
+/** Usage may slightly exceed the stored total, because a total is updated only when it changes by 0.1%. */
 const TOTAL_TOLERANCE = 1.001;
 
 /** Returns null for an impossible usage value, which older history may contain. */
@@ -184,7 +186,10 @@ const worstFirst = (a: ClusterSnapshot['warnings'][number], b: ClusterSnapshot['
   (b.lastSeenAtMs ?? 0) - (a.lastSeenAtMs ?? 0) ||
   a.uuid.localeCompare(b.uuid);
 
-/** A value is null if any of its metrics has no recent sample. `facts` must contain only this member. */
+/**
+ * Returns the member's details at a past time. A value is null if any of its metrics has no recent sample.
+ * `facts` must contain only this member's records.
+ */
 export function detailAt(
   member: string,
   facts: DecodedFacts,
@@ -234,7 +239,7 @@ function stateAt(
   };
 }
 
-/** `facts` must contain only this member. */
+/** `facts` must contain only this member's history records. */
 export function hardwareAt(
   member: string,
   facts: DecodedFacts,
@@ -251,8 +256,8 @@ export function hardwareAt(
 }
 
 /**
- * `facts` contains one member or all members. The presence of counts shows whether an instance list had been
- * fetched.
+ * Returns the instances at a past time, for one member or all members. The list is null if no instance counts
+ * are stored, because then it had not been fetched.
  */
 export function instancesAt(facts: DecodedFacts, time: PastTime): InstancesResponse {
   const value = facts.counts.size > 0 ? facts.instances.toSorted(compareInstances) : null;

@@ -4,9 +4,9 @@ import { memberOfLane, VIEW_KINDS, instanceKind } from './facts.ts';
 import type { Fact, HistoryStore, RecordedRange, StoreFailure } from './store.ts';
 
 /**
- * Null if the cluster has no history. `ended` lists the IDs of operations and actions whose end was recorded
- * recently and that may still be listed. `latestMs` is the latest timestamp ever written, which is after
- * `last.atMs` if the clock was ahead.
+ * The stored state from which recording resumes, or null if the cluster has no history.
+ * `latestMs` is the latest timestamp ever written, which is after `last.atMs` if the clock was ahead.
+ * `ended` has the IDs of recently finished operations and actions that may still be listed.
  */
 export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]; ended: string[] } | null;
 

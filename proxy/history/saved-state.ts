@@ -79,8 +79,8 @@ export async function readSavedState(
 }
 
 /**
- * The store sorts by time, but the view detects new entries by ID. The orders differ after the clock was set
- * back, and old entries would then be published and written again.
+ * Sort by ID, because the view detects new entries by ID while the store sorts by time. The two orders differ
+ * after the clock was set back, and old entries would then be published and written again.
  */
 const sortByIdDescending = <T extends { id: number }>(items: readonly T[]): T[] =>
   items.toSorted((a, b) => b.id - a.id);
@@ -95,9 +95,9 @@ export async function lastChangeId(store: HistoryStore, nowMs: number): Promise<
 }
 
 /**
- * Fills the empty snapshot `first` with the state from the end of the previous run. Every part is marked
+ * Fills the empty snapshot `first` with the last state stored before the restart. Every section is marked as
  * pending and keeps its last observation time, so it cannot be mistaken for live data. `samples` supplies the
- * earlier latencies, as a baseline for detecting slow members.
+ * baseline latencies for detecting slow members.
  */
 export function restoreSnapshot(
   first: ClusterSnapshot,

@@ -3,8 +3,8 @@ import type { Series, SeriesRange } from '../wire/series.ts';
 import type { SampleRow } from './store.ts';
 
 /**
- * The hour and day ranges use the same steps as the live series. The week and month ranges align with the
- * stored steps.
+ * The resolution of each chart range. The hour and day ranges match the live charts, and the week and month
+ * ranges align with the stored samples.
  */
 const RANGES = {
   hour: { stepMs: 10_000, length: 360 },

@@ -1,4 +1,4 @@
-/** Builds the status history of a time range from `lane` and `watch` facts. */
+/** Builds the status timeline of a time range from the stored status changes and data gaps. */
 import type { DataGap } from '../wire/history-point.ts';
 import type { StatusSpan, StatusHistory } from '../wire/series.ts';
 import { LEADER_LANE, VERDICT_LANE, memberOfLane } from './facts.ts';
@@ -11,8 +11,8 @@ import { type UnreadableRow, readRow } from './stored/read.ts';
 type Range = { fromMs: number; toMs: number };
 
 /**
- * Returns the data gaps described by `watch` facts. The last gap may be open. An unreadable fact counts as a
- * gap.
+ * Returns the data gaps described by the history records of kind `watch`. The last gap may have no end. An
+ * unreadable record counts as a gap.
  */
 export function dataGapsOf(facts: readonly Fact[], unreadable: UnreadableRow[]): DataGap[] {
   const gaps: DataGap[] = [];
@@ -72,15 +72,18 @@ export function overlayGaps<T extends Interval>(
 export type MemberRename = { atMs: number; before: string; after: string };
 
 export type StatusHistoryInput = {
-  /** The `lane` and `watch` facts, as returned by `HistoryStore.over`. */
+  /**
+   * The history records of status changes (kind `lane`) and data gaps (kind `watch`), as returned by
+   * `HistoryStore.over`.
+   */
   facts: readonly Fact[];
-  /** Oldest first. */
+  /** Member renames, oldest first. */
   renamings: readonly MemberRename[];
   blind: readonly DataGap[];
   firstMs: number | null;
   range: Range;
   nowMs: number;
-  /** Collects the facts that fail to parse. Their intervals are shown as unknown. */
+  /** Collects the history records that fail to parse. Their intervals are shown as unknown. */
   unreadable: UnreadableRow[];
 };
 
@@ -151,8 +154,8 @@ function spanOf(fact: Fact, unreadable: UnreadableRow[]): StatusSpan {
 }
 
 /**
- * Moves a renamed member's history to its new name, even if the old name is reused later. The lane of an old
- * name that is not reused is removed. Simultaneous renames may swap names.
+ * Moves a renamed member's history to its new name. The timeline row of the old name is removed unless
+ * another member uses that name later. Simultaneous renames may swap names.
  */
 function applyRenames(
   members: Map<string, StatusSpan[]>,

@@ -1,6 +1,6 @@
 /**
  * Helpers that return the previously stored value when a polled value has not changed significantly, so that
- * no new fact is written.
+ * no new history record is written.
  */
 import type { Failure, PartState } from '../wire/snapshot.ts';
 import { stripNumbers } from '../domain/strip-numbers.ts';
@@ -26,8 +26,8 @@ export const dated = (observedAtMs: number | null, fresh: boolean): ObservedTime
   fresh ? 'fresh' : observedAtMs;
 
 /**
- * Only a successful part is stored as `fresh`. A failing part keeps its timestamp even if its value is still
- * recent.
+ * Converts a fetch status for storage. Its timestamp is replaced with `fresh` only after a success. After a
+ * failure the real timestamp is stored, even if the value is still recent.
  */
 export const steadyPart = (
   previous: SteadyPart | undefined,

@@ -19,8 +19,8 @@ import type { UnreadableRow } from './stored/read.ts';
  * - `newer`: a later version of Rollcall created the store.
  * - `conflict`: an edit is based on an outdated revision.
  * - `elsewhere`: another proxy is recording to the same store.
- * - `forgotten`: this run's earlier batches are missing, for example because the file was deleted. The run
- * must restart at `seq` 1 and write all current facts again.
+ * - `forgotten`: the writer's earlier batches are missing, for example because the file was deleted. It must
+ * restart at `seq` 1 and write the full current state again.
  */
 export type StoreFailureKind =
   | 'disk-full'
@@ -41,8 +41,8 @@ export type StoreResult<T> = Promise<Result<T, StoreFailure>>;
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /**
- * A value that is valid from `fromMs` until the next fact with the same kind and name. A null value means
- * that the entity was deleted. See `facts.ts` for the kinds and `stored/` for their schemas.
+ * A history record: a value that is valid from `fromMs` until the next record with the same kind and name. A
+ * null value means that the entity was deleted. See `facts.ts` for the kinds and `stored/` for their schemas.
  */
 export type Fact = { kind: string; name: string; fromMs: number; value: Json };
 
@@ -69,16 +69,19 @@ export type NewOccurrence = StoredOccurrence extends infer One
  */
 export type Batch = {
   cluster: string;
-  /** Identifies the run of the proxy. `seq` increases by one per batch within a run. */
+  /** Identifies one period of recording by one proxy. Within a run, `seq` increases by one per batch. */
   run: string;
   seq: number;
   /** The history is complete up to this time. */
   atMs: number;
-  /** Overrides the start of the history. Older records were timestamped by a clock that was behind. */
+  /**
+   * Overrides the start time of the history, because older records were timestamped by a clock that was
+   * behind.
+   */
   beginsMs?: number | undefined;
   /**
-   * In a run's first batch, the `atMs` of the last stored batch that the run read. Undefined if there was
-   * none.
+   * Set only in the first batch of a run: the time at which the existing history ended. Undefined if there
+   * was no history.
    */
   afterMs?: number | undefined;
   facts: readonly Fact[];
@@ -89,17 +92,17 @@ export type Batch = {
 
 export type RecordedRange = {
   firstMs: number;
-  /** `atMs` of the last batch. */
+  /** The time up to which the history is complete, taken from the last batch. */
   atMs: number;
 };
 
 export type ListQuery = {
   cluster: string;
   fromMs: number;
-  /** Exclusive. */
+  /** The end of the range, exclusive. */
   toMs: number;
   member?: string | undefined;
-  /** Case-insensitive search in the displayed text. */
+  /** Text to search for in the displayed description, ignoring case. */
   text?: string | undefined;
   limit: number;
   /** The `next` value of the previous page. An invalid cursor fails with `not-found`. */
@@ -136,7 +139,7 @@ export type StoredToken = Display & { role: Role | null; expiresAtMs: number | n
  */
 export type StoredRecord = { kind: string; id: string; atMs: number; untilMs: number | null; body: Json };
 
-/** The rollup of one step, in the integer units of `METRICS`. */
+/** The aggregated samples of one time step, in the integer units of `METRICS`. */
 export type SampleRow = Sample;
 
 export type SamplesQuery = {
@@ -145,13 +148,18 @@ export type SamplesQuery = {
   metrics?: readonly string[] | undefined;
   fromMs: number;
   toMs: number;
-  /** A multiple of 10 s. Steps are aligned to the Unix epoch. */
+  /**
+   * The time between returned samples, which must be a multiple of 10 s. Steps are aligned to the Unix epoch.
+   */
   stepMs: number;
 };
 
 export type Retention = {
   changesMs: number;
-  /** Retention of the 10 s, 1 min and 15 min tiers. */
+  /**
+   * How long samples are kept at 10 s resolution. The next two fields apply to the 1 min and 15 min
+   * resolutions.
+   */
   rawMs: number;
   minuteMs: number;
   quarterMs: number;
@@ -160,7 +168,7 @@ export type Retention = {
 };
 
 export type StoreSize = {
-  /** Includes auxiliary files such as the write-ahead log. */
+  /** The size on disk, including auxiliary files such as the write-ahead log. */
   bytes: number;
   rows: Readonly<Record<string, number>>;
   clusters: { cluster: string; members: number; firstMs: number; lastMs: number; series: number }[];
@@ -170,13 +178,13 @@ export type HistoryStore = {
   write(batch: Batch): StoreResult<void>;
   /** Null if the cluster has no history. */
   last(cluster: string): StoreResult<RecordedRange | null>;
-  /** Returns 0 if there are no changes. */
+  /** Returns the highest stored change ID, or 0 if there are no changes. */
   lastChangeId(): StoreResult<number>;
-  /** Returns the facts that are valid at `atMs`, excluding null facts. */
+  /** Returns the history records that are valid at `atMs`, excluding deleted entities. */
   at(cluster: string, kinds: readonly string[], atMs: number): StoreResult<Fact[]>;
   /**
-   * Returns `at(fromMs)` plus all facts that start before `toMs`, including null facts. Sorted by kind, name
-   * and time.
+   * Returns the history records that are valid at `fromMs` or start before `toMs`, including deletions within
+   * the range. They are sorted by kind, name and time.
    */
   over(cluster: string, kinds: readonly string[], fromMs: number, toMs: number): StoreResult<Fact[]>;
   changes(
@@ -188,8 +196,8 @@ export type HistoryStore = {
   /** Returns the operations that had started by `atMs` and ended within the following day. */
   operationsUnderWay(cluster: string, atMs: number): StoreResult<ParsedRows<Occurrence>>;
   /**
-   * Returns samples in steps of `stepMs`, sorted by member, metric and time. Prefers a tier that covers the
-   * whole range.
+   * Returns samples in steps of `stepMs`, sorted by member, metric and time. Prefers a stored resolution that
+   * covers the whole range.
    */
   samples(query: SamplesQuery): StoreResult<SampleRow[]>;
   /** Returns the last sample of each metric at `atMs`, if it is at most `withinMs` old. */
@@ -209,17 +217,17 @@ export type HistoryStore = {
   /** Newest first. */
   audit(query: AuditQuery): StoreResult<Page<AuditEntry>>;
   addAudit(entry: Omit<AuditEntry, 'id'>): StoreResult<void>;
-  /** Replaces an earlier revocation for the same subject. */
+  /** Stores a session revocation, replacing any earlier one for the same session or user. */
   addEnding(ending: SessionRevocation): StoreResult<void>;
   endings(): StoreResult<SessionRevocation[]>;
-  /** In creation order. */
+  /** Returns the tokens in creation order. */
   tokens(): StoreResult<StoredToken[]>;
   /**
    * Inserts or updates a token. A revoked token stays revoked. Also deletes tokens that were revoked or
    * expired before `forgetBeforeMs`.
    */
   putToken(token: StoredToken, forgetBeforeMs: number): StoreResult<void>;
-  /** Sorted by `atMs`. */
+  /** Returns the records, sorted by `atMs`. */
   records(): StoreResult<StoredRecord[]>;
   /** Atomically inserts or updates the records by kind and ID, and deletes expired records. */
   putRecords(records: readonly StoredRecord[], nowMs: number): StoreResult<void>;

@@ -3,7 +3,7 @@ import { CLOCK_JUMP_MS, steadyMs } from '../steady-clock.ts';
 import type { HistoryStore, Retention } from './store.ts';
 
 const INTERVAL_MS = 60_000;
-/** A pause between steps lets reads and writes through. */
+/** Pausing between maintenance steps lets other reads and writes run. */
 const PAUSE_MS = 50;
 /**
  * Data expires only after the clock has run this long without a jump, because a clock that is ahead would

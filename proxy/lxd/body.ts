@@ -1,12 +1,15 @@
 /** Assembles a response body from chunks. */
 
-/** A plain object without closures, because hundreds are created per second. */
+/**
+ * The state of a partly received body. It is a plain object without closures, because hundreds are created
+ * per second.
+ */
 export type BodyBuffer = {
   /** The expected body, usually that of the previous response. */
   likely: Buffer;
   /**
-   * Length of the prefix that matches `likely`. It is not copied, because most responses equal the previous
-   * one.
+   * The number of leading bytes that match the expected body, `likely`. They are not copied, because most
+   * responses equal the previous one.
    */
   sameBytes: number;
   /** The chunks after the matching prefix. */
@@ -21,7 +24,7 @@ export const createBodyBuffer = (likely: Buffer = EMPTY): BodyBuffer => ({
   pieces: [],
 });
 
-/** The caller may overwrite `piece` afterwards. */
+/** Appends a chunk to the body. The caller may overwrite `piece` afterwards. */
 export function addPiece(body: BodyBuffer, piece: Buffer): void {
   const { likely, sameBytes, pieces } = body;
   const end = sameBytes + piece.length;
@@ -30,7 +33,9 @@ export function addPiece(body: BodyBuffer, piece: Buffer): void {
   else pieces.push(Buffer.from(piece));
 }
 
-/** Returns the `likely` buffer itself if the body equals it. */
+/**
+ * Returns the complete body. If it equals the expected body, the `likely` buffer is returned without copying.
+ */
 export function bytesOf({ likely, sameBytes, pieces }: BodyBuffer): Buffer {
   const [first] = pieces;
   if (first === undefined && sameBytes === likely.length) return likely;

@@ -1,6 +1,6 @@
 /**
  * HTTP client for one cluster. It authenticates with the client certificate and connects only to servers that
- * match the pin.
+ * present the pinned certificate.
  */
 import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
@@ -19,12 +19,17 @@ import {
 import { toFailure } from './failure.ts';
 import type { PinnedConnectorOptions, PinnedIdentity, PresentedCertificate } from './pinned-connector.ts';
 
-/** Shorter than every request deadline, to distinguish a hanging handshake from a missing response. */
+/**
+ * This timeout is shorter than every request deadline, so that a hanging handshake can be distinguished from
+ * a missing response.
+ */
 const CONNECT_TIMEOUT_MS = 1500;
 const SEND_DEADLINE_MS = 30_000;
 
 export type GetOptions = ExchangeOptions & {
-  /** Omits the client certificate. The server's pin is still checked. */
+  /**
+   * Omits the client certificate. The server's certificate is still checked against the pinned fingerprint.
+   */
   anonymous?: boolean;
 };
 
@@ -58,7 +63,9 @@ export type LxdClient = {
   pin(): string;
   /** SHA-256 fingerprint of the client certificate, in lowercase hex. */
   clientFingerprint(): string;
-  /** By origin, the certificates that did not match the pin on the last connection. */
+  /**
+   * Returns the certificate of each origin that did not match the pinned fingerprint on its last connection.
+   */
   pinMismatches(): ReadonlyMap<string, PresentedCertificate>;
   /**
    * Opens a new connection and returns the fingerprint that the server presents now, or null if it presents

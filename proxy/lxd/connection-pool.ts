@@ -6,7 +6,10 @@ import type { TLSSocket } from 'node:tls';
 import { ConnectionError } from './failure.ts';
 import { type PinnedConnector, type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
-/** Per server. High enough that blocked list requests leave a connection for the probe. */
+/**
+ * Maximum connections per server. The limit is high enough that blocked member list requests leave one free
+ * for the probe.
+ */
 const MAX_CONNECTIONS = 9;
 /**
  * Servers close idle connections after 30 s. Closing first avoids sending a request on a connection that the
@@ -18,7 +21,7 @@ const IDLE_TIMEOUT_MS = 25_000;
 export type Borrower = {
   /** `host` is the value for the `Host` header. */
   onConnected(socket: TLSSocket, host: string): void;
-  /** The buffer is overwritten after this call returns. */
+  /** Receives response data. The buffer is overwritten after this call returns. */
   onBytes(bytes: Buffer): void;
   /** The connection ended or could not be opened. `error` is null if the server closed it. */
   onEnded(error: Error | null): void;
@@ -26,11 +29,11 @@ export type Borrower = {
 
 export type ConnectionPool = {
   connector: PinnedConnector;
-  /** May call the borrower synchronously. */
+  /** Requests a connection for `borrower`, whose callbacks may be called synchronously. */
   acquire(origin: string, borrower: Borrower): void;
   /**
-   * Stops all calls to the borrower. `isClean` means that the response is complete and the connection can be
-   * reused.
+   * Returns the connection to the pool and stops all callbacks to `borrower`. `isClean` means that the
+   * response is complete, so the connection can be reused.
    */
   release(origin: string, borrower: Borrower, isClean: boolean): void;
   /** Closes all connections and rejects further requests. */
@@ -95,7 +98,7 @@ export function createConnectionPool(options: PinnedConnectorOptions): Connectio
       else connection.borrower?.onConnected(socket, server.url.host);
     });
   };
-  /** Returns false if the borrower must wait. */
+  /** Assigns a connection to the request. Returns false if the request must wait for one. */
   const serve = (server: Server, borrower: Borrower): boolean => {
     const { connections, url } = server;
     const free = connections.find(isReady) ?? connections.find(isConnectingUnclaimed);

@@ -1,15 +1,15 @@
 /** Tracks the endpoints of a cluster, the order in which to try them, and the address of each member. */
 import type { Member } from '../wire/snapshot.ts';
 
-/** Exceeds any cluster's size, and bounds memory use when members are replaced often. */
+/** This limit exceeds any cluster's size, and bounds memory use when members are replaced often. */
 const MAX_LEARNED = 4096;
 
 export type ListedMember = Pick<Member, 'server_name' | 'url'>;
 
 export type Endpoints = {
   /**
-   * Returns the last responding origin first, then configured ones, then discovered ones. Silent origins
-   * would each cost a connect timeout, so they are omitted unless no other remains.
+   * Returns the last responding origin first, then configured ones, then discovered ones. The unresponsive
+   * origins in `silent` would each cost a connect timeout, so they are omitted unless no other remains.
    */
   order(silent: ReadonlySet<string>): string[];
   /** Adds member URLs and returns true if any was new. Non-HTTPS URLs are ignored. */
@@ -19,8 +19,8 @@ export type Endpoints = {
   configured(): string[];
   markResponding(origin: string): void;
   /**
-   * Returns a member's configured address, else its discovered address, else its listed one. Null if the
-   * listed address is unusable.
+   * Returns the origin at which to contact a member: its configured address, a discovered one, or the one in
+   * the member list, in that order. Null if the listed address is unusable.
    */
   originFor(member: ListedMember): string | null;
   /** Returns true if the configuration sets the member's address. */
@@ -53,7 +53,10 @@ export function createEndpoints(
   cached: readonly string[],
   members: ReadonlyMap<string, string> = new Map(),
 ): Endpoints {
-  /** By member name. The listed URL is stored too, to recognize the member after a rename. */
+  /**
+   * Discovered addresses by member name. The listed URL is stored too, to recognize the member after a
+   * rename.
+   */
   const found = new Map<string, { url: string; origin: string }>();
   const known = new Set<string>();
   const learned = new Set<string>();

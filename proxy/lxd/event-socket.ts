@@ -5,7 +5,7 @@ import { WebSocket } from 'ws';
 import { USER_AGENT } from '../version.ts';
 import { type PinnedConnectorOptions, pinnedConnector } from './pinned-connector.ts';
 
-/** Far larger than any event that Rollcall uses. */
+/** This limit is far larger than any event that Rollcall uses. */
 const MAX_MESSAGE_BYTES = 1024 * 1024;
 
 export type EventSocket = {

@@ -20,16 +20,16 @@ export type LxdRequest = {
   method: 'GET' | WriteMethod;
   path: string;
   json?: object | null;
-  /** Sent as `If-Match`. */
+  /** The ETag to send in the `If-Match` header. */
   etag?: string | null;
 };
 
 export type ExchangeOptions = {
   deadlineMs: number;
-  /** The request does not keep the process alive, so a long deadline cannot delay a shutdown. */
+  /** If true, the request does not keep the process alive, so a long deadline cannot delay a shutdown. */
   unref?: boolean;
   signal?: AbortSignal;
-  /** A larger body fails with kind `garbage`. Defaults to 32 MiB. */
+  /** Maximum body size, 32 MiB by default. A larger body fails as a malformed response (kind `garbage`). */
   maxBytes?: number;
   /** Creates a filter that strips unused data from the body as it arrives. */
   shortener?: () => Shortener;
@@ -39,10 +39,13 @@ export type ExchangeOptions = {
 
 export type LxdResponse = ResponseHead & { body: Buffer; ms: number };
 
-/** Other characters could end the request line and inject headers. */
+/** The characters allowed in a path. Others could end the request line and inject headers. */
 const PATH = /^\/[!-~\u0080-\u00ff]*$/;
 
-/** Any HTTP status is a successful result. Always settles by the deadline. */
+/**
+ * Sends the request. A response with any HTTP status is a successful result, and the promise always settles
+ * by the deadline.
+ */
 export function exchange(
   connections: ConnectionPool,
   origin: string,
@@ -71,7 +74,8 @@ export function exchange(
   const onAbort = (): void => fail('timeout', 'request canceled');
   const onBody = (piece: Buffer): void => {
     bodyBytes += piece.length;
-    // The shortener gets a copy, because it retains incomplete entries and `piece` is overwritten.
+    // Pass a copy to `shorten`, because it retains incomplete entries and `piece` is overwritten by the next
+    // read.
     addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
   };
   const borrower: Borrower = {

@@ -18,7 +18,7 @@ const KIND_OF_CODE: ReadonlyMap<string, FailureKind> = new Map([
   ['EADDRNOTAVAIL', 'unreachable'],
   ['ENETDOWN', 'unreachable'],
   ['EHOSTDOWN', 'unreachable'],
-  // Blocked by a local firewall rule or route.
+  // These two codes mean that a local firewall rule or route blocked the connection.
   ['EACCES', 'unreachable'],
   ['EPERM', 'unreachable'],
   ['ETIMEDOUT', 'timeout'],
@@ -44,9 +44,9 @@ export function toFailure(error: unknown): Failure {
 }
 
 /**
- * Failure kinds by priority. Those that need operator action come before those that another member could
- * compensate for. `not-clustered` is last because it may come from a removed member while the real members
- * are down.
+ * Failure kinds, most relevant first. Failures that need operator action come before those that trying
+ * another member can fix. `not-clustered` is last because it may come from a removed member while the real
+ * members are down.
  */
 const PRIORITY: readonly FailureKind[] = [
   'pin-mismatch',

@@ -15,7 +15,7 @@ import { type ServerInfo, fetchServer } from './read/cluster.ts';
 /** Forwarding through another member takes milliseconds. A frozen member never responds. */
 const FORWARDED_TIMEOUT_MS = 3000;
 const DIRECT_TIMEOUT_MS = 2000;
-/** The addresses are tried in parallel. */
+/** Maximum number of addresses to try. They are tried in parallel. */
 const MAX_ADDRESSES = 16;
 
 export type MemberSearchResult = {
@@ -29,7 +29,7 @@ export type MemberSearchResult = {
 };
 
 export type MemberSearchOptions = {
-  /** Servers of the cluster, best first. */
+  /** The cluster servers that can forward a request to the member, in order of preference. */
   via: readonly string[];
   /**
    * Returns fallback addresses, such as endpoints that report the member's name. Called only if its own

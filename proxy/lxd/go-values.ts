@@ -3,8 +3,9 @@
  * value into a message.
  */
 const GO_VALUES = [
-  // `api.Instance{...}`, `[]string{...}`, `{...}`, `map[...]`. One pattern, so that an outer value is removed
-  // together with its type name. Braces followed by a quote are JSON and are left in place.
+  // Matches `api.Instance{...}`, `[]string{...}`, `{...}` and `map[...]`. They share one pattern so that an
+  // outer value is removed together with its type name. Braces followed by a quote are JSON and are left in
+  // place.
   /\s*&?(?:(?:(?:\[\]|map\[\w+\])[\w.*]+|[a-z]\w*\.[A-Z]\w*)\{[^{}]*\}|\{(?!\s*")[^{}]*\}|map\[[^[\]"]*\])/g,
   /\s*%!\w?\([^()]*\)/g,
   /\s*\(?\b0x[0-9a-f]{8,}\b\)?/g,

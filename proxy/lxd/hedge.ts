@@ -14,11 +14,11 @@ export type HedgeOptions = {
   /** Deadline for all attempts together. */
   deadlineMs: number;
   /**
-   * At this limit, a new attempt replaces the second oldest. The oldest continues so that a slow response or
-   * the server's own error can still arrive.
+   * Maximum concurrent attempts. At this limit, a new attempt replaces the second oldest. The oldest
+   * continues so that a slow response or the server's own error can still arrive.
    */
   maxInFlight: number;
-  /** Called once, when the first hedged attempt is due. */
+  /** Called once, when the first attempt has not responded within `hedgeAfterMs`. */
   onWaiting?: () => void;
   signal?: AbortSignal;
   clock?: Clock;

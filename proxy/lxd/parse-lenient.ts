@@ -46,7 +46,7 @@ function existingPrefix(value: unknown, path: Path): Path {
   return path;
 }
 
-/** A copy without the parts at these paths. */
+/** Returns a copy of `value` without the entries at these paths. */
 function without(value: unknown, paths: readonly Path[]): unknown {
   const byKey = Map.groupBy(paths, ([key]) => key);
   const rest = entriesOf(value).flatMap(([key, part]): [string, unknown][] => {

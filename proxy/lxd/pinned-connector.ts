@@ -19,7 +19,7 @@ export type PinnedIdentity = {
 };
 
 export type PresentedCertificate = {
-  /** `https://host:port` */
+  /** The server's origin, in the form `https://host:port`. */
   origin: string;
   /** SHA-256 of the DER-encoded certificate, in lowercase hex. */
   fingerprint: string;
@@ -28,11 +28,11 @@ export type PresentedCertificate = {
 };
 
 export type PinnedConnectorOptions = {
-  /** Called for each new connection. */
+  /** Returns the client certificate and pinned fingerprint. It is called for each new connection. */
   identity(): PinnedIdentity;
   /** Omits the client certificate. */
   anonymous?: boolean;
-  /** Covers both the TCP and TLS handshakes. */
+  /** Timeout for the TCP and TLS handshakes together. */
   timeoutMs: number;
   /** Called for every presented certificate, even if it does not match the pin. */
   onServerCertificate?: (presented: PresentedCertificate) => void;
@@ -64,25 +64,25 @@ type PendingConnection = {
   startedMs: number;
   /** Resolves to null if the pin matched. */
   outcome: Promise<Error | null>;
-  /** Destroys the socket if no caller reuses the attempt. */
+  /** The timer that destroys the socket if no caller reuses this unfinished handshake. */
   end?: NodeJS.Timeout;
 };
 
 /** Maximum age of an unfinished handshake. */
 const MAX_HANDSHAKE_MS = 15_000;
-/** Shared by all connections. Its size is that of one TLS record. */
+/** All connections share this read buffer, which has the size of one TLS record. */
 const READ_BUFFER = Buffer.allocUnsafeSlow(16 * 1024);
 
 /**
- * Returns a socket only after the pin matched, so no request reaches another server. The timeout covers TLS
- * handshakes that a frozen member never finishes.
+ * Creates a connector that returns a socket only if the server presents the pinned certificate, so no request
+ * reaches another server. Its timeout also covers TLS handshakes that a frozen member never finishes.
  */
 export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnector {
   const { timeoutMs, onBytes, onServerCertificate = () => {} } = options;
   const connections = new Set<TLSSocket>();
   /**
-   * Timed-out TLS handshakes by address. The next caller continues them, because under the load of 1,000
-   * handshakes none would finish if each retry started over.
+   * TLS handshakes that timed out, by address. The next caller resumes waiting for them, because with 1,000
+   * concurrent handshakes none would finish if each retry started over.
    */
   const unfinished = new Map<string, PendingConnection>();
   /** Connections with the same certificate share one context, which saves 30 kB per member. */
@@ -156,7 +156,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     try {
       attempt = takeUnfinished(hostPort) ?? startAttempt(address);
     } catch (error) {
-      // For example, the client key is invalid.
+      // Creating the socket can throw, for example if the client key is invalid.
       queueMicrotask(() => callback(error instanceof Error ? error : new Error(String(error)), null));
       return;
     }

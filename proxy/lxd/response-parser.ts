@@ -11,7 +11,7 @@ export type ResponseHead = {
 type BodyState = 'sized' | 'chunk' | 'until-closed';
 type LineState = 'status' | 'header' | 'chunk-size' | 'chunk-end' | 'trailer';
 
-/** A plain object without closures, because hundreds are created per second. */
+/** The parser state. It is a plain object without closures, because hundreds are created per second. */
 export type ResponseParser = ResponseHead & {
   next: BodyState | LineState | 'nothing';
   /** True if the connection can be reused for another request. */
@@ -25,7 +25,7 @@ export type ResponseParser = ResponseHead & {
   lineBytes: number;
 };
 
-/** LXD's headers total a few hundred bytes. */
+/** This limit is generous, because LXD's headers total only a few hundred bytes. */
 const MAX_LINE_BYTES = 16 * 1024;
 const LINE_FEED = 0x0a;
 const VERSION = 'HTTP/1.';
@@ -156,7 +156,7 @@ function beginBody(parser: ResponseParser): string | null {
   const { status, isChunked, remaining, lineBytes } = parser;
   if (status === 101) return 'unexpected protocol switch';
   if (isChunked && remaining !== null) return 'both Content-Length and Transfer-Encoding are set';
-  // The final response follows a 1xx response.
+  // Skip a 1xx response, because the final response follows it.
   if (status < 200) Object.assign(parser, createResponseParser(), { lineBytes });
   else if (status === 204 || status === 304 || remaining === 0) parser.next = 'nothing';
   else if (isChunked) parser.next = 'chunk-size';

@@ -3,7 +3,9 @@
  * take hundreds of megabytes.
  */
 
-/** Call it with each chunk in order. Returns the shortened output for that chunk. */
+/**
+ * A streaming filter that receives each chunk of the body in order and returns the shortened output for it.
+ */
 export type Shortener = (piece: Buffer) => Buffer;
 
 const [QUOTE, ESCAPE, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buffer.from('"\\{}[]');

@@ -8,8 +8,9 @@ export type Claims = {
   /** Acquires all of the claims. On failure, releases those that this call acquired. */
   claimAll(names: readonly string[]): Promise<boolean>;
   /**
-   * Check this before continuing, because the claim can expire while the process is frozen. A disconnected
-   * proxy cannot write anyway.
+   * Returns true while this proxy holds the claim. Check it before each step, because a claim can expire
+   * while the process is frozen. It may stay true without a database connection, but the proxy then cannot
+   * write anyway.
    */
   has(name: string): boolean;
   release(name: string): void;

@@ -9,7 +9,10 @@ import { attempt } from '../history/sql/store-error.ts';
 import type { StoreResult } from '../history/store.ts';
 import { type LeaseHolder, LEASE_MS } from './lease.ts';
 
-/** `body` is JSON. A higher `number` is newer. */
+/**
+ * One section of a cluster's current state, shared between proxies. `body` is JSON, and a higher `number`
+ * means a later write.
+ */
 export type LivePart = { cluster: string; part: string; number: number; body: string };
 
 export type PeerDatabase = {
@@ -26,16 +29,17 @@ export type PeerDatabase = {
   /** Deletes the lease's row. */
   drop(name: string, holder: string): StoreResult<void>;
   /**
-   * Writes the parts if `run` still holds the polling lease. `replaceAll` deletes all existing parts first.
+   * Writes sections of the shared cluster state if `run` still holds the polling lease. `replaceAll` deletes
+   * all existing sections first.
    */
   write(run: string, parts: readonly Omit<LivePart, 'number'>[], replaceAll: boolean): StoreResult<void>;
-  /** Returns the parts with a number above `after`, in order. */
+  /** Returns the sections of the shared cluster state whose `number` is above `after`, oldest first. */
   read(after: number): StoreResult<LivePart[]>;
   /** Records that this proxy is alive. `run` is null if another proxy is polling. */
   register(proxy: { id: string; name: string; run: string | null; nowMs: number }): StoreResult<void>;
   sessionKeys: {
     read(): StoreResult<SessionKey[]>;
-    /** Also deletes keys older than `maxAgeMs`. */
+    /** Stores the key, and deletes keys older than `maxAgeMs`. */
     add(key: SessionKey, maxAgeMs: number): StoreResult<void>;
   };
   close(): Promise<void>;
@@ -43,7 +47,7 @@ export type PeerDatabase = {
 
 type SessionKey = { id: string; key: Buffer };
 
-/** Query timeout. By then the lease has expired anyway. */
+/** Queries time out shortly after a lease would have expired, because waiting longer is pointless. */
 const TIMEOUT_MS = LEASE_MS + 1000;
 const UNTIL = sql`clock_timestamp() + make_interval(secs => ${sql.lit(LEASE_MS / 1000)})`;
 /** A proxy that cannot write history must not hold a lease and block the others. */

@@ -6,16 +6,17 @@
 import type { StoreResult } from '../history/store.ts';
 
 /**
- * A leader polls, records and shares its state, and a follower serves that state. Without a leader, a proxy
- * is `alone` and polls without recording, either because the database is unreachable (`isDatabaseDown`) or
- * because no proxy may hold the lease. `run` is unique to each period of polling.
+ * The role of this proxy. The leader polls, records and shares its state, and followers serve that state.
+ * Without a leader, a proxy is `alone` and polls without recording. This happens when the database is
+ * unreachable or no proxy may hold the lease.
+ * `run` is a unique ID for each period of polling.
  */
 export type PeerRole =
   | { kind: 'leads'; run: string }
   | { kind: 'follows' }
   | { kind: 'alone'; run: string; isDatabaseDown: boolean };
 
-/** `nobody` means that the lease has expired. */
+/** The current holder of a lease. `nobody` means that the lease has expired. */
 export type LeaseHolder = 'us' | 'another' | 'nobody';
 
 export const LEASE_MS = 2000;
@@ -46,7 +47,7 @@ export function createLease({ renew, acquire, newRun, steadyMs, onRoleChange }: 
   let isDatabaseDown = false;
   /** When the database last became reachable again. */
   let backAtMs = Number.NEGATIVE_INFINITY;
-  /** Since when the lease has been vacant or unreadable. Null while it has a holder. */
+  /** The time at which the lease became vacant or unreadable. Null while it has a holder. */
   let leaderlessSinceMs: number | null = null;
 
   const setRole = (next: PeerRole): void => {

@@ -6,13 +6,16 @@ import type { LivePart, PeerDatabase } from './database.ts';
 import { readPart } from './read-part.ts';
 
 export type LiveParts = {
-  /** Switches to writing as `run`. The next write includes all parts. */
+  /**
+   * Makes this proxy the writer of the shared state, under the ID `run`. The next write includes the full
+   * state.
+   */
   lead(run: string): void;
-  /** Switches to reading. The next read includes all parts. */
+  /** Makes this proxy a reader of the shared state. The next read includes the full state. */
   follow(): void;
-  /** Writes the parts that changed. */
+  /** Writes the changed sections of the cluster state to the database. */
   write(): Promise<void>;
-  /** Applies the parts that changed. */
+  /** Reads the changed sections of the cluster state from the database and applies them. */
   read(): Promise<void>;
 };
 
@@ -41,7 +44,7 @@ export function createLiveParts({
 }: LivePartsDeps): LiveParts {
   /** The run ID while leading, otherwise null. */
   let leading: string | null = null;
-  /** The last written value, by cluster and part. */
+  /** The last written value of each section of each cluster's state. */
   let written: Map<string, unknown> | null = null;
   let lastNumber = 0;
   let knownKeys = '';
@@ -90,7 +93,8 @@ export function createLiveParts({
       written = new Map(all.map(({ cluster, part }) => [nameOf(cluster, part), part.value]));
     },
     async read() {
-      // A newly added cluster needs the parts that were written earlier.
+      // Read the full state after a cluster is added, because some of its state may have been written
+      // earlier.
       const keys = clusters.keys().join(' ');
       if (keys !== knownKeys || (unreadable.size > 0 && steadyMs() >= readAgainAtMs)) lastNumber = 0;
       knownKeys = keys;
@@ -107,8 +111,8 @@ export function createLiveParts({
       const rowsByCluster = Map.groupBy(found.value, ({ cluster }) => cluster);
       for (const cluster of all) {
         const rows = rowsByCluster.get(cluster.key);
-        // An unreadable cluster recovers only on a full read, because an incremental read may omit the
-        // invalid part.
+        // A cluster with unreadable state recovers only on a full read, because an incremental read may omit
+        // the invalid section.
         if (rows !== undefined && (isAll || !unreadable.has(cluster))) applyRows(cluster, rows);
       }
       const hasUnreadable = unreadable.size > 0;

@@ -107,8 +107,8 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
 }
 
 /**
- * Connects the lease to the clusters. `exchange` writes the shared state on the leader and reads it on a
- * follower.
+ * Starts or stops polling as this proxy's role changes. The returned `exchange` writes the shared state on
+ * the leader and reads it on a follower.
  */
 function createPolling(
   clusters: ManagedClusters,
@@ -159,11 +159,15 @@ function createPolling(
   };
 }
 
-/** `previous` is the result for the previous role, or null at startup. */
+/**
+ * Decides whether this proxy sends alerts. `previous` is the decision for its previous role, or null at
+ * startup.
+ */
 function shouldSendAlerts(role: PeerRole, previous: boolean | null): boolean {
   if (role.kind !== 'alone') return role.kind === 'leads';
-  // During a database outage only the previous sender continues, to avoid duplicate alerts. If there is known
-  // to be no leader, duplicates are better than no alerts.
+  // During a database outage, only the proxy that was already sending alerts continues, to avoid duplicates.
+  // If the database is up but there is no leader, every proxy sends them, because duplicates are better than
+  // no alerts.
   return role.isDatabaseDown ? (previous ?? true) : true;
 }
 

@@ -32,8 +32,8 @@ const PARTS = {
 const Kind = z.object({ kind: z.string() });
 
 /**
- * Returns undefined for an unknown kind, which can be ignored, and null for a known kind that fails
- * validation.
+ * Parses one section of the shared state. Returns undefined if its kind is unknown and can be ignored, or
+ * null if it fails validation.
  */
 export function readPart(body: string): SharedPart | undefined | null {
   const json: unknown = JSON.parse(body);

@@ -12,8 +12,8 @@ import type { RespondingServer } from './prober.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 
 /**
- * Retry delays. An unresponsive member may recover soon, but an unroutable one stays so until the network
- * changes.
+ * Delays before searching again. An unresponsive member may recover soon, but a member without a route stays
+ * unreachable until the network changes.
  */
 const RETRY_MS = { silent: 10_000, outOfReach: 60_000 } as const;
 const MAX_SEARCHES = 16;
@@ -34,9 +34,9 @@ export type AddressFinderDeps = {
   client: LxdClient;
   endpoints: Endpoints;
   members(): readonly Member[];
-  /** Returns the current list entry with this name and URL. */
+  /** Returns the entry in the current member list that has this name and URL. */
   listed(member: ListedMember): Member | undefined;
-  /** Origins to query, best first. */
+  /** Returns the server origins to query, in order of preference. */
   candidates(): string[];
   /** Receives the result of a search, in the same form as a probe result. */
   onOutcome(member: ListedMember, finding: ProbeFinding, server: RespondingServer | null): void;
@@ -68,8 +68,8 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
   };
 
   /**
-   * The responding configured endpoints by server name. Cached so that concurrent searches share the
-   * requests.
+   * Maps server names to the configured endpoints that responded. The promise is cached so that concurrent
+   * searches share the requests.
    */
   let names: { atMs: number; found: Promise<Map<string, string>> } | null = null;
   const endpointsByName = (): Promise<Map<string, string>> => {
@@ -108,12 +108,13 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
       onOutcome(member, finding, { origin: direct.origin, info: direct.value });
       return;
     }
-    // If the member itself has the pinned certificate, the mismatching server at its address is a different
-    // machine.
+    // If the member has the pinned certificate, then a server at its address that presents another
+    // certificate is a different machine.
     const isElsewhere =
       NOT_REACHED.has(failure.kind) ||
       (failure.kind === 'pin-mismatch' && forwarded?.facts.certificate_fingerprint === client.pin());
-    // A member that responded in an earlier run was reachable once, so losing it is a real failure.
+    // A member that responded before Rollcall restarted was reachable once, so a missing response is a real
+    // failure.
     const answeredBefore = listed(member)?.probe.version !== null;
     // A load-balanced address can lead to a different member on each connection, which is not a failure of
     // this member.
@@ -128,7 +129,8 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
     const key = keyOf(member);
     // A different member at this address is an addressing problem, even if the address used to work.
     const isMemberFailure = reached.has(key) && failure.kind !== 'other-member';
-    // Only changes to the listed address show up in the member list. Other addresses need a new search.
+    // The member list reveals a change of the listed address only. A member that was reached at another
+    // address needs a new search.
     if (isMemberFailure && endpoints.originFor(member) === originOf(member.url)) return { failure };
     const last = results.get(key);
     if (

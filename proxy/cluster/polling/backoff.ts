@@ -2,9 +2,12 @@
 
 /** Maximum backoff while no member responds. A recovered cluster is detected within this time. */
 const MAX_BACKOFF_MS = 10_000;
-/** Probes are cheap, and their results must not expire before the next round ends. */
+/**
+ * Probes back off less than polls, because they are cheap and their results must not expire before the next
+ * round ends.
+ */
 const MAX_PROBE_BACKOFF_MS = 3000;
-/** Keeps proxies that started together from polling in lockstep. */
+/** Random variation of the delay, which prevents proxies that started together from polling in lockstep. */
 const JITTER = 0.05;
 
 /** Returns the delay after `failedPolls` consecutive polls without a response. `random` is in [0, 1]. */

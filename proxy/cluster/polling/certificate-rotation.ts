@@ -15,18 +15,18 @@ export type RotationContext = {
   /** The fingerprint that each origin has just presented on a new connection. */
   seen: ReadonlyMap<string, string>;
   /**
-   * The fingerprint last announced over a connection that matched the pin. Null if there was none since the
-   * pin was set.
+   * The new certificate fingerprint that a member last reported over a trusted connection. Null if none has
+   * been reported since the current certificate was pinned.
    */
   announced: string | null;
   authority: Authority | null;
 };
 
-/** The servers are queried in parallel, so this also bounds the whole check. */
+/** Timeout for each server. The servers are queried in parallel, so it also limits the whole check. */
 const TIMEOUT_MS = 3000;
 const MAX_SERVERS = 8;
 
-/** Returns the certificate to pin, or null. */
+/** Returns the new cluster certificate if it is safe to pin, otherwise null. */
 export async function findRotatedCertificate(context: RotationContext): Promise<RotatedCertificate | null> {
   const { client, seen, announced, authority } = context;
   const [fingerprint, ...others] = new Set(seen.values());

@@ -1,6 +1,6 @@
 /**
- * Slow polls of the cluster-wide lists (instances, operations, warnings and pools), limited by their cost to
- * the server.
+ * Polls the cluster-wide lists (instances, operations, warnings and pools) at low frequency, to limit the
+ * load on the server.
  */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
@@ -28,10 +28,11 @@ const DEADLINE_MS = 20_000;
 const RECHECK_MOVE_MS = 1000;
 
 /**
- * Default intervals, and the share of one server core that each poll may use. Together they use less than
- * half of Rollcall's budget of 1% per member, and the member list poll gets the rest. Events provide updates
- * in between. Short lists can be expensive: with 5,000 instances, a real LXD takes a second to list them and
- * nearly as long to list its pools, which include their users.
+ * The default interval of each poll, and the fraction of one server CPU core that it may use. Together, these
+ * polls use less than half of Rollcall's CPU budget of 1% per member, which leaves the rest for the member
+ * list. Events provide updates between polls.
+ * Even a short list can be expensive. With 5,000 instances, LXD takes a second to list the instances and
+ * nearly as long to list the pools, because each pool lists the instances that use it.
  */
 const SCHEDULES = {
   instances: { everyMs: 60_000, costShare: 0.002 },
@@ -48,7 +49,7 @@ export type ClusterPollsDeps = {
   snapshot(): ClusterSnapshot;
   /** If `canWait` is true, publishing may be deferred until the next poll. */
   update(step: (before: ClusterSnapshot) => ClusterSnapshot, canWait?: boolean): void;
-  /** Origins to query, best first. */
+  /** Returns the server origins to query, in order of preference. */
   candidates(): string[];
   /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
@@ -66,7 +67,7 @@ export type ClusterPolls = {
    * but sends no event.
    */
   refreshInstances(): void;
-  /** Refreshes instances, operations and warnings, for use after events may have been missed. */
+  /** Refreshes instances, operations and warnings. Call it when events may have been missed. */
   refreshSoon(): void;
   refreshOperations(): void;
   /** When the latest complete instance list was requested. Null before the first response. */
@@ -86,7 +87,8 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   /** Tries the next server only after a failure, so that a slow response is never computed twice. */
   const request = <T>(fetch: (origin: string) => ReadResult<T>): Promise<Result<Fetched<T>, Failure>> =>
     hedge(candidates().slice(0, 3), fetch, {
-      // Disables hedging. A value equal to the deadline would start one more, useless request.
+      // This delay is never reached, so requests are not sent in parallel. A delay equal to the deadline
+      // would start one more, useless request.
       hedgeAfterMs: 2 * DEADLINE_MS,
       deadlineMs: DEADLINE_MS,
       maxInFlight: 1,
@@ -211,8 +213,8 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 const LISTS_BY_PROJECT = 'operations_get_query_all_projects';
 
 /**
- * Marks operations and events as denied when they are only empty because the certificate has access to no
- * project.
+ * Marks operations and events as denied if the server returns none only because the certificate cannot access
+ * any project.
  */
 export function withDeniedLists(
   snapshot: ClusterSnapshot,
@@ -240,7 +242,10 @@ const SEVERITIES: ReadonlyMap<string, number> = new Map([
   ['low', 1],
 ]);
 
-/** Returns the unresolved warnings by severity, then recency. Returns `before` if they are unchanged. */
+/**
+ * Returns the unresolved warnings, sorted by severity and then by recency. Returns `before` if they are
+ * unchanged.
+ */
 function unresolvedWarnings(list: readonly Warning[], before: Warning[]): Warning[] {
   const now = list
     .filter(({ status }) => status !== 'resolved')

@@ -31,7 +31,7 @@ export type EventDispatcherDeps = {
   clusterPolls: ClusterPolls;
   memberPolls: PollEach<ListedMember>;
   trustWatch: TrustWatch;
-  /** Receives each frame before it is validated. */
+  /** Receives each WebSocket message before it is validated. */
   onFrame(frame: unknown): void;
   clock: Clock;
   random(): number;
@@ -77,7 +77,7 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
       publisher.publishWithin(PUBLISH_DELAY_MS.event);
     },
     onListening(isOpen) {
-      // Missed events are not replayed, so reload the lists that they keep current.
+      // The server does not replay missed events, so reload the lists that depend on them.
       if (isOpen) clusterPolls.refreshSoon();
       publisher.update((before) => {
         const part = isOpen ? succeededAt(now()) : failedAt(before.rings.events, SOCKET_CLOSED, now());

@@ -7,7 +7,7 @@ import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { EventSocket } from '../../lxd/event-socket.ts';
 
-/** A frozen member finishes neither the handshake nor the upgrade. */
+/** A timeout is needed because a frozen member never completes the TLS handshake or the WebSocket upgrade. */
 const OPEN_TIMEOUT_MS = 5000;
 /**
  * The server pings every 10 s. A silently dropped connection (for example by a firewall) never closes, so the
@@ -19,8 +19,8 @@ const RETRY_FIRST_MS = 1000;
 const MAX_RETRY_MS = 30_000;
 
 /**
- * Incus rejects a restricted certificate without projects unless it requests `all-projects`, and later
- * versions may reject exactly that parameter. After a failed attempt, the other path is tried.
+ * Incus rejects a restricted certificate without projects unless the request sets `all-projects`, but later
+ * versions may reject that parameter. After a failed attempt, the other path is tried.
  */
 const PATHS = [
   '/1.0/events?type=lifecycle,operation&all-projects=true',
@@ -31,9 +31,9 @@ export type EventStreamDeps = {
   client: Pick<LxdClient, 'openEvents'>;
   /** Returns the server to connect to, or null if none is known to respond. */
   pickOrigin(): string | null;
-  /** Receives each parsed frame. Frames are not validated. */
+  /** Receives each WebSocket message as parsed JSON, without validation. */
   onFrame(frame: unknown): void;
-  /** Called when the socket opens or closes. Events in between are not replayed. */
+  /** Called when the socket opens or closes. Events that occur while it is closed are lost. */
   onListening(listening: boolean): void;
   clock: Clock;
   random(): number;

@@ -33,7 +33,7 @@ const RENAMED = /^(?:instance|container|virtual-machine)-renamed$/;
 
 export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFollower {
   const { instances, fetch, onReloadNeeded, onUpdated, signal } = deps;
-  /** In event order. Repeated events for a pending instance cause only one request. */
+  /** The instances to fetch, in event order. Repeated events for the same instance cause only one request. */
   const pending = new Map<string, InstanceName>();
   let isFetching = false;
 
@@ -60,7 +60,8 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
   return {
     onEvent({ action, subject, project, previousName }) {
       const isRenamed = RENAMED.test(action);
-      // Without the old name, the instance would be listed under both.
+      // If a rename event lacks the old name, reload the list. Otherwise the instance would appear under both
+      // names.
       if (isRenamed && previousName === undefined) return onReloadNeeded();
       if (!isRenamed && !ACTION.test(action)) return;
       for (const each of previousName === undefined ? [subject] : [previousName, subject]) {

@@ -21,7 +21,10 @@ import {
 
 /** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
 const SERVER_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
-/** Without a leader, the request blocks for 5 to 30 s. LXD's own error arrives after 5 s at the earliest. */
+/**
+ * Without a database leader, the member list request blocks for 5 to 30 s. LXD's own error arrives after 5 s
+ * at the earliest.
+ */
 const LIST_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 12_000, maxInFlight: 4 };
 /**
  * Probes also request `/1.0`. The poll waits this long for a probe's response before it sends its own
@@ -49,15 +52,18 @@ export type MemberListPollDeps = {
   /** Called when new endpoints are discovered, so that they can be persisted. */
   onLearned(endpoints: readonly string[]): void;
   /**
-   * Called when a server's certificate does not match the pin, so that the fallback to other servers is never
-   * silent.
+   * Called when a server's certificate does not match the pinned one, so that the mismatch is reported even
+   * if another server responds.
    */
   onMismatch(origin: string, message: string): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
-/** `doubtful` means that the response may be stale and an immediate retry may get a better one. */
+/**
+ * The result of one poll. `doubtful` means that the response may be stale, so an immediate retry may get a
+ * better one.
+ */
 export type PollOutcome = 'unanswered' | 'doubtful' | 'done';
 
 export type MemberListPoll = {
@@ -65,9 +71,12 @@ export type MemberListPoll = {
   run(): Promise<PollOutcome>;
   /** Makes the next poll also reload cluster info and groups. */
   invalidateDetails(): void;
-  /** Records the server name at an origin, to identify which member returned a list. */
+  /**
+   * Records the name of the server at an origin, so that a member list can be attributed to the member that
+   * returned it.
+   */
   recordServer(origin: string, server: ServerInfo): void;
-  /** Origins to query, best first. */
+  /** Returns the server origins to query, in order of preference. */
   candidates(): string[];
   /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
@@ -87,7 +96,10 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
   /** True if the last list request blocked and a retry has already been requested. */
   let hasRetried = false;
 
-  /** Unresponsive members are included only if no member responds. Removed members come last. */
+  /**
+   * Returns the origins to query. Unresponsive members are included only if no member responds, and removed
+   * members come last.
+   */
   const candidates = (): string[] => {
     const { members } = snapshot();
     const silent = members.filter(({ probe }) => probe.state === 'silent' || probe.state === 'wrong');
@@ -103,7 +115,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     [originOf(member.url), endpoints.originFor(member)].filter((origin) => origin !== null);
 
   /**
-   * Prefers the name in the list, because a renamed LXD 5.0 server reports its old name until it restarts.
+   * Returns the name of the member at an origin. The member list takes precedence, because a renamed LXD 5.0
+   * server reports its old name until it restarts.
    */
   const nameAt = (origin: string, members: readonly LxdMember[]): string | null =>
     members.find((member) => originsOf(member).includes(origin))?.server_name ?? names.get(origin) ?? null;
@@ -137,7 +150,10 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     deps.onWaiting();
   };
 
-  /** Null if no probe is in flight to `origin`, or if it does not succeed quickly. */
+  /**
+   * Reuses the response of a probe that is in flight to `origin`. Returns null if there is no such probe or
+   * if it does not succeed quickly.
+   */
   const reuseProbeResponse = (origin: string): Promise<Awaited<ReadResult<ServerInfo>> | null> | null => {
     const probe = deps.probeResponseAt(origin);
     if (probe === undefined) return null;
@@ -150,7 +166,10 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
     });
   };
 
-  /** Rejects standalone servers, because a removed member continues to respond. */
+  /**
+   * Requests the server info. A standalone server counts as a failure, because a member that was removed from
+   * the cluster continues to respond.
+   */
   const requestServer = async (origin: string, attemptSignal: AbortSignal): ReadResult<ServerInfo> => {
     const { deadlineMs } = SERVER_HEDGE_OPTIONS;
     const onAlive = (): void => noteNoLeader(origin);
@@ -176,7 +195,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
       staleSinceMs = null;
       return response;
     }
-    // Not reset when a persistent view is finally accepted, or the next poll would reject it again.
+    // Do not reset `staleSinceMs` when a list that stays stale is finally accepted, or the next poll would
+    // reject it again.
     staleSinceMs ??= now();
     return now() - staleSinceMs < STALE_VIEW_LIMIT_MS ? err(stale) : response;
   };
@@ -250,8 +270,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
         },
       });
       if (!list.ok) {
-        // Heartbeats from before an election can expire right after the first good list. That list remains
-        // valid.
+        // Heartbeats from before an election can expire just after the first valid member list arrives. That
+        // list remains valid, even if the next one looks stale.
         const { members } = snapshot().parts;
         const isElectionAftermath =
           list.error.kind === 'stale-view' &&
@@ -260,8 +280,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
           isFresh(members, snapshot(), now());
         lastFailureAtMs = now();
         if (!isElectionAftermath) update((before) => withFailure(before, 'members', list.error, now()));
-        // A correct list is only seconds away, so retry soon. Any other failure restarts the stale view
-        // timer.
+        // A stale list is usually corrected within seconds, so retry soon. Any other failure resets
+        // `staleSinceMs`.
         if (list.error.kind === 'stale-view') return 'doubtful';
         staleSinceMs = null;
         return 'done';
@@ -276,8 +296,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
         detailsAtMs = now();
         await requestDetails(list.value.origin, server.value.value);
       }
-      // A request sent before an election may return the old view afterwards, so retry. Retry only once, or a
-      // consistently slow server would be polled without a pause.
+      // A request that blocked during an election may return an outdated list, so retry. Retry only once, or
+      // a consistently slow server would be polled without a pause.
       const doubtful = waited && !hasRetried;
       hasRetried = doubtful;
       return doubtful ? 'doubtful' : 'done';
@@ -285,7 +305,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
   };
 }
 
-/** Cluster groups came with the API extension `clustering_groups`. */
+/** Cluster groups require the API extension `clustering_groups`. */
 const NO_GROUPS = err<Failure>({
   kind: 'not-implemented',
   message: 'the server does not have the API extension clustering_groups',

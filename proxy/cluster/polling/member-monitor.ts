@@ -66,9 +66,10 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       (operation) => !isFinal(operation) && maintenanceOf(operation)?.member === member.server_name,
     );
     if (isInterrupted) clusterPolls.refreshOperations();
-    // The status stays Evacuated, so this is the only sign that the member's instances are readable again.
+    // An evacuated member keeps its status while it is down, so a successful probe is the only sign that its
+    // instances can be read again.
     if (after?.status === 'Evacuated' && before.state === 'silent') clusterPolls.refreshInstances();
-    // The member list shows the cause and impact of the change.
+    // Refresh the member list, which shows the cause and impact of the changed probe result.
     scheduler.refreshSoon();
   };
 
@@ -134,7 +135,8 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       if (changed.length === 0) return;
       if (before.length > 0) {
         clusterPolls.refreshInstances();
-        // Only the operation shows whether the evacuation is still running, and its event may have been missed.
+        // Refresh operations, because only they show whether the evacuation is still running and an event may
+        // have been missed.
         if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
       }
       // Probe new members and those with a new status now, instead of in the next round.

@@ -1,4 +1,4 @@
-/** Slow polls that query each member directly for its state, resources and pools. */
+/** Polls each member directly, at low frequency, for its state, resources and pools. */
 import type { Clock } from '../../clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
@@ -40,7 +40,7 @@ export type MemberPollsDeps = {
   probeIntervalMs: number;
   /** Counts the members of all clusters that this proxy polls. */
   countMembers(): number;
-  /** Updates the state of a slow poll after a response. */
+  /** Called after each response to update the status of the named poll. */
   onPollState(ring: SlowPollName, step: (was: SlowPollState) => SlowPollState): void;
   /** API extensions of the member at this URL. Undefined before its first response. */
   extensionsOf(url: string): ReadonlySet<string> | undefined;
@@ -58,7 +58,7 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
 
   const everyMs = (ring: SlowPollName): number =>
     Math.max(SCHEDULES[ring].everyMs, (1000 * deps.countMembers()) / SCHEDULES[ring].maxPerSecond);
-  /** The status of a slow poll is that of its latest request to any member. */
+  /** Records a result. The status of a poll is the result of its latest request to any member. */
   const recordResult = (ring: SlowPollName, result: Result<unknown, Failure>): void =>
     onPollState(ring, (was) => {
       const part = result.ok ? succeededAt(now()) : failedAt(was, result.error, now());
@@ -110,7 +110,7 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
     ),
   ];
 
-  /** Sequential, because each request makes the server query its disks. */
+  /** Fetches the pools one at a time, because each request makes the server query its disks. */
   const fetchPools = async (origin: string): Promise<PartResult<Map<string, PoolUsage>>> => {
     const usages = new Map<string, PoolUsage>();
     let leftOut: Failure | null = null;
@@ -137,8 +137,8 @@ const POOL_SPECIFIC_FAILURES: ReadonlySet<Failure['kind']> = new Set([
 ]);
 
 /**
- * Marks the slow polls that no responding member supports. For example, LXD 5.0 has no state endpoint. If
- * there is one, it also provides pool usage.
+ * Marks a poll as unsupported if no responding member has its endpoint. For example, LXD 5.0 has no member
+ * state endpoint. Where that endpoint exists, it also provides pool usage.
  */
 export function withUnsupportedPolls(
   snapshot: ClusterSnapshot,

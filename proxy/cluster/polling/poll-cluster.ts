@@ -31,13 +31,13 @@ export type ClusterPollingDeps = {
   endpoints: Endpoints;
   /** Expiry times of the configured certificates, in Unix ms. Null if unknown. */
   validity(): { clientNotAfterMs: number | null; serverNotAfterMs: number | null };
-  /** `events` are those received since the previous call, oldest first. */
+  /** Publishes a snapshot with the events received since the previous call, oldest first. */
   publish(snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]): void;
   recording(): Recording;
   /** Actions that were started from Rollcall. */
   runs?: () => readonly ActionRun[];
   details: MemberDetails;
-  /** Receives each frame from the event socket before it is validated. */
+  /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
   /** Called when new endpoints are discovered, so that they can be persisted. */
   onLearned(endpoints: readonly string[]): void;
@@ -47,7 +47,7 @@ export type ClusterPollingDeps = {
   authority?: () => Authority | null;
   /** Called with a new cluster certificate that the caller should persist and pin. */
   onSuccessor?: (next: RotatedCertificate) => void;
-  /** Shared by all clusters. Omit it if there is only one. */
+  /** Staggers new connections across all clusters. Omit it if there is only one cluster. */
   spacing?: Spacing;
   /** Counts the members of all polled clusters. */
   countMembers?: () => number;

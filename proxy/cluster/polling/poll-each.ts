@@ -1,6 +1,6 @@
 /**
- * Runs each member's due queries sequentially, right after the member responds to a probe. This reuses the
- * idle connection and avoids scanning all members for due queries.
+ * Runs the queries that are due for a member right after it responds to a probe, one at a time. This reuses
+ * the idle connection and avoids scanning all members for due queries.
  */
 import { type Clock, isWithin, sleep } from '../../clock.ts';
 import { createSemaphore } from '../../lxd/semaphore.ts';
@@ -12,7 +12,7 @@ const MAX_CONCURRENT_MEMBERS = 64;
 
 export type MemberQuery<T> = {
   isSupported(target: T): boolean;
-  /** Resolves to true on success. Must not reject. */
+  /** Runs the query and resolves to true on success. The promise must not reject. */
   run(target: T): Promise<boolean>;
   /** Delay between a response and the next request to the same member. */
   everyMs(): number;
@@ -32,7 +32,7 @@ export type PollEach<T> = {
   onProbeResponse(target: T): void;
   /** Drops the schedule of an unreachable or removed member, so that all queries run when it returns. */
   forget(url: string): void;
-  /** Makes all queries due for all members. */
+  /** Schedules every query to run for every member as soon as possible. */
   refreshSoon(): void;
 };
 

@@ -7,9 +7,15 @@ import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';
 import type { PollOutcome } from './member-list-poll.ts';
 import type { Spacing } from './spacing.ts';
 
-/** Keeps a burst of events, as during an evacuation, from causing a burst of polls. */
+/**
+ * Minimum time between early polls, so that a burst of events, as during an evacuation, does not cause a
+ * burst of polls.
+ */
 const MIN_REFRESH_GAP_MS = 500;
-/** After this fraction of their interval, probes start with a poll, so that both results share a snapshot. */
+/**
+ * Once this fraction of the probe interval has passed, probes start together with the next poll, so that both
+ * results are published in one snapshot.
+ */
 const PROBE_DUE_FRACTION = 0.9;
 
 export type PollSchedulerDeps = {
@@ -29,7 +35,7 @@ export type PollSchedulerDeps = {
 
 export type PollScheduler = {
   start(): void;
-  /** Polls early. If a poll is in flight, the next one follows it. */
+  /** Polls ahead of schedule. If a poll is in flight, the next one starts after it. */
   refreshSoon(): void;
   /** Ends any backoff after a member has responded. */
   onResponse(): void;
@@ -41,7 +47,7 @@ export type PollScheduler = {
 export function createPollScheduler(deps: PollSchedulerDeps): PollScheduler {
   const { cluster, snapshot, clock, random, signal } = deps;
   const now = clock.nowMs;
-  /** Consecutive polls without a response, during which no probe succeeded either. */
+  /** The number of consecutive polls during which neither the poll nor any probe got a response. */
   let failedPolls = 0;
   let isInFlight = false;
   let isRefreshQueued = false;

@@ -5,7 +5,7 @@
 import type { Clock } from '../../clock.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 
-/** Detecting that LXD 6 is blocking takes one second. */
+/** The delay must exceed the one second that it takes to detect that LXD 6 is blocking requests. */
 const MAX_DELAY_MS = 1600;
 
 export type ProbeDelay = {
@@ -20,7 +20,10 @@ export type ProbeDelay = {
   clear(): void;
 };
 
-/** `onTimeout` is called when a change must be published without a new member list. */
+/**
+ * `onTimeout` is called when the delay ends before a new member list has arrived, so the change must be
+ * published.
+ */
 export function createProbeDelay(clock: Clock, onTimeout: () => void): ProbeDelay {
   const before = new Map<string, Probe>();
   const withKnownProbe = (member: Member): Member => {
@@ -44,7 +47,10 @@ export function createProbeDelay(clock: Clock, onTimeout: () => void): ProbeDela
   };
 }
 
-/** Returns true if the member list is expected to reflect this change. That requires a responding member. */
+/**
+ * Returns true if the member list is expected to reflect the new probe result. At least one member must be
+ * responding to provide that list.
+ */
 function expectsListChange({ status, probe }: Member, { parts, members }: ClusterSnapshot): boolean {
   if (probe.state !== 'silent') return status === 'Blocked';
   const isUp = status === 'Online' || status === 'Blocked';

@@ -13,7 +13,10 @@ import type { Member } from '../../wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import type { Spacing } from './spacing.ts';
 
-/** Longer than any healthy member takes, but short enough to report a failure within 5 s. */
+/**
+ * This timeout exceeds the response time of any healthy member, but is short enough to report a failure
+ * within 5 s.
+ */
 const PROBE_DEADLINE_MS = 2000;
 /**
  * Concurrency limit. It allows 1,000 hanging members to be probed before their previous results expire, and
@@ -22,9 +25,9 @@ const PROBE_DEADLINE_MS = 2000;
 const MAX_PROBES = 400;
 
 /**
- * Simultaneous responses queue in this process, which inflates the measured latency (by 90 ms with 60
- * members), but waking up for each probe costs more than the probe. Probes therefore start in batches,
- * `GAP_MS` apart. Batches grow so that all connected members start within `SPREAD_MS`.
+ * Probes start in batches, `GAP_MS` apart. Starting all at once would queue the responses in this process and
+ * inflate the measured latency (by 90 ms with 60 members), while a timer per probe would cost more than the
+ * probe. The batch size grows so that all probes of connected members start within `SPREAD_MS`.
  */
 const MIN_BATCH_SIZE = 10;
 const GAP_MS = 4;
@@ -53,7 +56,7 @@ export type Prober = {
 export type ProberDeps = {
   client: LxdClient;
   endpoints: Pick<Endpoints, 'originFor'>;
-  /** `server` is null if the probe returned no server info. */
+  /** Called with each probe result. `server` is null if the probe returned no server info. */
   onFinding(member: ProbeTarget, finding: ProbeFinding, server: RespondingServer | null): void;
   isListed(name: string): boolean;
   spacing: Spacing;
@@ -87,8 +90,8 @@ export function createProber(deps: ProberDeps): Prober {
       deadlineMs: PROBE_DEADLINE_MS,
       clock,
       semaphore,
-      // After a one-second stall, all anonymous checks would start at once. Probes of unconnected members are
-      // already spaced out.
+      // Stagger the anonymous liveness requests, which would all start at once after a one-second stall.
+      // Probes of unconnected members are already staggered.
       spacing: state.isConnected ? spacing : undefined,
       signal,
       onAlive(ms) {

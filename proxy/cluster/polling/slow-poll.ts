@@ -1,12 +1,14 @@
-/** Repeats one request at an interval that grows with its cost to the server. */
+/**
+ * Repeats one request at low frequency. The interval grows with the time that the server needs to respond.
+ */
 import type { Clock } from '../../clock.ts';
 import type { Spacing } from './spacing.ts';
 
-/** Also applies to `refreshSoon`. */
+/** Minimum time between two requests, even if `refreshSoon` is called. */
 const MIN_INTERVAL_MS = 1000;
 /**
- * Number of consecutive refreshes allowed before the cost limit applies. An evacuation moves thousands of
- * instances and triggers several refreshes.
+ * The number of consecutive refreshes allowed before the `costShare` limit delays them. An evacuation moves
+ * thousands of instances and triggers several refreshes.
  */
 const BURST_SIZE = 4;
 const READY_CHECK_INTERVAL_MS = 200;
@@ -14,11 +16,11 @@ const READY_CHECK_INTERVAL_MS = 200;
 const RETRY_MS = 15_000;
 
 export type SlowPollDeps = {
-  /** The interval while requests are cheap. */
+  /** Returns the default interval, which applies as long as the server responds quickly. */
   everyMs(): number;
   /**
-   * The share of one server core that this poll may use. A request that took `ms` used a core for at most
-   * that long, so the next one waits `ms / costShare`.
+   * The fraction of one server CPU core that this poll may use. A request that took `ms` used a core for at
+   * most that long, so the next one waits `ms / costShare`.
    */
   costShare: number;
   /** Returns true once a server is available. */
@@ -38,7 +40,7 @@ export type SlowPollDeps = {
 };
 
 export type SlowPoll = {
-  /** Polls now, or as soon as the cost limit allows after repeated calls. */
+  /** Polls now. After repeated calls, the request is delayed to stay within `costShare`. */
   refreshSoon(): void;
 };
 
@@ -49,9 +51,9 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   let isInFlight = false;
   let isDueSoon = false;
   let endedAtMs = clock.nowMs();
-  /** The time at which the requests so far are back within the cost limit. */
+  /** The time from which the server load caused by past requests is back within `costShare`. */
   let paidAtMs = endedAtMs;
-  /** The duration of the last request, and the shorter of the last two durations. */
+  /** `lastMs` is the duration of the last request, and `costMs` is the shorter of the last two durations. */
   let lastMs: number | null = null;
   let costMs = 0;
   let failed = false;
@@ -83,8 +85,8 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
     const tookMs = await run(isRoutine);
     isInFlight = false;
     failed = tookMs === null;
-    // Use the faster of two consecutive requests as the cost, and ignore the first. Otherwise one delayed
-    // response, as at startup, could pause the poll for an hour.
+    // Estimate the cost from the faster of two consecutive requests, and treat the very first request as
+    // free. Otherwise one delayed response, as at startup, could pause the poll for an hour.
     if (tookMs !== null) {
       costMs = lastMs === null ? 0 : Math.min(lastMs, tookMs);
       lastMs = tookMs;

@@ -1,4 +1,4 @@
-/** Batches updates to a cluster's working snapshot, adds the derived data and publishes the result. */
+/** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
 import { type Clock, isWithin } from '../../clock.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
 import type { ActionRun } from '../../wire/action.ts';
@@ -10,10 +10,10 @@ import type { MemberDetails } from '../state/member-details.ts';
 import { createMoveBuffer } from '../state/move-buffer.ts';
 import { createProbeDelay } from './probe-delay.ts';
 
-/** How long each kind of update may wait for others to join its snapshot. */
+/** How long publishing may be delayed for each kind of update, so that several updates share one snapshot. */
 export const PUBLISH_DELAY_MS = {
   urgent: 60,
-  /** Events arrive in bursts. */
+  /** Events are batched because they arrive in bursts. */
   event: 400,
   /** Most probes confirm the previous result and can wait for the rest of their round. */
   probe: 700,
@@ -21,7 +21,10 @@ export const PUBLISH_DELAY_MS = {
   routine: 2200,
 } as const;
 
-/** Updates are published at multiples of this, so that the process wakes once for clusters polled together. */
+/**
+ * Publish times are rounded to multiples of this value, so that the process wakes only once for clusters that
+ * are polled together.
+ */
 const GRID_MS = 25;
 
 export type SnapshotPublisherDeps = {
@@ -38,11 +41,11 @@ export type SnapshotPublisherDeps = {
 };
 
 export type SnapshotPublisher = {
-  /** Applies `step` to the working snapshot and schedules a publish. */
+  /** Applies `step` to the unpublished snapshot and schedules a publish. */
   update(step: (before: ClusterSnapshot) => ClusterSnapshot, delayMs?: number): void;
   /** Queues an event for the next publish. */
   addEvent(event: LifecycleEvent): void;
-  /** Withholds a member's new probe state until the member list shows its cause. */
+  /** Delays publishing a member's new probe state until the member list shows the cause of the change. */
   delayProbeChange(member: Member, before: Probe): void;
   publish(): void;
   /** Schedules a publish, unless an earlier one is already scheduled. */
@@ -80,7 +83,8 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     deps.onPublish(snapshot, events);
     details.record(snapshot);
 
-    // Browsers detect a stale member list themselves. Publish at that time, so that history agrees with them.
+    // Browsers detect a stale member list on their own. Publish a snapshot at the time the list becomes
+    // stale, so that history matches what they show.
     const listedAtMs = snapshot.parts.members.observedAtMs ?? 0;
     const maxAgeMs = staleAfterMs(snapshot) + 1;
     if (isWithin(clock, listedAtMs, maxAgeMs)) publishWithin(listedAtMs + maxAgeMs - now());

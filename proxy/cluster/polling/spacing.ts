@@ -1,14 +1,17 @@
 /**
- * Spaces out requests that may need a new connection. A TLS handshake takes milliseconds of CPU time on both
- * sides, so 1,000 at once would all time out and be retried forever. Starting one per timer tick also slows
- * them down when the process lags.
+ * Staggers requests that may need a new connection. A TLS handshake takes milliseconds of CPU time on both
+ * sides, so 1,000 at once would all time out and be retried forever. One request starts per timer tick, so
+ * the rate also drops when the process is overloaded.
  */
 import type { Clock } from '../../clock.ts';
 import { createSemaphore } from '../../lxd/semaphore.ts';
 
 const GAP_MS = 4;
 
-/** Resolves when the caller may start. All clusters share one instance, because they share the CPU. */
+/**
+ * Resolves when the caller may start its request. All clusters share one `Spacing`, because they share the
+ * CPU.
+ */
 export type Spacing = () => Promise<void>;
 
 export function createSpacing(clock: Clock): Spacing {

@@ -7,11 +7,11 @@ import { isLeader } from '../../domain/roles.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 
 /**
- * Stale views end with the new leader's first heartbeats, 3 to 6 s after the election. A view that lasts this
- * long is accepted.
+ * Member lists stop being stale with the new leader's first heartbeats, 3 to 6 s after the election. A list
+ * that still looks stale after this long is accepted as correct.
  */
 export const STALE_VIEW_LIMIT_MS = 30_000;
-/** How long a list may be stale after a blocked or failed list request. */
+/** For this long after a member list request blocked or failed, the following lists may be stale. */
 export const UNSETTLED_MS = 20_000;
 
 export type StaleViewContext = {
@@ -19,18 +19,19 @@ export type StaleViewContext = {
   answeringMember: string | null;
   /** The members of the last accepted list, with their probe results. */
   before: readonly Member[];
-  /** When that list was read. Null if there is none. */
+  /** When the last accepted member list was fetched. Null if there is none. */
   listedAtMs: number | null;
   /** True if the list request failed or blocked within `UNSETTLED_MS`, which suggests an election. */
   unsettled: boolean;
 };
 
 /**
- * Returns the reason that a list is stale, or null. A responding member cannot be Offline, and a running
- * leader writes its own heartbeat first. A list is therefore stale if it reports all members, the responding
- * member or a reachable leader as Offline. Heartbeats expire at different times, so just after an election
- * any reachable member that became Offline is enough. A member that was really down does not count, because
- * it stays Offline until its first heartbeat.
+ * Returns the reason that a member list is stale, or null.
+ * A responding member cannot be Offline, and a running leader writes its own heartbeat first. A list is
+ * therefore stale if it reports all members, the responding member or a reachable leader as Offline.
+ * Just after an election, a list is also stale if any reachable member has become Offline, because heartbeats
+ * expire at different times. This excludes a member that was really down, which stays Offline until its first
+ * heartbeat.
  */
 export function detectStaleView(listed: readonly LxdMember[], context: StaleViewContext): Failure | null {
   const { answeringMember, before, listedAtMs, unsettled } = context;

@@ -15,25 +15,32 @@ import { hasNoRoute } from '../../domain/member-status.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import { type RotatedCertificate, findRotatedCertificate } from './certificate-rotation.ts';
 
-/** Needed because open connections do not reveal which certificate a new connection would get. */
+/**
+ * The certificate is checked periodically, because open connections do not reveal which certificate a new
+ * connection would get.
+ */
 const CHECK_INTERVAL_MS = 60_000;
 /**
- * Average time between two checks across all clusters. A check costs as much as 30 probes, and probes also
- * detect a new certificate.
+ * Average time between two certificate checks across all clusters. Checks are rare because each costs as much
+ * as 30 probes, and probes also detect a new certificate.
  */
 const CHECK_SPACING_MS = 3000;
-/** Permissions rarely change, and events signal a change if the certificate may receive them. */
+/**
+ * The interval is long, because permissions rarely change and an event reports the change if the
+ * certificate may receive events.
+ */
 const GRANT_EVERY_MS = 600_000;
 const GRANT_COST_SHARE = 0.0005;
 const DEADLINE_MS = 5000;
 const MAX_CONCURRENT_CHECKS = 8;
 /**
- * Rate limit for full checks, because a non-member server may present a different certificate indefinitely.
+ * Minimum time between checks of all members after a mismatch. A server outside the cluster may present a
+ * different certificate indefinitely.
  */
 const MISMATCH_THROTTLE_MS = 30_000;
 /**
- * Rate limit for checks after an announcement. A new cluster certificate reaches all members almost
- * immediately.
+ * Minimum time between checks after a member reports a new cluster certificate. It is short because the
+ * certificate reaches all members almost immediately.
  */
 const ANNOUNCEMENT_THROTTLE_MS = 5000;
 
@@ -42,7 +49,7 @@ export type TrustWatchDeps = {
   endpoints: Pick<Endpoints, 'originFor'>;
   snapshot(): ClusterSnapshot;
   onChange(): void;
-  /** Origins to query, best first. */
+  /** Returns the server origins to query, in order of preference. */
   candidates(): string[];
   /** API extensions of the server that responded last. Null before the first response. */
   extensions(): ReadonlySet<string> | null;
@@ -92,23 +99,28 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
   let isCheckingAll = false;
   let suspectedAtMs = Number.NEGATIVE_INFINITY;
   let announcedAtMs = Number.NEGATIVE_INFINITY;
-  /** Stored because the announcing connection may close before all members present the certificate. */
+  /**
+   * The new fingerprint that a member reported. It is stored because that connection may close before all
+   * members present the new certificate.
+   */
   let announced: string | null = null;
   let successor: RotatedCertificate | null = null;
-  /** The result to report while a check is in progress. */
+  /** The previous list of mismatching certificates, which is reported while a check is in progress. */
   let shown: OtherCertificate[] = [];
 
   const memberOrigins = (): Map<string, string> =>
     new Map(
       snapshot().members.flatMap((member) => {
-        // A server at the address of an unreachable member is a different machine.
+        // If this host has no route to the member, a server that responds at its address is a different
+        // machine.
         const origin = hasNoRoute(member.probe) ? null : endpoints.originFor(member);
         return origin === null ? [] : [[origin, member.server_name] as const];
       }),
     );
 
   /**
-   * Includes only current members once the list is known, because a removed member has its own certificate.
+   * Returns the certificates that do not match the pinned one. Once the member list is known, only current
+   * members count, because a removed member has its own certificate.
    */
   const others = (): OtherCertificate[] => {
     if (client.pinMismatches().size === 0) {
@@ -120,7 +132,7 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
       ({ origin }) => names.size === 0 || names.has(origin),
     );
     const groups = Map.groupBy(seen, ({ fingerprint }) => fingerprint);
-    // Prune, because a server could present a new certificate on every connection.
+    // Delete unused entries, because a server could present a new certificate on every connection.
     for (const gone of sinceMs.keys()) if (!groups.has(gone)) sinceMs.delete(gone);
     return [...groups]
       .map(([fingerprint, presented]): OtherCertificate => {

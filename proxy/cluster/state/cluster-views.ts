@@ -37,9 +37,9 @@ export type ClusterViews = {
   countClusters(): number;
   /** Publishes a snapshot with the events received since the previous one, oldest first. */
   publish(snapshot: ClusterSnapshot, events?: readonly LifecycleEvent[]): { view: ClusterView; delta: Delta };
-  /** Makes new change IDs continue after those stored by other proxies. */
+  /** Ensures that new changes get higher IDs than those stored by other proxies. */
   numberFrom(lastChangeId: number): void;
-  /** Adopts the corrected timestamps of this snapshot after a clock jump. */
+  /** Replaces the stored timestamps with the corrected ones in `snapshot` after the system clock jumped. */
   redate(snapshot: ClusterSnapshot): void;
   /** Returns an unsubscribe function. */
   listen(listener: ViewListener, onRemoved?: (key: string) => void): () => void;
@@ -52,14 +52,17 @@ const EMPTY_STATE: RestoredViewState = { changes: [], events: [], judged: null }
 
 type ViewEntry = {
   view: ClusterView;
-  /** Served instead of `view` during a takeover. */
+  /**
+   * The other proxy's last view, which is served instead of `view` until this proxy has fetched a member
+   * list.
+   */
   shown?: ClusterView | undefined;
   began: ProblemStartTimes;
   flaps: FlapDetector;
   judged: TimedVerdict | null;
 };
 
-/** Change IDs continue after `lastChangeId`, and event IDs after the highest loaded one. */
+/** New changes get IDs above `lastChangeId`. New events get IDs above the highest one loaded from history. */
 export function createClusterViews(lastChangeId = 0): ClusterViews {
   const clusters = new Map<string, ViewEntry>();
   const listeners = new Map<ViewListener, (key: string) => void>();
@@ -150,11 +153,14 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
   };
 }
 
-/** `added` is sorted oldest first. Returns the same array if `added` is empty. */
+/** Prepends `added`, which is sorted oldest first, to `list`. Returns `list` itself if `added` is empty. */
 const newestFirst = <T>(added: readonly T[], list: T[], limit: number): T[] =>
   added.length === 0 ? list : [...added.toReversed(), ...list].slice(0, limit);
 
-/** Returns true if `list` continues `before`. Both are sorted newest first. */
+/**
+ * Returns true if `list` contains the newest entry of `before`, so no entries are missing between them. Both
+ * are sorted newest first.
+ */
 function follows<T extends { id: number; atMs: number }>(before: readonly T[], list: readonly T[]): boolean {
   const [last] = before;
   return last === undefined || list.some(({ id, atMs }) => id === last.id && atMs === last.atMs);

@@ -1,6 +1,6 @@
 /**
- * Holds the working snapshot of a polled cluster. Probe results are merged in batches, because copying a list
- * of 1,000 members for each of 500 probes per second would cost more than the probes.
+ * Holds the latest, unpublished snapshot of a polled cluster. Probe results are merged in batches, because
+ * copying a list of 1,000 members for each of 500 probes per second would cost more than the probes.
  */
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { ClusterSnapshot, Member, SlowPollState, SlowPolls } from '../../wire/snapshot.ts';
@@ -11,7 +11,7 @@ export type CurrentSnapshot = {
   get(): ClusterSnapshot;
   /** `snapshot` must be derived from the latest result of `get`. */
   set(snapshot: ClusterSnapshot): void;
-  /** Updates the state of a slow poll without merging pending probe results. */
+  /** Updates the status of one low-frequency poll without merging pending probe results. */
   setRing(ring: keyof SlowPolls, step: (was: SlowPollState) => SlowPollState): void;
   /** Undefined if the member was removed or renamed, or its URL changed. */
   member(listed: ListedMember): Member | undefined;
@@ -21,7 +21,7 @@ export type CurrentSnapshot = {
 
 export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
   let snapshot = first;
-  /** Cached list index by member URL. */
+  /** Caches each member's position in the member list, by URL. */
   let indexes: ReadonlyMap<string, number> = new Map();
   /** Probe results by member URL that are not merged yet. */
   let pending = new Map<string, TimedProbeFinding>();

@@ -24,11 +24,15 @@ export type Instances = {
 
 export function createInstances(): Instances {
   let byKey: Map<string, Instance> | null = null;
-  /** Computed lazily and cached, because every member needs counts over thousands of instances. */
+  /**
+   * Instance counts by member. They are computed lazily and cached, because counting scans thousands of
+   * instances.
+   */
   let counted: Map<string, InstanceCounts> | null = null;
   let listed: readonly Instance[] | null = null;
   /**
-   * The last list passed to `replace`, or null after any change. An unchanged response yields the same array.
+   * The last array passed to `replace`, or null after any later change. It detects an unchanged response,
+   * which is parsed to the same array.
    */
   let given: readonly Instance[] | null = null;
   const changed = (): void => {

@@ -7,12 +7,16 @@ import type { Probe } from '../../wire/snapshot.ts';
  */
 const SLOW_FACTOR = 10;
 const SLOW_MARGIN_MS = 500;
-/** Requires consecutive slow responses, so that a single outlier is ignored. */
+/**
+ * A member counts as slow only after this many consecutive slow responses, so that a single outlier is
+ * ignored.
+ */
 const SLOW_IN_A_ROW = 3;
 
 /**
- * Weights of the moving average. The baseline follows normal responses within minutes and slow ones within
- * hours. The first responses are weighted equally, because the very first is often slow.
+ * Weights of the moving average that forms the baseline latency. It adapts to normal responses within minutes
+ * and to slow ones within hours. The first responses are weighted equally, because the very first is often
+ * slow.
  */
 const WEIGHT = 0.02;
 const SLOW_WEIGHT = 0.000_02;

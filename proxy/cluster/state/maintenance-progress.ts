@@ -4,7 +4,9 @@ import type { MaintenanceKind } from '../../domain/operation.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { MaintenanceProgress } from '../../wire/maintenance.ts';
 
-/** The instances that are to move, as they were at the start, by `instanceKey`. */
+/**
+ * The instances that an evacuation or restore will move, in their state at its start. Keyed by `instanceKey`.
+ */
 export type Baseline = ReadonlyMap<string, Instance>;
 
 export const isActive = ({ status }: Instance): boolean => status === 'Running' || status === 'Frozen';

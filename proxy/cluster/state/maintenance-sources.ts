@@ -1,4 +1,7 @@
-/** The three sources that reveal an evacuation or restore: Rollcall's own run, the operation, and the status on Incus 7. */
+/**
+ * Detects an evacuation or restore from three sources: an action started in Rollcall, the server's operation,
+ * and the member status on Incus 7.
+ */
 import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/operation.ts';
 import { shortFingerprint } from '../../domain/trust.ts';
 import type { ActionRun } from '../../wire/action.ts';
@@ -6,7 +9,7 @@ import type { Maintenance } from '../../wire/maintenance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Member } from '../../wire/snapshot.ts';
 
-/** What one source reports. `id` is unique among all sources. */
+/** An evacuation or restore as reported by one source. `id` is unique among all sources. */
 export type MaintenanceReport = Omit<Maintenance, 'progress'> & { member: string };
 
 const SUCCESS = 200;

@@ -17,9 +17,12 @@ import {
   reportOfStatus,
 } from './maintenance-sources.ts';
 
-/** An operation's start time comes from the member's clock, a run's from ours. */
+/**
+ * Allowed clock difference. An operation's start time comes from the member's clock, but an action's comes
+ * from this host's clock.
+ */
 const CLOCK_SKEW_MS = 60_000;
-/** How long a finished record stays on a member that is Online. */
+/** How long a finished evacuation or restore is still shown on a member that is Online. */
 const RETENTION_MS = 10_000;
 
 const STEP_EVENT = /^instance-(?:started|stopped|shutdown|restarted|migrated|deleted|renamed)$/;
@@ -50,22 +53,28 @@ type Tracked = {
   name: string;
   record?: Maintenance | undefined;
   baseline?: Baseline | undefined;
-  /** When the sources stopped reporting it as running. An operation's `updated_at` can be earlier than its end. */
+  /**
+   * When the sources stopped reporting the maintenance as running. An operation's `updated_at` is not used,
+   * because it can be earlier than the end.
+   */
   idleSinceMs?: number | undefined;
   leftRunning?: number | undefined;
 };
 
 export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): MaintenanceTracker {
-  /** By member URL, which survives a rename. */
+  /** Keyed by member URL, which does not change when the member is renamed. */
   let tracked = new Map<string, Tracked>(
     deps.members.map(({ url, server_name: name, maintenance: record, leftRunning }) => [
       url,
       { name, record, leftRunning },
     ]),
   );
-  /** Ids of the reports that already belong to a record. */
+  /** IDs of the reports that have already been assigned to an evacuation or restore. */
   let handled = new Set<string>();
-  /** From the previous call: by the time an operation is first seen, it may have moved an instance. */
+  /**
+   * The instance list from the previous call. By the time an operation is first seen, it may already have
+   * moved an instance.
+   */
   let earlierInstances: readonly Instance[] | null = null;
 
   const start = (entry: Tracked, reports: readonly MaintenanceReport[], snapshot: ClusterSnapshot): void => {
@@ -110,7 +119,8 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     }
     if (entry.idleSinceMs === undefined) deps.refreshMembers();
     entry.idleSinceMs ??= nowMs;
-    // Wait for the status that the operation left. A failed evacuation may have set the member Online again.
+    // Wait for a member list that was fetched after the operation ended. A failed evacuation may have set the
+    // member Online again.
     if ((parts.members.observedAtMs ?? 0) <= entry.idleSinceMs) return next;
     deps.refreshInstances();
     const result = own.find(({ state }) => state !== 'unknown');
@@ -181,21 +191,24 @@ function reportsFor(
   const own = reports.filter(({ id, kind, state, operation, startedAtMs }) => {
     if (id === record.id || (operation !== null && operation === record.operation)) return true;
     const isNew = !handled.has(id) && startedAtMs >= record.startedAtMs - CLOCK_SKEW_MS;
-    // A retry is one run that consists of a restore and an evacuation.
+    // A retry is a single action that consists of a restore followed by an evacuation.
     if (run?.state === 'running') return isNew || state === 'running';
     if (kind !== record.kind) return false;
     return operation === null
       ? state === 'running'
       : record.operation === null && (isNew || state === 'running');
   });
-  // If the event for the end of an operation was lost, the run knows better.
+  // If the action has ended, an operation that still appears to be running has lost its final event.
   const isRunOver = run?.state === 'done' || run?.state === 'failed';
   return own.map((report) =>
     isRunOver && report.state === 'running' ? { ...report, state: 'unknown' } : report,
   );
 }
 
-/** Undefined unless the instances were listed after the evacuation ended. */
+/**
+ * Counts the instances still running on an evacuated member. Returns undefined unless the instances were
+ * listed after the evacuation ended.
+ */
 function countLeftRunning(
   { record, leftRunning }: Tracked,
   { server_name: name, status, statusSince }: Member,
@@ -217,7 +230,7 @@ function countLeftRunning(
   if (!isListed || isUnchecked) return leftRunning;
   const remaining = instances.filter(({ location }) => location === name);
   const running = remaining.filter(isActive).length;
-  // Instances of an unreachable member are listed as Error, whatever they did before.
+  // LXD lists all instances of an unreachable member as Error, regardless of their previous status.
   return running === 0 && remaining.some((each) => each.status === 'Error') ? leftRunning : running;
 }
 

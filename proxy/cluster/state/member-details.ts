@@ -1,6 +1,6 @@
 /**
- * Per-member data that is not part of the snapshot and is requested by member pages. It is keyed by member
- * URL, which survives a rename.
+ * Stores the per-member data that member pages request separately from the snapshot. It is keyed by member
+ * URL, which does not change on a rename.
  */
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
@@ -45,9 +45,11 @@ export type MemberDetails = {
   updatePools(url: string, response: PartResult<Map<string, PoolUsage>>, nowMs: number): void;
   /** Adds member metrics, slow-response flags and pool totals to the snapshot. */
   mergeInto(snapshot: ClusterSnapshot): ClusterSnapshot;
-  /** Samples a published snapshot and drops the data of removed members. */
+  /** Records metric samples from a published snapshot and drops the data of removed members. */
   record(snapshot: ClusterSnapshot): void;
-  /** Returns all data for other proxies. A part's value keeps its identity until it changes. */
+  /**
+   * Returns all member data for other proxies. An unchanged entry has the same `value` object on every call.
+   */
   share(): Iterable<SharedDetail>;
   applyShared(detail: SharedDetail): void;
   /** Handles a clock jump: shifts the samples and discards other data, whose timestamps are now wrong. */
@@ -86,7 +88,7 @@ export function createMemberDetails(): MemberDetails {
     return known;
   };
   const withSlowFlag = ({ url, probe }: Member): Member['probe'] => {
-    // Start from the baseline of the previous run, if any.
+    // Start from the baseline latency that was stored before the last restart, if any.
     const tracker = latencyTrackers.get(url) ?? createLatencyTracker(probe.slow?.usualMs);
     latencyTrackers.set(url, tracker);
     tracker.add(probe);
@@ -100,7 +102,7 @@ export function createMemberDetails(): MemberDetails {
     const record = recordOf(url);
     const { state, hardware, poolUsage, server } = record;
     const counts = instances.counts(server_name);
-    // Compare fields instead of the record, which changes with every probe because its timestamp does.
+    // Compare individual fields, because the record object itself is replaced on every probe.
     const known = views.get(url);
     if (
       known?.state === state &&
@@ -161,7 +163,7 @@ export function createMemberDetails(): MemberDetails {
       const filled = snapshot.members.map((member, index) => {
         const probe = withSlowFlag(member);
         const vitals = known[index]?.vitals ?? member.vitals;
-        // Preserve identity if unchanged, because several consumers compare members by reference.
+        // Return the same object if it is unchanged, because several consumers compare members by reference.
         return probe === member.probe && vitals === member.vitals ? member : { ...member, probe, vitals };
       });
       return {
@@ -172,7 +174,7 @@ export function createMemberDetails(): MemberDetails {
     },
     record(snapshot) {
       instancesPart = snapshot.rings.instances;
-      // A late response from a removed member leaves an extra record.
+      // Check the count too, because a late response from a removed member leaves an extra record.
       if (!isSameList(listed, snapshot.members) || records.size > listed.length) setMembers(snapshot.members);
       for (const member of snapshot.members) {
         const { url, probe, vitals } = member;
@@ -239,7 +241,7 @@ type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   pools: MemberPool[] | null;
 };
 
-/** Strips the interval from a slow poll's state. */
+/** Returns a poll's status without its polling interval. */
 const partOf = ({ status, failure, observedAtMs, failingSinceMs }: PartState): PartState => ({
   status,
   failure,

@@ -12,7 +12,7 @@ export type MemberRecord = {
   server: CachedPart<ServerFacts>;
   state: CachedPart<MemberState>;
   hardware: CachedPart<Hardware>;
-  /** By pool name. Fetched only if the member state is unavailable. */
+  /** Usage by pool name. It is fetched only if the member state endpoint is unavailable. */
   poolUsage: CachedPart<Readonly<Record<string, PoolUsage>>>;
 };
 
@@ -28,7 +28,8 @@ export function vitalsOf(record: MemberRecord, counts: InstanceCounts | null): M
   const { state, hardware } = record;
   const sysinfo = state.value?.sysinfo;
   const { cpu, memory } = hardware.value ?? {};
-  // A total of 0 means unknown. The two endpoints use different sources and are read at different times.
+  // A total of 0 means unknown. The resources and state endpoints can disagree, because they use different
+  // sources and are read at different times.
   const totalBytes = memory?.total || sysinfo?.total_ram || null;
   return {
     stateAtMs: state.part.observedAtMs,
@@ -93,7 +94,8 @@ export function poolsOf(record: MemberRecord, pools: readonly StoragePool[] | nu
 }
 
 /**
- * Fallback list of remote storage drivers in LXD and Incus. A server lists only the drivers that it can use.
+ * The remote storage drivers of LXD and Incus. This is the fallback for a driver that the server does not
+ * list, because it lists only those that it can use.
  */
 const REMOTE_DRIVERS: ReadonlySet<string> = new Set([
   'alletra',
@@ -110,7 +112,7 @@ const REMOTE_DRIVERS: ReadonlySet<string> = new Set([
 export const isRemote = (driver: string, listed: ServerFacts['storage_supported_drivers']): boolean =>
   listed.find(({ Name }) => Name === driver)?.Remote ?? REMOTE_DRIVERS.has(driver);
 
-/** Used space of each pool as a share of its total. */
+/** Returns the used fraction (0 to 1) of each pool, by pool name. */
 export const usedShares = (pools: readonly MemberPool[] | null): Map<string, number> =>
   new Map(
     (pools ?? []).flatMap(({ name, space }) =>

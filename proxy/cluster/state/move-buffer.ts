@@ -1,4 +1,7 @@
-/** Delays the events of a move briefly, until the move can be reported as a whole. */
+/**
+ * Briefly delays the events of an instance move, so that the move can be reported as one event with its
+ * target.
+ */
 import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instance-events.ts';
 import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -16,7 +19,7 @@ export type MoveBuffer = {
 
 export function createMoveBuffer(): MoveBuffer {
   let waiting: { event: LifecycleEvent; sinceMs: number }[] = [];
-  /** Names of the copies that LXD 5.0 is transferring. */
+  /** Names of the temporary instance copies that LXD 5.0 creates during a move. */
   const copies = new Set<string>();
 
   const trackCopies = ({ action, subject, previousName }: LifecycleEvent): void => {
@@ -37,10 +40,12 @@ export function createMoveBuffer(): MoveBuffer {
       return queue.flatMap(({ event, sinceMs }) => {
         const instance = instanceOf(event);
         if (instance === null) return event;
-        // The event names only the source. The target shows up in the instance list a moment later.
+        // A migration event names only the source member. The target member appears in the instance list
+        // shortly afterwards.
         const location = event.action === MIGRATED ? locations.get(instanceKey(instance)) : undefined;
         if (location !== undefined && location !== event.location) return { ...event, movedTo: location };
-        // This deletion is part of a move if a copy is renamed next.
+        // A deleted instance may have been moved: LXD 5.0 deletes the original and then renames its temporary
+        // copy.
         const mayBeMove = event.action === 'instance-deleted' && copies.size > 0;
         const canWait = nowMs - sinceMs < MAX_DELAY_MS && waiting.length < MAX_EVENTS;
         if (!canWait || (location === undefined && !mayBeMove)) return event;

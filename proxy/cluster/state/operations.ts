@@ -6,7 +6,10 @@ import { compareOperations, isFinal } from '../../domain/operation.ts';
 const FINISHED_RETENTION_MS = 30_000;
 const FAILED_RETENTION_MS = 5 * 60_000;
 
-/** An image token only permits a download while it is listed. It does not represent running work. */
+/**
+ * An image token is listed as an operation for as long as it permits a download, but it does not represent
+ * running work.
+ */
 const isImageToken = ({ class: kind, subjects }: Operation): boolean =>
   kind === 'token' && subjects.some((path) => path.startsWith('/1.0/images/'));
 
@@ -25,8 +28,8 @@ export type Operations = {
 };
 
 /**
- * LXD's location for an operation that started before the server was clustered. It is also a valid member
- * name.
+ * The location that LXD reports for an operation that started before the server was clustered. A member can
+ * also have this name.
  */
 const NO_LOCATION = 'none';
 
@@ -48,7 +51,7 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
       // On LXD 5.0, only events include the project.
       ...(was?.project !== undefined && { project: was.project }),
       location: hasNoLocation ? '' : reported.location,
-      // The member's clock may be ahead.
+      // Limit the timestamps to the time of receipt, because the member's clock may be ahead.
       createdAtMs: was?.createdAtMs ?? notAfter(receivedAtMs, reported.createdAtMs),
       updatedAtMs: notAfter(receivedAtMs, reported.updatedAtMs),
     };

@@ -1,4 +1,7 @@
-/** Pure functions that compute the state of a polled part after a success or failure. */
+/**
+ * Pure functions that update the fetch status of one polled resource, such as the member list, after a
+ * success or failure.
+ */
 import type { Fetched } from '../../lxd/read/read.ts';
 import type { Result } from '../../result.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
@@ -10,7 +13,7 @@ export const PENDING: PartState = {
   failingSinceMs: null,
 };
 
-/** `leftOut` is the reason that some data is missing despite the success. */
+/** Returns the status after a successful fetch. `leftOut` is the reason that some data is missing, if any. */
 export const succeededAt = (nowMs: number, leftOut: Failure | null = null): PartState => ({
   status: 'ok',
   failure: leftOut,
@@ -24,7 +27,7 @@ const STATUSES: Partial<Record<Failure['kind'], PartState['status']>> = {
   'not-implemented': 'unsupported',
 };
 
-/** Preserves the timestamp of the last good value. */
+/** Returns the status after a failed fetch. It preserves the time of the last successful fetch. */
 export const failedAt = (was: PartState, failure: Failure, nowMs: number): PartState => ({
   status: STATUSES[failure.kind] ?? 'failed',
   failure,
@@ -32,10 +35,9 @@ export const failedAt = (was: PartState, failure: Failure, nowMs: number): PartS
   failingSinceMs: was.failingSinceMs ?? nowMs,
 });
 
-/** Required for a member's load, memory and pool usage. */
+/** The API extension that provides a member's load, memory and pool usage. */
 export const STATE_EXTENSION = 'cluster_member_state';
 
-/** Creates the failure for a missing API extension. */
 export const missingExtension = (extension: string): Failure => ({
   kind: 'not-implemented',
   message: `needs the API extension ${extension}`,
@@ -49,7 +51,7 @@ export type PartResult<T> =
 export const toPartResult = <T>(response: Result<Fetched<T>, Failure>): PartResult<T> =>
   response.ok ? { ok: true, value: response.value.value, leftOut: response.value.leftOut ?? null } : response;
 
-/** A part together with its last good value. */
+/** The fetch status of a polled resource, together with its last successfully fetched value. */
 export type CachedPart<T> = { part: PartState; value: T | null };
 
 export const EMPTY_PART: CachedPart<never> = { part: PENDING, value: null };

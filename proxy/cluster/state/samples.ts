@@ -1,10 +1,10 @@
-/** In-memory metrics of one member for the last hour and day, sampled from probes and slow polls. */
+/** Stores one member's metrics for the last hour and day in memory. */
 import type { Series, SeriesRange } from '../../wire/series.ts';
 import type { Probe } from '../../wire/snapshot.ts';
 import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import { type TimeSeriesBuffer, createTimeSeriesBuffer } from './time-series-buffer.ts';
 
-/** Longer ranges are read from history. */
+/** The chart ranges that are kept in memory. Longer ranges are read from history. */
 const RANGES = {
   hour: { stepMs: 10_000, length: 360 },
   day: { stepMs: 180_000, length: 480 },
@@ -23,7 +23,7 @@ export type Samples = {
   shift(byMs: number): void;
 };
 
-/** Probe totals for the current step. */
+/** Probe counts and latencies, accumulated over the current time step. */
 type Tally = { step: number; probes: number; answered: number; sumMs: number; maxMs: number };
 
 function newRange(range: RecentRange): { stepMs: number; track: TimeSeriesBuffer; tally: Tally } {

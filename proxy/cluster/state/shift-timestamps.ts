@@ -1,10 +1,11 @@
-/** Shifts this run's timestamps in a snapshot after the system clock jumped. */
+/** Corrects the timestamps that this process wrote into a snapshot before the system clock jumped. */
 import type { ClusterSnapshot, PartState, Since } from '../../wire/snapshot.ts';
 
 /** `nowMs` is the time after the jump. `byMs` is negative for a backward jump. */
 export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
   const { watchedSinceMs, parts, rings, leadership, began } = snapshot;
-  // Timestamps from earlier runs used an unknown clock, and those after the jump are already correct.
+  // Shift only timestamps between startup and the jump. Older ones came from an unknown clock, and newer ones
+  // are already correct.
   const move = (atMs: number): number =>
     atMs >= watchedSinceMs && atMs <= nowMs - byMs ? atMs + byMs : atMs;
   const moveAny = (atMs: number | null): number | null => (atMs === null ? null : move(atMs));

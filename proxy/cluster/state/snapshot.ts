@@ -71,11 +71,11 @@ const withPart = (snapshot: ClusterSnapshot, part: PartName, state: PartState): 
   parts: { ...snapshot.parts, [part]: state },
 });
 
-/** Marks a part as successfully read. */
+/** Marks one section of the snapshot, such as the member list, as successfully fetched. */
 export const withSuccess = (snapshot: ClusterSnapshot, part: PartName, nowMs: number): ClusterSnapshot =>
   withPart(snapshot, part, succeededAt(nowMs));
 
-/** Records why a successfully read part is incomplete. */
+/** Records why a successfully fetched section of the snapshot is incomplete. */
 export const withLeftOut = (
   snapshot: ClusterSnapshot,
   part: PartName,
@@ -85,7 +85,7 @@ export const withLeftOut = (
     ? snapshot
     : withPart(snapshot, part, { ...snapshot.parts[part], failure: leftOut });
 
-/** Marks a part as failed, and preserves its last value and timestamp. */
+/** Records that fetching a section of the snapshot failed. Its last value and timestamp are preserved. */
 export function withFailure(
   snapshot: ClusterSnapshot,
   part: PartName,
@@ -159,7 +159,10 @@ export const withHealed = (snapshot: ClusterSnapshot, name: string): ClusterSnap
   ),
 });
 
-/** The list is unavailable during an election, so a new leader after a gap this short counts as observed. */
+/**
+ * The member list is unavailable during an election. If it returns within this time with a new leader, the
+ * time of the leader change counts as known.
+ */
 const LONGEST_ELECTION_MS = 60_000;
 const sawElection = ({ status, observedAtMs }: PartState, nowMs: number): boolean =>
   status !== 'pending' && observedAtMs !== null && nowMs - observedAtMs <= LONGEST_ELECTION_MS;
@@ -201,9 +204,9 @@ const unprobed = (nowMs: number): Probe => ({
 });
 
 /**
- * The result of a probe. `version` is null if the member responded only to an anonymous request. `outOfReach`
- * means that the member is running but this host has no route to it. `url` is set if the member responds at
- * an address other than the listed one.
+ * The result of a probe. `version` is null if the member responded only to an anonymous request, and `url` is
+ * set if it responded at an address other than the listed one.
+ * An `outOfReach` result means that the member is running but this host has no route to it.
  */
 export type ProbeFinding =
   | { latencyMs: number; version: string | null; url?: string }

@@ -1,4 +1,6 @@
-/** A ring buffer of numeric columns over fixed time steps. Steps without a value are gaps. */
+/**
+ * A circular buffer that stores one number per column and time step. Steps without a value are read as null.
+ */
 
 export type TimeSeriesBuffer = {
   /** Sets the value of the step that contains `atMs`. Times older than the buffer are ignored. */

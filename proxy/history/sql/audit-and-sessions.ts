@@ -61,7 +61,7 @@ export async function expireAudit(db: Sql, fromMs: number): Promise<boolean> {
   return more;
 }
 
-/** Also deletes the revocations of sessions that have expired anyway. */
+/** Stores a session revocation, and deletes the revocations of sessions that have since expired. */
 export async function addEnding(db: Sql, { kind, subject, atMs, untilMs }: SessionRevocation): Promise<void> {
   await db.transaction().execute(async (trx) => {
     await trx.deleteFrom('access_endings').where('until_ms', '<', atMs).execute();

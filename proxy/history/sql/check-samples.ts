@@ -66,8 +66,8 @@ function isValidChunk(points: readonly Point[], fromMs: number, { stepMs, chunkM
 }
 
 /**
- * Returns the time of the first step that differs from the rollup of the finer tier. Skips steps whose finer
- * samples have expired or whose rollup is pending.
+ * Returns the time of the first point that differs from the aggregate of its higher-resolution samples. Skips
+ * points whose source samples have expired or whose rollup is pending.
  */
 function firstMismatch(
   { stepMs, chunkMs }: Tier,

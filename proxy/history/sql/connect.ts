@@ -41,7 +41,7 @@ function backUpBeforeMigration(database: Database.Database, path: string): void 
   const version = olderVersionOf(database);
   if (version === null) return;
   const copy = `${path}.format-${version}`;
-  // An existing copy is either incomplete or identical.
+  // Overwrite an existing backup, which is either incomplete or identical to the new one.
   rmSync(copy, { force: true });
   makePrivate(copy);
   database.prepare('VACUUM INTO ?').run(copy);
@@ -80,21 +80,21 @@ function connectionOf(database: Database.Database): Connection {
 }
 
 function prepare(database: Database.Database): void {
-  // Takes effect only before the first table is created.
+  // This setting takes effect only if it is applied before the first table is created.
   database.pragma('auto_vacuum = INCREMENTAL');
   database.pragma('journal_mode = WAL');
   // Committed transactions must survive a power failure.
   database.pragma('synchronous = FULL');
   database.pragma(`journal_size_limit = ${MAX_WAL_BYTES}`);
-  // In kB. Kept small because SQLite never frees this cache, whereas the OS caches the same pages and can
-  // reclaim them.
+  // A negative size is in kB. The cache is small because SQLite never frees it, whereas the OS caches the
+  // same pages and can reclaim them.
   database.pragma('cache_size = -2000');
   database.pragma('temp_store = MEMORY');
 }
 
 /**
- * Caches prepared statements. Only writers start transactions, so every transaction takes the write lock
- * immediately.
+ * Adapts the database for Kysely and caches prepared statements. Only writers start transactions, so every
+ * transaction takes the write lock immediately.
  */
 function forKysely(database: Database.Database): SqliteDatabase {
   const prepared = new Map<string, SqliteStatement>();

@@ -4,7 +4,7 @@ const DELETE_BATCH_SIZE = 1000;
 
 type List = 'changes' | 'occurrences';
 
-/** Returns true if more remain. */
+/** Deletes one batch of expired changes and events. Returns true if more remain. */
 export async function expireLists(db: Sql, fromMs: number): Promise<boolean> {
   const changes = await drop(db, 'changes', fromMs);
   const occurrences = await drop(db, 'occurrences', fromMs);
@@ -32,7 +32,10 @@ async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
   return Number(numDeletedRows);
 }
 
-/** Deletes runs that are too old to resend a batch. The last run of each cluster is kept. */
+/**
+ * Deletes the duplicate-detection rows of proxy runs that are too old to resend a batch. The latest run of
+ * each cluster is kept.
+ */
 export async function expireRuns(db: Sql, fromMs: number): Promise<void> {
   await db
     .deleteFrom('writers')

@@ -9,7 +9,7 @@ import { MINUTE, QUARTER, RAW, TIERS, type Tier, coarserThan, floorTo } from './
 
 const DELETE_BATCH_SIZE = 2000;
 
-/** Returns true if more remain. */
+/** Deletes one batch of expired samples. Returns true if more remain. */
 export async function expireSamples(db: Sql, retention: Retention, nowMs: number): Promise<boolean> {
   const lengths: readonly (readonly [Tier, number])[] = [
     [RAW, retention.rawMs],
@@ -63,8 +63,8 @@ async function deleteBefore(db: Sql, { stepMs }: Tier, fromMs: number): Promise<
 }
 
 /**
- * Returns the oldest chunk that may be deleted early and the cutoff that would delete it, or undefined if
- * there is none.
+ * Returns the tier of the oldest samples that may be deleted to free space, and the cutoff time that would
+ * delete them. Returns undefined if there are none.
  */
 export async function oldestChunk(db: Sql): Promise<{ tier: Tier; untilMs: number } | undefined> {
   const candidates: { tier: Tier; fromMs: number; untilMs: number }[] = [];

@@ -82,6 +82,6 @@ export type ExportedTable = keyof typeof EXPORTED;
 export const isExportedTable = (name: string): name is ExportedTable => Object.hasOwn(EXPORTED, name);
 
 export const ExportHeader = z.strictObject({ rollcall: z.literal('history'), format: z.literal(1) });
-/** The last line. An export without it is truncated. */
+/** The last line of an export. If it is missing, the export is truncated. */
 export const ExportFooter = z.strictObject({ rows: integer });
 export const ExportLine = z.strictObject({ table: text, row: z.record(z.string(), z.unknown()) });

@@ -1,5 +1,6 @@
 /**
- * Reads and writes facts. Reading the state at any time costs one index seek per entity that existed then.
+ * Reads and writes history records. Reading the state at any time costs one index seek per entity that
+ * existed then.
  */
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type { Fact, Json } from '../store.ts';
@@ -8,7 +9,7 @@ import type { Sql } from './tables.ts';
 
 type Entity = { kind: string; name: string; facts: Map<number, Fact> };
 
-/** If two facts of an entity have the same start time, the later one in the list wins. */
+/** If two records of the same entity have the same start time, the later one in the list is stored. */
 export async function writeFacts(db: Sql, cluster: string, facts: readonly Fact[]): Promise<void> {
   for (const entities of slices(byEntity(facts))) {
     const ids = await upsertEntities(db, cluster, entities);

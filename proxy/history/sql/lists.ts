@@ -86,7 +86,7 @@ export async function listOccurrences(
   return { ...readRows('occurrence', StoredOccurrence, items), next };
 }
 
-/** Operations that ran longer than this are not found. */
+/** Limits the search range. `operationsUnderWay` does not find operations that ran longer than this. */
 const LONGEST_OPERATION_MS = 24 * 60 * 60 * 1000;
 
 export async function operationsUnderWay(
@@ -115,7 +115,8 @@ export async function operationsUnderWay(
 const CHANGE_SEARCH_TEXT = sql`shown || '\n' || words_of_change(kind, member, before, after, note)`;
 
 /**
- * Builds the filters for either table. `searchText` is the expression that a text query is matched against.
+ * Builds the SQL filters for the `changes` or `occurrences` table. `searchText` is the expression that a text
+ * query is matched against.
  */
 function conditions(
   query: ListQuery & { kinds?: readonly string[] | undefined },

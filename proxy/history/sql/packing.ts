@@ -1,7 +1,7 @@
 /**
- * Delta-encodes the points of a chunk, so that a slowly changing point takes 5 bytes instead of 40. Each
- * value is a zigzag varint: 7 bits per byte, low bits first, with signed values ordered 0, -1, 1, -2 and so
- * on.
+ * Compresses a sequence of metric points with delta encoding, so that a slowly changing point takes 5 bytes
+ * instead of 40. Each value is a zigzag varint: 7 bits per byte, low bits first, with signed values ordered
+ * 0, -1, 1, -2 and so on.
  */
 import type { Point } from './points.ts';
 

@@ -59,7 +59,7 @@ export async function prepare(client: ClientBase, use: ConnectionPurpose): Promi
   if (copy === 'begun')
     throw new StoreError('busy', 'moving the history to this database did not finish; run the command again');
   if (use === 'read') return;
-  // The copy is now in use, so a later move must not overwrite it.
+  // The proxy now uses the copied history, so a later move from SQLite must not overwrite it.
   if (copy !== null) await client.query('update format set copy = null');
   await createPeerTables(client, WRITE_LOCK);
 }
@@ -100,7 +100,10 @@ async function claim(client: ClientBase, use: Exclude<ConnectionPurpose, 'read'>
 /** The SQLSTATE for exceeding `lock_timeout`. */
 const LOCK_TIMEOUT = '55P03';
 
-/** `version` is 0 if the schema does not exist. See `INITIAL_SCHEMA` for `copy`. */
+/**
+ * Reads the schema version, which is 0 if the schema does not exist. `copy` is the progress of a move from
+ * SQLite.
+ */
 async function formatOf(client: ClientBase): Promise<{ version: number; copy: 'begun' | 'whole' | null }> {
   // Avoids `to_regclass`, which may miss a table created while this transaction waited for its lock.
   const { rows } =
@@ -112,9 +115,9 @@ async function formatOf(client: ClientBase): Promise<{ version: number; copy: 'b
 }
 
 /**
- * `copy` is set while the tables contain only a partial or complete copy of a moved file. In SQLite,
- * `words_of_change` returns the current description of a change. Here it is a stub, so searches match only
- * the stored text.
+ * The `copy` column is set while the tables contain only a partial or complete copy of a SQLite file.
+ * The function `words_of_change` returns the current description of a change in SQLite. Here it is a stub, so
+ * searches match only the stored text.
  */
 const INITIAL_SCHEMA = `
   do $$ begin

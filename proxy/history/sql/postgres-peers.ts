@@ -9,9 +9,11 @@ export const POLLING_LEASE = 'polling';
 export const CHANNEL = 'rollcall';
 
 /**
+ * The tables through which proxies coordinate.
  * `leases.holder` is part of a unique key, so a FOR KEY SHARE lock on the row blocks a takeover but not a
- * renewal. `proxies.run` is the run ID of the polling proxy. `live` contains the current state and is
- * unlogged, because it does not need to survive a crash.
+ * renewal.
+ * `proxies.run` is set only for the proxy that is polling.
+ * The `live` table is unlogged, because the current cluster state does not need to survive a crash.
  */
 const TABLES = `
   create table leases (
@@ -55,9 +57,9 @@ async function tablesExist(client: ClientBase): Promise<boolean> {
 }
 
 /**
- * Throws unless this run holds the lease, and blocks a takeover until the transaction ends. This stops a
- * proxy that was frozen or disconnected and has not noticed losing the lease. If there is no lease row, there
- * is no other proxy.
+ * Throws unless `run` holds the polling lease, and blocks a takeover until the transaction ends. This stops a
+ * proxy that lost the lease while it was frozen or disconnected. The check passes if there is no lease row,
+ * because then there is no other proxy.
  */
 export async function requireLease(trx: Sql, run: string): Promise<void> {
   const { rows } = await sql<{ holder: string }>`

@@ -19,7 +19,10 @@ export const bytesOf = (db: Sql): Promise<number> =>
       where relnamespace = 'rollcall'::regnamespace and relkind = 'r'`,
   );
 
-/** Compares the estimated size of the live rows. Space from deleted rows is reusable and does not count. */
+/**
+ * Returns true if the estimated size of the live rows exceeds `maxBytes`. Space from deleted rows is reusable
+ * and does not count.
+ */
 export async function exceeds(db: Sql, maxBytes: number): Promise<boolean> {
   if ((await bytesOf(db)) <= maxBytes) return false;
   let liveBytes = 0;

@@ -55,7 +55,8 @@ function createDriver(location: PostgresLocation, options: PostgresOptions): Dri
       const client = await acquireClient(pool);
       const existing = prepared.get(client);
       if (existing !== undefined) return existing;
-      // Create this first: its error listener prevents a connection error from crashing the process.
+      // Create the `Connection` first, because its error listener prevents a connection error from crashing
+      // the process.
       const connection = new Connection(client);
       try {
         await options.prepare(client);
@@ -73,14 +74,14 @@ function createDriver(location: PostgresLocation, options: PostgresOptions): Dri
         const { rows } = await connection.executeQuery<{ version: number }>(CompiledQuery.raw(BEGIN));
         requireSupportedVersion(rows[0]?.version ?? 0);
       } catch (error) {
-        // The transaction may have started, and no caller would end it.
+        // Discard the connection, because the transaction may have started and no caller would end it.
         if (connection instanceof Connection) connection.isLost = true;
         throw error;
       }
     },
     commitTransaction: (connection) => run(connection, 'commit'),
     async rollbackTransaction(connection) {
-      // The server rolls back a lost connection automatically.
+      // The server automatically rolls back the transaction of a lost connection.
       if (connection instanceof Connection && !connection.isLost) await run(connection, 'rollback');
     },
     async releaseConnection(connection) {
@@ -145,7 +146,7 @@ async function openPool(
   location: PostgresLocation,
   { maxConnections, queryTimeoutMs, keepIdleConnections }: PostgresOptions,
 ): Promise<Pool> {
-  // Loaded lazily, because SQLite installations do not need it.
+  // `pg` is loaded lazily, because SQLite installations do not need it.
   const { Pool: PgPool, types } = await import('pg');
   const { host, port, database, user, password, tls } = location;
   const pool = new PgPool({

@@ -1,6 +1,6 @@
 /**
- * Deletes expired facts. Each entity keeps the fact that is valid at the cutoff and all later ones. Entities
- * deleted before the cutoff are removed entirely.
+ * Deletes expired history records. Each entity keeps the record that is valid at the retention cutoff and all
+ * later ones. Entities that were deleted before the cutoff are removed entirely.
  */
 import { sql } from 'kysely';
 import type { Sql } from './tables.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs pending rollups. A coarse chunk is always rebuilt from all its finer chunks, so rollups are idempotent
- * and tolerate late samples.
+ * Aggregates samples into the lower-resolution tiers. A row is always rebuilt from all its higher-resolution
+ * rows, so rollups are idempotent and tolerate late samples.
  */
 import type { Point } from './points.ts';
 import { rollUp } from './points.ts';
@@ -8,12 +8,15 @@ import { readChunks, writeChunks } from './sample-chunks.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
 
-/** Waits this long after a chunk ends for late samples, so that most chunks are rolled up only once. */
+/**
+ * How long a rollup waits for late samples after its time range has ended, so that most ranges are rolled up
+ * only once.
+ */
 const GRACE_MS = 5 * 60 * 1000;
 /** A batch of this size takes tens of milliseconds. */
 const SERIES_PER_BATCH = 150;
 
-/** Returns true if more may remain. */
+/** Runs one batch of pending rollups. Returns true if more may remain. */
 export async function rollUpDue(db: Sql, nowMs: number): Promise<boolean> {
   for (const tier of TIERS) {
     const finer = finerThan(tier);

@@ -80,7 +80,7 @@ export async function writeChunks(db: Sql, { stepMs }: Tier, chunks: readonly Ch
       .execute();
 }
 
-/** Marks chunks to be rebuilt from the finer tier. */
+/** Schedules these sample chunks to be rebuilt from the next higher resolution. */
 export async function markDue(
   db: Sql,
   { stepMs }: Tier,
@@ -95,7 +95,9 @@ export async function markDue(
       .execute();
 }
 
-/** Returns a lookup for each tier's retention cutoff. The tier is complete from that time on. */
+/**
+ * Returns a function that gives each tier's retention cutoff. A tier has all samples from its cutoff onward.
+ */
 export async function readTierCutoffs(db: Sql): Promise<(tier: Tier) => number> {
   const rows = await db.selectFrom('kept').selectAll().execute();
   return ({ stepMs }) => rows.find(({ step_ms }) => step_ms === stepMs)?.from_ms ?? Number.MIN_SAFE_INTEGER;

@@ -7,7 +7,7 @@ import { RAW, TIERS, type Tier, ceilTo, finerThan, floorTo } from './tiers.ts';
 
 type TierCutoffs = (tier: Tier) => number;
 
-/** The range is widened to whole steps. */
+/** Reads the samples in the query's time range, which is first widened to multiples of `stepMs`. */
 export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleRow[]> {
   const { stepMs } = query;
   const fromMs = floorTo(query.fromMs, stepMs);
@@ -27,8 +27,8 @@ export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleR
 }
 
 /**
- * Sums are exact, so any tier whose step divides `stepMs` gives the same result. Prefers the coarsest tier
- * that covers the range, because it has the fewest points.
+ * Picks the lowest-resolution tier that covers the range, because it has the fewest points. Sums are exact,
+ * so any tier whose step divides `stepMs` gives the same result.
  */
 function coarsestFor(stepMs: number, fromMs: number, cutoff: TierCutoffs): Tier {
   const fitting = TIERS.filter((tier) => stepMs % tier.stepMs === 0);

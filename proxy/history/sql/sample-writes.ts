@@ -1,4 +1,7 @@
-/** Merges new samples into the stored ones, because an interrupted step arrives in two parts. */
+/**
+ * Merges new samples into the stored ones, because the samples of one time step can arrive in two writes, for
+ * example across a restart.
+ */
 import type { Sample } from '../store.ts';
 import { type Point, rollUp } from './points.ts';
 import { type Chunk, readTierCutoffs, markDue, readChunks, writeChunks } from './sample-chunks.ts';
@@ -6,7 +9,10 @@ import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
 import { TIERS, type Tier, coarserThan, floorTo } from './tiers.ts';
 
-/** Unpacking the series of 200 members at once would use 30 MB, which the thread never releases. */
+/**
+ * Series are processed in batches, because unpacking those of 200 members at once would use 30 MB that the
+ * thread never releases.
+ */
 const SERIES_PER_BATCH = 100;
 
 export async function writeSamples(db: Sql, cluster: string, samples: readonly Sample[]): Promise<void> {

@@ -9,12 +9,12 @@ import type { StoredOccurrence } from '../stored/occurrence.ts';
 
 type Recorded = { cluster: string; first_ms: number; at_ms: number };
 
-/** The last batch of each run, used to detect duplicates. */
+/** The last batch that each run of a proxy wrote, used to detect duplicate batches. */
 type Writers = { cluster: string; run: string; seq: number; at_ms: number };
 
 /**
- * The subjects of facts. `first_ms` and `last_ms` are the times of the first and last fact. `gone_ms` equals
- * `last_ms` if the last fact is null.
+ * The objects that history records describe, such as members and instances. `first_ms` and `last_ms` are the
+ * times of the first and last record. `gone_ms` equals `last_ms` if the last record marks a deletion.
  */
 type Entities = {
   id: Generated<number>;
@@ -26,7 +26,7 @@ type Entities = {
   gone_ms: number | null;
 };
 
-/** `value` is JSON, or null if the entity was deleted at `from_ms`. */
+/** One history record. `value` is JSON, or null if the entity was deleted at `from_ms`. */
 type Facts = { id: Generated<number>; entity: number; from_ms: number; value: string | null };
 
 /** `shown` is the lowercase text that searches match. */
@@ -57,13 +57,16 @@ type Occurrences = {
 
 type Series = { id: Generated<number>; cluster: string; member: string; metric: string };
 
-/** One chunk of one series. See `tiers.ts` for chunk lengths and `packing.ts` for the format of `data`. */
+/**
+ * One row stores a chunk, which is a fixed time span of one metric series. See `tiers.ts` for the spans and
+ * `packing.ts` for the format of `data`.
+ */
 type Samples = { id: Generated<number>; series: number; step_ms: number; from_ms: number; data: Uint8Array };
 
 /** Chunks of the `step_ms` tier that must be rolled up from the finer tier. */
 type Due = { step_ms: number; from_ms: number; series: number };
 
-/** The retention cutoff of each tier. A tier without a row is complete. */
+/** The retention cutoff of each sample tier. A tier without a row has not had any samples deleted. */
 type TierCutoffRow = { step_ms: number; from_ms: number };
 
 type Notes = { id: Generated<number>; cluster: string; created_ms: number };
@@ -93,8 +96,8 @@ type Audit = {
 type AccessEndings = { kind: 'session' | 'everywhere'; subject: string; at_ms: number; until_ms: number };
 
 /**
- * Display links and API tokens. `clusters` is a JSON array of keys, or null for all clusters. Only the
- * token's hex digest is stored. `role` is null for a display link.
+ * Display links and API tokens, which differ in that a display link has a null `role`. Only the hex digest of
+ * the token is stored. `clusters` is a JSON array of cluster keys, or null for all clusters.
  */
 type Displays = {
   id: string;

@@ -1,14 +1,20 @@
-/** Samples are stored in three tiers: raw measurements and two rollups. */
+/**
+ * Samples are stored at three resolutions, called tiers: the raw measurements and two aggregates of them
+ * (rollups).
+ */
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 
-/** `chunkMs` is the time span of one row. */
+/**
+ * One sample resolution. `stepMs` is the time between points, and `chunkMs` is the time span of one database
+ * row.
+ */
 export type Tier = { stepMs: number; chunkMs: number };
 
 export const RAW: Tier = { stepMs: 10 * SECOND_MS, chunkMs: 10 * MINUTE_MS };
 export const MINUTE: Tier = { stepMs: MINUTE_MS, chunkMs: HOUR_MS };
 export const QUARTER: Tier = { stepMs: 15 * MINUTE_MS, chunkMs: 24 * HOUR_MS };
 
-/** Finest first. Each chunk covers a whole number of chunks of the previous tier. */
+/** The tiers, highest resolution first. Each `chunkMs` is a multiple of the previous tier's. */
 export const TIERS: readonly Tier[] = [RAW, MINUTE, QUARTER];
 
 export const finerThan = (tier: Tier): Tier | undefined => TIERS[TIERS.indexOf(tier) - 1];

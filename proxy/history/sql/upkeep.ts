@@ -8,7 +8,7 @@ import { rollUpDue } from './roll-up-due.ts';
 import type { Sql } from './tables.ts';
 
 export type StoreSpace = {
-  /** Reusable free space does not count toward the limit. */
+  /** Returns true if the data is larger than `maxBytes`. Reusable free space does not count. */
   exceeds(maxBytes: number): boolean | Promise<boolean>;
   /** Releases some free space. Returns true if more should be released. */
   shrink(): boolean;

@@ -18,7 +18,10 @@ export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Pr
   });
 }
 
-/** Returns false for a duplicate batch. Throws `forgotten` if this run's earlier batches are missing. */
+/**
+ * Returns false for a duplicate batch. Throws a `forgotten` error if the store has lost the earlier batches
+ * of the same run.
+ */
 async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boolean> {
   const last = await db
     .selectFrom('writers')

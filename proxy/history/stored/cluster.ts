@@ -21,7 +21,10 @@ const StoredTrust = z.object({
   pinBy: z.exactOptional(z.enum(['cluster', 'authority'])),
 });
 
-/** Kind `frame`, with an empty name. `order` lists the member names in LXD's order. */
+/**
+ * The history record for cluster-wide data, stored with kind `frame` and an empty name. `order` lists the
+ * member names in LXD's order.
+ */
 export const FrameFact = z.object({
   cluster: z.object({
     key: text,
@@ -46,7 +49,9 @@ export const FrameFact = z.object({
 });
 export type FrameFact = z.infer<typeof FrameFact>;
 
-/** Kind `rings`, with an empty name: the state of each slow poll. */
+/**
+ * The history record for the status of each low-frequency poll, stored with kind `rings` and an empty name.
+ */
 export const SlowPollsFact = z.object({
   state: SteadySlowPoll,
   resources: SteadySlowPoll,
@@ -58,7 +63,9 @@ export const SlowPollsFact = z.object({
 });
 export type SlowPollsFact = z.infer<typeof SlowPollsFact>;
 
-/** Kind `watch`, with an empty name: marks the start or end of a data gap. */
+/**
+ * The history record that marks the start or end of a data gap, stored with kind `watch` and an empty name.
+ */
 export const WatchFact = z.union([
   z.object({ state: z.literal('watching') }),
   z.object({

@@ -1,6 +1,7 @@
 /**
- * Facts of kind `hardware`, named after the member. Used memory and current CPU frequencies are always null.
- * Every field has a default, because machines vary widely in the fields they report.
+ * The history record for a member's hardware, stored with kind `hardware` under the member's name. Used
+ * memory and current CPU frequencies are always null. Every field has a default, because machines vary widely
+ * in the fields they report.
  */
 import * as z from 'zod/mini';
 import { SteadyPart } from './part.ts';

@@ -1,4 +1,4 @@
-/** Facts of kind `instance@MEMBER`, named `PROJECT/NAME`. */
+/** The history record for an instance, stored with kind `instance@MEMBER` and name `PROJECT/NAME`. */
 import * as z from 'zod/mini';
 
 export const InstanceFact = z.object({

@@ -1,7 +1,10 @@
-/** Facts of kind `lane`, which are the rows of the timeline. */
+/** The history records for the rows of the status timeline, stored with kind `lane`. */
 import * as z from 'zod/mini';
 
-/** Named `member:NAME`. `status` is the reported status and `ours` is the probe result. */
+/**
+ * A member's timeline row, stored under the name `member:NAME`. `status` is reported by the cluster, and
+ * `ours` is the result of Rollcall's probe.
+ */
 export const MemberLane = z.object({
   status: z.nullable(z.string()),
   ours: z.enum(['pending', 'answering', 'silent', 'wrong', 'unknown', 'absent']),
@@ -10,8 +13,8 @@ export const MemberLane = z.object({
 });
 export type MemberLane = z.infer<typeof MemberLane>;
 
-/** Named `leader`. */
+/** The timeline row for the database leader, stored under the name `leader`. */
 export const LeaderLane = z.object({ member: z.nullable(z.string()) });
 
-/** Named `verdict`. */
+/** The timeline row for overall cluster health, stored under the name `verdict`. */
 export const VerdictLane = z.object({ level: z.enum(['ok', 'degraded', 'critical', 'unknown']) });

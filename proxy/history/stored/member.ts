@@ -1,4 +1,4 @@
-/** Schemas of per-member facts. Each fact is named after its member. */
+/** Schemas of the per-member history records. Each record is stored under its member's name. */
 import * as z from 'zod/mini';
 import { ObservedTime, StoredFailure, StoredSince, SteadyPart } from './part.ts';
 
@@ -7,7 +7,7 @@ const texts = z.array(z.string());
 const number = z.number();
 const numberOrNull = z.nullable(z.number());
 
-/** Kind `member`: the entry in LXD's member list, plus the probe result. */
+/** The member's entry in LXD's member list, plus its probe result. Stored with kind `member`. */
 export const MemberFact = z.object({
   server_name: text,
   url: text,
@@ -21,7 +21,7 @@ export const MemberFact = z.object({
   config: z.record(z.string(), z.string()),
   groups: texts,
   statusSince: StoredSince,
-  /** Absent if an operator started the evacuation. */
+  /** Set if cluster healing started the evacuation, and absent if an operator did. */
   evacuatedBy: z.exactOptional(z.literal('cluster')),
   maintenance: z.exactOptional(
     z.object({
@@ -52,8 +52,8 @@ export const MemberFact = z.object({
 export type MemberFact = z.infer<typeof MemberFact>;
 
 /**
- * Kind `host`: the stable values from the member's state and hardware. Slowly changing amounts are updated
- * only when they change by 2% of their total.
+ * The rarely changing values from the member's state and hardware, stored with kind `host`. Slowly changing
+ * amounts are updated only when they change by 2% of their total.
  */
 export const HostFact = z.object({
   state: SteadyPart,
@@ -74,7 +74,10 @@ export const HostFact = z.object({
 });
 export type HostFact = z.infer<typeof HostFact>;
 
-/** Kind `pools`. `totalBytes` is null if the member reports no usage for the pool. */
+/**
+ * The member's storage pools, stored with kind `pools`. `totalBytes` is null if the member reports no usage
+ * for the pool.
+ */
 export const PoolsFact = z.object({
   part: SteadyPart,
   value: z.nullable(
@@ -91,7 +94,7 @@ export const PoolsFact = z.object({
 });
 export type PoolsFact = z.infer<typeof PoolsFact>;
 
-/** Kind `counts`: the number of instances by status and type. */
+/** The number of instances on the member by status and type, stored with kind `counts`. */
 export const CountsFact = z.object({
   running: number,
   stopped: number,
@@ -103,7 +106,7 @@ export const CountsFact = z.object({
 });
 export type CountsFact = z.infer<typeof CountsFact>;
 
-/** Kind `server`: the server information that the member reports. */
+/** The server information that the member reports, stored with kind `server`. */
 export const ServerFact = z.object({
   part: SteadyPart,
   value: z.nullable(

@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 
 /**
  * The time of the last observation, or null if there was none. `fresh` means that the value was up to date
- * for as long as the fact is valid.
+ * for as long as its history record is valid.
  */
 export const ObservedTime = z.union([z.literal('fresh'), z.nullable(z.number())]);
 export type ObservedTime = z.infer<typeof ObservedTime>;
@@ -36,7 +36,7 @@ export const StoredFailure = z.object({
   message: z.string(),
 });
 
-/** The fetch status of one part of a snapshot. */
+/** The fetch status of one polled resource, such as the member list. */
 export const SteadyPart = z.object({
   status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
   failure: z.nullable(StoredFailure),

@@ -4,6 +4,6 @@ import type { HistoryStore } from '../store.ts';
 export type Method = Exclude<keyof HistoryStore, 'close'>;
 export type Args = { [M in Method]: Parameters<HistoryStore[M]> };
 
-/** The reply has the same `id`. `close` is the last call. */
+/** A call to a store method. The worker's reply carries the same `id`, and no call may follow `close`. */
 export type Call = { [M in Method]: { id: number; method: M; args: Args[M] } }[Method] | Close;
 type Close = { id: number; method: 'close' };

@@ -46,9 +46,15 @@ const Environment = z.object({
   certificate_fingerprint: text(),
 });
 
-/** Interns the API extension lists, which contain hundreds of names and are the same on all members. */
+/**
+ * Deduplicates the API extension lists in memory. They contain hundreds of names and are the same on all
+ * members.
+ */
 const extensionLists = new Map<string, { list: string[]; set: ReadonlySet<string> }>();
-/** A cluster runs at most two versions at a time. The remaining entries cover earlier versions. */
+/**
+ * A small cache is enough, because a cluster runs at most two versions at a time. The remaining entries cover
+ * earlier versions.
+ */
 const MAX_EXTENSION_LISTS = 8;
 function internExtensions(list: string[]): { list: string[]; set: ReadonlySet<string> } {
   const names = list.join();
@@ -81,7 +87,7 @@ const ServerSchema = z
     };
     return { auth, info };
   });
-/** Cached because every probe requests this endpoint. */
+/** The parsed response is cached, because every probe requests this endpoint. */
 const lastServers = createResponseCache<z.infer<typeof ServerSchema>>('server');
 
 /** The result of `GET /1.0`. That endpoint needs no database, so it also responds without quorum. */
@@ -105,7 +111,8 @@ const MemberSchema: z.ZodType<LxdMember> = z.object({
   status: text('Unknown'),
   message: text(),
   architecture: text(),
-  // clustering_edit_roles, clustering_failure_domains, clustering_description, clustering_config, clustering_groups
+  // Older servers omit these fields. They require the API extensions `clustering_edit_roles`,
+  // `clustering_failure_domains`, `clustering_description`, `clustering_config` and `clustering_groups`.
   roles: strings,
   failure_domain: text('default'),
   description: text(),

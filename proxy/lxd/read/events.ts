@@ -1,6 +1,6 @@
 /**
- * Parses frames of `GET /1.0/events`. Only known fields are copied, because the others can contain token
- * secrets.
+ * Parses the WebSocket messages of `GET /1.0/events`. Only known fields are copied, because the others can
+ * contain token secrets.
  */
 import { z } from 'zod';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -40,7 +40,8 @@ const OperationFrame = z.object({
 const Frame = z.discriminatedUnion('type', [LifecycleFrame, OperationFrame]);
 
 /**
- * Events arrive immediately, so a timestamp that is further off than this is replaced with the local time.
+ * Events arrive immediately, so a timestamp that differs from the local time by more than this is replaced
+ * with the local time.
  */
 const MAX_SKEW_MS = 60_000;
 const skewOf = (timestamp: number | null, nowMs: number): number =>
@@ -48,7 +49,7 @@ const skewOf = (timestamp: number | null, nowMs: number): number =>
 
 const orNull = (value: string | null | undefined): string | null => (value === '' ? null : (value ?? null));
 
-/** Returns null for an unrecognized frame. `nowMs` is used if the frame has no timestamp. */
+/** Returns null for an unrecognized message. `nowMs` is used if the message has no timestamp. */
 export function toEvent(raw: unknown, nowMs: number): ClusterEvent | null {
   const parsed = parseLenient(Frame, raw);
   if (!parsed.ok) return null;

@@ -34,9 +34,9 @@ const addresses = z
   );
 
 /**
- * The addresses assigned to an OVN interface at instance start. The list has none for other networks. The key
- * remains after the instance stops, but is then invalid. Based on lxd/device/nic_ovn.go and not verified on a
- * server.
+ * The configuration key with the addresses that an OVN interface got at instance start. Other network types
+ * have no such key. It remains after the instance stops, but is then invalid. Based on lxd/device/nic_ovn.go
+ * and not verified on a server.
  */
 const OVN_ADDRESSES_KEY = /^volatile\..+\.last_state\.ip_addresses$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
@@ -75,10 +75,10 @@ const InstanceSchema = z
     };
   });
 const InstanceListSchema = responseListOf(InstanceSchema);
-/** Caches only the all-projects list. */
+/** Only the response for all projects is cached, not the per-project responses. */
 const lastInstances = createResponseCache<Instance[]>('cluster');
 
-/** Most of an instance's JSON is its configuration, which appears twice. */
+/** Strips the unused configuration, which appears twice and makes up most of an instance's JSON. */
 const withoutConfiguration = (instance: unknown): object => {
   const { config, devices: _devices, expanded_config: _expanded, ...rest } = Object(instance);
   const entries = Object.entries(Object(config)).filter(
@@ -87,7 +87,7 @@ const withoutConfiguration = (instance: unknown): object => {
   return { ...rest, config: Object.fromEntries(entries) };
 };
 
-/** Enough for 30,000 instances at 2 to 4 kB each. */
+/** This size limit is enough for 30,000 instances at 2 to 4 kB each. */
 const MAX_LIST_BYTES = 128 * 1024 * 1024;
 
 /**

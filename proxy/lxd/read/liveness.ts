@@ -18,7 +18,10 @@ const mayBeAlive = ({ kind }: Failure): boolean => kind === 'timeout' || kind ==
 
 export type LivenessOptions = GetOptions & {
   clock: Clock;
-  /** If no slot is free, the anonymous request waits for the first request to end and uses its slot. */
+  /**
+   * Limits concurrent requests. If no slot is free, the anonymous request waits for the authenticated one to
+   * end and uses its slot.
+   */
   semaphore?: Semaphore;
   /** Resolves when the anonymous request, which needs its own connection, may start. */
   spacing?: (() => Promise<void>) | undefined;
@@ -56,8 +59,8 @@ const isSettled = (response: Awaited<ReadResult<ServerInfo>>, { signal }: GetOpt
   response.ok || !mayBeAlive(response.error) || signal?.aborted === true;
 
 /**
- * A separate function keeps the common path cheap: up to 1,000 members are probed every 2 s, and few of them
- * block.
+ * Sends the anonymous request. It is a separate function to keep the common path cheap, because up to 1,000
+ * members are probed every 2 s and few of them block.
  */
 async function checkLiveness(
   client: LxdClient,

@@ -7,7 +7,7 @@ import { progressOf } from './progress.ts';
 import { inProject, readAllProjects } from './projects.ts';
 import { type ReadResult, instant, read, text } from './read.ts';
 
-/** An operation can affect hundreds of instances. */
+/** Limits the stored resource paths, because an operation can affect hundreds of instances. */
 const MAX_SUBJECTS = 20;
 /** Limit for free-text fields. */
 const MAX_CHARS = 500;
@@ -74,8 +74,9 @@ const OperationListSchema = z
   .transform((byStatus) => Object.values(byStatus ?? {}).flat());
 
 /**
- * Covers all members, because the server queries the other online members. `parameters` comes from
- * `inProject`, or is empty if the server lacks the API extension `operations_get_query_all_projects`.
+ * Fetches the operations of all members, which the server collects from the other online members.
+ * `parameters` is the query string from `inProject`, or empty if the server lacks the API extension
+ * `operations_get_query_all_projects`.
  */
 const fetchOperations = (
   client: LxdClient,

@@ -23,7 +23,10 @@ const CLUSTER_WIDE: ReadonlySet<string> = new Set(['cluster members', 'the clust
 export const mayMaintain = ({ writes }: PermissionReport): boolean =>
   labelsWithResult('allowed', writes).some((what) => CLUSTER_WIDE.has(what));
 
-/** `listedByProject` is the API extension with which the server filters the list by accessible projects. */
+/**
+ * The read checks. If the server has the API extension named by `listedByProject`, it filters that list by
+ * accessible projects.
+ */
 const READS: readonly (readonly [what: string, path: string, listedByProject?: string])[] = [
   ['members', '/1.0/cluster/members'],
   ['groups', '/1.0/cluster/groups'],
@@ -83,12 +86,12 @@ export async function checkPermissions(
   }
 }
 
-/** `viewer`, `can_view`, `can_view_warnings`, ... */
+/** Matches read-only entitlements such as `viewer`, `can_view` and `can_view_warnings`. */
 const ONLY_VIEWS = /^(?:can_view|viewer$)/;
 
 /**
- * For an identity, the server hides whether an inaccessible object exists, so test deletions prove no
- * permission. The listed group permissions are used instead.
+ * Derives write access from an identity's group permissions. Test deletions do not work for identities,
+ * because the server returns 404 whether or not access is allowed.
  */
 const changesIn = (permissions: readonly Permission[]): PermissionCheck[] =>
   [...new Set(permissions.filter(({ entitlement }) => !ONLY_VIEWS.test(entitlement)).map(entityLabel))].map(

@@ -57,8 +57,8 @@ export const fetchPoolUsage = (
 const POSSIBLE_DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
 
 /**
- * Fetches all pools. Incus denies a restricted certificate the list but not individual pools, so the fallback
- * fetches each of `names`, which come from the member states.
+ * Fetches all pools. Incus does not let a restricted certificate list pools but does let it read them
+ * individually, so the fallback fetches each pool in `names`.
  */
 export async function fetchAllPools(
   client: LxdClient,

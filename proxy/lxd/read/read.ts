@@ -13,7 +13,7 @@ import type { LenientResult } from '../parse-lenient.ts';
 export const listOf = <T extends z.core.$ZodType>(item: T) =>
   z.nullish(z.array(item)).transform((list) => list ?? []);
 export const strings = listOf(z.string());
-/** A list that is the entire response. It may be null but not missing. */
+/** Schema for a response whose `metadata` is a list. The list may be null but not missing. */
 export const responseListOf = <T extends z.core.$ZodType>(item: T) =>
   z.nullable(z.array(item)).transform((list) => list ?? []);
 /** For fields added by an API extension, which are null on servers without it. */
@@ -63,7 +63,10 @@ export function createResponseCache<T>(scope: 'server' | 'cluster'): ResponseCac
   };
 }
 
-/** A short body is a slice of Node's shared buffer pool and would retain the whole block. */
+/**
+ * Copies the body into its own memory. A short body is a slice of Node's shared buffer pool, so caching it
+ * would retain the whole pool block.
+ */
 function copyUnpooled(body: Buffer): Buffer {
   const own = Buffer.allocUnsafeSlow(body.length);
   body.copy(own);
